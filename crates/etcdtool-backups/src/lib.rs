@@ -5,11 +5,12 @@
 //! backups to keep; start reading there. [`changes`] has the files of `backup follow`, which record
 //! every write between two snapshots.
 //!
-//! - A *history* is the revisions of a cluster between two restores. A restored cluster reuses
-//!   revision numbers for other changes. The manual's word for this is "timeline".
+//! - A *timeline* is the revisions of a cluster between two restores. A restored cluster reuses
+//!   revision numbers for other changes. Stored files, JSON and a few messages call it
+//!   "history".
 //! - [`KnownTimes`](catalog::KnownTimes) are the good backups of one cluster in order of time, each
-//!   with its revision and its history.
-//! - A *lineage* is the change files of one history, in order.
+//!   with its revision and its timeline.
+//! - A *lineage* is the change files of one timeline, in order.
 //! - A *route* is one snapshot, and the change files that lead from it to a time or a revision.
 //!
 //! This crate is internal to etcdtool: nothing in it is stable.

@@ -46,7 +46,7 @@ pub enum WriteVerdict {
     Unconfirmed(String),
     /// The member has applied a write that the cluster lacks.
     Differs(String),
-    /// The files were not compared, or the result suggests another history.
+    /// The files were not compared, or the result suggests another timeline.
     Unknown(String),
 }
 

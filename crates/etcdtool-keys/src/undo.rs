@@ -8,7 +8,7 @@ use etcdtool_client::{Connection, Error, Result};
 use crate::past::Access;
 use crate::past::backups::Backups;
 use crate::past::earlier::{changes_since, ended_leases};
-use crate::past::history::{ChosenHistory, Start, each_change_in};
+use crate::past::history::{ChosenTimeline, Start, each_change_in};
 use crate::past::revert::changes::{Undo, WrittenKeys};
 use crate::{History, KeyFile, Purpose, Revisions, WriteChecksum, count_keys};
 
@@ -56,7 +56,7 @@ pub async fn find_saved_undo(
     let cluster = access.connector.endless_connection();
     let timeout = access.connector.settings().command_timeout;
     let start = Start { at: None, revision: first, selects: true };
-    let chosen = Box::pin(ChosenHistory::find(backups, start, access)).await?;
+    let chosen = Box::pin(ChosenTimeline::find(backups, start, access)).await?;
     let progress = || access.storage.reporter().progress("searching", None, Unit::Items);
     if chosen.is_live {
         let before = GetRequest {

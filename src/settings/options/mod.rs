@@ -37,7 +37,8 @@ pub use source::{FromOptions, SourceOptions};
 pub use superfluous::superfluous_words;
 pub use ttl::{Ttl, ttl_seconds};
 pub use when::{
-    HistoryOptions, LogOptions, TimeOptions, WalOptions, WhenOptions, cluster_id, file_id, location,
+    LogOptions, TimeOptions, TimelineOptions, WalOptions, WhenOptions, cluster_id, file_id,
+    location,
 };
 
 use std::ffi::OsString;

@@ -46,9 +46,9 @@ fn last_file(text: &str) -> std::result::Result<LastFile, String> {
     }
 }
 
-/// Selects one of the histories in `--backups`, which the command has, too.
+/// Selects one of the timelines in `--backups`, which the command has, too.
 #[derive(Args, Clone, Debug)]
-pub struct HistoryOptions {
+pub struct TimelineOptions {
     /// Read the backups of the cluster with this ID
     #[arg(long, value_name = "ID", value_parser = cluster_id, requires = "backups")]
     cluster_id: Option<u64>,
@@ -57,7 +57,7 @@ pub struct HistoryOptions {
     last_file: Option<LastFile>,
 }
 
-impl HistoryOptions {
+impl TimelineOptions {
     pub fn of(&self, location: Option<&Address>) -> Option<Backups> {
         let (file, last) = match self.last_file {
             Some(LastFile::Changes(id)) => (Some(id), None),
@@ -117,7 +117,7 @@ pub struct TimeOptions {
     #[arg(long, value_name = "DIR", value_parser = location(), value_hint = clap::ValueHint::DirPath, requires = "at")]
     backups: Option<Address>,
     #[command(flatten)]
-    history: HistoryOptions,
+    timeline: TimelineOptions,
 }
 
 impl TimeOptions {
@@ -127,7 +127,7 @@ impl TimeOptions {
     }
 
     pub fn backups(&self) -> Option<Backups> {
-        self.history.of(self.backups.as_ref())
+        self.timeline.of(self.backups.as_ref())
     }
 
     /// Selects a revision in the cluster, with `--backups` as a fallback if given.

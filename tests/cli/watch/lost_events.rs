@@ -317,7 +317,7 @@ fn cursor_notices_the_way_back_by_a_deletion_and_with_a_filter() {
 }
 
 #[test]
-fn cursor_notices_the_way_back_behind_a_write_that_both_histories_have() {
+fn cursor_notices_the_way_back_behind_a_write_that_both_timelines_have() {
     let (mut it, old) = abandoned(["put app/order paid", "put app/a 1", "put app/lost 1"]);
     let watch = "watch app/ --prefix --cursor at --rev 2";
     let mut running = Running::start(it.tool(watch));

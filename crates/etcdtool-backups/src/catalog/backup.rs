@@ -24,7 +24,7 @@ use crate::store::is_archived;
 pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
 pub(super) const NO_RECORD: &str = "the JSON file is missing";
 
-/// A backup that is not good, but is provably ours and has a known history, so that retention can
+/// A backup that is not good, but is provably ours and has a known timeline, so that retention can
 /// remove it. The more useful kinds come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Remnant {
@@ -49,21 +49,21 @@ pub struct Backup {
     pub last_writes: Option<LastWrites>,
     pub predecessor: Option<Predecessor>,
     /// The previous backup, if only other files, such as change files, prove that both have the
-    /// same history.
+    /// same timeline.
     pub confirmed_predecessor: Option<BackupName>,
     /// Whether the cluster may have been rolled back to its pre-restore data since the previous
-    /// backup. This backup still counts as part of the same history, but retention keeps the
+    /// backup. This backup still counts as part of the same timeline, but retention keeps the
     /// preceding good backup in case there was a rollback.
     pub may_follow_rollback: bool,
     /// Size of the snapshot's file in bytes.
     pub size: Option<u64>,
     pub etcd_version: Option<String>,
-    /// Number of the cluster's history.
-    pub history: u32,
-    /// The history number in its JSON file. Lower than `history` if only the neighbouring backups
+    /// Number of the cluster's timeline.
+    pub timeline: u32,
+    /// The timeline number in its JSON file. Lower than `timeline` if only the neighbouring backups
     /// reveal a restore.
-    pub recorded_history: u32,
-    /// Whether `recorded_history` was determined by a comparison with the previous backup.
+    pub recorded_timeline: u32,
+    /// Whether `recorded_timeline` was determined by a comparison with the previous backup.
     pub is_compared: bool,
     /// Why the backup does not count as good. A good backup needs its JSON file, which proves that
     /// it was complete and checked.
@@ -103,10 +103,10 @@ impl Backup {
         let Some(name) = self.confirmed_predecessor else {
             return self.predecessor.clone();
         };
-        let recorded_start = self.predecessor.as_ref().map(|it| it.history_start);
+        let recorded_start = self.predecessor.as_ref().map(|it| it.timeline_start);
         Some(Predecessor {
             name: name.to_string(),
-            history_start: recorded_start.or(self.revision)?,
+            timeline_start: recorded_start.or(self.revision)?,
             is_confirmed: true,
         })
     }
@@ -133,7 +133,7 @@ impl Backup {
     /// Whether it has a problem, but its revision is known: it can be the last backup before a
     /// restore.
     pub(crate) fn has_revision_with_problem(&self) -> bool {
-        self.problem.is_some() && self.shows_history() || self.remnant == Some(Remnant::Snapshot)
+        self.problem.is_some() && self.shows_timeline() || self.remnant == Some(Remnant::Snapshot)
     }
 
     pub fn is_archived(&self) -> bool {
@@ -142,7 +142,7 @@ impl Backup {
 
     /// Whether it is evidence of the cluster's revision at its time, even if its snapshot is
     /// unusable. If the JSON file is archived, the snapshot's label provides the revision.
-    pub(crate) fn shows_history(&self) -> bool {
+    pub(crate) fn shows_timeline(&self) -> bool {
         let has_label = self.failure.is_some() && self.revision.is_some();
         (self.has_record || has_label) && !self.name.is_in_future()
     }
@@ -168,14 +168,14 @@ impl Backup {
     /// other backups may be good.
     pub(super) fn read(location: &Location, name: BackupName, files: &Files) -> Self {
         Self::try_read(location, name, files).unwrap_or_else(|error| {
-            // The metadata of an archived object is still readable, so take the history and the
+            // The metadata of an archived object is still readable, so take the timeline and the
             // revision from the label.
             let file = is_archived(&error).then(|| name.snapshot(form_in(files, name)));
-            let label = file.and_then(|file| location.uploaded_history(&file));
-            let history = label.map_or(0, |(history, _)| history);
+            let label = file.and_then(|file| location.uploaded_timeline(&file));
+            let timeline = label.map_or(0, |(timeline, _)| timeline);
             Self {
-                history,
-                recorded_history: history,
+                timeline,
+                recorded_timeline: timeline,
                 revision: label.map(|(_, revision)| revision),
                 is_compared: label.is_some(),
                 ..Self::unread(name, files, error)
@@ -204,8 +204,8 @@ impl Backup {
             Err(problem) => problem,
         };
         let file = name.snapshot(form_in(files, name));
-        let history = location.uploaded_history(&file);
-        let mut backup = Self::without_record(name, files, problem, history);
+        let timeline = location.uploaded_timeline(&file);
+        let mut backup = Self::without_record(name, files, problem, timeline);
         if let Location::Directory(directory) = location {
             let path = directory.join(&file);
             (backup.revision, backup.etcd_version) = read_snapshot(&path).unwrap_or_default();
@@ -260,32 +260,32 @@ impl Backup {
             may_follow_rollback: false,
             size: Some(record.file_size()),
             etcd_version: Some(record.etcd_version),
-            history: record.history,
-            recorded_history: record.history,
+            timeline: record.timeline,
+            recorded_timeline: record.timeline,
             is_compared: record.compared,
             problem: problem.or(is_in_future.then(|| "its time is in the future".to_owned())),
         }
     }
 
-    /// Builds a backup that has no usable JSON file. `uploaded_history` comes from the snapshot's
-    /// metadata: the history number and a lower bound of the revision.
+    /// Builds a backup that has no usable JSON file. `uploaded_timeline` comes from the snapshot's
+    /// metadata: the timeline number and a lower bound of the revision.
     pub(super) fn without_record(
         name: BackupName,
         files: &Files,
         problem: String,
-        uploaded_history: Option<(u32, i64)>,
+        uploaded_timeline: Option<(u32, i64)>,
     ) -> Self {
         let form = form_in(files, name);
         // Use the label only if the JSON file is missing, because an unusable JSON file may come
         // from a later release.
-        let history = uploaded_history.filter(|_| problem == NO_RECORD);
+        let timeline = uploaded_timeline.filter(|_| problem == NO_RECORD);
         Self {
             name,
             form,
             size: files.get(&name.snapshot(form)).copied().flatten(),
-            history: history.map_or(0, |(history, _)| history),
-            revision: history.map(|(_, revision)| revision),
-            remnant: history.map(|_| Remnant::Snapshot),
+            timeline: timeline.map_or(0, |(timeline, _)| timeline),
+            revision: timeline.map(|(_, revision)| revision),
+            remnant: timeline.map(|_| Remnant::Snapshot),
             problem: Some(problem),
             ..Self::default()
         }
@@ -349,10 +349,10 @@ impl Location {
         Ok(self.sha256(&backup.file(), record.file_size())? == record.file_sha256())
     }
 
-    /// Writes the number of its history and its predecessor into the JSON file of a backup.
-    pub fn record_history(&self, backup: &Backup) -> Result<()> {
+    /// Writes the number of its timeline and its predecessor into the JSON file of a backup.
+    pub fn record_timeline(&self, backup: &Backup) -> Result<()> {
         let mut record = self.read_record(backup.name)?.map_err(Error::failed)?;
-        (record.history, record.predecessor) = (backup.history, backup.known_predecessor());
+        (record.timeline, record.predecessor) = (backup.timeline, backup.known_predecessor());
         self.write_record(backup.name, &record)
     }
 

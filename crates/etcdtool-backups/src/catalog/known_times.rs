@@ -15,8 +15,8 @@ use crate::Address;
 pub struct KnownTime {
     pub name: BackupName,
     pub revision: i64,
-    /// The history number, which grows with each restore.
-    history: u32,
+    /// The timeline number, which grows with each restore.
+    timeline: u32,
     position: Position,
     /// The snapshot's address; `None` if it was piped to another program.
     pub snapshot: Option<Address>,
@@ -87,7 +87,7 @@ impl KnownTimes {
             Some(KnownTime {
                 name: backup.name,
                 revision: backup.revision?,
-                history: backup.history,
+                timeline: backup.timeline,
                 position: backup.position(),
                 snapshot: (!backup.is_piped).then(|| location.address_of(&backup.file())),
             })
@@ -96,7 +96,7 @@ impl KnownTimes {
         // Drop a backup whose revision is below the previous one's: of two concurrent jobs, the
         // later name can have the older state.
         times.dedup_by(|later, earlier| {
-            later.history == earlier.history && later.revision < earlier.revision
+            later.timeline == earlier.timeline && later.revision < earlier.revision
         });
         Self(times)
     }
@@ -105,9 +105,9 @@ impl KnownTimes {
         &self.0
     }
 
-    /// The number of the cluster's present history.
-    pub(super) fn history(&self) -> Option<u32> {
-        self.0.last().map(|newest| newest.history)
+    /// The number of the cluster's present timeline.
+    pub(super) fn timeline(&self) -> Option<u32> {
+        self.0.last().map(|newest| newest.timeline)
     }
 
     /// The last backup up to a Unix time, or the newest one.
@@ -122,40 +122,40 @@ impl KnownTimes {
     /// other changes. `now` is the cluster's current position, if known.
     pub fn is_before_restore(&self, backup: &KnownTime, now: Option<&Position>) -> bool {
         self.0.last().is_some_and(|newest| {
-            newest.history != backup.history
+            newest.timeline != backup.timeline
                 || now.is_some_and(|now| now.has_left(&newest.position))
         })
     }
 
-    /// The backups up to a Unix second. `history` limits them too, because the next history can
+    /// The backups up to a Unix second. `timeline` also limits them, as the next timeline can
     /// begin in the same second.
     #[must_use]
-    pub fn until(&self, second: i64, history: Option<u32>) -> Self {
+    pub fn until(&self, second: i64, timeline: Option<u32>) -> Self {
         let times = self.0.iter().filter(|it| {
-            it.name.is_until(Some(second)) && history.is_none_or(|last| it.history <= last)
+            it.name.is_until(Some(second)) && timeline.is_none_or(|last| it.timeline <= last)
         });
         Self(times.cloned().collect())
     }
 
-    /// The Unix second of the last backup in the same history as `backup`.
+    /// The Unix second of the last backup in the same timeline as `backup`.
     pub fn end_of(&self, backup: &KnownTime) -> Option<i64> {
-        let last = self.0.iter().rfind(|it| it.history == backup.history)?;
+        let last = self.0.iter().rfind(|it| it.timeline == backup.timeline)?;
         Some(last.name.time.as_second())
     }
 
-    /// The first backup of the history before the present one.
+    /// The first backup of the timeline before the present one.
     pub fn start_of_previous(&self) -> Option<BackupName> {
         let previous = self.last_before(None)?.last_before_restore()?;
-        let first = self.0.iter().find(|it| it.history == previous.history)?;
+        let first = self.0.iter().find(|it| it.timeline == previous.timeline)?;
         Some(first.name)
     }
 
-    /// For each history, the first snapshot at or after `revision`. It contains that revision
+    /// For each timeline, the first snapshot at or after `revision`. It contains that revision
     /// unless it was compacted.
     pub fn reaching(&self, revision: i64) -> Vec<&KnownTime> {
         let mut found: Vec<_> =
             self.0.iter().filter(|it| it.revision >= revision && it.snapshot.is_some()).collect();
-        found.dedup_by_key(|it| it.history);
+        found.dedup_by_key(|it| it.timeline);
         found
     }
 
@@ -183,7 +183,7 @@ impl<'a> Choice<'a> {
 
     /// The last backup before a restore that precedes the chosen one.
     pub fn last_before_restore(&self) -> Option<&'a KnownTime> {
-        self.earlier.iter().rfind(|it| it.history < self.chosen.history)
+        self.earlier.iter().rfind(|it| it.timeline < self.chosen.timeline)
     }
 }
 

@@ -1,5 +1,5 @@
 //! Short hashes of the last writes in a snapshot. If a later snapshot has a different write at one
-//! of these revisions, it belongs to another history, even if no counter has decreased, as after
+//! of these revisions, it belongs to another timeline, even if no counter has decreased, as after
 //! the rollback of a restore.
 
 use etcd_files::{Record, Revision};
@@ -14,7 +14,7 @@ const REVISIONS: usize = 64;
 const WRITES: usize = 8;
 /// The placeholder for a write that is not in the snapshot.
 const ABSENT: &str = "--";
-/// The number of equal hashes that show the same history. A single hash has only 8 bits, so it can
+/// The number of equal hashes that show the same timeline. A single hash has only 8 bits, so it can
 /// be equal by chance.
 const MIN_MATCHES: usize = 2;
 
@@ -85,7 +85,7 @@ impl LastWrites {
     }
 
     /// Whether both samples have several identical writes after `revision`. Hashes without the
-    /// value do not count, because a client can write the same keys in another history.
+    /// value do not count, because a client can write the same keys in another timeline.
     pub(crate) fn shares_writes_after(&self, revision: i64, other: &Self) -> bool {
         let others = Vec::from_iter(other.first_writes());
         let shared = self.first_writes().filter(|it| it.0 > revision && others.contains(it));
@@ -93,14 +93,14 @@ impl LastWrites {
     }
 
     /// Whether the two have different writes under one revision, which proves that they have
-    /// different histories.
+    /// different timelines.
     pub(crate) fn contradicts(&self, other: &Self) -> bool {
         let others = Vec::from_iter(other.first_writes());
         self.first_writes().any(|own| others.iter().any(|it| it.0 == own.0 && it.1 != own.1))
     }
 
     /// The revisions whose first write is hashed with its value, each with that hash. Known updates
-    /// are left out, because a heartbeat can be the same in two histories.
+    /// are left out, because a heartbeat can be the same in two timelines.
     fn first_writes(&self) -> impl Iterator<Item = (i64, &str)> {
         let words = self.short_hashes.split(' ').take(REVISIONS).enumerate();
         words.filter(|(age, _)| self.updates & (1 << age) == 0).filter_map(|(age, word)| {
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn only_several_writes_with_values_after_the_restore_show_the_same_history() {
+    fn only_several_writes_with_values_after_the_restore_show_the_same_timeline() {
         let all = [(90, "a", "1"), (99, "b", "1"), (100, "c", "1")];
         let saved = writes(&all);
         assert!(saved.shares_writes_after(98, &writes(&all[1..])));
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn heartbeats_do_not_show_the_same_history() {
+    fn heartbeats_do_not_show_the_same_timeline() {
         for (version, is_evidence) in [(1, true), (7, false)] {
             let own = LastWrites::up_to(100, true);
             let mut samples = Samples { earlier: Some(own.emptied()), own };

@@ -18,7 +18,7 @@ use crate::snapshot::open::{Content, check_size};
 use crate::store::{Bucket, Upload};
 use crate::{Address, Storage};
 
-/// The prefix of the label that identifies snapshots uploaded by `backup create`; the history and
+/// The prefix of the label that identifies snapshots uploaded by `backup create`; the timeline and
 /// the revision follow it. The file name is no proof, because `snapshot save` and the command of
 /// `--pipe` can use the same name.
 const LABEL: &str = "backup-";
@@ -131,15 +131,15 @@ impl Location {
         }
     }
 
-    /// The history and the revision of a snapshot that [`Location::create`] has uploaded; none for
+    /// The timeline and the revision of a snapshot that [`Location::create`] has uploaded; none for
     /// any other file.
-    pub(super) fn uploaded_history(&self, file: &str) -> Option<(u32, i64)> {
+    pub(super) fn uploaded_timeline(&self, file: &str) -> Option<(u32, i64)> {
         let Self::Bucket(bucket) = self else {
             return None;
         };
         let label = bucket.join(file).label().ok()??;
-        let (history, revision) = label.strip_prefix(LABEL)?.split_once('-')?;
-        Some((history.parse().ok()?, revision.parse().ok()?))
+        let (timeline, revision) = label.strip_prefix(LABEL)?.split_once('-')?;
+        Some((timeline.parse().ok()?, revision.parse().ok()?))
     }
 
     /// The content of a small file.
@@ -218,14 +218,14 @@ impl Location {
 
     /// Starts writing a backup's snapshot. In a bucket, the upload does not overwrite an existing
     /// object.
-    pub async fn create(&self, file: &str, history: u32, revision: i64) -> Result<Destination> {
+    pub async fn create(&self, file: &str, timeline: u32, revision: i64) -> Result<Destination> {
         Ok(match self {
             Self::Directory(directory) => {
                 Destination::Local(Target::File(Draft::beside(&directory.join(file))?))
             }
             Self::Bucket(bucket) => {
                 let object = bucket.join(file);
-                let label = format!("{LABEL}{history}-{revision}");
+                let label = format!("{LABEL}{timeline}-{revision}");
                 let upload = Upload::start_with_label(&object, false, &label).await?;
                 Destination::Object(Box::new(upload))
             }

@@ -3,7 +3,6 @@
 
 mod backup;
 mod choice;
-mod histories;
 mod known_times;
 mod last_writes;
 mod location;
@@ -11,6 +10,7 @@ mod name;
 mod prune;
 mod record;
 mod retention;
+mod timelines;
 mod verification;
 
 use std::collections::BTreeSet;
@@ -19,8 +19,6 @@ use std::thread;
 
 pub use self::backup::Backup;
 use self::backup::NO_RECORD;
-use self::histories::number_histories;
-pub(crate) use self::histories::number_histories_with;
 pub use self::known_times::{ClusterSpan, KnownTime, KnownTimes, cluster_at};
 pub use self::last_writes::{LastWrites, Samples};
 pub use self::location::{Files, Location};
@@ -28,6 +26,8 @@ pub use self::name::BackupName;
 pub use self::prune::{PrunePlan, PruneStep};
 pub use self::record::{BackupRecord, Predecessor, RaftPosition};
 pub use self::retention::{Kept, RetentionPolicy};
+use self::timelines::number_timelines;
+pub(crate) use self::timelines::number_timelines_with;
 pub use self::verification::Verdict;
 use etcdtool_client::Result;
 
@@ -109,7 +109,7 @@ impl Catalog {
 
     pub fn new(location: &Location, mut backups: Vec<Backup>, files: Files) -> Self {
         backups.sort_by_key(|backup| backup.name);
-        number_histories(&mut backups);
+        number_timelines(&mut backups);
         Self { location: location.clone(), backups, files }
     }
 
@@ -290,10 +290,10 @@ impl Catalog {
         last.filter(is_snapshot).collect()
     }
 
-    /// The snapshots that may belong to the cluster's current history: all except those whose JSON
+    /// The snapshots that may belong to the cluster's current timeline: all except those whose JSON
     /// file shows otherwise.
     pub fn snapshots(&self, cluster: u64, storage: &Storage) -> Snapshots {
-        let history = self.known_times(cluster).history();
+        let timeline = self.known_times(cluster).timeline();
         let mut found = Snapshots::default();
         let mut files = self.unlisted();
         let listed: Vec<_> = self.backups.iter().map(|it| (it, it.file())).collect();
@@ -301,7 +301,7 @@ impl Catalog {
             if backup.has_record && backup.name.cluster != cluster {
                 continue;
             }
-            if backup.has_record && history.is_some_and(|it| backup.history < it) {
+            if backup.has_record && timeline.is_some_and(|it| backup.timeline < it) {
                 found.before_restore += 1;
             } else if backup.damage.is_some() || backup.failure.is_some() {
                 found.unreadable.push(self.location.address_of(file));

@@ -6,7 +6,7 @@ use etcdtool_client::base::{Message, Suggestion, counted, message};
 use etcdtool_client::{Error, Result};
 
 use super::retention::{Kept, RetentionPolicy, UNCHECKED};
-use super::{Backup, BackupName, Catalog, Location, OVERLAP, number_histories_with};
+use super::{Backup, BackupName, Catalog, Location, OVERLAP, number_timelines_with};
 use crate::changes::{ChangeFile, ChangeListing, Changes};
 use crate::store::is_archived;
 
@@ -35,7 +35,7 @@ impl RetentionPolicy {
         listing: &ChangeListing,
     ) -> PruneStep {
         let mut backups = backups.to_vec();
-        listing.number_histories(&mut backups);
+        listing.number_timelines(&mut backups);
         // Verification also checks the pages of unchecked backups from earlier releases, which can
         // make more backups removable. So also plan as if all were checked.
         let as_checked = |backup: &Backup| Backup { checked: Some(0), ..backup.clone() };
@@ -49,7 +49,7 @@ impl RetentionPolicy {
         needed.extend(files.filter_map(|file| {
             let mut good = plan.kept().filter(|it| it.problem.is_none() && !it.is_piped);
             let next = good.find(|it| {
-                // Compare the times as well, because an earlier history reuses the same revisions.
+                // Compare the times as well, because an earlier timeline reuses the same revisions.
                 let is_later = it.name.time.as_second() + OVERLAP >= file.until / 1000;
                 it.name.cluster == file.cluster && is_later && it.revision >= Some(file.last)
             });
@@ -77,7 +77,7 @@ impl RetentionPolicy {
             return Err(Error::failed(message).hint(message!("run `{}` to see the problem", list)));
         }
         let mut backups = catalog.backups().to_vec();
-        listing.number_histories(&mut backups);
+        listing.number_timelines(&mut backups);
         let mut plan = self.with_changes(self.apply(backups), listing);
         // Always keep the new backup, because it is not the newest by name if the clock was set
         // back.
@@ -110,15 +110,15 @@ fn confirm_new_neighbours(backups: &mut [Kept]) {
         backups.iter_mut().filter(|it| !it.reasons.is_empty()).map(|it| &mut it.backup).collect();
     let mut last = HashMap::new();
     let mut predecessors = BTreeMap::new();
-    for backup in kept.iter().filter(|it| it.shows_history()) {
-        let previous = last.insert((backup.name.cluster, backup.history), backup.name);
+    for backup in kept.iter().filter(|it| it.shows_timeline()) {
+        let previous = last.insert((backup.name.cluster, backup.timeline), backup.name);
         predecessors.extend(previous.map(|previous| (backup.name, previous)));
     }
     let mut after: Vec<_> = kept
         .iter()
-        .map(|backup| Backup { recorded_history: backup.history, ..Backup::clone(backup) })
+        .map(|backup| Backup { recorded_timeline: backup.timeline, ..Backup::clone(backup) })
         .collect();
-    number_histories_with(&mut after, |name| predecessors.get(&name).copied());
+    number_timelines_with(&mut after, |name| predecessors.get(&name).copied());
     for (backup, after) in kept.into_iter().zip(after) {
         backup.confirmed_predecessor = after.confirmed_predecessor;
     }
@@ -167,14 +167,14 @@ impl PrunePlan {
         }
     }
 
-    /// The kept backups whose JSON files must first record their history: the removed files may be
+    /// The kept backups whose JSON files must first record their timeline: the removed files may be
     /// the only ones that show a restore of the cluster, or that rule one out.
     pub fn unrecorded(&self) -> impl Iterator<Item = &Backup> {
         let removes_files = self.removed().next().is_some() || !self.changes.is_empty();
         self.kept().filter(move |backup| {
-            let is_writable = backup.has_record && backup.shows_history();
-            let has_news =
-                backup.history != backup.recorded_history || backup.confirmed_predecessor.is_some();
+            let is_writable = backup.has_record && backup.shows_timeline();
+            let has_news = backup.timeline != backup.recorded_timeline
+                || backup.confirmed_predecessor.is_some();
             removes_files && is_writable && has_news
         })
     }

@@ -42,9 +42,9 @@ pub struct BackupRecord {
     /// The file of a compressed or encrypted snapshot; absent for others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     stored: Option<StoredFile>,
-    /// Number of the cluster's history: it grows by one with each restore that was noticed.
-    #[serde(default)]
-    pub history: u32,
+    /// Number of the cluster's timeline: it grows by one with each restore that was noticed.
+    #[serde(default, rename = "history")]
+    pub timeline: u32,
     /// True if `history` comes from a comparison with the previous backup, or if there was none;
     /// absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -57,7 +57,7 @@ pub struct BackupRecord {
     /// releases omit it.
     #[serde(default)]
     pub last_writes: Option<LastWrites>,
-    /// The backup that this one continues; null for the first backup of a history, and in files of
+    /// The backup that this one continues; null for the first backup of a timeline, and in files of
     /// version 1.0.0.
     #[serde(default)]
     pub predecessor: Option<Predecessor>,
@@ -88,19 +88,20 @@ struct StoredFile {
     recipients: Vec<String>,
 }
 
-/// The previous backup of the same history.
+/// The previous backup of the same timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
 pub struct Predecessor {
     /// Name of the previous backup.
     pub(crate) name: String,
-    /// Revision of the first backup of this history. No other history has the writes after it.
-    pub(crate) history_start: i64,
-    /// Whether both backups are proven to share a history, by equal writes after `history_start` or
-    /// by files between them.
+    /// Revision of the first backup of this timeline. No other timeline has the writes after it.
+    #[serde(rename = "history_start")]
+    pub(crate) timeline_start: i64,
+    /// Whether both backups are proven to share a timeline, by equal writes after `history_start`
+    /// or by files between them.
     pub(crate) is_confirmed: bool,
 }
 
-/// Numbers that never fall within one history of a cluster.
+/// Numbers that never fall within one timeline of a cluster.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Serialize, JsonSchema)]
 pub struct RaftPosition {
     /// The raft term.
@@ -160,7 +161,7 @@ impl BackupRecord {
             sha256: to_hex(&fetched.sha256),
             piped: false,
             stored: None,
-            history: 0,
+            timeline: 0,
             compared: false,
             raft: None,
             last_writes: None,

@@ -34,7 +34,7 @@ enum Content {
 /// The truth about the objects with one name.
 #[derive(Clone, Debug)]
 struct Objects {
-    history: u32,
+    timeline: u32,
     revision: i64,
     snapshot: Option<Content>,
     /// The time of its last write, too.
@@ -69,7 +69,7 @@ struct World<'a> {
     rng: &'a mut Rng,
     policy: RetentionPolicy,
     now: i64,
-    history: u32,
+    timeline: u32,
     revision: i64,
     bucket: BTreeMap<BackupName, Objects>,
     /// The jobs that have uploaded their snapshot, and are about to write this JSON file.
@@ -93,8 +93,9 @@ impl World<'_> {
                 return Backup::unread(name, &files, refusal("AccessDenied"));
             }
             let Some((record, _)) = objects.record.clone() else {
-                let history = (!objects.is_foreign).then_some((objects.history, objects.revision));
-                return Backup::without_record(name, &files, NO_RECORD.to_owned(), history);
+                let timeline =
+                    (!objects.is_foreign).then_some((objects.timeline, objects.revision));
+                return Backup::without_record(name, &files, NO_RECORD.to_owned(), timeline);
             };
             let end = match files.get(&name.snapshot(Form::PLAIN)) {
                 None => Ok(Found::Missing),
@@ -118,7 +119,7 @@ impl World<'_> {
     fn upload(&mut self, snapshot: Option<Content>, is_foreign: bool) -> BackupName {
         let name = BackupName { time: Timestamp::from_second(self.now).unwrap(), cluster: 1 };
         let objects = Objects {
-            history: self.history,
+            timeline: self.timeline,
             revision: self.revision,
             snapshot,
             record: None,
@@ -142,7 +143,7 @@ impl World<'_> {
         };
         let name = self.upload(snapshot, false);
         let mut record = BackupRecord::new(name, "a:2379", "3.6.0", self.revision, &FETCHED);
-        (record.history, record.compared) = (self.history, true);
+        (record.timeline, record.compared) = (self.timeline, true);
         match self.rng.u8(..10) {
             // The job is killed, or the confirmation does not arrive.
             0 => {}
@@ -188,12 +189,12 @@ impl World<'_> {
         self.run(&plan, &catalog, None);
     }
 
-    /// The times of the later backups of its history that look good.
+    /// The times of the later backups of its timeline that look good.
     fn successors(&self, name: BackupName) -> Vec<i64> {
-        let history = self.bucket[&name].history;
+        let timeline = self.bucket[&name].timeline;
         self.bucket
             .iter()
-            .filter(|(other, it)| **other > name && it.history == history && it.looks_good())
+            .filter(|(other, it)| **other > name && it.timeline == timeline && it.looks_good())
             .map(|(other, _)| other.time.as_second())
             .collect()
     }
@@ -224,7 +225,7 @@ impl World<'_> {
                 );
                 assert!(!self.running.contains_key(&name), "{name} of a running job is removed");
                 let has_successor = later.any(|(other, it)| {
-                    it.history == objects.history && !removed.contains(other) && is_proven(it)
+                    it.timeline == objects.timeline && !removed.contains(other) && is_proven(it)
                 });
                 assert!(has_successor, "{name} is removed without a confirmed successor");
                 // Only good backups displace a good one.
@@ -297,7 +298,7 @@ impl World<'_> {
             10..13 => self.bucket.values_mut().for_each(|it| it.is_denied = false),
             13 => drop(self.upload(Some(Content::Intact), true)),
             // A restore of the cluster.
-            14 => (self.history, self.revision) = (self.history + 1, 1),
+            14 => (self.timeline, self.revision) = (self.timeline + 1, 1),
             // A person deletes what the warnings name.
             15..17 => self.bucket.retain(|_, it| !it.is_damaged() && !it.is_foreign),
             _ => self.start_job(),
@@ -321,7 +322,7 @@ fn retention_keeps_confirmed_backups_reports_losses_and_removes_leftovers() {
             rng,
             policy,
             now: START,
-            history: 0,
+            timeline: 0,
             revision: 1,
             bucket: BTreeMap::new(),
             running: BTreeMap::new(),

@@ -5,7 +5,7 @@ use etcdtool_client::base::error::Kind;
 
 use super::*;
 
-/// Each word is `HOUR:CLUSTER:REVISION:HISTORY`, perhaps with `:bad`, `:unread`, `:refused`,
+/// Each word is `HOUR:CLUSTER:REVISION:TIMELINE`, perhaps with `:bad`, `:unread`, `:refused`,
 /// `:piped` or `:bare`, which has no JSON file.
 fn catalog(backups: &str) -> Catalog {
     let backup = |word: &str| {
@@ -16,8 +16,8 @@ fn catalog(backups: &str) -> Catalog {
             is_piped: kind == Some("piped"),
             has_record: kind != Some("bare"),
             revision: fields[2].parse().ok(),
-            history: fields[3].parse().unwrap(),
-            recorded_history: fields[3].parse().unwrap(),
+            timeline: fields[3].parse().unwrap(),
+            recorded_timeline: fields[3].parse().unwrap(),
             problem: matches!(kind, Some("bad" | "bare" | "unread" | "refused"))
                 .then(|| "damaged".to_owned()),
             failure: match kind {
@@ -124,9 +124,9 @@ fn refused_cluster_is_ignored_only_by_a_restore_of_its_successor() {
 #[test]
 fn restore_counts_once_if_its_first_backup_has_a_problem() {
     let mut backups = catalog("01:a:10:0 02:a:1:1:bad 03:a:2:1").backups;
-    number_histories(&mut backups);
-    let histories = backups.iter().map(|it| it.history);
-    assert_eq!(Vec::from_iter(histories), [0, 1, 1]);
+    number_timelines(&mut backups);
+    let timelines = backups.iter().map(|it| it.timeline);
+    assert_eq!(Vec::from_iter(timelines), [0, 1, 1]);
 }
 
 #[test]
@@ -139,9 +139,9 @@ fn revision_of_a_backup_with_a_problem_shows_an_unrecorded_restore() {
         ("01:a:10:0 02:a:20:0:bare 03:a:15:0", [0, 0, 0]),
     ] {
         let mut numbered = catalog(backups).backups;
-        number_histories(&mut numbered);
-        let histories = numbered.iter().map(|it| it.history);
-        assert_eq!(Vec::from_iter(histories), expected, "{backups}");
+        number_timelines(&mut numbered);
+        let timelines = numbered.iter().map(|it| it.timeline);
+        assert_eq!(Vec::from_iter(timelines), expected, "{backups}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The saved changes of one history of a cluster, with their times.
+//! The saved changes of one timeline of a cluster, with their times.
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -28,7 +28,7 @@ impl Receipt {
     }
 }
 
-/// The change files of one history: a file and its predecessors, back to a restore.
+/// The change files of one timeline: a file and its predecessors, back to a restore.
 #[derive(Clone)]
 pub struct Lineage {
     pub(super) folder: ChangeFolder,
@@ -36,8 +36,8 @@ pub struct Lineage {
     pub(super) files: Vec<ChangeFile>,
     /// The snapshots that the files continue, with their revisions.
     pub(super) snapshots: Vec<(i64, Address)>,
-    /// The history number of the last snapshot.
-    pub history: Option<u32>,
+    /// The timeline number of the last snapshot.
+    pub timeline: Option<u32>,
     /// The last file before `files`, and whether the names show a restore after it.
     pub(super) left_out: Option<(ChangeFile, bool)>,
     /// The files up to this revision are not read.
@@ -74,7 +74,7 @@ fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
 
 impl Lineage {
     /// Warns about gaps and unverified links after revision `after`. Unless `has_start` is set,
-    /// also warns about the files that were left out before this history.
+    /// also warns about the files that were left out before this timeline.
     pub fn warn(&self, after: i64, has_start: bool, reporter: &Reporter) {
         if let Some((file, is_restored)) = self.left_out.filter(|_| !has_start) {
             let verb = if is_restored { "was" } else { "may have been" };
@@ -110,7 +110,7 @@ impl Lineage {
     /// The Unix second of the last file before a restore that precedes these files.
     pub fn restored_after(&self) -> Option<i64> {
         let (file, _) = self.left_out.filter(|(_, is_restored)| *is_restored)?;
-        // Subtract a second, because the new history's first snapshot can be from the same second.
+        // Subtract a second, because the new timeline's first snapshot can be from the same second.
         Some(file.until / 1000 - 1)
     }
 

@@ -24,12 +24,12 @@ impl ChangeListing {
     }
 
     /// Lists only the files needed for the state at Unix second `at`, because a store takes about a
-    /// second per 10,000 names. Falls back to a full listing unless the location has one history
+    /// second per 10,000 names. Falls back to a full listing unless the location has one timeline
     /// and the nearby files form a single chain that reaches `at`.
     pub fn around(catalog: &Catalog, at: i64) -> Result<Self> {
-        let histories = catalog.backups().iter().map(|it| (it.name.cluster, it.history));
-        let histories = Vec::from_iter(BTreeSet::from_iter(histories));
-        let (&[(cluster, _)], Some(starts)) = (&*histories, starts_around(catalog, at)) else {
+        let timelines = catalog.backups().iter().map(|it| (it.name.cluster, it.timeline));
+        let timelines = Vec::from_iter(BTreeSet::from_iter(timelines));
+        let (&[(cluster, _)], Some(starts)) = (&*timelines, starts_around(catalog, at)) else {
             return Self::of(catalog);
         };
         let mut listing = Self::read(ChangeFolder::of(catalog.location()), false)?;

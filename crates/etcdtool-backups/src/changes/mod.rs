@@ -1,9 +1,9 @@
 //! The files of `backup follow`: changes of keys that continue snapshots. docs/formats.md describes
 //! the format.
 //!
-//! Revisions and IDs do not identify a history, since a restored cluster reuses them. So each file
+//! Revisions and IDs do not identify a timeline, since a restored cluster reuses them. So each file
 //! names the file before it, and some files name a snapshot. A follower writes such a link only
-//! after it has verified that the history is the same, and readers combine only linked files. Each
+//! after it has verified that the timeline is the same, and readers combine only linked files. Each
 //! follower writes its own branch.
 
 mod build;
@@ -11,7 +11,6 @@ mod content;
 mod damage;
 mod folder;
 pub mod follow;
-mod histories;
 mod lineage;
 mod listing;
 mod name;
@@ -24,6 +23,7 @@ mod route;
 #[cfg(test)]
 mod simulation;
 mod status;
+mod timelines;
 
 use std::collections::{HashMap, HashSet};
 
@@ -32,7 +32,7 @@ pub use self::content::Content;
 pub use self::folder::ChangeFolder;
 pub use self::lineage::{Lineage, Receipt, SavedEvents};
 pub use self::name::ChangeFile;
-pub use self::numbering::NextHistory;
+pub use self::numbering::NextTimeline;
 pub use self::overview::Selection;
 pub use self::restore::ChosenBackup;
 pub use self::route::{Route, Target};
@@ -280,12 +280,12 @@ impl Changes {
             && !self.backups.iter().any(is_unread)
     }
 
-    /// The number of the cluster's history when a file was written.
-    fn history_of(&self, node: &Node) -> Option<u32> {
+    /// The number of the cluster's timeline when a file was written.
+    fn timeline_of(&self, node: &Node) -> Option<u32> {
         let is_earlier = |it: &Backup| it.name.time.as_millisecond() <= node.time;
         let earlier = self.backups.get(..self.backups.partition_point(is_earlier))?;
         let last = earlier.iter().rfind(|it| it.has_record);
-        last.map(|it| it.history)
+        last.map(|it| it.timeline)
     }
 }
 

@@ -27,16 +27,16 @@ pub struct ChangeFile {
     /// file, which has no revisions.
     pub after: i64,
     pub last: i64,
-    /// The `id` of the file before it; 0 at the start of a history.
+    /// The `id` of the file before it; 0 at the start of a timeline.
     pub parent: u64,
     /// The start of the SHA-256 of the stored bytes.
     pub id: u64,
     /// A short hash of the events of revision `last`; 0 if they are unknown.
     pub fingerprint: u32,
     /// A lower bound of (raft index - revision). That difference never decreases within one
-    /// history, so a drop reveals a restore.
+    /// timeline, so a drop reveals a restore.
     pub surplus: i64,
-    /// A snapshot of the same history that was complete before `until`.
+    /// A snapshot of the same timeline that was complete before `until`.
     pub snapshot: Option<BackupName>,
     /// The auth marker, a number that changes whenever users or roles change: the snapshot's if the
     /// file names one, otherwise the cluster's. 0 if unknown.
@@ -62,8 +62,8 @@ impl ChangeFile {
         }
     }
 
-    /// The position at which a history's first file begins. The follower has verified no link to an
-    /// earlier file, so the lower bound of the surplus can also serve as the upper bound.
+    /// The position at which a timeline's first file begins. The follower has verified no link to
+    /// an earlier file, so the lower bound of the surplus can also serve as the upper bound.
     pub(super) fn start(&self) -> Position {
         Position { revision: self.after, max_surplus: Some(self.surplus), ..self.position() }
     }

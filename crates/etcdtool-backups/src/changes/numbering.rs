@@ -5,18 +5,18 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use etcdtool_client::cluster::{Break, Continuity, Position};
 
 use super::{ChangeFile, ChangeListing, Changes};
-use crate::catalog::{Backup, BackupName, Catalog, LastWrites, Predecessor, number_histories_with};
+use crate::catalog::{Backup, BackupName, Catalog, LastWrites, Predecessor, number_timelines_with};
 
 const QUESTION: &str = "was the cluster restored or started empty";
 const CONSEQUENCE: &str = "Earlier backups are kept as if they belonged to another cluster";
 
-/// The history to which a new backup belongs.
+/// The timeline to which a new backup belongs.
 #[derive(Debug, PartialEq, Eq)]
-pub struct NextHistory {
+pub struct NextTimeline {
     pub number: u32,
-    /// Set if the history is a new one.
+    /// Set if the timeline is a new one.
     pub warning: Option<String>,
-    /// None if the history is a new one.
+    /// None if the timeline is a new one.
     pub predecessor: Option<Predecessor>,
 }
 
@@ -26,32 +26,32 @@ impl Catalog {
         self.backups().iter().rfind(|it| is_known(it))
     }
 
-    /// The newest recorded sample of last writes in the current history, and the backup that has
+    /// The newest recorded sample of last writes in the current timeline, and the backup that has
     /// it.
     pub fn last_writes(&self) -> Option<(BackupName, &LastWrites)> {
-        let history = self.last_known()?.history;
+        let timeline = self.last_known()?.timeline;
         let mut backups = self
             .backups()
             .iter()
             .rev()
-            .filter(|backup| is_known(backup) && backup.history == history);
+            .filter(|backup| is_known(backup) && backup.timeline == timeline);
         backups.find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
     }
 
-    /// Decides whether a new backup continues the current history or starts a new one. The catalog
+    /// Decides whether a new backup continues the current timeline or starts a new one. The catalog
     /// must hold one cluster's recent backups, and both it and `changes` must have been read before
     /// `now`. `writes` is the new snapshot's sample of the revisions in [`Catalog::last_writes`].
-    pub fn next_history(
+    pub fn next_timeline(
         &self,
         changes: Option<&Changes>,
         now: &Position,
         writes: Option<&LastWrites>,
-    ) -> NextHistory {
+    ) -> NextTimeline {
         let last = self.last_known();
-        let number = last.map_or(0, |it| it.history);
+        let number = last.map_or(0, |it| it.timeline);
         let revision = now.revision;
         let mut known =
-            self.backups().iter().rev().filter(|it| is_known(it) && it.history == number);
+            self.backups().iter().rev().filter(|it| is_known(it) && it.timeline == number);
         let by_backups = known.find_map(|backup| {
             let name = backup.name;
             let continuity = now.continues(&backup.position());
@@ -89,18 +89,18 @@ impl Catalog {
             ))
         };
         let warning = by_backups.or_else(by_changes).or_else(by_keys);
-        let continued = last.filter(|last| warning.is_none() && last.shows_history());
-        NextHistory {
+        let continued = last.filter(|last| warning.is_none() && last.shows_timeline());
+        NextTimeline {
             number: number.saturating_add(warning.is_some().into()),
             predecessor: continued.and_then(|last| as_predecessor(last, writes)),
             warning,
         }
     }
 
-    /// Renumbers the histories to include the restores that only a follower has detected.
+    /// Renumbers the timelines to include the restores that only a follower has detected.
     #[must_use]
     pub fn with_restores_in(mut self, listing: &ChangeListing) -> Self {
-        listing.number_histories(self.backups_mut());
+        listing.number_timelines(self.backups_mut());
         self
     }
 }
@@ -110,21 +110,21 @@ fn is_known(backup: &Backup) -> bool {
 }
 
 /// What a new backup records about the `last` one, which it continues. `writes` are as in
-/// [`Catalog::next_history`].
+/// [`Catalog::next_timeline`].
 fn as_predecessor(last: &Backup, writes: Option<&LastWrites>) -> Option<Predecessor> {
-    let recorded_start = last.predecessor.as_ref().map(|it| it.history_start);
-    let history_start = recorded_start.or(last.revision)?;
+    let recorded_start = last.predecessor.as_ref().map(|it| it.timeline_start);
+    let timeline_start = recorded_start.or(last.revision)?;
     let compared = last.last_writes.as_ref().zip(writes);
     Some(Predecessor {
         name: last.name.to_string(),
-        history_start,
+        timeline_start,
         is_confirmed: compared
-            .is_some_and(|(saved, new)| saved.shares_writes_after(history_start, new)),
+            .is_some_and(|(saved, new)| saved.shares_writes_after(timeline_start, new)),
     })
 }
 
 impl Changes {
-    /// The last position of each history that a follower has left.
+    /// The last position of each timeline that a follower has left.
     pub fn abandoned_positions(&self) -> Vec<Position> {
         let files: Vec<_> = self.nodes.iter().map(|node| node.file).collect();
         breaks(&files).map(|(last, _)| last.position()).collect()
@@ -141,19 +141,19 @@ impl Changes {
 }
 
 impl ChangeListing {
-    /// Corrects the history numbers using a follower's files: an unbroken chain of files rules out
+    /// Corrects the timeline numbers using a follower's files: an unbroken chain of files rules out
     /// a rollback, and a new chain shows a restore that no position shows. The backups are sorted
     /// by name.
-    pub(crate) fn number_histories(&self, backups: &mut [Backup]) {
+    pub(crate) fn number_timelines(&self, backups: &mut [Backup]) {
         let chained = self.chained_snapshots();
         if !chained.is_empty() {
-            number_histories_with(backups, |name| chained.get(&name).copied());
+            number_timelines_with(backups, |name| chained.get(&name).copied());
         }
         for cluster in BTreeSet::from_iter(backups.iter().map(|it| it.name.cluster)) {
             let files: Vec<_> =
                 self.files.iter().filter(|file| file.cluster == cluster).copied().collect();
             let own =
-                backups.iter_mut().filter(|it| it.name.cluster == cluster && it.shows_history());
+                backups.iter_mut().filter(|it| it.name.cluster == cluster && it.shows_timeline());
             let mut own = Vec::from_iter(own);
             for (last, first) in breaks(&files) {
                 separate(&mut own, last, first);
@@ -178,7 +178,7 @@ impl ChangeListing {
     }
 }
 
-/// The last file of each history and the first file of the next one, among the files of one
+/// The last file of each timeline and the first file of the next one, among the files of one
 /// cluster.
 fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFile)> {
     let parents = HashSet::<u64>::from_iter(files.iter().map(|file| file.parent));
@@ -190,9 +190,9 @@ fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFil
     })
 }
 
-/// Renumbers the backups so that those after `first`, the new history's first file, differ from
-/// those before `last`, the old history's last file. Backups in between could belong to either
-/// history, so they get their own number.
+/// Renumbers the backups so that those after `first`, the new timeline's first file, differ from
+/// those before `last`, the old timeline's last file. Backups in between could belong to either
+/// timeline, so they get their own number.
 fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) {
     let before = |second| backups.partition_point(|it| it.name.time.as_second() < second);
     let new = before(first.until / 1000);
@@ -202,10 +202,10 @@ fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) 
     // they could not verify a revision.
     let is_missed = old
         .zip(backups.get(new))
-        .is_some_and(|(old, new)| old.history == new.history && new.raft.is_some());
+        .is_some_and(|(old, new)| old.timeline == new.timeline && new.raft.is_some());
     for start in BTreeSet::from([unclear, new]).into_iter().filter(|_| is_missed) {
         for backup in backups.iter_mut().skip(start) {
-            backup.history = backup.history.saturating_add(1);
+            backup.timeline = backup.timeline.saturating_add(1);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! For a location with several histories, describes which one a command reads and how to select the
+//! For a location with several timelines, describes which one a command reads and how to select the
 //! others.
 
 use etcdtool_client::base::time::date_and_time;
@@ -6,10 +6,10 @@ use etcdtool_client::base::time::date_and_time;
 use super::{ChangeListing, Changes};
 use crate::catalog::{Backup, BackupName, Catalog};
 
-/// The number of other histories that are named.
+/// The number of other timelines that are named.
 const MAX_NAMED: usize = 5;
 
-/// The flags by which a command selects a history.
+/// The flags by which a command selects a timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
     /// `--at`.
@@ -20,13 +20,13 @@ pub enum Selection {
     Restore,
 }
 
-/// The first and the last good backup of a history.
+/// The first and the last good backup of a timeline.
 type Span<'a> = (&'a Backup, &'a Backup);
 
 impl Catalog {
-    /// Describes the history that is read and how to select the others; empty if there is no other.
-    /// `read` is a backup of the history that is read, if it has one.
-    pub fn describe_histories(
+    /// Describes the timeline that is read and how to select the others; empty if there is no
+    /// other. `read` is a backup of the timeline that is read, if it has one.
+    pub fn describe_timelines(
         &self,
         listing: &ChangeListing,
         read: Option<BackupName>,
@@ -34,7 +34,7 @@ impl Catalog {
     ) -> Vec<String> {
         let mut spans = Vec::<Span<'_>>::new();
         for backup in self.backups().iter().filter(|it| it.problem.is_none()) {
-            let key = |it: &Backup| (it.name.cluster, it.history);
+            let key = |it: &Backup| (it.name.cluster, it.timeline);
             match spans.iter_mut().find(|(first, _)| key(first) == key(backup)) {
                 Some((_, last)) => *last = backup,
                 None => spans.push((backup, backup)),

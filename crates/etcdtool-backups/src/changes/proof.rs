@@ -185,7 +185,7 @@ impl Changes {
     }
 
     /// The file before the missing parent of a node. Retention removes only the oldest files of a
-    /// history, so an earlier file without a successor shows a loss.
+    /// timeline, so an earlier file without a successor shows a loss.
     pub(super) fn before_loss(&self, node: &Node) -> Option<&Node> {
         if node.parent.is_some() || node.file.parent == 0 || self.future.contains(&node.file.parent)
         {
@@ -196,7 +196,7 @@ impl Changes {
             !parents.contains(index)
                 && it.time < node.time
                 && it.file.last <= node.file.after
-                && self.history_of(it) == self.history_of(node)
+                && self.timeline_of(it) == self.timeline_of(node)
         };
         Some(self.nodes.iter().enumerate().rfind(is_cut_off)?.1)
     }

@@ -55,7 +55,7 @@ impl<'a> ChosenBackup<'a> {
         warnings.extend(changes.loss().filter(|_| is_latest));
         let earlier = self.catalog.backups().iter().rfind(|it| {
             it.name.cluster == name.cluster
-                && it.history < self.backup.history
+                && it.timeline < self.backup.timeline
                 && it.has_revision_with_problem()
         });
         if let Some(earlier) =

@@ -23,7 +23,7 @@ impl Changes {
     /// Returns the change files to remove, and updates `plan` to keep the snapshots that the
     /// remaining files need.
     ///
-    /// By default, each history keeps the changes since its oldest kept snapshot. With a `limit`,
+    /// By default, each timeline keeps the changes since its oldest kept snapshot. With a `limit`,
     /// the changes in that time window are kept instead, plus the earlier ones back to the last
     /// snapshot before the window.
     pub fn retain(
@@ -70,7 +70,7 @@ impl Changes {
         let is_wanted = |index: usize, node: &Node| {
             let grace = if parents.contains(&index) { 0 } else { GRACE };
             let start = self
-                .history_of(node)
+                .timeline_of(node)
                 .and_then(|it| starts.get(&it))
                 .or(starts.values().min())
                 .copied();
@@ -110,14 +110,15 @@ impl Changes {
                 entry.reasons.push(reason.to_owned());
             }
         }
-        // Remove only the oldest files of a history, because readers would report a hole as a loss.
+        // Remove only the oldest files of a timeline, because readers would report a hole as a
+        // loss.
         let mut begun = HashSet::new();
         let old = self.nodes.iter().enumerate().filter(|(index, node)| {
-            let history = self.history_of(node);
+            let timeline = self.timeline_of(node);
             if kept.contains(index) {
-                begun.insert(history);
+                begun.insert(timeline);
             }
-            !begun.contains(&history)
+            !begun.contains(&timeline)
         });
         old.map(|(_, it)| it.file).collect()
     }
@@ -154,7 +155,7 @@ impl Changes {
         }
     }
 
-    /// For each history, the time from which its oldest kept snapshot can be continued.
+    /// For each timeline, the time from which its oldest kept snapshot can be continued.
     fn starts(&self, plan: &[&mut Kept]) -> HashMap<u32, i64> {
         let named = self.nodes.iter().filter_map(|it| Some((it.file.snapshot?, it.time)));
         let named = BTreeMap::from_iter(named);
@@ -163,15 +164,15 @@ impl Changes {
             if !reasons.is_empty() && backup.problem.is_none() && !backup.is_piped {
                 let time = named.get(&backup.name).copied();
                 starts
-                    .entry(backup.history)
+                    .entry(backup.timeline)
                     .or_insert(time.unwrap_or(backup.name.time.as_millisecond()));
             }
         }
-        // In a history without a good snapshot, the changes are the only copy of its last writes.
+        // In a timeline without a good snapshot, the changes are the only copy of its last writes.
         for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
             if !reasons.is_empty() && !backup.is_piped {
                 let time = backup.name.time.as_millisecond();
-                starts.entry(backup.history).or_insert(time);
+                starts.entry(backup.timeline).or_insert(time);
             }
         }
         starts

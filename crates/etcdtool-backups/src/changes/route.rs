@@ -25,7 +25,7 @@ pub struct Target {
     pub revision: Option<i64>,
     /// The database must have all changes after this revision, with their previous values.
     pub since: Option<i64>,
-    /// The ID of the last file, which selects among histories and followers.
+    /// The ID of the last file, which selects among timelines and followers.
     pub file: Option<u64>,
 }
 
@@ -161,14 +161,14 @@ impl Changes {
         })
     }
 
-    /// Finds the newest named snapshot in this or an earlier history, and the file with the highest
-    /// revision that continues it. Name order is not enough, because a follower's last file has
-    /// revisions from after its `until`.
-    fn furthest(&self, history: u32) -> Option<(usize, &Node, &Backup)> {
+    /// Finds the newest named snapshot in this or an earlier timeline, and the file with the
+    /// highest revision that continues it. Name order is not enough, because a follower's last file
+    /// has revisions from after its `until`.
+    fn furthest(&self, timeline: u32) -> Option<(usize, &Node, &Backup)> {
         let restorable = || {
             self.nodes.iter().enumerate().filter_map(|(index, node)| {
                 let base = self.node(node.base?)?;
-                let snapshot = self.snapshot_of(base).filter(|it| it.history <= history)?;
+                let snapshot = self.snapshot_of(base).filter(|it| it.timeline <= timeline)?;
                 Some((base, (index, node, snapshot)))
             })
         };
@@ -179,7 +179,7 @@ impl Changes {
         // filter by time.
         let is_set_back = since.time > since.file.until;
         let files = files.filter(|(_, node, snapshot)| {
-            snapshot.history == newest.history && (node.time >= since.time || is_set_back)
+            snapshot.timeline == newest.timeline && (node.time >= since.time || is_set_back)
         });
         files.max_by_key(|(_, node, _)| node.file.last)
     }
@@ -188,18 +188,18 @@ impl Changes {
     /// newer. A snapshot with the same revision counts as newer, because it can have newer users.
     fn newest_file(&self) -> Option<usize> {
         let (second, snapshot) = self.snapshots().next_back()?;
-        let (index, node, base) = self.furthest(snapshot.history)?;
+        let (index, node, base) = self.furthest(snapshot.timeline)?;
         let is_newer = second * 1000 > node.time || snapshot.revision >= Some(node.file.last);
         (!is_newer || snapshot.name == base.name).then_some(index)
     }
 
-    /// The last file of a snapshot's history; `None` if the snapshot has a higher revision than
+    /// The last file of a snapshot's timeline; `None` if the snapshot has a higher revision than
     /// that file.
     pub fn last_file_after(&self, snapshot: BackupName) -> Option<ChangeFile> {
         let snapshot = self.backups.iter().find(|it| it.name == snapshot)?;
-        let (_, node, base) = self.furthest(snapshot.history)?;
+        let (_, node, base) = self.furthest(snapshot.timeline)?;
         let is_after =
-            base.history == snapshot.history && Some(node.file.last) >= snapshot.revision;
+            base.timeline == snapshot.timeline && Some(node.file.last) >= snapshot.revision;
         is_after.then_some(node.file)
     }
 

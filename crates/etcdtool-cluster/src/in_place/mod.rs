@@ -100,7 +100,7 @@ impl InPlace {
             ));
         }
         // Refuse to reuse the cluster ID, because the member would rejoin the others with a
-        // different history.
+        // different timeline.
         let is_same = read_ids(wal_dir).is_some_and(|ids| ids.cluster == cluster.id());
         if !is_same || cluster.members().len() == 1 {
             return Ok(None);

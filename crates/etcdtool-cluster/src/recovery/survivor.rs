@@ -9,7 +9,7 @@ use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Hex digits per entry checksum: enough to distinguish histories, but too few to confirm a guessed
+/// Hex digits per entry checksum: enough to distinguish timelines, but too few to confirm a guessed
 /// secret.
 pub(super) const CHECKSUM_DIGITS: usize = 2;
 
@@ -106,7 +106,7 @@ impl Survivor {
         index <= self.commit_index || index <= self.last_index && term_at(self) == term_at(other)
     }
 
-    /// Whether the two members have conflicting histories. This can happen under one cluster ID
+    /// Whether the two members have conflicting timelines. This can happen under one cluster ID
     /// after `--force-new-cluster`, or after members without data have bootstrapped the cluster
     /// again.
     fn contradicts(&self, other: &Self) -> bool {

@@ -2,7 +2,7 @@
 //!
 //! A member that merely lags often has unverifiable writes: the cluster has overwritten and
 //! compacted them, or a transaction has failed. They cause only a warning if the newest puts look
-//! like part of the cluster's history. This is a heuristic that scripts depend on: a stricter rule
+//! like part of the cluster's timeline. This is a heuristic that scripts depend on: a stricter rule
 //! would stop them, and a looser one would move data that is protected today.
 
 use std::collections::HashSet;
@@ -16,7 +16,7 @@ use super::tail::{Change, Source, Tail};
 /// heartbeat with a constant value.
 const ENOUGH_MATCHES: usize = 16;
 
-/// Returns a reason to suspect that the cluster has a different history. `comparisons` must be
+/// Returns a reason to suspect that the cluster has a different timeline. `comparisons` must be
 /// ordered newest first.
 pub(super) fn find(tail: &Tail, comparisons: &[Comparison<'_>]) -> Option<String> {
     let stored = stored_puts(comparisons);

@@ -2,7 +2,7 @@
 //!
 //! The cluster has a write if the key has the written state at the write's revision or later. Each
 //! write must be verified separately: a match proves nothing about earlier writes, because two
-//! histories can repeat the same value. If some writes cannot be verified but none is provably
+//! timelines can repeat the same value. If some writes cannot be verified but none is provably
 //! lost, `suspicion.rs` decides whether to refuse or to warn.
 
 use etcdtool_client::base::printable;

@@ -90,9 +90,9 @@ impl Comparison<'_> {
         self.compare(self.open().await?, bulk).await
     }
 
-    /// Like `run`, but returns `None` if the source no longer continues the history of `known`. The
-    /// source may restart during the first read, so only a check after that read shows which
-    /// history the keys belong to.
+    /// Like `run`, but returns `None` if the source no longer continues the timeline of `known`.
+    /// The source may restart during the first read, so only a check after that read shows which
+    /// timeline the keys belong to.
     pub(super) async fn run_in(
         &self,
         known: &Position,

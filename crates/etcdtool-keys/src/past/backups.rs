@@ -18,7 +18,7 @@ pub const BEFORE_RESTORE: &str = "from before a restore of the cluster";
 /// How many clusters a message lists at most.
 const MAX_NAMED: usize = 3;
 
-/// `--backups`, with the flags that select one of its histories.
+/// `--backups`, with the flags that select one of its timelines.
 #[derive(Clone, Debug)]
 pub struct Backups {
     pub location: Address,
@@ -32,7 +32,7 @@ pub struct Backups {
 }
 
 impl Backups {
-    /// Whether `--last-file` selects a history. If so, the live cluster's changes are left out.
+    /// Whether `--last-file` selects a timeline. If so, the live cluster's changes are left out.
     pub fn has_end(&self) -> bool {
         self.file.is_some() || self.last.is_some()
     }
@@ -86,7 +86,7 @@ impl AllBackups {
     }
 
     /// Like `read`, but lists only the change files needed for the state at `at`, unless a flag
-    /// selects a history.
+    /// selects a timeline.
     pub(super) fn read_around(backups: &Backups, at: i64, access: &Access<'_>) -> Result<Self> {
         if backups.has_end() || backups.cluster.is_some() {
             return Self::read(backups, Some(at), access);
@@ -125,8 +125,8 @@ impl AllBackups {
         Ok(all.with_changes())
     }
 
-    /// If the location has several histories, reports which one the backup `read` belongs to.
-    pub(super) fn name_histories(
+    /// If the location has several timelines, reports which one the backup `read` belongs to.
+    pub(super) fn name_timelines(
         &self,
         read: Option<&KnownTime>,
         selection: Selection,
@@ -136,7 +136,7 @@ impl AllBackups {
             .whole
             .as_ref()
             .map_or((&self.catalog, &self.listing), |(catalog, listing)| (catalog, listing));
-        let lines = catalog.describe_histories(listing, read.map(|it| it.name), selection);
+        let lines = catalog.describe_timelines(listing, read.map(|it| it.name), selection);
         lines.iter().for_each(|line| reporter.status(line));
     }
 
@@ -243,7 +243,7 @@ impl OwnBackups {
 
     /// Fails if the backup is from another cluster or from before a restore, because its revision
     /// then refers to a different state.
-    pub(super) fn check_history(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
+    pub(super) fn check_timeline(&self, known: &KnownTime, current: &CurrentCluster) -> Result<()> {
         self.check_cluster(current)?;
         if self.known_times.is_before_restore(known, current.position.as_ref()) {
             let message = format!("{} is {BEFORE_RESTORE}", known.name);
@@ -302,7 +302,7 @@ impl OwnBackups {
     }
 }
 
-/// Warns that `count` backups from another history are left out, unless `count` is 0. `kind`
+/// Warns that `count` backups from another timeline are left out, unless `count` is 0. `kind`
 /// describes those backups.
 pub fn warn_of_left_out(count: usize, kind: &str, reporter: &Reporter) {
     if count > 0 {

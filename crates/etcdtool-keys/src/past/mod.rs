@@ -17,7 +17,7 @@
 //!
 //! Each command has its own default: `undelete` finds the last deletion and `revert` the last
 //! change, and each then builds a `When`. `history` and `kube log` show changes instead of a state,
-//! so they use `ChosenHistory`.
+//! so they use `ChosenTimeline`.
 //!
 //! A write-ahead log has requests, a watch has results, and snapshots have gaps, so these three
 //! have no common type. `tests/cli/sources.rs` runs each command with each source.

@@ -1,5 +1,5 @@
 //! Reads keys at a revision: from the cluster if it still has that revision, otherwise from the
-//! backups. A restored cluster reuses revision numbers, so a warning lists the other histories that
+//! backups. A restored cluster reuses revision numbers, so a warning lists the other timelines that
 //! have the same revision.
 
 use etcd_files::Backend;
@@ -34,7 +34,7 @@ impl Request<'_> {
             return self.open_saved(self.ask_briefly().await).await;
         }
         let Some(failure) = self.probe(connection, false).await else {
-            if let Err(error) = self.name_other_histories().await {
+            if let Err(error) = self.name_other_timelines().await {
                 let message = format!("reading the cluster only: {}", error.message());
                 self.access.warn(&message, self.purpose);
             }
@@ -104,7 +104,7 @@ impl Request<'_> {
     }
 
     /// Warns if the backups also have this revision from before a restore, or from another cluster.
-    async fn name_other_histories(&self) -> Result<()> {
+    async fn name_other_timelines(&self) -> Result<()> {
         let all = AllBackups::read(self.backups, None, self.access)?;
         let connector = self.access.connector;
         let current = self.access.current_cluster().await?;
@@ -116,7 +116,7 @@ impl Request<'_> {
             .known_times
             .reaching(self.revision)
             .into_iter()
-            .rfind(|it| own.check_history(it, &current).is_err());
+            .rfind(|it| own.check_timeline(it, &current).is_err());
         let file = file.map(|it| it.choice());
         self.warn_of_other(file.or_else(|| Self::snapshot_choice(snapshot?)));
         Ok(())
@@ -162,7 +162,7 @@ impl Request<'_> {
             })?;
         self.warn_of_other(others);
         if let Ok(current) = current {
-            let other = known.and_then(|it| own.check_history(it, &current).err());
+            let other = known.and_then(|it| own.check_timeline(it, &current).err());
             let is_earlier = current.position.is_some_and(|it| it.revision < self.revision);
             if let Some(other) = other {
                 self.access.warn(other.message(), self.purpose);
@@ -171,7 +171,7 @@ impl Request<'_> {
                 self.access.warn(&message, self.purpose);
             }
         }
-        all.name_histories(known, Selection::File, self.access.storage.reporter());
+        all.name_timelines(known, Selection::File, self.access.storage.reporter());
         Ok(KeyFile::new(snapshot, self.purpose).into())
     }
 
@@ -184,7 +184,7 @@ impl Request<'_> {
         let revision = self.revision;
         let storage = &self.access.storage;
         let route = own.changes.route(self.target());
-        // The change files may belong to a history that ended in a restore which only a later
+        // The change files may belong to a timeline that ended in a restore which only a later
         // snapshot reveals.
         let ended = match &route {
             Ok(Some(route)) if self.backups.file.is_none() => {

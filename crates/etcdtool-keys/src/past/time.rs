@@ -75,16 +75,16 @@ pub(super) async fn resolve(
         Some(base) => base,
         None => backups.before(at, reporter)?,
     };
-    all.name_histories(Some(known), Selection::Time, reporter);
+    all.name_timelines(Some(known), Selection::Time, reporter);
     let changed = route.map(|route| When::Changes(Arc::new(route)));
     let Some(when) = changed.or_else(|| known.snapshot.clone().map(When::snapshot)) else {
         let current = access.current_cluster().await?;
-        let checked = backups.check_history(known, &current);
+        let checked = backups.check_timeline(known, &current);
         checked.map_err(|error| error.hint("fetch its snapshot, and read that with --from"))?;
         let revision = known.revision;
         return Ok(When::Cluster { revision });
     };
-    // Only warn about a different history, because the snapshot is correct for its time and may be
+    // Only warn about a different timeline, because the snapshot is correct for its time and may be
     // all that is left of a cluster.
     let connection = match purpose {
         Purpose::Restore => connector.endless_connection().with_command_timeout(),
@@ -93,7 +93,7 @@ pub(super) async fn resolve(
         }
     };
     if let Ok(current) = CurrentCluster::ask(&connection).await
-        && let Err(other) = backups.check_history(known, &current)
+        && let Err(other) = backups.check_timeline(known, &current)
     {
         access.warn(other.message(), purpose);
     }

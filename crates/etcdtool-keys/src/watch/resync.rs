@@ -110,7 +110,7 @@ impl Resync<'_> {
                 events.extend(take_deleted(known, Some(pair.key), revision));
                 let key = known.take(pair.key);
                 // Report an unknown key even if it is old, because it must come from another
-                // history.
+                // timeline.
                 let is_unseen = deletes_known && key.is_none();
                 listed.insert(key.unwrap_or_else(|| pair.key.into()));
                 if is_unseen || pair.mod_revision >= self.missing.from {

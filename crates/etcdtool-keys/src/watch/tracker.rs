@@ -131,7 +131,7 @@ impl Tracker {
 
     /// Copies the watcher's restore-detection data (surplus and last writes) into the position,
     /// unless the cluster was restored.
-    pub fn note_history(&mut self, watcher: &Watcher) {
+    pub fn note_timeline(&mut self, watcher: &Watcher) {
         if self.is_restored {
             return;
         }

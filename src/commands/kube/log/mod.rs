@@ -28,7 +28,7 @@ use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, FromOptions, HistoryOptions, LogOptions, location};
+use crate::settings::options::{Candidates, FromOptions, LogOptions, TimelineOptions, location};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -65,7 +65,7 @@ pub struct KubeLogArgs {
     #[arg(long, value_name = "DIR", conflicts_with = "from", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
     #[command(flatten)]
-    history: HistoryOptions,
+    timeline: TimelineOptions,
     /// Include changes of the status
     #[arg(long)]
     status: bool,
@@ -87,7 +87,7 @@ pub(super) async fn run(
     if let Some(warning) = args.since.as_ref().and_then(|it| it.warning.as_ref()) {
         cx.reporter().warn(warning);
     }
-    let saved = match args.history.of(args.backups.as_ref()) {
+    let saved = match args.timeline.of(args.backups.as_ref()) {
         Some(backups) => Some(Saved::find(&backups, args.since(), cx).await?),
         None => None,
     };

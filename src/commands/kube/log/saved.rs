@@ -7,22 +7,22 @@ use etcdtool_backups::changes::{Damage, Target};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
-use etcdtool_keys::past::history::{ChosenHistory, Start};
+use etcdtool_keys::past::history::{ChosenTimeline, Start};
 use etcdtool_keys::{KeyFile, KeySource, Purpose};
 
 use crate::settings::context::Context;
 
 pub(super) struct Saved {
-    pub chosen: ChosenHistory,
-    /// The snapshots that may belong to this history, including those that other programs saved.
+    pub chosen: ChosenTimeline,
+    /// The snapshots that may belong to this timeline, including those that other programs saved.
     snapshots: Vec<Address>,
 }
 
 impl Saved {
-    /// Selects the history and its snapshots, and warns about the snapshots that are left out.
+    /// Selects the timeline and its snapshots, and warns about the snapshots that are left out.
     pub(super) async fn find(backups: &Backups, at: Option<i64>, cx: &Context) -> Result<Self> {
         let start = Start { at, revision: 0, selects: false };
-        let chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
+        let chosen = Box::pin(ChosenTimeline::find(backups, start, &cx.access())).await?;
         let own = &chosen.backups;
         let reporter = cx.reporter();
         let mut snapshots: Vec<_> =
@@ -49,7 +49,7 @@ impl Saved {
         Ok(Self { chosen, snapshots })
     }
 
-    /// The source of the newest state: the cluster if this is its current history, otherwise the
+    /// The source of the newest state: the cluster if this is its current timeline, otherwise the
     /// last saved state.
     pub(super) fn latest(&self, cx: &Context) -> Result<KeySource> {
         if self.chosen.is_live {

@@ -8,7 +8,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, time};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
-use etcdtool_keys::past::history::{ChosenHistory, Start};
+use etcdtool_keys::past::history::{ChosenTimeline, Start};
 use etcdtool_keys::{History, SavedHistory};
 
 use super::output::HistoryOutput;
@@ -26,7 +26,7 @@ pub(super) async fn show(
     let at = args.at.as_ref().map(|it| it.seconds);
     let reporter = cx.reporter();
     let start = Start { at, revision: args.rev, selects: true };
-    let mut chosen = Box::pin(ChosenHistory::find(backups, start, &cx.access())).await?;
+    let mut chosen = Box::pin(ChosenTimeline::find(backups, start, &cx.access())).await?;
     chosen.backups.warn_of_problems(reporter);
     let (mut saved, header, compacted) = if chosen.is_live {
         let mut history = History::start(cx.endless_connection(), range.clone(), 0, false).await?;
@@ -93,10 +93,10 @@ pub(super) async fn show(
     Ok(Outcome::DONE)
 }
 
-/// Reads the snapshots from the newest back to the start, and removes those of other histories from
+/// Reads the snapshots from the newest back to the start, and removes those of other timelines from
 /// the timeline. If the change files are complete, a snapshot is read only for previous values.
 fn add_snapshots(
-    chosen: &mut ChosenHistory,
+    chosen: &mut ChosenTimeline,
     saved: &mut SavedHistory,
     is_complete: bool,
     needs_previous: bool,

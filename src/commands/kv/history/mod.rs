@@ -19,7 +19,7 @@ use super::shared::missing;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{
-    Candidates, HistoryOptions, LogOptions, bytes_of, location, revision,
+    Candidates, LogOptions, TimelineOptions, bytes_of, location, revision,
 };
 
 const EXAMPLES: &str = "\
@@ -61,7 +61,7 @@ pub struct HistoryArgs {
     #[arg(long, value_name = "DIR", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
     #[command(flatten)]
-    history: HistoryOptions,
+    timeline: TimelineOptions,
     /// Show the changes since the last known time before TIME (UTC by default)
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "times", conflicts_with = "rev")]
     at: Option<TypedTime>,
@@ -91,7 +91,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
         return log::show(&log, &range, args.at.as_ref().map(|it| it.seconds), cx, printer);
     }
     let mut show = printer.list::<HistoryOutput>()?;
-    if let Some(backups) = args.history.of(args.backups.as_ref()) {
+    if let Some(backups) = args.timeline.of(args.backups.as_ref()) {
         return backups::show(args, range, &backups.at(args.at.as_ref()), cx, show).await;
     }
     let connection = cx.endless_connection();

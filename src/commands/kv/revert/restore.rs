@@ -157,7 +157,7 @@ pub(crate) async fn restore(
     // single key.
     let doubtful = options.when.time.at.as_ref().filter(|at| at.warning.is_some());
     // With --backups, also confirm a single key after any warning, because only a warning shows
-    // that the backups come from another cluster or history.
+    // that the backups come from another cluster or timeline.
     let is_plain = doubtful.is_none()
         && (options.when.time.backups().is_none() || cx.reporter().warnings().is_empty());
     if cx.must_ask(options.guard) && differences.len() > usize::from(is_plain) {

@@ -255,15 +255,15 @@ async fn back_up(
         cx.reporter().warn_always(&problems);
     }
     let previous = recent.as_ref().and_then(Catalog::newest);
-    let (changes, position) = locate_in_history(args, recent.as_ref(), &mut source, cx).await?;
+    let (changes, position) = locate_in_timeline(args, recent.as_ref(), &mut source, cx).await?;
     let now = position.unwrap_or(Position {
         revision: source.status.header.unwrap_or_default().revision,
         ..Position::default()
     });
-    let next_history = |writes: Option<&LastWrites>| {
-        Some(recent.as_ref()?.next_history(changes.as_ref(), &now, writes))
+    let next_timeline = |writes: Option<&LastWrites>| {
+        Some(recent.as_ref()?.next_timeline(changes.as_ref(), &now, writes))
     };
-    let history = next_history(None).map_or(0, |it| it.number);
+    let timeline = next_timeline(None).map_or(0, |it| it.number);
     let earlier = recent.as_ref().and_then(Catalog::last_writes);
     let is_plain = !encoding.form().is_encrypted && args.pipe.is_none();
     let mut samples = Samples {
@@ -273,12 +273,12 @@ async fn back_up(
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, &mut samples, cx).await?,
         (None, Some(location)) => {
-            store(location, (name, history), &source, (encoding, &mut samples), cx).await?
+            store(location, (name, timeline), &source, (encoding, &mut samples), cx).await?
         }
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
-    if let Some(next) = next_history(samples.earlier.as_ref()) {
-        (record.history, record.predecessor) = (next.number, next.predecessor);
+    if let Some(next) = next_timeline(samples.earlier.as_ref()) {
+        (record.timeline, record.predecessor) = (next.number, next.predecessor);
         if let Some(warning) = &next.warning {
             cx.reporter().warn_always(warning);
         }
@@ -317,7 +317,7 @@ async fn back_up(
 
 /// Waits for the member to catch up. Returns the saved changes and the cluster's position, or
 /// neither if no position was confirmed.
-async fn locate_in_history(
+async fn locate_in_timeline(
     args: &CreateArgs,
     recent: Option<&Catalog>,
     source: &mut Source,
@@ -352,7 +352,7 @@ async fn locate_in_history(
 
 async fn store(
     location: &Location,
-    (name, history): (BackupName, u32),
+    (name, timeline): (BackupName, u32),
     source: &Source,
     (encoding, samples): (&Encoding, &mut Samples),
     cx: &Context,
@@ -360,7 +360,7 @@ async fn store(
     let form = encoding.form();
     let revision = source.status.header.unwrap_or_default().revision;
     let file = name.snapshot(form);
-    let mut destination = location.create(&file, history, revision).await?;
+    let mut destination = location.create(&file, timeline, revision).await?;
     let record = match (&mut destination, form) {
         (Destination::Local(Target::File(draft)), Form::PLAIN) => {
             save(draft, name, source, samples, cx).await?

@@ -171,7 +171,7 @@ fn verified_plan(
 /// others still are.
 pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
     for backup in plan.unrecorded() {
-        location.record_history(backup).map_err(|error| {
+        location.record_timeline(backup).map_err(|error| {
             error.about(&format!(
                 "no backup was removed, since the JSON file of {} must first record a restore of the cluster",
                 backup.name

@@ -121,7 +121,7 @@ pub(super) async fn run(
         reporter.warn_always(warning);
     }
     let read = plan.route.as_ref().map_or(name, |route| route.base.name);
-    for line in all.describe_histories(&listing, Some(read), Selection::Restore) {
+    for line in all.describe_timelines(&listing, Some(read), Selection::Restore) {
         reporter.status(&line);
     }
     if let Some(route) = plan.route {

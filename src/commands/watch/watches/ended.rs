@@ -24,7 +24,7 @@ impl Watches<'_> {
         let (Some(tracker), Some(watch)) = (tracker, watch) else {
             return Ok(None);
         };
-        self.watcher.check_history(&watch.request.range).await?;
+        self.watcher.check_timeline(&watch.request.range).await?;
         let cx = self.cx;
         let show = &mut self.show;
         let resync = Resync { connector: cx.connector(), retry_policy, missing };

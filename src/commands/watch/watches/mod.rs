@@ -230,7 +230,7 @@ impl<'a> Watches<'a> {
     fn save(&mut self) -> Result<()> {
         self.flush()?;
         for tracker in &mut self.trackers {
-            tracker.note_history(&self.watcher);
+            tracker.note_timeline(&self.watcher);
             tracker.save()?;
         }
         Ok(())

@@ -38,7 +38,7 @@ fn history_leaves_out_backups_from_before_a_restore() {
 }
 
 #[test]
-fn revision_of_a_piped_backup_is_not_read_in_another_history() {
+fn revision_of_a_piped_backup_is_not_read_in_another_timeline() {
     let mut member = Member::start(&newest(), &[]);
     let [piped, saved] = [(); 2].map(|()| tempfile::tempdir().unwrap());
     let (piped, saved) = (piped.path(), saved.path());

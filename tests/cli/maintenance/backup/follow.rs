@@ -2,7 +2,6 @@
 
 mod connection;
 mod faults;
-mod histories;
 mod listing;
 mod other_job;
 mod past;
@@ -11,6 +10,7 @@ mod quota;
 mod reading;
 mod recorded;
 mod service;
+mod timelines;
 mod timing;
 mod writing;
 

@@ -266,7 +266,7 @@ fn wrong_response_is_no_damage_and_no_reason_to_go_back(scene: &Scene) {
     }
 }
 
-/// No record has the number of the new history, and the backup with the lower revision is removed.
+/// No record has the number of the new timeline, and the backup with the lower revision is removed.
 fn restore_of_the_cluster_is_not_forgotten(scene: &Scene) {
     let (place, [precious, _, last]) = scene.place();
     for (snapshot, revision) in [(&precious, 1000), (&last, 2000)] {

@@ -57,7 +57,7 @@ fn newest_good_backup_before_the_time_is_restored() {
 }
 
 #[test]
-fn other_clusters_and_histories_are_not_restored_unnoticed() {
+fn other_clusters_and_timelines_are_not_restored_unnoticed() {
     let folder = backups();
     let path = folder.path(&format!("{}.json", NAMES[2]));
     let mut record: Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();

@@ -52,12 +52,12 @@ impl RetentionPolicy {
         ]
     }
 
-    /// Applies the policy separately to each history of each cluster, and separately to piped
+    /// Applies the policy separately to each timeline of each cluster, and separately to piped
     /// backups, whose snapshots are stored elsewhere. Backups with a problem are not counted, and
     /// are kept unless they are remnants. The result is sorted by time.
     pub fn apply(&self, backups: Vec<Backup>) -> Vec<Kept> {
         let kept = |backup: Backup| {
-            let series = (backup.name.cluster, backup.is_piped, backup.history);
+            let series = (backup.name.cluster, backup.is_piped, backup.timeline);
             let reasons = backup.problem.iter().cloned().collect();
             (series, Kept { backup, reasons })
         };

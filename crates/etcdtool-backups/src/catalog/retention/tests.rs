@@ -1,7 +1,7 @@
 //! The cases of the policy.
 
 use super::*;
-use crate::catalog::number_histories;
+use crate::catalog::number_timelines;
 
 fn backup(time: &str, cluster: &str) -> Backup {
     Backup {
@@ -14,7 +14,7 @@ fn backup(time: &str, cluster: &str) -> Backup {
 
 /// The times of the kept backups with their reasons, the newest first.
 fn kept(policy: &RetentionPolicy, mut backups: Vec<Backup>) -> Vec<(String, String)> {
-    number_histories(&mut backups);
+    number_timelines(&mut backups);
     let kept = policy.apply(backups).into_iter().rev();
     let kept = kept.filter(|it| !it.reasons.is_empty());
     kept.map(|it| (it.backup.name.timestamp(), it.reasons.join(", "))).collect()
@@ -145,12 +145,12 @@ fn jobs_that_ran_together_are_no_restore() {
 fn backup_with_a_problem_does_not_hide_a_restore() {
     let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
     let damaged = Backup {
-        recorded_history: 1,
+        recorded_timeline: 1,
         problem: Some("damaged".to_owned()),
         ..backup("20260101T0200", "a")
     };
     let unread = Backup {
-        recorded_history: 0,
+        recorded_timeline: 0,
         has_record: false,
         failure: Some(etcdtool_client::Error::failed("503")),
         ..damaged.clone()
@@ -175,9 +175,9 @@ fn backups_before_a_lower_revision_are_not_replaced() {
     );
     // The backup with the lower revision may have been removed.
     let numbered = [(7, 0), (8, 0), (9, 1)];
-    let backups = numbered.iter().enumerate().map(|(hour, (revision, history))| Backup {
+    let backups = numbered.iter().enumerate().map(|(hour, (revision, timeline))| Backup {
         revision: Some(*revision),
-        recorded_history: *history,
+        recorded_timeline: *timeline,
         ..backup(&format!("20260101T0{hour}00"), "a")
     });
     assert_eq!(

@@ -114,7 +114,7 @@ pub struct FollowState {
     options: FollowOptions,
     /// The last file, which may not be stored yet.
     tip: Option<ChangeFile>,
-    /// The last position of each earlier history. A rollback can bring one of them back.
+    /// The last position of each earlier timeline. A rollback can bring one of them back.
     abandoned: Vec<Position>,
     /// The fingerprint of `tip` including values, if this process has received the last revision of
     /// `tip`.
@@ -176,7 +176,7 @@ impl FollowState {
         self.awaited.is_some()
     }
 
-    /// Whether the cluster at `position` still has the watch's history. If not, the watch must be
+    /// Whether the cluster at `position` still has the watch's timeline. If not, the watch must be
     /// restarted.
     pub fn is_followed_by(&self, position: &Position) -> bool {
         !position.has_left(&self.next.position())
@@ -256,7 +256,7 @@ impl FollowState {
         }
         let may_be_rolled_back = self.may_be_rolled_back(&tip, position);
         // Link to the last file only across missing revisions, because readers take a link without
-        // a gap as a verified history.
+        // a gap as a verified timeline.
         let is_linked = start != Start::Unrelated && revision > tip.last && !may_be_rolled_back;
         if self.tip.is_some() {
             if start == Start::Unrelated || may_be_rolled_back {
@@ -278,7 +278,7 @@ impl FollowState {
             )));
         }
         if !is_linked {
-            // Without a parent link, readers order histories by time alone, so the new one must not
+            // Without a parent link, readers order timelines by time alone, so the new one must not
             // start before the old one's end.
             self.time = self.time.max(self.order);
         }
@@ -370,7 +370,7 @@ impl FollowState {
     }
 
     /// Records that the watch has delivered all revisions up to the position, which confirms the
-    /// history at that time.
+    /// timeline at that time.
     fn confirm(
         &mut self,
         TimedPosition { time, position }: &TimedPosition,

@@ -23,7 +23,7 @@ pub(super) struct Snapshots {
     /// The revision at which the current gap-free period began. Snapshots with a lower revision are
     /// rejected.
     start: i64,
-    /// If the watch was restarted since the last request, the revision up to which the history is
+    /// If the watch was restarted since the last request, the revision up to which the timeline is
     /// verified. A snapshot with a higher revision may be from before a restore.
     resumed_at: Option<i64>,
     /// The uptime of the last request; none if a snapshot is due.
@@ -101,16 +101,16 @@ impl Snapshots {
         self.complete
     }
 
-    /// Accepts a saved snapshot if it belongs to the watch's history at the later `position`, and
+    /// Accepts a saved snapshot if it belongs to the watch's timeline at the later `position`, and
     /// returns its auth marker. Otherwise makes another snapshot due.
     pub(super) fn accept(&mut self, saved: &SavedSnapshot, position: &Position) -> Option<u64> {
         self.complete = None;
-        let has_history = saved.period == self.period
+        let is_same_timeline = saved.period == self.period
             && saved.name.cluster == position.cluster
             && self.resumed_at.is_none_or(|verified| saved.revision <= verified)
             && (self.start..=position.revision).contains(&saved.revision);
-        self.requested = self.requested.filter(|_| has_history);
-        self.is_named |= has_history;
-        has_history.then_some(self.requested_auth_marker)
+        self.requested = self.requested.filter(|_| is_same_timeline);
+        self.is_named |= is_same_timeline;
+        is_same_timeline.then_some(self.requested_auth_marker)
     }
 }

@@ -25,7 +25,7 @@ pub enum Start {
     Compacted,
     /// The position continues the last file, but that file has no fingerprint to compare.
     Unmarked,
-    /// The cluster has another history, or there is no file.
+    /// The cluster has another timeline, or there is no file.
     Unrelated,
 }
 
@@ -45,8 +45,8 @@ impl FollowState {
         }
     }
 
-    /// Whether the cluster has passed an abandoned history that was still ahead of the last file. A
-    /// rollback to that history looks like this, so only matching events could justify a link to
+    /// Whether the cluster has passed an abandoned timeline that was still ahead of the last file.
+    /// A rollback to that timeline looks like this, so only matching events could justify a link to
     /// the file.
     pub(super) fn may_be_rolled_back(&self, tip: &ChangeFile, position: &Position) -> bool {
         let before = Position { revision: tip.last, ..tip.start() };
@@ -54,11 +54,11 @@ impl FollowState {
     }
 
     /// Whether a watch from the [`FollowState::resume_revision`] with this first revision has the
-    /// history of the last file.
+    /// timeline of the last file.
     pub fn is_continued_by(&self, first: &WatchedRevision) -> bool {
         let WatchedRevision { number, events, .. } = first;
         self.tip.is_some_and(|tip| {
-            // Revision 1 is empty in every history, so there is nothing to compare.
+            // Revision 1 is empty in every timeline, so there is nothing to compare.
             tip.last == 1
                 || *number == tip.last
                     && events.fingerprint(tip.form.is_encrypted) == tip.fingerprint

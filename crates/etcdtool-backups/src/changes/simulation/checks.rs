@@ -114,7 +114,7 @@ impl Checks<'_> {
             self.check_revision(revision);
             match self.restore(target) {
                 Ok(restored) => assert_eq!(restored.state.revision, revision),
-                // A usage error offers the histories that have this revision.
+                // A usage error offers the timelines that have this revision.
                 Err(error) => {
                     assert_ne!(error.kind(), Kind::NotFound, "status claims revision {revision}")
                 }
@@ -144,7 +144,7 @@ impl Checks<'_> {
         })?;
         assert!(
             self.truth.had(restored.state, 0, i64::MAX),
-            "{target:?} mixes histories: {restored:?}"
+            "{target:?} mixes timelines: {restored:?}"
         );
         Ok(restored)
     }

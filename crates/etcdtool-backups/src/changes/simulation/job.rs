@@ -46,7 +46,7 @@ impl Job {
         };
         let recent = view.recent();
         let earlier = recent.last_writes().map(|(_, it)| sampled(it.emptied()));
-        let next = recent.next_history(Some(&view.changes), &position, earlier.as_ref());
+        let next = recent.next_timeline(Some(&view.changes), &position, earlier.as_ref());
         let own = || sampled(LastWrites::up_to(position.revision, true));
         Self {
             backup: Backup {
@@ -56,7 +56,7 @@ impl Job {
                 raft: Some(RaftPosition::of(&position)),
                 last_writes: store.compares_writes.then(own),
                 predecessor: next.predecessor,
-                recorded_history: next.number,
+                recorded_timeline: next.number,
                 is_compared: true,
                 checked: Some(0),
                 ..Backup::default()

@@ -7,11 +7,11 @@
 mod checks;
 mod cluster;
 mod follower;
-mod histories;
 mod job;
 mod retention;
 mod service;
 mod store;
+mod timelines;
 
 use etcdtool_client::base::simulation::for_each_seed_in_parallel;
 use fastrand::Rng;
@@ -266,8 +266,8 @@ impl Drop for World {
         }
         for (name, StoredSnapshot { backup, content, .. }) in &self.store.snapshots {
             let time = name.time.as_millisecond() - START;
-            let history = backup.recorded_history;
-            eprintln!("{time} {name} {content:?}, history {history}, {:?}", backup.problem);
+            let timeline = backup.recorded_timeline;
+            eprintln!("{time} {name} {content:?}, timeline {timeline}, {:?}", backup.problem);
         }
     }
 }

@@ -40,11 +40,11 @@ impl Checks<'_> {
         let state = |target| self.view.restore(target).ok().map(|restored| restored.state);
         let kept =
             plan.backups.iter().filter(|kept| kept.reasons.iter().any(|reason| reason == "last"));
-        let newest = kept.clone().map(|kept| kept.backup.history).max();
-        let kept = kept.filter(|kept| Some(kept.backup.history) == newest);
+        let newest = kept.clone().map(|kept| kept.backup.timeline).max();
+        let kept = kept.filter(|kept| Some(kept.backup.timeline) == newest);
         let kept = Vec::from_iter(kept.map(|kept| Some(kept.backup.name)));
         // Within the limit for changes, or else from the first file that names a snapshot of the
-        // policy in the last history on.
+        // policy in the last timeline on.
         let names = self.store.files.iter().map(|file| file.name);
         let named =
             names.clone().filter(|file| kept.contains(&file.snapshot)).map(|file| file.until);

@@ -101,7 +101,7 @@ impl Store {
     pub(super) fn remove(&mut self, plan: &PrunePlan) {
         for backup in plan.unrecorded() {
             let stored = self.snapshots.get_mut(&backup.name).unwrap();
-            stored.backup.recorded_history = backup.history;
+            stored.backup.recorded_timeline = backup.timeline;
             stored.backup.predecessor = backup.known_predecessor();
         }
         self.files.retain(|file| !plan.changes.contains(&file.name));

@@ -1,7 +1,7 @@
-//! A cluster's position in its history, for detecting restores.
+//! A cluster's position in its timeline, for detecting restores.
 //!
 //! A restored cluster can keep its ID, and reuses its revisions. But three numbers never decrease
-//! within one history:
+//! within one timeline:
 //!
 //! | number | decreases after |
 //! |---|---|
@@ -20,7 +20,7 @@ use etcd_client::proto::{PbResponseHeader, PbStatusResponse};
 
 pub use self::witness::Witness;
 
-/// How far a cluster has come in its history. A field is `None` if the server or the file did not
+/// How far a cluster has come in its timeline. A field is `None` if the server or the file did not
 /// provide it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Position {
@@ -44,7 +44,7 @@ pub enum Continuity {
     Unknown,
 }
 
-/// The first number that shows that the cluster is in a different history.
+/// The first number that shows that the cluster is in a different timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Break {
     Cluster,
@@ -78,7 +78,7 @@ impl Position {
         position
     }
 
-    /// Whether this position is in the same history as `earlier`, which must have been read before
+    /// Whether this position is in the same timeline as `earlier`, which must have been read before
     /// this one was requested.
     ///
     /// A user who may not read the status can compare only the revision and the term, and so can
@@ -106,7 +106,7 @@ impl Position {
         matches!(self.continues(earlier), Continuity::No(_))
     }
 
-    /// Merges in another position from the same history, keeping the higher numbers.
+    /// Merges in another position from the same timeline, keeping the higher numbers.
     pub fn advance(&mut self, other: &Self) {
         self.revision = self.revision.max(other.revision);
         self.term = self.term.max(other.term);
@@ -192,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn revision_alone_is_no_evidence_of_the_same_history() {
+    fn revision_alone_is_no_evidence_of_the_same_timeline() {
         let known = at(100, 3, 120);
         let only = |revision| Position { revision, ..Position::default() };
         assert_eq!(only(100).continues(&known), Continuity::Unknown);

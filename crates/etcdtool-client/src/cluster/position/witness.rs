@@ -1,5 +1,5 @@
 //! The newest writes that a watch or a mirror has seen. A cluster that lacks one of them is in a
-//! different history, even if its revision, term and surplus have not decreased, as happens when a
+//! different timeline, even if its revision, term and surplus have not decreased, as happens when a
 //! restore is undone.
 
 use etcd_client::GetOptions;

@@ -127,7 +127,7 @@ impl Watcher {
         Ok(None)
     }
 
-    /// Adds writes that the caller has seen in this history.
+    /// Adds writes that the caller has seen in this timeline.
     pub fn expect_write(&mut self, witness: Option<&Witness>) {
         Witness::note(&mut self.witness, witness);
     }
@@ -144,7 +144,7 @@ impl Watcher {
             return;
         }
         // Keep the old witness until the next check: a proxy reconnects silently, so newer writes
-        // may be from another history.
+        // may be from another timeline.
         if self.is_proxy == Some(true) && self.unchecked.is_none() {
             self.unchecked.clone_from(&self.witness);
         }
@@ -154,9 +154,9 @@ impl Watcher {
         Witness::note_message(&mut self.witness, message, whole.map(|request| &request.range));
     }
 
-    /// Fails if the cluster's history differs from the events seen so far. A restore that raises
+    /// Fails if the cluster's timeline differs from the events seen so far. A restore that raises
     /// the revision can look like a compaction, so call this before continuing after one.
-    pub async fn check_history(&mut self, range: &KeyRange) -> Result<()> {
+    pub async fn check_timeline(&mut self, range: &KeyRange) -> Result<()> {
         Ok(self.check_briefly(range).await?)
     }
 
@@ -175,8 +175,8 @@ impl Watcher {
         }
     }
 
-    /// Checks the history with a short timeout. Failed calls are ignored, because the stream itself
-    /// detects a failed member.
+    /// Checks the timeline with a short timeout. Failed calls are ignored, because the stream
+    /// itself detects a failed member.
     async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
         let ask = Position::ask_for(&self.connection, range);
         let now = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
@@ -203,7 +203,7 @@ impl Watcher {
             return Err(reconnect::rolled_back(self.furthest.revision, now.revision));
         }
         if let Some(witness) = missing {
-            return Err(reconnect::other_history(witness.reason()));
+            return Err(reconnect::other_timeline(witness.reason()));
         }
         self.furthest.advance(now);
         Ok(())

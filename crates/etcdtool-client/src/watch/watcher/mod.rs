@@ -265,7 +265,7 @@ impl Watcher {
         self.next_of_stream().await
     }
 
-    /// Waits for a response. Meanwhile, it requests progress and checks the history.
+    /// Waits for a response. Meanwhile, it requests progress and checks the timeline.
     async fn next_of_stream(&mut self) -> std::result::Result<Option<WatchResponse>, CallError> {
         loop {
             self.check_if_due().await?;

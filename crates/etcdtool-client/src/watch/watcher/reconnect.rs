@@ -239,14 +239,14 @@ pub(super) fn other_cluster(known: u64, other: u64) -> CallError {
 }
 
 pub(super) fn rolled_back(seen: i64, now: i64) -> CallError {
-    other_history(if now < seen {
+    other_timeline(if now < seen {
         format!("the cluster is at revision {now}, but was at {seen} before")
     } else {
         format!("the cluster's raft log has begun again since revision {seen}")
     })
 }
 
-pub(super) fn other_history(reason: String) -> CallError {
+pub(super) fn other_timeline(reason: String) -> CallError {
     impossible(
         Error::failed("the watch cannot continue").cause(Stage::ServerRefusal, None, reason).hint(
             "was it restored from a snapshot? Its revisions do not match the ones already seen",

@@ -171,9 +171,9 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
     )
 }
 
-/// Detects intact files with the cluster's IDs but a different history, as when one side was
+/// Detects intact files with the cluster's IDs but a different timeline, as when one side was
 /// restored.
-pub(super) fn other_history(case: &Case<'_>) -> Option<Cause> {
+pub(super) fn other_timeline(case: &Case<'_>) -> Option<Cause> {
     let WriteVerdict::Differs(reason) = &case.files?.write_verdict else {
         return None;
     };

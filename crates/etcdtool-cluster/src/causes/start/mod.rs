@@ -54,7 +54,7 @@ const RULES: &[Rule] = &[
     peers::alone,
     messages::blocker,
     data::wal_torn,
-    data::other_history,
+    data::other_timeline,
     slow_start::opens_database,
 ];
 

@@ -21,7 +21,7 @@ use crate::member_files::WriteVerdict;
 type Bytes = &'static [u8];
 
 const KEYS: [Bytes; 8] = [b"a", b"b", b"c", b"d", b"e", b"f", b"g", b"h"];
-/// Few values, so that two histories often repeat each other.
+/// Few values, so that two timelines often repeat each other.
 const VALUES: [Bytes; 3] = [b"1", b"2", b"3"];
 
 #[derive(Clone, Debug)]
@@ -222,7 +222,7 @@ impl Files {
 }
 
 /// The last changes of keys that only the member has: the cluster has not had that state since the
-/// histories parted.
+/// timelines parted.
 fn lost_changes(
     member: &Store,
     fork: &Store,

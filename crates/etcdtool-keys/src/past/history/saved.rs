@@ -100,9 +100,9 @@ impl SavedHistory {
     /// Adds events saved by `backup follow`. Returns false and adds nothing if they contradict the
     /// known changes.
     pub fn add_events(&mut self, events: Vec<Event>) -> bool {
-        let is_same_history = self.agrees_with(&events);
-        self.changes.extend(by_revision(events.into_iter()).filter(|_| is_same_history));
-        is_same_history
+        let is_same_timeline = self.agrees_with(&events);
+        self.changes.extend(by_revision(events.into_iter()).filter(|_| is_same_timeline));
+        is_same_timeline
     }
 
     /// The changes from a revision on, each with the previous value.

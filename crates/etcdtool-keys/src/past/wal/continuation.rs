@@ -10,7 +10,7 @@ use memchr::memmem;
 
 use super::WriteAheadLog;
 
-/// A database's position in its cluster's history.
+/// A database's position in its cluster's timeline.
 #[derive(Clone)]
 pub struct Position {
     pub revision: i64,
@@ -119,7 +119,7 @@ impl WriteAheadLog {
         Ok(found)
     }
 
-    /// Returns a reason why the backup and the log belong to different histories, if there is one.
+    /// Returns a reason why the backup and the log belong to different timelines, if there is one.
     /// The evidence is indirect: a backup has no cluster ID, and a restore restarts entries and
     /// terms at 1 and can keep the member IDs.
     fn contradiction(&self, backup: &Position, found: &Evidence) -> Option<String> {

@@ -12,7 +12,7 @@ use etcdtool_client::{Error, Result};
 use super::WriteAheadLog;
 use super::continuation::Position;
 
-/// How strong the evidence is that a backup and a log share a history, from weakest to strongest.
+/// How strong the evidence is that a backup and a log share a timeline, from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fit {
     /// The entries produce different revisions. This does not prove a mismatch, because
@@ -72,7 +72,7 @@ impl WriteAheadLog {
         })?;
         let fit = match model.matches(base) {
             Truth::No => Fit::OtherRevisions,
-            // Check the revision of each put too, because another history may have used it to
+            // Check the revision of each put too, because another timeline may have used it to
             // delete a key that the log never mentions.
             _ if !base.has_changes(puts).unwrap_or(false) => Fit::OtherRevisions,
             Truth::Unlikely => Fit::Possible,
@@ -144,7 +144,7 @@ let key = printable(key);
     /// Removes the keys whose revision is confirmed by a transaction's condition. Kubernetes sends
     /// one with every update and deletion.
     fn remove_expected(&self, keys: &mut BTreeMap<Vec<u8>, i64>) -> Result<()> {
-        // After a restore, clients still expect revisions from the lost history, so their
+        // After a restore, clients still expect revisions from the lost timeline, so their
         // conditions prove nothing.
         if keys.is_empty() || self.content.restore_index().is_some() {
             return Ok(());

@@ -53,10 +53,10 @@ struct Survey {
 }
 
 impl LoggedHistory {
-    /// Determines the log's starting state. Fails if the backup belongs to a different history.
+    /// Determines the log's starting state. Fails if the backup belongs to a different timeline.
     pub fn open(log: WriteAheadLog, backup: Option<&Snapshot>) -> Result<Self> {
         let (checkpoint, settings) = log.member_state();
-        // After a restore, clients still expect revisions from the lost history, so their
+        // After a restore, clients still expect revisions from the lost timeline, so their
         // conditions cannot be trusted.
         let mut trusts_clients = log.content.restore_index().is_none();
         let mut is_new = log.is_of_new_cluster();

@@ -23,7 +23,7 @@ pub struct MemberRecoverOutput {
     dry_run: bool,
     /// The members whose files or reports were read, in the order of the arguments.
     pub(super) survivors: Vec<Survivor>,
-    /// ID of the survivor with the most of the cluster's history, in hex.
+    /// ID of the survivor with the most of the cluster's writes, in hex.
     best: String,
     #[serde(skip)]
     best_label: String,

@@ -1,4 +1,4 @@
-//! One watch of all keys. It starts by checking that it continues the saved history, and ends when
+//! One watch of all keys. It starts by checking that it continues the saved timeline, and ends when
 //! its connection is lost.
 
 use std::sync::Arc;

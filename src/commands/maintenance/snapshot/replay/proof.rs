@@ -19,7 +19,7 @@ pub(super) enum Proof {
     Missing(String),
 }
 
-/// Fails if the replay differs from the member, or if the backup has another history than the log.
+/// Fails if the replay differs from the member, or if the backup has another timeline than the log.
 ///
 /// A compaction may have removed the result's revision from the member. So a scratch copy of the
 /// result is replayed up to the member's last entry, and must match the member's revision and keys.

@@ -205,7 +205,7 @@ fn upload_without_its_json_file_shows_that_the_cluster_has_started_empty() {
     minio.remove(&format!("emptied/{}.json", created["name"].as_str().unwrap()));
     it.member.restart_empty();
     let created = minio.serve(it.tool(&create)).run();
-    // Retention keeps the last backup of each history.
+    // Retention keeps the last backup of each timeline.
     assert_eq!(assert_ends(created, 0, &["started empty"]).json()["backup"]["history"], 1);
     let restored = minio.serve(it.tool(&format!("backup restore {location}")));
     assert_ends(restored.run(), 0, &["started empty"]);

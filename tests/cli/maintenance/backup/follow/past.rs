@@ -129,9 +129,9 @@ fn time_selects_the_cluster_before_a_restore() {
 
 #[test]
 #[ignore = "slow: waits for whole seconds, and restarts etcd"]
-fn compacted_revision_is_that_of_the_present_history() {
+fn compacted_revision_is_that_of_the_present_timeline() {
     let mut it = Followed::start();
-    // The new history is recognised because its raft log is shorter, so make the old one longer.
+    // The new timeline is recognised because its raft log is shorter, so make the old one longer.
     for _ in 0..10 {
         it.run("del nothing").expect(0);
     }

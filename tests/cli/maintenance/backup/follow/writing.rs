@@ -67,7 +67,7 @@ fn name_of_an_encrypted_file_does_not_depend_on_values() {
     follower.send(Signal::STOP);
     it.member.restart_empty();
     it.write("put pin 4321");
-    // Only the value shows the other history.
+    // Only the value shows the other timeline.
     it.with_client(async |mut client| {
         for _ in 0..surplus + 20 {
             client.delete("missing", None).await.unwrap();

@@ -1,4 +1,4 @@
-//! Builds a database from the chosen history that has every change in a revision range.
+//! Builds a database from the chosen timeline that has every change in a revision range.
 
 use etcd_files::Backend;
 use etcdtool_backups::Storage;
@@ -7,9 +7,9 @@ use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
 
-use super::ChosenHistory;
+use super::ChosenTimeline;
 
-impl ChosenHistory {
+impl ChosenTimeline {
     /// Returns a database with the revisions `first` to `last` and the state just before them. It
     /// may also have later revisions.
     pub(crate) fn database(&self, first: i64, last: i64, storage: &Storage) -> Result<Snapshot> {

@@ -1,15 +1,15 @@
-//! Collects the facts needed to choose a history, and prints the resulting warnings.
+//! Collects the facts needed to choose a timeline, and prints the resulting warnings.
 
 use etcdtool_backups::changes::Selection;
 use etcdtool_client::Result;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster::Position;
 
-use super::{ChosenHistory, Connected, Start, choose_cluster};
+use super::{ChosenTimeline, Connected, Start, choose_cluster};
 use crate::past::Access;
 use crate::past::backups::{AllBackups, Backups};
 
-impl ChosenHistory {
+impl ChosenTimeline {
     pub async fn find(backups: &Backups, start: Start, access: &Access<'_>) -> Result<Self> {
         let reporter = access.storage.reporter();
         let all = AllBackups::read(backups, start.at, access)?;
@@ -32,7 +32,7 @@ impl ChosenHistory {
             reporter.warn_always(&format!("reading only the changes in the backups: {reason}"));
         }
         chosen.lineage.warn(chosen.after, chosen.route.is_some(), reporter);
-        all.name_histories(chosen.own_times().next_back(), Selection::File, reporter);
+        all.name_timelines(chosen.own_times().next_back(), Selection::File, reporter);
         Ok(chosen)
     }
 }

@@ -1,5 +1,5 @@
-//! Chooses which history in a backup location `history` and `kube log` show. A restored cluster
-//! reuses revision numbers, so these commands show one history at a time and print the flags that
+//! Chooses which timeline in a backup location `history` and `kube log` show. A restored cluster
+//! reuses revision numbers, so these commands show one timeline at a time and print the flags that
 //! select the others.
 
 mod database;
@@ -20,19 +20,19 @@ pub struct Start {
     pub at: Option<i64>,
     /// The first revision to show if `at` is not set; 0 for all.
     pub revision: i64,
-    /// Whether `at` also selects the history. If false, the current history is shown.
+    /// Whether `at` also selects the timeline. If false, the current timeline is shown.
     pub selects: bool,
 }
 
-pub struct ChosenHistory {
-    /// The cluster's backups, with the known times cut off at the end of this history.
+pub struct ChosenTimeline {
+    /// The cluster's backups, with the known times cut off at the end of this timeline.
     pub backups: OwnBackups,
     pub lineage: Lineage,
     /// The route to the start time, if `lineage` covers that time.
     pub route: Option<Route>,
-    /// Whether the connected cluster continues this history. Otherwise the backups alone are read.
+    /// Whether the connected cluster continues this timeline. Otherwise the backups alone are read.
     pub is_live: bool,
-    /// Backups up to this Unix time belong to an earlier history.
+    /// Backups up to this Unix time belong to an earlier timeline.
     pub restored_after: Option<i64>,
     /// The last revision before the start.
     pub after: i64,
@@ -59,7 +59,7 @@ impl Connected {
     }
 }
 
-/// The end of a history that the cluster no longer continues, for example after a restore.
+/// The end of a timeline that the cluster no longer continues, for example after a restore.
 struct End {
     /// A Unix time.
     second: i64,
@@ -87,8 +87,8 @@ fn choose_cluster(
     Ok((own, !is_obvious))
 }
 
-/// Finds the end of the history that contains the Unix time `at`; `route` leads to that time.
-/// `None` for the current history.
+/// Finds the end of the timeline that contains the Unix time `at`; `route` leads to that time.
+/// `None` for the current timeline.
 fn end_after(
     at: i64,
     own: &OwnBackups,
@@ -109,8 +109,8 @@ fn end_after(
     Some(End { second: last_backup.unwrap_or(0).max(file.until / 1000), last_file: Some(file) })
 }
 
-impl ChosenHistory {
-    /// Chooses among one cluster's histories. `file` is the change file ID from `--last-file`, if
+impl ChosenTimeline {
+    /// Chooses among one cluster's timelines. `file` is the change file ID from `--last-file`, if
     /// given.
     fn choose(
         mut own: OwnBackups,
@@ -141,7 +141,7 @@ impl ChosenHistory {
         let lineage = match &end {
             Some(end) => {
                 let lineage = own.changes.lineage(end.last_file);
-                own.known_times = own.known_times.until(end.second, lineage.history);
+                own.known_times = own.known_times.until(end.second, lineage.timeline);
                 lineage
             }
             None => own.changes.present_lineage(connected.position.as_ref()),
@@ -189,7 +189,7 @@ impl ChosenHistory {
         }
     }
 
-    /// The backups that belong to this history, judging by their names. Oldest first.
+    /// The backups that belong to this timeline, judging by their names. Oldest first.
     pub fn own_times(&self) -> impl DoubleEndedIterator<Item = &KnownTime> {
         let known_times = &self.backups.known_times;
         known_times.times().iter().filter(move |it| {

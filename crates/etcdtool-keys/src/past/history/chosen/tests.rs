@@ -54,17 +54,17 @@ fn at(hour: i64) -> Start {
     Start { at: Some(hour * HOUR), revision: 0, selects: true }
 }
 
-fn choose(backups: &str, start: Start, connected: Connected) -> ChosenHistory {
+fn choose(backups: &str, start: Start, connected: Connected) -> ChosenTimeline {
     let (own, _) = choose_cluster(&location(backups, None), start, &connected).unwrap();
-    ChosenHistory::choose(own, None, start, connected).unwrap()
+    ChosenTimeline::choose(own, None, start, connected).unwrap()
 }
 
-fn revisions(chosen: &ChosenHistory) -> Vec<i64> {
+fn revisions(chosen: &ChosenTimeline) -> Vec<i64> {
     chosen.own_times().map(|time| time.revision).collect()
 }
 
 #[test]
-fn present_history_continues_in_the_cluster() {
+fn present_timeline_continues_in_the_cluster() {
     for (start, after) in [(PRESENT, 0), (at(3), 5)] {
         let chosen = choose(RESTORED, start, connected(0xa, 9));
         assert!(chosen.is_live && chosen.why_alone.is_none());
@@ -73,7 +73,7 @@ fn present_history_continues_in_the_cluster() {
 }
 
 #[test]
-fn time_before_a_restore_selects_the_history_that_has_ended() {
+fn time_before_a_restore_selects_the_timeline_that_has_ended() {
     let chosen = choose(RESTORED, at(1), connected(0xa, 9));
     assert_eq!((revisions(&chosen), chosen.after), (vec![10, 20], 10));
     assert!(!chosen.is_live);
@@ -82,7 +82,7 @@ fn time_before_a_restore_selects_the_history_that_has_ended() {
 }
 
 #[test]
-fn time_that_only_limits_the_changes_stays_in_the_present_history() {
+fn time_that_only_limits_the_changes_stays_in_the_present_timeline() {
     let since = Start { selects: false, ..at(1) };
     let chosen = choose(RESTORED, since, connected(0xa, 9));
     assert_eq!((revisions(&chosen), chosen.after), (vec![5, 8], 0));

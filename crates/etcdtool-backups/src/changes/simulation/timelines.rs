@@ -46,9 +46,9 @@ impl World {
         self.cluster.id() == 1
     }
 
-    fn count_histories(&self) -> usize {
+    fn count_timelines(&self) -> usize {
         let view = self.store.view(1, self.cluster.clock.read());
-        BTreeSet::from_iter(view.catalog.backups().iter().map(|it| it.history)).len()
+        BTreeSet::from_iter(view.catalog.backups().iter().map(|it| it.timeline)).len()
     }
 }
 
@@ -63,13 +63,13 @@ fn member_that_has_caught_up_from_a_snapshot_is_no_restore() {
                 world.cluster.catch_up_from_snapshot();
             }
             world.back_up(rng);
-            assert_eq!(world.count_histories(), 1);
+            assert_eq!(world.count_timelines(), 1);
         }
     });
 }
 
 #[test]
-fn restored_cluster_that_overtakes_the_old_one_stays_one_history() {
+fn restored_cluster_that_overtakes_the_old_one_stays_one_timeline() {
     for_each_seed(100, |rng| {
         let mut world = World::without_follower(rng);
         world.policy = rng.bool().then(|| policy(rng.usize(1..4).try_into().unwrap(), None));
@@ -92,7 +92,7 @@ fn restored_cluster_that_overtakes_the_old_one_stays_one_history() {
                 world.cluster.compact(world.cluster.state().revision);
             }
             world.back_up(rng);
-            assert_eq!(world.count_histories(), 2);
+            assert_eq!(world.count_timelines(), 2);
         }
     });
 }
@@ -112,7 +112,7 @@ fn follower_shows_that_a_restored_cluster_has_overtaken_the_old_one() {
             world.cluster.grant_leases(25);
             world.cluster.elect();
         }
-        assert!(world.count_histories() <= 2);
+        assert!(world.count_timelines() <= 2);
     });
 }
 
@@ -164,7 +164,7 @@ fn backup_that_is_deleted_by_hand_hides_no_rollback() {
         world.write(3);
         world.back_up(rng);
         world.store.snapshots.remove(&first);
-        assert_eq!(world.count_histories(), 3);
+        assert_eq!(world.count_timelines(), 3);
     });
 }
 

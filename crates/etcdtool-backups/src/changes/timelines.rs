@@ -1,4 +1,4 @@
-//! Groups change files into histories, using only their names. A restored cluster can keep its ID,
+//! Groups change files into timelines, using only their names. A restored cluster can keep its ID,
 //! and reuses revisions.
 
 use std::collections::HashSet;
@@ -27,7 +27,7 @@ impl ChangeListing {
 }
 
 impl ChangeFile {
-    /// A hint with the `--last-file` flag that selects the history up to this file.
+    /// A hint with the `--last-file` flag that selects the timeline up to this file.
     pub fn choice(&self) -> String {
         let time = date_and_time(self.until / 1000);
         format!("--last-file {:016x} selects the changes up to {time}", self.id)
@@ -43,12 +43,12 @@ impl Changes {
         Some(self.node(self.index_of(id)?)?.file)
     }
 
-    /// Whether the files lead to a revision, in any history.
+    /// Whether the files lead to a revision, in any timeline.
     pub fn has_revision(&self, revision: i64) -> bool {
         self.spans().any(|(_, it)| (it.first_revision..=it.last_revision).contains(&revision))
     }
 
-    /// The file before this one in its history.
+    /// The file before this one in its timeline.
     fn before(&self, node: &Node) -> Option<&Node> {
         match node.parent {
             // A follower cannot verify a link across missing revisions, so the snapshots can still
@@ -76,7 +76,7 @@ impl Changes {
     }
 
     /// Whether the only sign of a restore between two files is that the cluster has overtaken an
-    /// abandoned history.
+    /// abandoned timeline.
     fn is_rollback_assumed(&self, last: &Node, first: &Node) -> bool {
         let before = last.file.position();
         let after = first.file.start();
@@ -84,23 +84,23 @@ impl Changes {
         !after.has_left(&before) && ends.any(|end| before.has_left(&end) && !after.has_left(&end))
     }
 
-    /// Whether the backups put two files into different histories.
+    /// Whether the backups put two files into different timelines.
     fn backups_show_restore(&self, last: &Node, first: &Node) -> bool {
-        // The snapshot that reveals a restore is named only after the new history's first file, so
+        // The snapshot that reveals a restore is named only after the new timeline's first file, so
         // search forwards.
         let mut later = self.nodes.iter().skip_while(|it| it.file.id != first.file.id);
-        let history = later.find_map(|it| self.snapshot_of(it)).map(|it| it.history);
-        self.history_of(last).is_some_and(|it| Some(it) < history)
+        let timeline = later.find_map(|it| self.snapshot_of(it)).map(|it| it.timeline);
+        self.timeline_of(last).is_some_and(|it| Some(it) < timeline)
     }
 
     /// Whether the backups or the cluster's position show a restore after a file.
     fn is_restored_after(&self, node: &Node, position: Option<&Position>) -> bool {
         let present = self.backups.iter().rfind(|it| it.has_record);
         position.is_some_and(|it| it.has_left(&node.file.position()))
-            || self.history_of(node).is_some_and(|it| Some(it) < present.map(|it| it.history))
+            || self.timeline_of(node).is_some_and(|it| Some(it) < present.map(|it| it.timeline))
     }
 
-    /// The history up to a file; empty without one.
+    /// The timeline up to a file; empty without one.
     pub fn lineage(&self, last: Option<ChangeFile>) -> Lineage {
         let last = last.and_then(|it| self.node(self.index_of(it.id)?));
         let mut nodes = Vec::from_iter(
@@ -117,20 +117,20 @@ impl Changes {
             ))
         });
         let snapshots = nodes.iter().filter_map(|it| self.snapshot_of(it));
-        let history = snapshots.clone().next_back().map(|it| it.history);
+        let timeline = snapshots.clone().next_back().map(|it| it.timeline);
         let snapshots = snapshots
             .filter_map(|it| Some((it.revision?, self.folder.backups().address_of(&it.file()))));
         Lineage {
             folder: self.folder.clone(),
             files: nodes.iter().map(|it| it.file).collect(),
             snapshots: snapshots.collect(),
-            history,
+            timeline,
             left_out,
             skipped: 0,
         }
     }
 
-    /// The history up to the newest file. Empty if the cluster was restored after that.
+    /// The timeline up to the newest file. Empty if the cluster was restored after that.
     pub fn present_lineage(&self, position: Option<&Position>) -> Lineage {
         match self.nodes.last() {
             Some(newest) if self.is_restored_after(newest, position) => {
@@ -140,7 +140,7 @@ impl Changes {
         }
     }
 
-    /// The last file of the route's history, if the cluster was restored after that file.
+    /// The last file of the route's timeline, if the cluster was restored after that file.
     pub fn last_before_restore(
         &self,
         route: &Route,
@@ -168,7 +168,7 @@ impl Changes {
         is_restored.then_some(node.file)
     }
 
-    /// The last file that leads to a revision and is from before the present history.
+    /// The last file that leads to a revision and is from before the present timeline.
     pub fn earlier_file_with(
         &self,
         revision: i64,

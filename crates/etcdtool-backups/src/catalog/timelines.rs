@@ -1,4 +1,4 @@
-//! Numbers the histories of each cluster, because a cluster that was restored or restarted empty
+//! Numbers the timelines of each cluster, because a cluster that was restored or restarted empty
 //! can keep its ID. The recorded numbers are not enough: early releases wrote none, and a job reads
 //! only the previous backup, which can fail.
 
@@ -14,60 +14,60 @@ struct Past {
     number: u32,
     /// The last backup that shows a revision.
     last: Option<Backup>,
-    /// The last backup of each earlier history.
+    /// The last backup of each earlier timeline.
     ends: Vec<Backup>,
 }
 
-/// Sets the history number of each backup. `backups` must be sorted by name.
-pub(super) fn number_histories(backups: &mut [Backup]) {
-    number_histories_with(backups, |_| None);
+/// Sets the timeline number of each backup. `backups` must be sorted by name.
+pub(super) fn number_timelines(backups: &mut [Backup]) {
+    number_timelines_with(backups, |_| None);
 }
 
-/// Like [`number_histories`]. `confirmed_predecessor` returns an earlier backup that is known to
-/// have the same history as the given one, for example because the files of `backup follow` connect
-/// the two without a gap.
-pub(crate) fn number_histories_with(
+/// Like [`number_timelines`]. `confirmed_predecessor` returns an earlier backup that is known to
+/// have the same timeline as the given one, for example because the files of `backup follow`
+/// connect the two without a gap.
+pub(crate) fn number_timelines_with(
     backups: &mut [Backup],
     confirmed_predecessor: impl Fn(BackupName) -> Option<BackupName>,
 ) {
     let mut clusters = BTreeMap::<u64, Past>::new();
-    for backup in backups.iter_mut().filter(|it| it.has_record || it.shows_history()) {
+    for backup in backups.iter_mut().filter(|it| it.has_record || it.shows_timeline()) {
         let past = clusters.entry(backup.name.cluster).or_default();
-        past.number = past.number.max(backup.recorded_history);
-        if let Some(last) = past.last.as_ref().filter(|_| backup.shows_history()) {
+        past.number = past.number.max(backup.recorded_timeline);
+        if let Some(last) = past.last.as_ref().filter(|_| backup.shows_timeline()) {
             let is_suspect = looks_rolled_back(backup, last, &past.ends);
             let is_in_doubt = is_suspect && !is_recorded_as_next(backup, last, &past.ends);
             let confirmed = confirmed_predecessor(backup.name).filter(|name| *name == last.name);
             // Retention writes this evidence to the JSON file, so keep it only if it resolves a
             // doubt.
             backup.confirmed_predecessor = confirmed.filter(|_| is_in_doubt);
-            let is_new = begins_history(backup, last) || is_in_doubt && confirmed.is_none();
-            // A client can make the same writes in two histories, so a recorded predecessor is no
+            let is_new = begins_timeline(backup, last) || is_in_doubt && confirmed.is_none();
+            // A client can make the same writes in two timelines, so a recorded predecessor is no
             // proof.
             backup.may_follow_rollback = is_suspect && !is_new && confirmed.is_none();
-            past.number = past.number.max(last.history.saturating_add(is_new.into()));
+            past.number = past.number.max(last.timeline.saturating_add(is_new.into()));
             past.ends.extend(is_new.then(|| last.clone()));
         }
-        backup.history = past.number;
-        if backup.shows_history() {
+        backup.timeline = past.number;
+        if backup.shows_timeline() {
             past.last = Some(backup.clone());
         }
     }
 }
 
-fn begins_history(backup: &Backup, last: &Backup) -> bool {
+fn begins_timeline(backup: &Backup, last: &Backup) -> bool {
     let now = backup.position();
     let before = last.position();
     let distance = backup.name.time.as_second() - last.name.time.as_second();
-    // Concurrent jobs can be named in the wrong order. They share a history if the earlier name's
+    // Concurrent jobs can be named in the wrong order. They share a timeline if the earlier name's
     // position continues the later one's.
     let ran_together = backup.is_compared && distance <= OVERLAP && !before.has_left(&now);
     // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N
     // minutes after a restore, as it keeps the backups of another cluster.
-    backup.recorded_history > last.recorded_history || now.has_left(&before) && !ran_together
+    backup.recorded_timeline > last.recorded_timeline || now.has_left(&before) && !ran_together
 }
 
-/// Whether the cluster has overtaken the end of an earlier history since the `last` backup, which
+/// Whether the cluster has overtaken the end of an earlier timeline since the `last` backup, which
 /// suggests a rollback. The data from before a restore is usually ahead in all counters, and
 /// starting from it raises the raft term.
 ///
@@ -76,7 +76,7 @@ fn begins_history(backup: &Backup, last: &Backup) -> bool {
 fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     let now = backup.position();
     let before = last.position();
-    // After a rollback, the cluster would still have the last writes of the old history, so
+    // After a rollback, the cluster would still have the last writes of the old timeline, so
     // different writes rule one out.
     let has_other_writes = |end: &Backup| {
         let compared = backup.last_writes.as_ref().zip(end.last_writes.as_ref());
@@ -104,7 +104,7 @@ fn is_recorded_as_next(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool 
         let has_same_writes = |end: &Backup| {
             let compared = last.last_writes.as_ref().zip(end.last_writes.as_ref());
             compared
-                .is_some_and(|(own, old)| own.shares_writes_after(predecessor.history_start, old))
+                .is_some_and(|(own, old)| own.shares_writes_after(predecessor.timeline_start, old))
         };
         predecessor.is_confirmed
             && predecessor.name == last.name.to_string()

@@ -1,4 +1,4 @@
-//! Restores that keep the cluster ID, and the flags that select a backup or a history.
+//! Restores that keep the cluster ID, and the flags that select a backup or a timeline.
 
 use etcdtool_client::base::time;
 use rustix::process::Signal;
@@ -175,7 +175,7 @@ fn follower_refuses_a_proxy_with_a_namespace() {
 }
 
 #[test]
-fn way_back_to_compacted_data_keeps_the_backup_of_the_abandoned_history() {
+fn way_back_to_compacted_data_keeps_the_backup_of_the_abandoned_timeline() {
     for flags in ["", "--compress"] {
         let mut it = Followed::start();
         for line in ["put a 1", "put b 1", "put c 1", "put c 2", "put c 3"] {

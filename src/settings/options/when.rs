@@ -52,7 +52,7 @@ pub struct TimelineOptions {
     /// Read the backups of the cluster with this ID
     #[arg(long, value_name = "ID", value_parser = cluster_id, requires = "backups")]
     cluster_id: Option<u64>,
-    /// Read the history that ends with this file
+    /// Read the timeline that ends with this file
     #[arg(long, value_name = "ID", value_parser = last_file, requires = "backups")]
     last_file: Option<LastFile>,
 }

@@ -53,14 +53,14 @@ impl Catalog {
         let count = spans.len();
         let first = match spans.iter().zip(1..).find(|(span, _)| is_read(span)) {
             Some(((first, _), number)) => format!(
-                "reading history {number} of {count} in {location}, which begins with {}",
+                "reading timeline {number} of {count} in {location}, which begins with {}",
                 first.name
             ),
-            None => format!("reading a history that has no backup in {location}"),
+            None => format!("reading a timeline that has no backup in {location}"),
         };
         let unnamed = others.len().saturating_sub(MAX_NAMED);
         let named = others.iter().skip(unnamed).map(|(span, number)| {
-            format!("history {number} {}", self.choice(listing, span, selection))
+            format!("timeline {number} {}", self.choice(listing, span, selection))
         });
         let more =
             (unnamed > 0).then(|| "'backup list' shows the backups of the earlier ones".to_owned());

@@ -104,7 +104,7 @@ impl<'a> ChosenBackup<'a> {
             && file.until / 1000 > name.time.as_second()
         {
             warnings.push(format!(
-                "the previous history's changes continue after this backup, as if the restore had been rolled back: {}",
+                "the previous timeline's changes continue after this backup, as if the restore had been rolled back: {}",
                 file.choice()
             ));
         }

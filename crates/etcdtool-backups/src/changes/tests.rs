@@ -433,9 +433,9 @@ fn each_other_timeline_is_named_with_its_flag() {
     assert_eq!(
         catalog.describe_timelines(&listing, Some(name(7200)), Selection::Time),
         [
-            "reading history 2 of 3 in b, which begins with etcd-19700101T020000Z-1",
-            "history 1 was saved from 1970-01-01T01:00:00Z to 1970-01-01T01:00:00Z: --at etcd-19700101T010000Z-1 selects its last backup",
-            "history 3 was saved from 1970-01-01T04:00:00Z to 1970-01-01T04:00:00Z: --at etcd-19700101T040000Z-1 selects its last backup",
+            "reading timeline 2 of 3 in b, which begins with etcd-19700101T020000Z-1",
+            "timeline 1 was saved from 1970-01-01T01:00:00Z to 1970-01-01T01:00:00Z: --at etcd-19700101T010000Z-1 selects its last backup",
+            "timeline 3 was saved from 1970-01-01T04:00:00Z to 1970-01-01T04:00:00Z: --at etcd-19700101T040000Z-1 selects its last backup",
         ]
     );
     let Stored { catalog, listing } = stored(&THREE_SNAPSHOTS);

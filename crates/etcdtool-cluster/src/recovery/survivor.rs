@@ -171,7 +171,7 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
             let keys = counted(it.keys, "key", "keys");
             format!("{} with {keys} at revision {}", it.label(), it.revision)
         });
-        let message = format!("{one} and {other} have different histories");
+        let message = format!("{one} and {other} have different timelines");
         return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
             "one of them was started with --force-new-cluster or without its data. `{}` shows the keys of each: recover the right one, without the other as an argument",
             Suggestion::local("ls --from")

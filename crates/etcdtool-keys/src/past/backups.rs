@@ -295,7 +295,7 @@ impl OwnBackups {
                 other.name.cluster
             )),
             _ => error.hint(format!(
-                "{} is the last snapshot before that time, but belongs to another history",
+                "{} is the last snapshot before that time, but belongs to another timeline",
                 shell_word(&last.to_string())
             )),
         }

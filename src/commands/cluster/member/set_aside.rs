@@ -34,7 +34,7 @@ it --initial-cluster-state existing and all members in --initial-cluster: otherw
 empty cluster.
 
 Exit code 5 if DIR belongs to another member, if etcd runs on it, if the other members have no
-quorum, or if they lack its writes or seem to have another history. Writes that cannot be
+quorum, or if they lack its writes or seem to have another timeline. Writes that cannot be
 compared, or whose success the files do not show, only cause a warning.";
 
 /// Move the data of a stopped member aside, if the others have it

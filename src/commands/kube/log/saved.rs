@@ -72,7 +72,8 @@ impl Saved {
             }
         }
         let newest = newest.and_then(|it| it.snapshot.as_ref());
-        let missing = || Error::new(Kind::NotFound, "the backups have no snapshot of this history");
+        let missing =
+            || Error::new(Kind::NotFound, "the backups have no snapshot of this timeline");
         Ok(cx.access().file(newest.ok_or_else(missing)?, Purpose::History))
     }
 

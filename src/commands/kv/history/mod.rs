@@ -36,7 +36,7 @@ revisions since then, and delays writes meanwhile: in a large database, begin at
 
 The files of `backup create` have earlier changes, and times. Those of `backup follow` have each
 change, with its time of receipt. With --backups, all changes are kept in memory, and the cluster
-may be down. --at and --rev limit the files that are read. --at also selects the history before a restore.
+may be down. --at and --rev limit the files that are read. --at also selects the timeline before a restore.
 
 With --wal, the number of each change is the index of its entry in the write-ahead log, not a revision. The
 entries are requests, not results: those that were not applied, or may not have been, are marked. With a

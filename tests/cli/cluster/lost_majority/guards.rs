@@ -21,7 +21,7 @@ fn cluster_that_was_founded_again_is_no_better_survivor() {
     }
     site.members.stop(0);
     let forked = site.sh("etcdtool member recover survivor m1 --dry-run").expect(5);
-    assert!(forked.stderr_text().contains("different histories"), "{forked}");
+    assert!(forked.stderr_text().contains("different timelines"), "{forked}");
 }
 
 #[test]

@@ -38,7 +38,7 @@ member and add the others again.
 
 Exit code 5 if etcd runs on the directory, if another member responds, if the
 endpoints show a quorum, or if another survivor has more writes or another
-history; 6 if a file is damaged.";
+timeline; 6 if a file is damaged.";
 
 /// Rebuild a cluster that lost its majority from a surviving member
 ///

@@ -23,9 +23,9 @@ fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
 
     let choice = format!("--at {needed} selects its last backup");
     let read = it.run(&format!("get config --at {newest} --backups b"));
-    assert_ends(read, 0, &["reading history 2 of 2", &choice]);
+    assert_ends(read, 0, &["reading timeline 2 of 2", &choice]);
     assert_ends(it.run("backup restore b --data-dir r"), 0, &[&choice]);
-    assert_ends(it.run("history config --backups b"), 0, &["history 1 was saved from"]);
+    assert_ends(it.run("history config --backups b"), 0, &["timeline 1 was saved from"]);
     assert_eq!(it.value(&format!("order --at {needed} --backups b")), "paid");
 }
 
@@ -46,7 +46,7 @@ fn cluster_that_has_passed_all_numbers_is_noticed_by_its_keys() {
     assert_ends(it.run("history config --backups b"), 0, &[&format!("{flag} selects it")]);
     let earlier = it.run(&format!("history config --backups b {flag}"));
     assert!(earlier.stdout_text().contains("lost"), "{earlier}");
-    assert_ends(earlier, 0, &["reading history 1 of 2"]);
+    assert_ends(earlier, 0, &["reading timeline 1 of 2"]);
     assert_eq!(it.value(&format!("config --rev 2 --backups b {flag}")), "good");
     it.write("put config lost");
     let reverted =
@@ -157,7 +157,7 @@ fn compacted_transaction_is_no_restore() {
         it.write("put later 1");
         log += &it.follow("").signal(Signal::TERM).2;
         log += it.run("history new --backups b").expect(0).stderr_text();
-        assert!(!log.contains("restore") && !log.contains("reading history"), "{version}: {log}");
+        assert!(!log.contains("restore") && !log.contains("reading timeline"), "{version}: {log}");
     }
 }
 
@@ -219,7 +219,7 @@ fn restored_cluster_that_overtakes_the_old_one_is_restored_only_once() {
     it.back_up("");
     let history = it.run("history order --backups b").expect(0);
     assert!(history.stdout_text().contains("paid"), "{history}");
-    assert_ends(history, 0, &["reading history 2 of 2"]);
+    assert_ends(history, 0, &["reading timeline 2 of 2"]);
 }
 
 #[test]

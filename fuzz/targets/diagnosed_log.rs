@@ -2,7 +2,7 @@
 
 use etcdtool::internal::commands::DiagnoseOutput;
 use etcdtool_client::base::ConnectionFlags;
-use etcdtool_cluster::causes::{Diagnosis, Sources, Step};
+use etcdtool_cluster::causes::{Diagnosis, RemedyAction, Sources};
 use etcdtool_cluster::logs::LogOutput;
 
 use super::support::show;
@@ -14,9 +14,9 @@ pub(super) fn run(bytes: &[u8]) {
     // No log can show a quorum, so no remedy gives up data.
     for step in diagnosis.causes.iter().flat_map(|it| &it.now) {
         assert!(match step {
-            Step::Shell(command) => !command.starts_with("mv "),
-            Step::Tool(command) => !command.quoted_arguments().starts_with("member "),
-            Step::Unchecked(_) | Step::Advice(_) => true,
+            RemedyAction::Shell(command) => !command.starts_with("mv "),
+            RemedyAction::Tool(command) => !command.quoted_arguments().starts_with("member "),
+            RemedyAction::Unchecked(_) | RemedyAction::Advice(_) => true,
         });
     }
     show(&DiagnoseOutput::new(diagnosis, &ConnectionFlags::default()), bytes.len() as u8);

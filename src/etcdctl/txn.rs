@@ -5,7 +5,7 @@ use etcdtool_client::base::exit;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::kv::{Operation, TxnRequest};
 use etcdtool_keys::txn::compare;
-use etcdtool_keys::txn::script::{Line, Reader, ScriptInput, Step};
+use etcdtool_keys::txn::script::{Line, Reader, ScriptInput, ScriptSection};
 
 use super::kv::{check_bounds, lacks_value, no_value, wait_before_range};
 use super::{Failure, Result};
@@ -30,7 +30,7 @@ async fn read(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<Txn
     let mut reader = Reader::new(ScriptInput::Stdin);
     let mut prompted = None;
     let mut read_line = cx.line_reader(cx.request_limit());
-    while reader.step() != Step::Done {
+    while reader.step() != ScriptSection::Done {
         if args.interactive
             && prompted != Some(reader.step())
             && let Some(prompt) = reader.step().prompt()
@@ -54,7 +54,7 @@ async fn read(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<Txn
 
 fn push(reader: &mut Reader, line: &[u8]) -> Result<()> {
     let line = str::from_utf8(line).map_err(|_| invalid("the transaction is not UTF-8"))?;
-    let is_compare = reader.step() == Step::Compares;
+    let is_compare = reader.step() == ScriptSection::Compares;
     let pushed = reader.push(line);
     pushed.map(drop).map_err(|error| {
         let message = is_compare.then(|| compare::etcdctl_error(line)).flatten();

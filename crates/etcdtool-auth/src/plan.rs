@@ -33,7 +33,7 @@ pub enum Caller {
 }
 
 #[derive(Debug)]
-pub struct Plan {
+pub struct AuthPlan {
     /// In the order in which they must be made.
     pub changes: Vec<Change>,
     pub warnings: Vec<Warning>,
@@ -68,7 +68,7 @@ impl fmt::Display for Warning {
 
 /// Returns the changes that make `current` match `wanted`. Fails if they may revoke the caller's
 /// root role.
-pub fn plan(current: &Definitions, wanted: &Definitions, options: Options) -> Result<Plan> {
+pub fn plan(current: &Definitions, wanted: &Definitions, options: Options) -> Result<AuthPlan> {
     let planner = Planner { current, wanted, prunes: options.prunes, caller: options.caller };
     let plan = planner.plan(options.passwords);
     planner.check_own_access(&plan.changes)?;
@@ -83,7 +83,7 @@ struct Planner<'a> {
 }
 
 impl Planner<'_> {
-    fn plan(&self, mut passwords: BTreeMap<String, Password>) -> Plan {
+    fn plan(&self, mut passwords: BTreeMap<String, Password>) -> AuthPlan {
         let mut changes = Vec::new();
         let mut warnings = Vec::new();
         self.grant_permissions(&mut changes, &mut warnings);
@@ -119,7 +119,7 @@ impl Planner<'_> {
             .sort_by_key(|(user, _)| (self.is_caller(user), self.current.has_role(user, ROOT)));
         let passwords = passwords.into_iter();
         changes.extend(passwords.map(|(user, password)| Change::SetPassword(user, password)));
-        Plan { changes, warnings }
+        AuthPlan { changes, warnings }
     }
 
     fn is_caller(&self, user: &str) -> bool {

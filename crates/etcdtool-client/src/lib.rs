@@ -58,7 +58,7 @@ pub use dial::http_socket::{SocketError, open_http_socket};
 pub use dial::http1;
 pub use dial::proxy::Proxy;
 pub use dial::stream::Stream;
-pub use dial::trace::Step;
+pub use dial::trace::ConnectionStep;
 pub use dial::tunnel::{ApiServer, KubeRecord, Tunnel, api_server, current_context};
 pub use dial::via::Via;
 pub use tls::{

@@ -22,7 +22,7 @@ const PAUSE: Duration = Duration::from_millis(500);
 const MAX_ABSENCE: Duration = Duration::from_secs(15);
 
 #[derive(Clone, Debug)]
-pub struct Target {
+pub struct DefragTarget {
     pub endpoint: Endpoint,
     /// The member's name, if known.
     pub name: Option<String>,
@@ -32,10 +32,10 @@ pub struct Target {
 
 /// The members to defragment, and those that can't be.
 #[derive(Debug, Default)]
-pub struct Targets {
+pub struct DefragTargets {
     /// The leader comes last, because the cluster accepts no writes while the leader defragments,
     /// and may elect a new one.
-    pub members: Vec<Target>,
+    pub members: Vec<DefragTarget>,
     pub failed: Vec<(String, Error)>,
     /// The names of learners, which reject defragmentation requests.
     pub learners: Vec<String>,
@@ -83,7 +83,7 @@ impl FromStr for MinFree {
     }
 }
 
-impl Targets {
+impl DefragTargets {
     /// All members of the cluster.
     pub async fn of_cluster(connector: &Connector) -> Result<Self> {
         let survey = Survey::of(connector, connector.fresh_deadline()).await?;
@@ -96,7 +96,7 @@ impl Targets {
                 targets.add(name, Some(it.member.name), it.answer);
             }
         }
-        targets.members.sort_by_key(Target::leads);
+        targets.members.sort_by_key(DefragTarget::leads);
         Ok(targets)
     }
 
@@ -133,7 +133,7 @@ impl Targets {
                 }
             }
         }
-        targets.members.sort_by_key(Target::leads);
+        targets.members.sort_by_key(DefragTarget::leads);
         targets
     }
 
@@ -163,7 +163,7 @@ impl Targets {
     ) {
         match answer {
             Err(error) => self.failed.push((shown, error)),
-            Ok((endpoint, status)) => self.members.push(Target {
+            Ok((endpoint, status)) => self.members.push(DefragTarget {
                 endpoint,
                 name: name.filter(|name| !name.is_empty()),
                 status,
@@ -172,7 +172,7 @@ impl Targets {
     }
 }
 
-impl Target {
+impl DefragTarget {
     pub fn id(&self) -> u64 {
         id(&self.status)
     }

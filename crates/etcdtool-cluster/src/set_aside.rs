@@ -13,7 +13,7 @@ pub const EMPTY_CLUSTER: &str = "without its data, the member can bootstrap an e
 const NO_WAL: &str = "the data directory has no write-ahead log: if the member has --wal-dir, that directory must be moved, too, or the member starts on its old log";
 
 #[derive(Debug, PartialEq, Eq)]
-pub struct Plan {
+pub struct SetAsidePlan {
     pub moves: Vec<Move>,
     /// The reason why the files may hold writes that the cluster lacks, if there is one.
     pub doubt: Option<String>,
@@ -34,7 +34,7 @@ pub fn plan(
     files: &MemberFiles,
     force: bool,
     exists: impl Fn(&Path) -> bool,
-) -> Result<Plan, Blocker> {
+) -> Result<SetAsidePlan, Blocker> {
     let doubt = match (&files.write_verdict, safety::check_writes(files)) {
         // Both results are common for a member that merely lags, so warn instead of stopping a
         // script.
@@ -60,10 +60,10 @@ pub fn plan(
         .chain(wal)
         .map(|from| Move { to: free_name(&from, &exists), from })
         .collect();
-    Ok(Plan { moves, doubt, warnings })
+    Ok(SetAsidePlan { moves, doubt, warnings })
 }
 
-impl Plan {
+impl SetAsidePlan {
     /// Builds a Unix shell command that moves all directories back. The command deletes nothing and
     /// is safe to repeat.
     pub fn undo(&self, database: &Path) -> String {
@@ -119,7 +119,7 @@ mod tests {
         Move { from, to }
     }
 
-    fn plan_with_wal(wal: &str, taken: &[&str]) -> Plan {
+    fn plan_with_wal(wal: &str, taken: &[&str]) -> SetAsidePlan {
         let mut files = files();
         files.wal_dir = Some(wal.into());
         let exists = |path: &Path| taken.iter().any(|taken| path == Path::new(taken));

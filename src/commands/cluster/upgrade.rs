@@ -16,7 +16,8 @@ use etcdtool_cluster::health::{
     Finding, Level, Member, Observation, Scope, collect, describe_checks,
 };
 use etcdtool_cluster::upgrade::{
-    EtcdSettings, LocalMember, Step, Upgrade, gates, local_members, removed_flags, steps, v2_data,
+    EtcdSettings, LocalMember, RollingUpgradeStep, Upgrade, gates, local_members, removed_flags,
+    steps, v2_data,
 };
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -207,7 +208,7 @@ impl UpgradeCheckOutput {
     pub fn new(
         upgrade: Option<Upgrade>,
         findings: Vec<Finding>,
-        steps: impl FnOnce(Upgrade) -> Vec<Step>,
+        steps: impl FnOnce(Upgrade) -> Vec<RollingUpgradeStep>,
         flags: &ConnectionFlags,
     ) -> Self {
         let is_critical = |finding: &Finding| finding.level == Level::Critical;

@@ -7,7 +7,7 @@ use etcdtool_backups::catalog::Location;
 use etcdtool_backups::store::{Bucket, Upload};
 use etcdtool_backups::{Address, database_path};
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::files::{Draft, Target, exists, is_stream};
+use etcdtool_client::base::files::{Draft, OutputTarget, exists, is_stream};
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::describe_file;
@@ -104,10 +104,10 @@ impl OverwriteOptions {
     }
 
     /// Opens a file that appears once it is complete, or a stream.
-    pub async fn open(self, file: &Path) -> Result<Target> {
-        Ok(match Target::open(file).await? {
-            Target::File(draft) => Target::File(self.protect(draft)),
-            stream @ Target::Stream(_) => stream,
+    pub async fn open(self, file: &Path) -> Result<OutputTarget> {
+        Ok(match OutputTarget::open(file).await? {
+            OutputTarget::File(draft) => OutputTarget::File(self.protect(draft)),
+            stream @ OutputTarget::Stream(_) => stream,
         })
     }
 

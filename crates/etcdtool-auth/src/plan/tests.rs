@@ -14,7 +14,7 @@ fn with_passwords(users: &[&str]) -> Options {
     Options { passwords: users.iter().map(password).collect(), ..Options::default() }
 }
 
-fn lines(plan: &Plan) -> Vec<String> {
+fn lines(plan: &AuthPlan) -> Vec<String> {
     let line = |change: &Change| match change {
         Change::AddRole(role) => format!("+ role {role}"),
         Change::DeleteRole(role) => format!("- role {role}"),

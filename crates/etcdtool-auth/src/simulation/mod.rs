@@ -16,7 +16,7 @@ use self::random::{PROBES, USERS, bits, described_state, permission, random_file
 use self::store::Store;
 use crate::change::{Password, Request};
 use crate::passwords::{PasswordStep, password_step};
-use crate::plan::{Caller, Options, Plan, Warning, plan};
+use crate::plan::{AuthPlan, Caller, Options, Warning, plan};
 use crate::{
     Access, Definitions, PasswordSource, Permissions, ROOT, TEMPORARY, User, effective_permissions,
     keeping_role, pending_role,
@@ -198,7 +198,7 @@ impl Job {
         }
     }
 
-    fn plan(&self, cluster: &Cluster, updates: bool) -> Option<Plan> {
+    fn plan(&self, cluster: &Cluster, updates: bool) -> Option<AuthPlan> {
         let current = cluster.definitions();
         let passwords = self.file.users.iter().filter_map(|(name, user)| {
             match password_step(name, user, &current, updates) {
@@ -256,7 +256,7 @@ impl Job {
     }
 
     /// Sends the requests as the command does. Returns none if it is interrupted.
-    fn make(&self, plan: &Plan, cluster: &mut Cluster, rng: &mut Rng) -> Option<()> {
+    fn make(&self, plan: &AuthPlan, cluster: &mut Cluster, rng: &mut Rng) -> Option<()> {
         for change in &plan.changes {
             self.send_all(change.requests(), cluster, rng)?;
             if let Some(reduction) = change.reduction()

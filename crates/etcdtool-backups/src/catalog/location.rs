@@ -7,7 +7,7 @@ use std::io::{self, ErrorKind, Read, Seek, SeekFrom};
 use std::path::PathBuf;
 
 use etcdtool_client::base::error::{Kind, system_reason};
-use etcdtool_client::base::files::{Draft, SMALL, Target, read_at_most};
+use etcdtool_client::base::files::{Draft, OutputTarget, SMALL, read_at_most};
 use etcdtool_client::base::to_hex;
 use etcdtool_client::{Error, Result};
 use ring::digest::{self, SHA256};
@@ -221,7 +221,7 @@ impl Location {
     pub async fn create(&self, file: &str, timeline: u32, revision: i64) -> Result<Destination> {
         Ok(match self {
             Self::Directory(directory) => {
-                Destination::Local(Target::File(Draft::beside(&directory.join(file))?))
+                Destination::Local(OutputTarget::File(Draft::beside(&directory.join(file))?))
             }
             Self::Bucket(bucket) => {
                 let object = bucket.join(file);

@@ -7,7 +7,7 @@ use etcdtool_client::base::time;
 use jiff::Timestamp;
 
 use super::folder::{ChangeFolder, FOLDER, MARKER_FILE};
-use super::{ChangeListing, Changes, MAX_CLOCK_DIFFERENCE, Target};
+use super::{ChangeListing, Changes, MAX_CLOCK_DIFFERENCE, RouteTarget};
 use crate::catalog::Catalog;
 
 /// In seconds.
@@ -35,7 +35,7 @@ impl ChangeListing {
         let mut listing = Self::read(ChangeFolder::of(catalog.location()), false)?;
         (listing.files, listing.is_followed) = (listing.folder.list_some(&starts)?, true);
         let mut pairs = listing.files.iter().zip(listing.files.iter().skip(1));
-        let target = Target { at: Some(at), ..Target::default() };
+        let target = RouteTarget { at: Some(at), ..RouteTarget::default() };
         let route = Changes::new(&listing, catalog.backups(), cluster).route(target);
         if pairs.all(|(file, next)| next.parent == file.id) && matches!(route, Ok(Some(_))) {
             return Ok(listing);

@@ -35,7 +35,7 @@ pub use self::name::ChangeFile;
 pub use self::numbering::NextTimeline;
 pub use self::overview::Selection;
 pub use self::restore::ChosenBackup;
-pub use self::route::{Route, Target};
+pub use self::route::{Route, RouteTarget};
 pub use self::status::{ChangeStatus, Doubt};
 use etcdtool_client::base::time::date_and_time;
 

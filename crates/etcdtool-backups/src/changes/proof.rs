@@ -8,7 +8,7 @@ use etcdtool_client::base::counted;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
 
-use super::{ChangeFile, ChangeListing, Changes, Node, Target};
+use super::{ChangeFile, ChangeListing, Changes, Node, RouteTarget};
 use crate::Storage;
 use crate::catalog::{Backup, Catalog};
 use crate::snapshot::Verify;
@@ -156,7 +156,7 @@ impl Changes {
     ) -> Result<()> {
         let mut earlier = self.back_from(Some(end)).filter_map(|(_, it)| self.snapshot_of(it));
         let base = earlier.find(|it| it.name != next.name && it.revision <= next.revision);
-        let target = Target { revision: next.revision, ..Target::default() };
+        let target = RouteTarget { revision: next.revision, ..RouteTarget::default() };
         let Some(route) = base.and_then(|base| self.route_from(base, end, target)) else {
             storage.reporter().status(&format!(
                 "{} is not compared: no saved changes lead to it from an earlier snapshot",

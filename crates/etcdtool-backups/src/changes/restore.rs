@@ -3,7 +3,7 @@
 use etcdtool_client::Result;
 
 use super::Changes;
-use super::route::{Route, Target};
+use super::route::{Route, RouteTarget};
 use crate::catalog::{Backup, BackupName, Catalog};
 
 /// The last good backup up to the target's time.
@@ -43,7 +43,7 @@ impl<'a> ChosenBackup<'a> {
 
     /// Plans the restore of `target`. `changes` must belong to the backup's cluster. Fails if the
     /// target is in a gap.
-    pub fn plan(&self, changes: &Changes, target: Target) -> Result<RestorePlan> {
+    pub fn plan(&self, changes: &Changes, target: RouteTarget) -> Result<RestorePlan> {
         let name = self.backup.name;
         let revision = self.backup.revision.unwrap_or_default();
         let route = changes.route(target)?;

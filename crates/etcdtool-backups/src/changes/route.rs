@@ -17,7 +17,7 @@ const ABANDONED_AFTER: i64 = 600;
 
 /// The state that is asked for; the latest one by default.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Target {
+pub struct RouteTarget {
     /// The state at the start of this Unix second.
     pub at: Option<i64>,
     /// The backup whose name was given as `at`. If it is good, it is restored without changes.
@@ -35,7 +35,7 @@ pub struct Route {
     pub base: Backup,
     pub(super) files: Vec<ChangeFile>,
     pub end: ChangeFile,
-    target: Target,
+    target: RouteTarget,
     /// The last revision before the clock was set back. Times up to this revision cannot be
     /// compared with the target's time.
     untimed: i64,
@@ -60,7 +60,7 @@ pub(super) struct Outage {
 impl Changes {
     /// Finds the snapshot and the files that lead to `target`. Returns `None` if a snapshot alone
     /// is the best result. Fails if the target is in a gap.
-    pub fn route(&self, target: Target) -> Result<Option<Route>> {
+    pub fn route(&self, target: RouteTarget) -> Result<Option<Route>> {
         if self.snapshots().any(|(_, it)| Some(it.name) == target.backup) {
             return Ok(None);
         }
@@ -80,7 +80,7 @@ impl Changes {
     }
 
     /// The route to file `end`, starting at the last snapshot that is not beyond the target.
-    fn route_to(&self, end: usize, target: Target) -> Option<Route> {
+    fn route_to(&self, end: usize, target: RouteTarget) -> Option<Route> {
         let time = target.at.map(|at| at.saturating_mul(1000));
         if time > Some(self.node(end)?.file.until) {
             return None;
@@ -100,14 +100,14 @@ impl Changes {
     }
 
     /// The last file, up to `end` and the target's time, just before which the clock was set back.
-    fn last_jump(&self, end: usize, target: Target) -> Option<(usize, &Node)> {
+    fn last_jump(&self, end: usize, target: RouteTarget) -> Option<(usize, &Node)> {
         let time = target.at?.saturating_mul(1000);
         let mut nodes = self.back_from(Some(end));
         nodes.find(|(_, node)| node.file.until <= time && self.set_back_from(node).is_some())
     }
 
     /// A warning if the clock has shown the target's time twice.
-    fn repeated_time(&self, end: usize, target: Target) -> Option<String> {
+    fn repeated_time(&self, end: usize, target: RouteTarget) -> Option<String> {
         let time = target.at?.saturating_mul(1000);
         let (jump, from, to) = self.nodes.iter().enumerate().rev().find_map(|(index, node)| {
             let before = self.set_back_from(node)?;
@@ -128,7 +128,12 @@ impl Changes {
         Some(warning)
     }
 
-    pub(super) fn route_from(&self, base: &Backup, end: usize, target: Target) -> Option<Route> {
+    pub(super) fn route_from(
+        &self,
+        base: &Backup,
+        end: usize,
+        target: RouteTarget,
+    ) -> Option<Route> {
         let mut files: Vec<_> = self
             .back_from(Some(end))
             .map(|(_, node)| node.file)
@@ -384,7 +389,7 @@ impl Route {
     }
 
     pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {
-        let Target { at, revision, .. } = self.target;
+        let RouteTarget { at, revision, .. } = self.target;
         revision.is_some_and(|it| received.revision > it)
             || received.revision > self.untimed
                 && at.is_some_and(|it| received.time >= it.saturating_mul(1000))

@@ -71,7 +71,7 @@ impl Stored {
     }
 
     fn route(&self, at: Option<i64>) -> Route {
-        let target = Target { at, ..Target::default() };
+        let target = RouteTarget { at, ..RouteTarget::default() };
         self.changes().route(target).unwrap().unwrap()
     }
 
@@ -119,7 +119,7 @@ fn lost_file_is_a_gap_up_to_the_next_snapshot() {
     assert_eq!(seconds(&location.status(320)), [(100, 310)]);
     location.listing.files.remove(3);
     assert_eq!(seconds(&location.status(320)), [(100, 200), (300, 310)]);
-    let target = Target { at: Some(250), ..Target::default() };
+    let target = RouteTarget { at: Some(250), ..RouteTarget::default() };
     let error = location.changes().route(target).err().unwrap();
     assert_eq!(
         error.message(),
@@ -310,7 +310,7 @@ fn refusing_the_first(files: &[&str], code: &str) -> Stored {
 
 #[test]
 fn archived_snapshot_is_no_gap() {
-    let target = Target { at: Some(105), ..Target::default() };
+    let target = RouteTarget { at: Some(105), ..RouteTarget::default() };
     let location = refusing_the_first(&THREE_SNAPSHOTS, "InvalidObjectState");
     let error = location.changes().route(target).err().unwrap();
     assert!(is_archived(&error), "{error}");

@@ -5,7 +5,7 @@ use std::io;
 use bytes::Bytes;
 use etcd_files::{Damage, StreamCheck};
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::files::{Encoder, Encoding, Form, Target};
+use etcdtool_client::base::files::{Encoder, Encoding, Form, OutputTarget};
 use etcdtool_client::base::{Reporter, Suggestion, message};
 use etcdtool_client::{Connection, Endpoint, Error, Result};
 
@@ -18,7 +18,7 @@ use crate::store::Upload;
 /// Where a snapshot is written. Unless it is a stream, it appears only with
 /// [`Destination::finish`].
 pub enum Destination {
-    Local(Target),
+    Local(OutputTarget),
     Object(Box<Upload>),
 }
 

@@ -12,7 +12,7 @@ use tokio_rustls::rustls::pki_types::ServerName;
 
 use super::socket;
 use super::stream::Stream;
-use super::trace::{Step, TlsSession, Trace};
+use super::trace::{ConnectionStep, TlsSession, Trace};
 use crate::base::error::Stage;
 use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;
@@ -122,7 +122,7 @@ impl Dialer {
         let origin = endpoint.origin();
         let origin = origin.map_err(|error| DialError::new(Stage::Settings, error.to_string()))?;
         let socket = self.secure_socket(endpoint, tls, limit, trace).await?;
-        trace.begin(Step::Http2);
+        trace.begin(ConnectionStep::Http2);
         let http2 = Box::pin(self.http2(endpoint, origin, socket, tls.is_some()));
         let mut session = socket::wait(limit, Stage::Connect, http2).await?;
         session.certificates = trace.tls.iter().flat_map(|tls| tls.chain.clone()).collect();
@@ -140,7 +140,7 @@ impl Dialer {
         let Some(config) = tls else {
             return Ok(socket);
         };
-        trace.begin(Step::Tls);
+        trace.begin(ConnectionStep::Tls);
         // Boxed, because the future is large and every caller would copy it.
         let handshake = Box::pin(self.tls_handshake(endpoint, socket, config, trace));
         socket::wait(limit, Stage::Tls, handshake).await

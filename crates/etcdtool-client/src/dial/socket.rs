@@ -6,7 +6,7 @@ use tokio::net::TcpStream;
 
 use super::proxy::{Proxy, Route};
 use super::stream::Stream;
-use super::trace::{Step, Trace};
+use super::trace::{ConnectionStep, Trace};
 use crate::ConnectionSettings;
 use crate::base::error::Stage;
 use crate::base::no_response_within;
@@ -70,7 +70,7 @@ pub(crate) async fn connect(
             }
         }
         Address::Unix(path) => {
-            trace.begin(Step::Connect);
+            trace.begin(ConnectionStep::Connect);
             wait(limit, Stage::Connect, unix(path)).await
         }
     }
@@ -105,7 +105,7 @@ async fn tcp(
     limit: Deadline,
     trace: &mut Trace,
 ) -> Result<TcpStream, DialError> {
-    trace.begin(Step::Dns);
+    trace.begin(ConnectionStep::Dns);
     let lookup = async {
         let found = tokio::net::lookup_host((without_needless_zone(host), port)).await;
         let found = found.map_err(|error| unknown_host(host, &error))?;
@@ -113,7 +113,7 @@ async fn tcp(
     };
     let late = || Err(timeout(limit, Stage::Dns, " from the name server", NO_NAME));
     trace.addresses = limit.limit(lookup).await.unwrap_or_else(late)?;
-    trace.begin(Step::Connect);
+    trace.begin(ConnectionStep::Connect);
     let connect = TcpStream::connect(trace.addresses.as_slice());
     let late = || timeout(limit, Stage::Connect, "", UNREACHABLE);
     let stream = limit.limit(connect).await.ok_or_else(late)?;

@@ -14,7 +14,8 @@ use crate::base::process::Log;
 /// A step on the way to an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-pub enum Step {
+#[schemars(rename = "Step")]
+pub enum ConnectionStep {
     /// The tunnel of --via. Only present with that setting.
     Tunnel,
     /// Host name lookup.
@@ -37,7 +38,7 @@ pub enum Step {
     Gateway,
 }
 
-impl Step {
+impl ConnectionStep {
     pub const ALL: [Self; 10] = [
         Self::Tunnel,
         Self::Dns,
@@ -83,8 +84,8 @@ impl TlsSession {
 
 #[derive(Debug, Default)]
 pub(crate) struct Trace {
-    steps: Vec<(Step, Duration)>,
-    current: Option<(Step, Instant)>,
+    steps: Vec<(ConnectionStep, Duration)>,
+    current: Option<(ConnectionStep, Instant)>,
     pub(crate) addresses: Vec<SocketAddr>,
     pub(crate) address: Option<SocketAddr>,
     pub(crate) tls: Option<TlsSession>,
@@ -95,7 +96,7 @@ pub(crate) struct Trace {
 }
 
 impl Trace {
-    pub(crate) fn begin(&mut self, step: Step) {
+    pub(crate) fn begin(&mut self, step: ConnectionStep) {
         self.end();
         self.current = Some((step, Instant::now()));
     }
@@ -117,11 +118,11 @@ impl Trace {
         Some(format!("kubectl: {reason}"))
     }
 
-    pub(crate) fn steps(&self) -> &[(Step, Duration)] {
+    pub(crate) fn steps(&self) -> &[(ConnectionStep, Duration)] {
         &self.steps
     }
 
-    pub(crate) fn time_since(&self, first: Step) -> Duration {
+    pub(crate) fn time_since(&self, first: ConnectionStep) -> Duration {
         self.steps.iter().filter(|(step, _)| *step >= first).map(|(_, time)| *time).sum()
     }
 }

@@ -22,7 +22,7 @@ use crate::connection::session::Session;
 use crate::dial::dialer::Dialer;
 use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
-use crate::dial::trace::{Step, TlsSession, Trace};
+use crate::dial::trace::{ConnectionStep, TlsSession, Trace};
 use crate::kv::{HEALTH_KEY, RangeRequest};
 use crate::tls::{Handshake, Recorder, expiry_warnings};
 use crate::{ConnectionSettings, Error, Identity, Result, Via, rpc};
@@ -41,7 +41,7 @@ pub enum StepOutcome {
 
 #[derive(Clone, Debug)]
 pub struct StepReport {
-    pub step: Step,
+    pub step: ConnectionStep,
     pub took: Option<Duration>,
     pub outcome: StepOutcome,
     pub detail: String,
@@ -82,7 +82,7 @@ impl PingReport {
         expiry_warnings(endpoint, handshake.chain.first(), handshake.shown.as_ref())
     }
 
-    pub fn failure(&self) -> Option<(Step, &Error)> {
+    pub fn failure(&self) -> Option<(ConnectionStep, &Error)> {
         self.steps.iter().find_map(|report| match &report.outcome {
             StepOutcome::Failed(error) => Some((report.step, error)),
             StepOutcome::Ok | StepOutcome::Skipped => None,
@@ -91,7 +91,9 @@ impl PingReport {
 
     /// Whether the endpoint is a server that speaks HTTP/2.
     pub fn is_reached(&self) -> bool {
-        self.steps.iter().any(|it| it.step == Step::Http2 && matches!(it.outcome, StepOutcome::Ok))
+        self.steps
+            .iter()
+            .any(|it| it.step == ConnectionStep::Http2 && matches!(it.outcome, StepOutcome::Ok))
     }
 }
 
@@ -155,7 +157,7 @@ async fn ping_at(
         if with_gateway && !ping.is_refused() {
             Box::pin(ping.call_gateway()).await;
         }
-    } else if with_gateway && ping.steps.contains_key(&Step::Http2) {
+    } else if with_gateway && ping.steps.contains_key(&ConnectionStep::Http2) {
         // Still test the gateway, because an address from --listen-client-http-urls serves HTTP but
         // no gRPC.
         Box::pin(ping.call_gateway()).await;
@@ -168,14 +170,14 @@ struct Ping<'a> {
     connection: Connection,
     trace: Trace,
     recorder: Recorder,
-    steps: HashMap<Step, StepReport>,
+    steps: HashMap<ConnectionStep, StepReport>,
     status: Option<PbStatusResponse>,
 }
 
 impl Ping<'_> {
     fn note(
         &mut self,
-        step: Step,
+        step: ConnectionStep,
         took: Duration,
         outcome: StepOutcome,
         detail: impl Into<String>,
@@ -201,14 +203,15 @@ impl Ping<'_> {
         let failed = dialled.as_ref().err().map(|error| {
             // Blame the TLS step even if it has finished, because a server may refuse the client
             // certificate after the handshake.
-            let is_tls = error.stage == Stage::Tls && steps.iter().any(|(it, _)| *it == Step::Tls);
-            let last = steps.last().map_or(Step::Dns, |(step, _)| *step);
+            let is_tls =
+                error.stage == Stage::Tls && steps.iter().any(|(it, _)| *it == ConnectionStep::Tls);
+            let last = steps.last().map_or(ConnectionStep::Dns, |(step, _)| *step);
             // Blame the connect step, because kubectl reports a refused connection only after the
             // first bytes.
             let is_unforwarded = self.trace.forwarder.is_some() && !self.trace.is_tunneled;
             match () {
-                () if is_unforwarded => Step::Connect,
-                () if is_tls => Step::Tls,
+                () if is_unforwarded => ConnectionStep::Connect,
+                () if is_tls => ConnectionStep::Tls,
                 () => last,
             }
         });
@@ -222,12 +225,12 @@ impl Ping<'_> {
             Ok(session) => return Some(session),
             Err(error) => CallError::local(rpc::of_path(""), Failure::Dial(vec![error])),
         };
-        let step = failed.unwrap_or(Step::Dns);
+        let step = failed.unwrap_or(ConnectionStep::Dns);
         let detail = match step {
-            Step::Connect if self.trace.addresses.len() > 1 => {
+            ConnectionStep::Connect if self.trace.addresses.len() > 1 => {
                 format!("tried {}", list(&self.trace.addresses))
             }
-            Step::Tls => self.describe_tls(),
+            ConnectionStep::Tls => self.describe_tls(),
             _ => String::new(),
         };
         let took = self.trace.time_since(step);
@@ -263,7 +266,7 @@ impl Ping<'_> {
                 (StepOutcome::Skipped, detail)
             }
         };
-        self.note(Step::Authentication, since.elapsed(), outcome, detail);
+        self.note(ConnectionStep::Authentication, since.elapsed(), outcome, detail);
         let live = OpenSession { session, since, token: token.unwrap_or_default() };
         self.connection.add_session(live);
     }
@@ -275,18 +278,18 @@ impl Ping<'_> {
         match status {
             Ok(status) => {
                 self.status = Some(status);
-                self.note(Step::Status, start.elapsed(), StepOutcome::Ok, "");
+                self.note(ConnectionStep::Status, start.elapsed(), StepOutcome::Ok, "");
             }
             // Since etcd 3.7 the status needs a valid user, so this only repeats the failed login.
             Err(_) if self.is_refused() => {}
-            Err(error) => self.fail(Step::Status, start, error),
+            Err(error) => self.fail(ConnectionStep::Status, start, error),
         }
-        for step in [Step::SerializableRead, Step::LinearizableRead] {
+        for step in [ConnectionStep::SerializableRead, ConnectionStep::LinearizableRead] {
             if self.is_refused() {
                 return;
             }
             let start = Instant::now();
-            let request = RangeRequest::for_health_key(step == Step::SerializableRead);
+            let request = RangeRequest::for_health_key(step == ConnectionStep::SerializableRead);
             let read = self.connection.try_call::<_, PbRangeResponse>(rpc::RANGE, request);
             let detail = match read.await {
                 Ok(answer) => {
@@ -316,22 +319,24 @@ impl Ping<'_> {
             Ok(detail) => (StepOutcome::Ok, detail),
             Err(error) => (StepOutcome::Failed(error), String::new()),
         };
-        self.note(Step::Gateway, start.elapsed(), outcome, detail);
+        self.note(ConnectionStep::Gateway, start.elapsed(), outcome, detail);
     }
 
     /// Records a failed step. A call that is refused for the user counts as a failure of the
     /// authentication step.
-    fn fail(&mut self, step: Step, start: Instant, error: CallError) {
+    fn fail(&mut self, step: ConnectionStep, start: Instant, error: CallError) {
         let error = Error::from(error);
-        let (step, detail) = match (error.kind(), self.steps.get(&Step::Authentication)) {
-            (Kind::Refused, Some(report)) => (Step::Authentication, report.detail.clone()),
+        let (step, detail) = match (error.kind(), self.steps.get(&ConnectionStep::Authentication)) {
+            (Kind::Refused, Some(report)) => {
+                (ConnectionStep::Authentication, report.detail.clone())
+            }
             _ => (step, String::new()),
         };
         self.note(step, start.elapsed(), StepOutcome::Failed(error), detail);
     }
 
     fn is_refused(&self) -> bool {
-        let report = self.steps.get(&Step::Authentication);
+        let report = self.steps.get(&ConnectionStep::Authentication);
         report.is_some_and(|report| matches!(report.outcome, StepOutcome::Failed(_)))
     }
 
@@ -341,16 +346,16 @@ impl Ping<'_> {
         let settings = settings.tls.settings();
         let is_tls = self.endpoint.is_tls();
         let is_socket = self.is_socket();
-        let steps = Step::ALL.into_iter().filter(|step| match step {
-            Step::Tunnel => has_tunnel,
-            Step::Gateway => with_gateway,
+        let steps = ConnectionStep::ALL.into_iter().filter(|step| match step {
+            ConnectionStep::Tunnel => has_tunnel,
+            ConnectionStep::Gateway => with_gateway,
             _ => true,
         });
         let steps = steps.map(|step| {
             let detail = match step {
-                Step::Dns if has_tunnel => "the tunnel finds the address",
-                Step::Dns if is_socket => "it is a socket",
-                Step::Tls if !is_tls => "the endpoint has no TLS",
+                ConnectionStep::Dns if has_tunnel => "the tunnel finds the address",
+                ConnectionStep::Dns if is_socket => "it is a socket",
+                ConnectionStep::Tls if !is_tls => "the endpoint has no TLS",
                 _ => "not reached",
             };
             self.steps.remove(&step).unwrap_or_else(|| StepReport {
@@ -391,19 +396,19 @@ impl Ping<'_> {
     }
 
     /// The result of a successful step of dialling.
-    fn describe(&self, step: Step) -> (StepOutcome, String) {
+    fn describe(&self, step: ConnectionStep) -> (StepOutcome, String) {
         let trace = &self.trace;
         let tunnel = self.connection.shared.settings.tunnel.as_ref();
         let detail = match (step, self.endpoint.address()) {
-            (Step::Tunnel, _) => list(tunnel.map(|tunnel| tunnel.describe())),
-            (Step::Connect, _) if tunnel.is_some() => "through the tunnel".to_owned(),
-            (Step::Dns, Address::Tcp(host, _)) if host.parse::<IpAddr>().is_ok() => {
+            (ConnectionStep::Tunnel, _) => list(tunnel.map(|tunnel| tunnel.describe())),
+            (ConnectionStep::Connect, _) if tunnel.is_some() => "through the tunnel".to_owned(),
+            (ConnectionStep::Dns, Address::Tcp(host, _)) if host.parse::<IpAddr>().is_ok() => {
                 return (StepOutcome::Skipped, "it is an address".to_owned());
             }
-            (Step::Dns, _) => list(trace.addresses.iter().map(SocketAddr::ip)),
-            (Step::Connect, Address::Unix(path)) => path.display().to_string(),
-            (Step::Connect, Address::Tcp(..)) => list(trace.address),
-            (Step::Tls, _) => self.describe_tls(),
+            (ConnectionStep::Dns, _) => list(trace.addresses.iter().map(SocketAddr::ip)),
+            (ConnectionStep::Connect, Address::Unix(path)) => path.display().to_string(),
+            (ConnectionStep::Connect, Address::Tcp(..)) => list(trace.address),
+            (ConnectionStep::Tls, _) => self.describe_tls(),
             _ => "the server speaks HTTP/2".to_owned(),
         };
         (StepOutcome::Ok, detail)

@@ -37,14 +37,14 @@ pub struct Cause {
     /// The measurements or log lines that show the cause.
     pub evidence: Vec<String>,
     /// Steps that help immediately.
-    pub now: Vec<Step>,
+    pub now: Vec<RemedyAction>,
     /// Steps that fix the problem permanently.
-    pub then: Vec<Step>,
+    pub then: Vec<RemedyAction>,
 }
 
 /// A step of a remedy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum RemedyAction {
     /// A command of this program.
     Tool(Suggestion),
     /// A command of this program whose preconditions were not all checked. It is printed in a form
@@ -56,7 +56,7 @@ pub enum Step {
     Advice(Message),
 }
 
-impl Step {
+impl RemedyAction {
     pub fn advice(text: impl Into<Message>) -> Self {
         Self::Advice(text.into())
     }
@@ -90,13 +90,13 @@ impl Cause {
     }
 
     #[must_use]
-    pub fn now(mut self, step: Step) -> Self {
+    pub fn now(mut self, step: RemedyAction) -> Self {
         self.now.push(step);
         self
     }
 
     #[must_use]
-    pub fn then(mut self, step: Step) -> Self {
+    pub fn then(mut self, step: RemedyAction) -> Self {
         self.then.push(step);
         self
     }

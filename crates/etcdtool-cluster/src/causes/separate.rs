@@ -2,7 +2,7 @@
 
 use etcdtool_client::base::{Suggestion, message};
 
-use super::{Cause, Step};
+use super::{Cause, RemedyAction};
 use crate::health::{Member, Observation};
 use crate::logs::{LogEvent, LogOutput};
 use crate::survey::OTHER_CLUSTER;
@@ -26,7 +26,7 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
     let cause = cause(name)
         .evidence(format!("{name} is the only member of its cluster"))
         .evidence(format!("these endpoints belong to another cluster: {}", others.join(", ")))
-        .now(Step::advice(
+        .now(RemedyAction::advice(
             "if the servers are meant to be separate, give only the --endpoints of one of them",
         ));
     Some(with_remedy(cause))
@@ -45,7 +45,7 @@ pub(super) fn of_member(member: &Member) -> Option<Cause> {
     );
     let cause = Cause::new(ID, Some(name), summary)
         .evidence(reason)
-        .now(Step::advice(
+        .now(RemedyAction::advice(
             "let the clients use only one of the two clusters, because neither receives the writes of the other",
         ));
     Some(with_remedy(cause))
@@ -77,16 +77,16 @@ fn cause(name: &str) -> Cause {
 
 fn with_remedy(cause: Cause) -> Cause {
     cause
-        .now(Step::advice(message!(
+        .now(RemedyAction::advice(message!(
             "keep the files of all members, because each one can have writes that the others lack; run `{}` for each endpoint, to see which members belong together",
             Suggestion::local("member list --endpoints").arg("ENDPOINT")
         )))
-        .then(Step::advice(message!(
+        .then(RemedyAction::advice(message!(
             "if the other members form a working cluster, keep the clients away from the stray member, save its keys with `{}`, and replace it: see `{}`",
             Suggestion::local("export --endpoints").arg("STRAY-MEMBER").arg("FILE"),
             Suggestion::local("help members")
         )))
-        .then(Step::advice(message!(
+        .then(RemedyAction::advice(message!(
             "only if each member is alone: stop the clients, save each member's keys in the same way, and restore all members from a snapshot of one of them, with the same --initial-cluster: see `{}`",
             Suggestion::local("help restore")
         )))

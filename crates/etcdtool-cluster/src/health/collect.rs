@@ -91,7 +91,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             newest: newest.map(|backup| backup.name.time.as_second()),
         });
     }
-    let targets: Vec<_> = survey.visible().iter().map(Target).collect();
+    let targets: Vec<_> = survey.visible().iter().map(HealthTarget).collect();
     let scrape =
         Scrape { addresses: &scope.metrics, pause: scope.sample, includes_silent: scope.causes };
     let (measured, metrics) = tokio::join!(
@@ -134,7 +134,7 @@ fn undecided(survey: &Survey, connector: &Connector) -> Vec<[String; 2]> {
 }
 
 /// A member to measure.
-pub struct Target<'a>(pub &'a MemberStatus);
+pub struct HealthTarget<'a>(pub &'a MemberStatus);
 
 /// What requests to one member show.
 struct Measured {
@@ -145,7 +145,7 @@ struct Measured {
     certificates: Vec<CertificateEnd>,
 }
 
-impl Target<'_> {
+impl HealthTarget<'_> {
     /// The endpoint of a member that responds, even if it refuses the user.
     pub fn reached(&self) -> Reading<&Endpoint> {
         self.0.endpoint().map_err(|error| Problem::from(&error))

@@ -28,7 +28,7 @@ mod work;
 pub(crate) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub(crate) use clock::MAX_CLOCK_DIFFERENCE;
-pub use collect::{Scope, Target, collect};
+pub use collect::{HealthTarget, Scope, collect};
 pub(crate) use findings::readable;
 pub use findings::{
     CHECKS, Finding, LOG_IN, Level, MEMBERS, QUORUM, VERSIONS, Verdict, is_working, not_excluded,

@@ -110,9 +110,9 @@ pub struct Part {
 
 /// Measures one step of a multi-step request.
 #[derive(Debug)]
-pub struct Step(RefCell<Measured>);
+pub struct StepTimer(RefCell<Measured>);
 
-impl Step {
+impl StepTimer {
     pub fn new() -> Result<Self> {
         Ok(Self(RefCell::new(Measured::new()?)))
     }

@@ -13,9 +13,9 @@ pub use clean_up::Cleaned;
 pub use events::Events;
 pub use keys::{Distribution, Keys};
 pub use leases::{Leases, MAX_CONCURRENT, leases_left};
-pub use measured::{Measured, Part, Step};
+pub use measured::{Measured, Part, StepTimer};
 pub(crate) use schedule::Schedule;
-pub use schedule::{Plan, Until};
+pub use schedule::{LoadPlan, Until};
 
 use std::cell::{Cell, RefCell};
 use std::pin::pin;
@@ -128,7 +128,7 @@ impl<'a> Load<'a> {
     /// Measures as `run` does; a signal is an error.
     pub async fn measure(
         &mut self,
-        plan: Plan,
+        plan: LoadPlan,
         request: impl AsyncFn(Client<'_>) -> Result<()>,
     ) -> LoadResult<Measured> {
         match self.run(plan, request).await? {
@@ -145,7 +145,7 @@ impl<'a> Load<'a> {
     /// part of the result.
     pub async fn run(
         &mut self,
-        plan: Plan,
+        plan: LoadPlan,
         request: impl AsyncFn(Client<'_>) -> Result<()>,
     ) -> Result<(Measured, Option<Signal>)> {
         self.run_clients(plan, &request).await
@@ -153,7 +153,7 @@ impl<'a> Load<'a> {
 
     async fn run_clients(
         &mut self,
-        plan: Plan,
+        plan: LoadPlan,
         request: &dyn Request,
     ) -> Result<(Measured, Option<Signal>)> {
         let progress =

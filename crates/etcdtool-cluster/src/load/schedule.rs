@@ -10,7 +10,7 @@ const SLACK: Duration = Duration::from_millis(10);
 
 /// The size of a load.
 #[derive(Clone, Copy, Debug)]
-pub struct Plan {
+pub struct LoadPlan {
     /// Maximum number of concurrent requests.
     pub clients: usize,
     /// Requests per second; without a limit if `None`.
@@ -29,7 +29,7 @@ pub enum Until {
     Requests(u64),
 }
 
-impl Plan {
+impl LoadPlan {
     /// The number of requests, if it is known in advance.
     pub fn requests(&self) -> Option<u64> {
         match self.until {
@@ -42,7 +42,7 @@ impl Plan {
 /// A load in progress.
 #[derive(Debug)]
 pub struct Schedule {
-    plan: Plan,
+    plan: LoadPlan,
     interval: Option<Duration>,
     next: Cell<Instant>,
     end: Option<Instant>,
@@ -51,7 +51,7 @@ pub struct Schedule {
 }
 
 impl Schedule {
-    pub(super) fn new(plan: Plan) -> Self {
+    pub(super) fn new(plan: LoadPlan) -> Self {
         let now = Instant::now();
         Self {
             plan,
@@ -116,7 +116,7 @@ mod tests {
     /// the time that the start took, and the longest delay of a request.
     async fn after_a_pause(catches_up: bool) -> (Duration, Duration) {
         let started = Instant::now();
-        let schedule = Schedule::new(Plan {
+        let schedule = Schedule::new(LoadPlan {
             clients: 1,
             rate: Some(100),
             until: Until::Requests(20),

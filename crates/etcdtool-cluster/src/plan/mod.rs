@@ -11,7 +11,7 @@ use crate::quorum::{self, Assessment, PlannedChange, Refusal, Warning};
 use crate::{MemberStatus, Presence, Survey, peer_urls};
 
 #[derive(Debug)]
-pub struct Plan {
+pub struct MembershipPlan {
     pub change: PlannedChange,
     /// The current member, or the one to add.
     pub member: PbMember,
@@ -21,7 +21,7 @@ pub struct Plan {
     pub assessment: Assessment,
 }
 
-impl Plan {
+impl MembershipPlan {
     pub fn add(survey: Survey, name: &str, peer_urls: &[String], is_learner: bool) -> Self {
         let change = if is_learner { PlannedChange::AddLearner } else { PlannedChange::AddVoter };
         let member = PbMember {

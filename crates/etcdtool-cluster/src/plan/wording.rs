@@ -6,7 +6,7 @@ use etcdtool_client::Error;
 use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
 use etcdtool_client::majority_hint;
 
-use super::Plan;
+use super::MembershipPlan;
 use crate::quorum::{PlannedChange, Quorum, Refusal, Warning};
 use crate::{Presence, naming, peer_urls};
 
@@ -18,7 +18,7 @@ pub fn name_conflict(name: &str) -> String {
     )
 }
 
-impl Plan {
+impl MembershipPlan {
     pub fn name_conflict(&self) -> Option<String> {
         self.has_name_in_use().then(|| name_conflict(&self.member.name))
     }

@@ -11,5 +11,5 @@ mod tests;
 pub use files::SurvivorFiles;
 pub use machine::{Owner, settings_file};
 pub use old_cluster::{Sighting, look_for_members};
-pub use steps::{Directories, Site, Step};
+pub use steps::{Directories, RecoveryStep, Site};
 pub use survivor::{Survivor, are_quorum, best};

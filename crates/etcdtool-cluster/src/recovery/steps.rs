@@ -13,7 +13,8 @@ use crate::new_members::{client_urls, start_command};
 
 /// One command.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct Step {
+#[schemars(rename = "Step")]
+pub struct RecoveryStep {
     /// Name of the member on whose machine the command runs.
     pub member: String,
     /// What the command does.
@@ -44,7 +45,7 @@ pub struct Site<'a> {
 
 const START_SERVICE: &str = "systemctl start etcd";
 
-impl Step {
+impl RecoveryStep {
     fn new(member: &Member, purpose: &'static str, command: String) -> Self {
         Self { member: member.name.clone(), purpose, starts_etcd: false, command }
     }
@@ -80,7 +81,7 @@ impl Site<'_> {
         self.new.1.data_dir == self.old.1.data_dir
     }
 
-    fn start_by_hand(&self, owner: Option<&Owner>) -> [Step; 2] {
+    fn start_by_hand(&self, owner: Option<&Owner>) -> [RecoveryStep; 2] {
         let ((new, directories), known) = (self.new, Vec::from_iter(self.old.0.cloned()));
         let start = start_command(new, &[], &known, directories.data_dir, directories.wal_dir);
         let purpose = if self.is_in_place() {
@@ -90,8 +91,8 @@ impl Site<'_> {
         };
         let wait = self.on_new("member list").words("--wait-for-server 10m");
         [
-            Step::starting(new, purpose, &start, owner.filter(|_| self.is_in_place())),
-            Step::new(new, "wait until it responds", wait.render(self.flags)),
+            RecoveryStep::starting(new, purpose, &start, owner.filter(|_| self.is_in_place())),
+            RecoveryStep::new(new, "wait until it responds", wait.render(self.flags)),
         ]
     }
 
@@ -109,9 +110,13 @@ impl Site<'_> {
 
     /// Returns one command per machine. `settings` is this machine's environment file, if etcd runs
     /// as a service here.
-    pub fn service_steps(&self, settings: Option<&Path>, owner: Option<&Owner>) -> Vec<Step> {
+    pub fn service_steps(
+        &self,
+        settings: Option<&Path>,
+        owner: Option<&Owner>,
+    ) -> Vec<RecoveryStep> {
         let mut steps = if settings.is_some() && self.is_in_place() {
-            vec![Step::new(self.new.0, "start it", START_SERVICE.to_owned())]
+            vec![RecoveryStep::new(self.new.0, "start it", START_SERVICE.to_owned())]
         } else {
             self.start_by_hand(owner).into()
         };
@@ -131,23 +136,27 @@ impl Site<'_> {
             } else {
                 "let it join again, before or after the others"
             };
-            steps.push(Step::new(member, purpose, replace.render(self.flags)));
+            steps.push(RecoveryStep::new(member, purpose, replace.render(self.flags)));
         }
         steps
     }
 
     /// Returns the commands for running etcd by hand, without a settings file. etcd runs as
     /// `owner`, if given.
-    pub fn steps(&self, owner: Option<&Owner>) -> Vec<Step> {
+    pub fn steps(&self, owner: Option<&Owner>) -> Vec<RecoveryStep> {
         let mut steps = Vec::from(self.start_by_hand(owner));
         let flags = self.flags;
         let mut urls = peer_urls(self.new.0);
         for (member, data_dir, wal_dir) in self.others() {
             let set_aside = self.set_aside(member, &data_dir, wal_dir.as_deref());
-            steps.push(Step::new(member, "move its old data aside, if it has any", set_aside));
+            steps.push(RecoveryStep::new(
+                member,
+                "move its old data aside, if it has any",
+                set_aside,
+            ));
             let learner = self.on_new("member add").operand(&member.name).words("--peer-urls");
             let learner = learner.arg(member.peer_urls.join(",")).words("--learner --if-absent");
-            steps.push(Step::new(member, "add it as a learner", learner.render(flags)));
+            steps.push(RecoveryStep::new(member, "add it as a learner", learner.render(flags)));
             urls.extend(peer_urls(member));
             let mut start = start_command(
                 member,
@@ -157,7 +166,7 @@ impl Site<'_> {
                 wal_dir.as_deref(),
             );
             start.extend(["--initial-cluster".to_owned(), urls.join(",")]);
-            steps.push(Step::starting(
+            steps.push(RecoveryStep::starting(
                 member,
                 "start it, with exactly these --initial-cluster flags",
                 &start,
@@ -166,7 +175,7 @@ impl Site<'_> {
             if !member.is_learner {
                 let promote =
                     self.on_new("member promote").operand(&member.name).words("--wait=10m");
-                steps.push(Step::new(member, "make it a voter", promote.render(flags)));
+                steps.push(RecoveryStep::new(member, "make it a voter", promote.render(flags)));
             }
         }
         steps

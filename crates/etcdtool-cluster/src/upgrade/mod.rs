@@ -11,5 +11,5 @@ pub use flags::removed_flags;
 pub use gates::{Upgrade, gates};
 pub use processes::{LocalMember, local_members};
 pub use settings::EtcdSettings;
-pub use steps::{Step, steps};
+pub use steps::{RollingUpgradeStep, steps};
 pub use v2_data::v2_data;

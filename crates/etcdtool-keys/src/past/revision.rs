@@ -4,7 +4,7 @@
 
 use etcd_files::Backend;
 use etcdtool_backups::catalog::KnownTime;
-use etcdtool_backups::changes::{Damage, Selection, Target};
+use etcdtool_backups::changes::{Damage, RouteTarget, Selection};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::shell_word;
@@ -77,8 +77,12 @@ impl Request<'_> {
         (lacks_it || error.kind() == Kind::Unreachable).then_some(error)
     }
 
-    fn target(&self) -> Target {
-        Target { revision: Some(self.revision), file: self.backups.file, ..Target::default() }
+    fn target(&self) -> RouteTarget {
+        RouteTarget {
+            revision: Some(self.revision),
+            file: self.backups.file,
+            ..RouteTarget::default()
+        }
     }
 
     /// Whether a cluster's backups may have the revision, judging by their file names.

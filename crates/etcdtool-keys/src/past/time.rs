@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use etcdtool_backups::catalog::cluster_at;
-use etcdtool_backups::changes::{Selection, Target};
+use etcdtool_backups::changes::{RouteTarget, Selection};
 use etcdtool_client::{Connection, Result};
 
 use super::backups::{AllBackups, Backups, CurrentCluster};
@@ -63,8 +63,12 @@ pub(super) async fn resolve(
     access: &Access<'_>,
 ) -> Result<When> {
     let all = AllBackups::read_around(backups, at, access)?;
-    let target =
-        Target { at: Some(at), file: backups.file, backup: backups.backup, ..Target::default() };
+    let target = RouteTarget {
+        at: Some(at),
+        file: backups.file,
+        backup: backups.backup,
+        ..RouteTarget::default()
+    };
     let backups = all.of(choose_cluster(&all, at, purpose, access).await?);
     let connector = access.connector;
     let reporter = access.storage.reporter();

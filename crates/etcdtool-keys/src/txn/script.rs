@@ -15,14 +15,14 @@ pub enum ScriptInput {
 
 /// The section of the next line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum ScriptSection {
     Compares,
     Success,
     Failure,
     Done,
 }
 
-impl Step {
+impl ScriptSection {
     /// etcdctl's prompt.
     pub fn prompt(self) -> Option<&'static str> {
         match self {
@@ -73,23 +73,23 @@ pub struct Script {
 #[derive(Clone, Debug)]
 pub struct Reader {
     source: ScriptInput,
-    step: Step,
+    step: ScriptSection,
     lines: usize,
     script: Script,
 }
 
 impl Reader {
     pub fn new(source: ScriptInput) -> Self {
-        Self { source, step: Step::Compares, lines: 0, script: Script::default() }
+        Self { source, step: ScriptSection::Compares, lines: 0, script: Script::default() }
     }
 
-    pub fn step(&self) -> Step {
+    pub fn step(&self) -> ScriptSection {
         self.step
     }
 
     /// Adds a line, and returns the section of the next one. After an error the line can be entered
     /// again.
-    pub fn push(&mut self, line: &str) -> Result<Step, SyntaxError> {
+    pub fn push(&mut self, line: &str) -> Result<ScriptSection, SyntaxError> {
         self.lines += 1;
         let content = line.trim();
         if content.is_empty() {
@@ -102,13 +102,15 @@ impl Reader {
 
     fn push_content(&mut self, text: &str) -> Result<(), SyntaxError> {
         let requests = match self.step {
-            Step::Compares => {
+            ScriptSection::Compares => {
                 self.script.compares.push(compare::parse(text)?);
                 return Ok(());
             }
-            Step::Success => &mut self.script.success,
-            Step::Failure => &mut self.script.failure,
-            Step::Done => return Err(mistake("expected nothing after the failure requests")),
+            ScriptSection::Success => &mut self.script.success,
+            ScriptSection::Failure => &mut self.script.failure,
+            ScriptSection::Done => {
+                return Err(mistake("expected nothing after the failure requests"));
+            }
         };
         requests.push(Line {
             number: self.lines,
@@ -119,7 +121,7 @@ impl Reader {
     }
 
     pub fn finish(self) -> Result<Script, SyntaxError> {
-        if self.source == ScriptInput::File || self.step == Step::Done {
+        if self.source == ScriptInput::File || self.step == ScriptSection::Done {
             return Ok(self.script);
         }
         let message =
@@ -135,7 +137,7 @@ fn mistake(message: &str) -> SyntaxError {
 pub fn parse(text: &str, source: ScriptInput) -> Result<Script, SyntaxError> {
     let mut reader = Reader::new(source);
     for line in text.split_inclusive('\n') {
-        let unread = reader.step == Step::Done || !line.ends_with('\n');
+        let unread = reader.step == ScriptSection::Done || !line.ends_with('\n');
         if source == ScriptInput::Stdin && unread {
             break;
         }

@@ -19,7 +19,7 @@ use crate::{ObjectRange, StoredObject};
 const MAX_OWNERS: usize = 3;
 
 #[derive(Default)]
-pub struct Plan {
+pub struct KubeRestorePlan {
     /// The objects to restore, in creation order.
     pub objects: Vec<Planned>,
     /// The objects that are left out, by key, each with the reason.
@@ -49,7 +49,7 @@ struct Owners {
 }
 
 impl Owners {
-    fn of(plan: &Plan) -> Self {
+    fn of(plan: &KubeRestorePlan) -> Self {
         let left_out = plan.left_out.iter();
         Self {
             left_out: left_out.map(|(key, (_, reason))| (key.clone(), reason.clone())).collect(),
@@ -58,7 +58,7 @@ impl Owners {
     }
 }
 
-impl Plan {
+impl KubeRestorePlan {
     /// Adds the object to `objects` or leaves it out. An object that the user has named is always
     /// restored, in that version.
     fn select(

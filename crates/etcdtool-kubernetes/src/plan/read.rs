@@ -7,7 +7,7 @@ use etcdtool_client::base::{Message, Suggestion, message};
 use etcdtool_client::{Error, Result};
 use kube_objects::{LeftOut, ObjectName};
 
-use super::{Owners, Plan, contents, in_order};
+use super::{KubeRestorePlan, Owners, contents, in_order};
 use crate::conflicts::{Planned, arguments};
 use crate::deletion::{Part, earlier_deletions, is_losing_objects};
 use crate::fields::text;
@@ -15,7 +15,7 @@ use crate::volumes::UsedClaims;
 use crate::wording::naming;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
 
-impl Plan {
+impl KubeRestorePlan {
     /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The
     /// `later` objects are read in a newer version than the rest, so their `deletionTimestamp` does
     /// not mean that contents are missing.

@@ -36,8 +36,8 @@ fn replica_set() -> StoredObject {
 }
 
 /// The plan for these objects, each with whether the user has named it.
-fn plan_of(selected: impl IntoIterator<Item = (StoredObject, bool)>) -> Plan {
-    let (mut plan, mut objects) = (Plan::default(), BTreeMap::new());
+fn plan_of(selected: impl IntoIterator<Item = (StoredObject, bool)>) -> KubeRestorePlan {
+    let (mut plan, mut objects) = (KubeRestorePlan::default(), BTreeMap::new());
     for (object, is_named) in selected {
         plan.select(object, is_named, &mut objects);
     }
@@ -45,7 +45,7 @@ fn plan_of(selected: impl IntoIterator<Item = (StoredObject, bool)>) -> Plan {
     plan
 }
 
-fn keys(plan: &Plan) -> Vec<&str> {
+fn keys(plan: &KubeRestorePlan) -> Vec<&str> {
     Vec::from_iter(plan.objects.iter().map(|object| object.key.as_str()))
 }
 
@@ -56,7 +56,7 @@ fn object_that_a_controller_makes_is_left_out() {
     let error = plan.nothing_to_restore();
     assert_eq!(error.kind(), Kind::ConditionNotMet);
     assert!(error.message().ends_with("Deployment web makes it"));
-    assert_eq!(Plan::default().nothing_to_restore().kind(), Kind::NotFound);
+    assert_eq!(KubeRestorePlan::default().nothing_to_restore().kind(), Kind::NotFound);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use super::facts::{Facts, is_claim, is_named_claim};
 use super::object::partner;
-use super::plan::{Entry, Plan, State};
+use super::plan::{Entry, KubeUndeletePlan, State};
 use super::read::Reading;
 use crate::deletion::last_deletion;
 use crate::fields::{list, text};
@@ -24,7 +24,7 @@ use crate::{ObjectRange, ObjectReader};
 /// flags. Returns warnings.
 pub async fn list_gone(
     reader: &mut ObjectReader,
-    plan: &mut Plan,
+    plan: &mut KubeUndeletePlan,
     (before, now): (&Reading, &Facts),
     restore: &Suggestion,
 ) -> Vec<Message> {
@@ -171,7 +171,7 @@ async fn new_disks(
 /// before its deletion.
 async fn add_contents(
     reader: &mut ObjectReader,
-    plan: &mut Plan,
+    plan: &mut KubeUndeletePlan,
     before: &Reading,
     (parent, range, revision): (&str, &ObjectRange, i64),
     restore: Suggestion,
@@ -212,7 +212,7 @@ async fn add_contents(
 /// its pods.
 async fn add_claims(
     reader: &mut ObjectReader,
-    plan: &mut Plan,
+    plan: &mut KubeUndeletePlan,
     before: &Reading,
     set: &str,
     restore_of: &impl Fn(&str) -> Suggestion,
@@ -254,7 +254,7 @@ async fn add_claims(
 /// existed.
 async fn add_volume(
     reader: &mut ObjectReader,
-    plan: &mut Plan,
+    plan: &mut KubeUndeletePlan,
     before: &Reading,
     name: &str,
     revision: i64,

@@ -21,7 +21,7 @@ mod write;
 
 pub use gone::list_gone;
 pub(crate) use outlook::Outlook;
-pub use plan::{Change, Entry, Plan, State};
+pub use plan::{Change, Entry, KubeUndeletePlan, State};
 pub(crate) use read::ending_claims;
 pub use read::{Reading, selected_keys};
 pub use write::Writer;

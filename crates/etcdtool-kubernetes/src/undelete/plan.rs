@@ -19,9 +19,9 @@ const LOST_NAMESPACE_FINALIZER: &str = "it has lost the finalizer kubernetes, so
 const POSSIBLY_OWNED: &str = "its owner is gone or cannot be read, and may have belonged to a named object: name the claim to keep it";
 
 #[derive(Clone, Debug, Default)]
-pub struct Plan {
+pub struct KubeUndeletePlan {
     /// The writes, in their order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<KubeUndeleteStep>,
     /// The objects to report, by key.
     pub entries: BTreeMap<String, Entry>,
     /// The keys of the objects that the user has selected.
@@ -29,7 +29,7 @@ pub struct Plan {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Step {
+pub struct KubeUndeleteStep {
     pub key: String,
     pub change: Change,
 }
@@ -95,7 +95,7 @@ impl Entry {
     }
 }
 
-impl Plan {
+impl KubeUndeletePlan {
     /// Plans the writes for the named objects. An object that cannot be kept gets an error but does
     /// not stop the others, because any delay can cost data.
     pub fn new(facts: &Facts, named: &[String]) -> Self {
@@ -189,7 +189,7 @@ impl Plan {
             entry.replaced_policy.clone_from(&object.destructive_policy);
             let key = key.to_owned();
             let change = Change::Retain;
-            self.steps.push(Step { key, change });
+            self.steps.push(KubeUndeleteStep { key, change });
             if facts.is_released(object) {
                 let error = "its claim was gone before its policy became Retain: check that the disk still exists";
                 entry.error = Some(error.to_owned());
@@ -199,7 +199,7 @@ impl Plan {
             if object.lacks_finalizer && object.problem.is_none() {
                 let key = key.to_owned();
                 let change = Change::AddFinalizer;
-                self.steps.push(Step { key, change });
+                self.steps.push(KubeUndeleteStep { key, change });
             }
             return;
         }
@@ -221,7 +221,7 @@ impl Plan {
         }
         let change = Change::Cancel(gone.map(|it| it.uid.clone()).collect());
         let key = key.to_owned();
-        self.steps.push(Step { key, change });
+        self.steps.push(KubeUndeleteStep { key, change });
     }
 
     /// Checks each object against facts read some time after the writes. A successful write proves

@@ -7,7 +7,7 @@ use fastrand::Rng;
 use kube_objects::ObjectName;
 
 use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume};
-use super::plan::{Change, Plan, State, Step};
+use super::plan::{Change, KubeUndeletePlan, KubeUndeleteStep, State};
 use super::restored::Restored;
 
 const NAMESPACE: &str = "/namespaces/shop";
@@ -222,7 +222,11 @@ impl Cluster {
     }
 
     /// Makes a step if the object is as expected, and then expects the result.
-    fn write(&mut self, Step { key, change }: &Step, expected: &mut Facts) -> bool {
+    fn write(
+        &mut self,
+        KubeUndeleteStep { key, change }: &KubeUndeleteStep,
+        expected: &mut Facts,
+    ) -> bool {
         let object = self.facts.0.get_mut(key);
         let Some(object) =
             object.filter(|it| *change == Change::Retain || expected.0.get(key) == Some(it))
@@ -243,13 +247,13 @@ impl Cluster {
         true
     }
 
-    fn write_all(&mut self, steps: &[Step]) {
+    fn write_all(&mut self, steps: &[KubeUndeleteStep]) {
         let mut expected = self.facts.clone();
         assert!(steps.iter().all(|step| self.write(step, &mut expected)));
     }
 
     /// Each object that is reported as safe outlasts the end of all holds.
-    fn assert_reported_objects_stay(&mut self, plan: &Plan) -> usize {
+    fn assert_reported_objects_stay(&mut self, plan: &KubeUndeletePlan) -> usize {
         self.settle();
         let is_safe =
             |state| [State::Planned, State::Cancelled, State::NotDeleted].contains(&state);
@@ -268,9 +272,9 @@ fn plan_keeps_its_objects_and_their_disks_and_names_all_other_dangers() {
         let mut cluster = Cluster::random(rng);
         let before = cluster.clone();
         let named = cluster.some_keys(rng);
-        let plan = Plan::new(&before.facts, &named);
+        let plan = KubeUndeletePlan::new(&before.facts, &named);
         assert!(plan.steps.is_sorted_by_key(|it| it.change != Change::Retain));
-        let is_cancel = |step: &&Step| step.change != Change::Retain;
+        let is_cancel = |step: &&KubeUndeleteStep| step.change != Change::Retain;
         let cancelled: Vec<_> = plan.steps.iter().filter(is_cancel).map(|it| &it.key).collect();
         assert!(cancelled.is_sorted_by_key(|key| is_volume(key)), "{cancelled:?}");
         cluster.write_all(&plan.steps);
@@ -301,10 +305,10 @@ fn second_run_completes_an_interrupted_one() {
         let mut whole = Cluster::random(rng);
         let mut interrupted = whole.clone();
         let named = whole.some_keys(rng);
-        let steps = Plan::new(&whole.facts, &named).steps;
+        let steps = KubeUndeletePlan::new(&whole.facts, &named).steps;
         whole.write_all(&steps);
         interrupted.write_all(&steps[..rng.usize(..=steps.len())]);
-        interrupted.write_all(&Plan::new(&interrupted.facts, &named).steps);
+        interrupted.write_all(&KubeUndeletePlan::new(&interrupted.facts, &named).steps);
         assert_eq!(interrupted.facts, whole.facts, "{named:?}: {steps:?}");
     });
 }
@@ -316,7 +320,7 @@ fn race_is_never_reported_as_success() {
         let mut cluster = Cluster::random(rng);
         let before = cluster.facts.clone();
         let named = cluster.some_keys(rng);
-        let mut plan = Plan::new(&before, &named);
+        let mut plan = KubeUndeletePlan::new(&before, &named);
         let mut expected = before.clone();
         let mut skipped = BTreeSet::new();
         let mut robbed = Vec::new();

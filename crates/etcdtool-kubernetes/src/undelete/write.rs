@@ -10,7 +10,7 @@ use etcdtool_client::{Connection, Error, Result};
 use kube_objects::{Envelope, cancel_deletion, retain_volume};
 use serde_json::json;
 
-use super::plan::{Change, Step};
+use super::plan::{Change, KubeUndeleteStep};
 use super::read::Reading;
 use crate::ObjectReader;
 use crate::fields::text;
@@ -37,7 +37,7 @@ impl Writer<'_> {
     ///
     /// The field name `old_object_base64` makes `import` reject the file on purpose: these values
     /// would resume the deletions, with the policy Delete.
-    pub fn save(reading: &Reading, steps: &[Step], file: &Path) -> Result<()> {
+    pub fn save(reading: &Reading, steps: &[KubeUndeleteStep], file: &Path) -> Result<()> {
         let mut draft = Draft::beside(file)?.without_replacing();
         let keys: BTreeSet<_> = steps.iter().map(|it| &it.key).collect();
         for old in keys.into_iter().filter_map(|key| reading.values.get(key)) {
@@ -57,7 +57,7 @@ impl Writer<'_> {
         &self,
         connection: &Connection,
         reading: &Reading,
-        steps: &[Step],
+        steps: &[KubeUndeleteStep],
     ) -> Result<BTreeSet<String>> {
         let mut written = BTreeSet::new();
         let mut skipped = BTreeSet::new();
@@ -91,7 +91,7 @@ impl Writer<'_> {
         &self,
         connection: &Connection,
         reading: &Reading,
-        step: &Step,
+        step: &KubeUndeleteStep,
     ) -> Result<bool> {
         let uid = reading.facts.0.get(&step.key).map(|it| it.uid.as_str());
         for _ in 0..ATTEMPTS {
@@ -113,7 +113,12 @@ impl Writer<'_> {
 
     /// Writes the edited value if the key is unchanged, and returns false otherwise. An
     /// unconditional write would resurrect a removed object.
-    async fn put(&self, connection: &Connection, step: &Step, old: &KeyValue) -> Result<bool> {
+    async fn put(
+        &self,
+        connection: &Connection,
+        step: &KubeUndeleteStep,
+        old: &KeyValue,
+    ) -> Result<bool> {
         let value = self.edit(old, &step.change);
         let value = value.map_err(|reason| Error::failed(reason).about(&step.key))?;
         let key = &*old.key;

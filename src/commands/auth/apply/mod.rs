@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcdtool_auth::change::Change;
-use etcdtool_auth::plan::{Caller, Options, Plan, plan};
+use etcdtool_auth::plan::{AuthPlan, Caller, Options, plan};
 use etcdtool_auth::{AuthFile, Definitions};
 use etcdtool_client::auth;
 use etcdtool_client::base::error::Kind;
@@ -83,7 +83,7 @@ impl ApplyArgs {
 pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<AuthApplyOutput>()?;
     let wanted = read(args, cx)?;
-    let Plan { changes, warnings } = plan_for_cluster(&wanted, args, cx).await?;
+    let AuthPlan { changes, warnings } = plan_for_cluster(&wanted, args, cx).await?;
     for warning in warnings {
         cx.reporter().warn(&warning.to_string());
     }
@@ -143,7 +143,11 @@ fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
     Ok(file.definitions)
 }
 
-async fn plan_for_cluster(wanted: &Definitions, args: &ApplyArgs, cx: &Context) -> Result<Plan> {
+async fn plan_for_cluster(
+    wanted: &Definitions,
+    args: &ApplyArgs,
+    cx: &Context,
+) -> Result<AuthPlan> {
     let connection = cx.connection();
     let current = read_definitions(&mut connection.auth().await?).await?;
     let passwords = Passwords {

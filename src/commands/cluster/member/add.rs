@@ -11,7 +11,7 @@ use etcdtool_client::base::{Outcome, Suggestion, message, printable, unix_word};
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::maintenance::status;
 use etcdtool_client::{Connection, Error, Result, check_one_cluster, headers};
-use etcdtool_cluster::plan::{Plan, name_conflict};
+use etcdtool_cluster::plan::{MembershipPlan, name_conflict};
 use etcdtool_cluster::{Survey, naming, peer_urls};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -84,7 +84,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         return Err(has_other_urls(&namesake.member, args));
     }
     let before: Vec<_> = survey.members.iter().map(|it| it.member.id).collect();
-    let plan = Plan::add(survey, &args.name, &urls, args.learner);
+    let plan = MembershipPlan::add(survey, &args.name, &urls, args.learner);
     let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
         return Ok(Outcome::DONE);
     };

@@ -8,7 +8,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Connection, Deadline, Endpoint};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::Survey;
-use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::plan::MembershipPlan;
 
 use super::output::{MemberChange, MemberChangeOutput};
 use super::plan::PlanOutput;
@@ -68,7 +68,7 @@ impl ChangeOptions {
     pub(super) async fn confirm_member(
         self,
         name: &str,
-        plan: impl AsyncFnOnce(Survey, PbMember) -> Plan,
+        plan: impl AsyncFnOnce(Survey, PbMember) -> MembershipPlan,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Confirmed>> {
@@ -92,7 +92,7 @@ impl ChangeOptions {
     /// change, or nothing with --dry-run.
     pub(super) fn confirm(
         self,
-        plan: &Plan,
+        plan: &MembershipPlan,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {

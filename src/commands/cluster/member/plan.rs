@@ -2,7 +2,7 @@
 
 use std::io;
 
-use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::quorum::{PlannedChange, Quorum};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -98,7 +98,7 @@ impl From<Quorum> for QuorumView {
     }
 }
 
-pub(super) struct PlanOutput<'a>(pub(super) &'a Plan);
+pub(super) struct PlanOutput<'a>(pub(super) &'a MembershipPlan);
 
 impl View for PlanOutput<'_> {
     fn view(&self) -> PlanDocument<'_> {

@@ -8,7 +8,7 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::{Presence, Survey, naming};
 use tokio::time::Instant;
 
@@ -79,7 +79,7 @@ pub(super) async fn run_after(
         check().await?;
     }
     let is_awaited = args.is_added && args.change.is_dry_run();
-    let plan = Plan::promote(survey, member, is_awaited);
+    let plan = MembershipPlan::promote(survey, member, is_awaited);
     if args.change.confirm(&plan, cx, printer)?.is_none() {
         return Ok(Outcome::DONE);
     }

@@ -4,7 +4,7 @@ use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::plan::MembershipPlan;
 
 use super::change::{ChangeOptions, Confirmed, applied};
 use super::output::{MemberChange, MemberChangeOutput};
@@ -35,7 +35,7 @@ pub struct RemoveArgs {
 }
 
 pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let plan = async |survey, member| Plan::remove(survey, member);
+    let plan = async |survey, member| MembershipPlan::remove(survey, member);
     let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
     let Some(confirmed) = confirmed.await? else {
         return Ok(Outcome::DONE);

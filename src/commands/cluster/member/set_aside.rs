@@ -15,7 +15,7 @@ use etcdtool_cluster::causes::safety::{self, Blocker};
 use etcdtool_cluster::health::{self, Scope};
 use etcdtool_cluster::in_place::inside_data_dir;
 use etcdtool_cluster::member_files::MemberFiles;
-use etcdtool_cluster::set_aside::{self, Move, Plan};
+use etcdtool_cluster::set_aside::{self, Move, SetAsidePlan};
 use etcdtool_cluster::write_check;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -126,7 +126,7 @@ pub(super) fn exists(path: &Path) -> bool {
 }
 
 /// Moves the data aside, after printing the command that moves it back.
-pub(super) fn move_aside(plan: &Plan, files: &MemberFiles, cx: &Context) -> Result<()> {
+pub(super) fn move_aside(plan: &SetAsidePlan, files: &MemberFiles, cx: &Context) -> Result<()> {
     // Check again, because a supervisor may have started etcd meanwhile.
     if MappedFile::open(files.database()).is_ok_and(|database| database.is_in_use()) {
         let message = format!("etcd has started on {}", shown(&files.data_dir));
@@ -148,7 +148,7 @@ pub(super) fn refusal(blocker: Blocker) -> Error {
 }
 
 /// Renames all directories or none.
-fn rename_all(plan: &Plan) -> Result<()> {
+fn rename_all(plan: &SetAsidePlan) -> Result<()> {
     for (done, Move { from, to }) in plan.moves.iter().enumerate() {
         let Err(error) = fs::rename(from, to) else {
             continue;

@@ -4,7 +4,7 @@ use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::{Survey, peer_urls};
 
 use super::change::{ChangeOptions, Confirmed, finish};
@@ -41,7 +41,7 @@ pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) 
     let urls = peer_urls::parse(&args.peer_urls)?;
     let plan = async |survey: Survey, member| {
         let unreachable = survey.unreachable_peers(cx.connector()).await;
-        Plan::update(survey, member, &urls, &unreachable)
+        MembershipPlan::update(survey, member, &urls, &unreachable)
     };
     let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
     let Some(Confirmed { id, connection, .. }) = confirmed.await? else {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::base::{Message, Suggestion, message};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::plan::MembershipPlan;
 use tokio::time::{Instant, sleep};
 
 use crate::settings::context::Context;
@@ -37,7 +37,7 @@ impl Waiting {
 
     /// Waits for members that have just connected, for at most `--command-timeout` if that is
     /// given. Doesn't wait if etcd would refuse the change for another reason.
-    pub(super) fn for_change(plan: &Plan, cx: &Context) -> Self {
+    pub(super) fn for_change(plan: &MembershipPlan, cx: &Context) -> Self {
         let limit = cx.settings().connection.long_timeout;
         let limit = limit.unwrap_or(SETTLING_TIME);
         Self::new(plan.is_acceptable().then_some(Some(limit)))

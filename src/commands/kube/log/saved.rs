@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use etcdtool_backups::Address;
-use etcdtool_backups::changes::{Damage, Target};
+use etcdtool_backups::changes::{Damage, RouteTarget};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
@@ -58,7 +58,7 @@ impl Saved {
         let newest = self.chosen.own_times().rfind(|it| it.snapshot.is_some());
         let file = self.chosen.lineage.last_file();
         if let Some(file) = file.filter(|it| newest.is_none_or(|known| known.revision < it.last)) {
-            let target = Target { file: Some(file.id), ..Target::default() };
+            let target = RouteTarget { file: Some(file.id), ..RouteTarget::default() };
             let route = self.chosen.backups.changes.route(target);
             match route.and_then(|it| {
                 it.map(|it| it.open(u64::MAX, Damage::Report, &cx.storage())).transpose()

@@ -13,7 +13,7 @@ use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::conflicts::{self, Conflicts};
 use etcdtool_kubernetes::deletion::{self, Part};
 use etcdtool_kubernetes::kubectl::KubectlPlan;
-use etcdtool_kubernetes::plan::Plan;
+use etcdtool_kubernetes::plan::KubeRestorePlan;
 use etcdtool_kubernetes::{ObjectReader, Selected, Selection, StoredObject};
 use kube_objects::ObjectName;
 
@@ -102,7 +102,8 @@ pub(super) async fn run(
     }
     let mut problems = Problems::new(cx.reporter()).naming_all();
     let inspect = |object: &StoredObject| problems.check(object);
-    let mut plan = Plan::read(&mut reader, parts, args.with_resources, &later, inspect).await?;
+    let mut plan =
+        KubeRestorePlan::read(&mut reader, parts, args.with_resources, &later, inspect).await?;
     let conflicts = conflicts(args, &mut plan, log_end, cx).await;
     plan.complete(&conflicts);
     let report = Report {
@@ -171,7 +172,7 @@ async fn earlier(
 /// warning.
 async fn conflicts(
     args: &KubeRestoreArgs,
-    plan: &mut Plan,
+    plan: &mut KubeRestorePlan,
     log_end: Option<u64>,
     cx: &Context,
 ) -> Conflicts {

@@ -7,7 +7,7 @@ use etcdtool_client::base::{Reporter, Suggestion, counted, message, printable, s
 use etcdtool_kubernetes::conflicts::{Conflicts, Planned, arguments};
 use etcdtool_kubernetes::deletion::Part;
 use etcdtool_kubernetes::kubectl::{KubectlPlan, Verb};
-use etcdtool_kubernetes::plan::{Plan, is_definition};
+use etcdtool_kubernetes::plan::{KubeRestorePlan, is_definition};
 use etcdtool_kubernetes::wording::{APPLY, naming, shown};
 
 /// Prints the revisions that differ from the requested one.
@@ -25,7 +25,7 @@ pub(super) fn name_revisions(parts: &[Part], asked: i64, reporter: &Reporter) {
 }
 
 pub(super) struct Report<'a> {
-    pub(super) plan: &'a Plan,
+    pub(super) plan: &'a KubeRestorePlan,
     pub(super) conflicts: &'a Conflicts,
     pub(super) kubectl: KubectlPlan,
     pub(super) with_resources: bool,

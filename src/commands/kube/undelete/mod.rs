@@ -12,7 +12,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
 use etcdtool_kubernetes::ObjectReader;
 use etcdtool_kubernetes::undelete::{
-    Change, Entry, Plan, Reading, State, Writer, list_gone, selected_keys,
+    Change, Entry, KubeUndeletePlan, Reading, State, Writer, list_gone, selected_keys,
 };
 use etcdtool_kubernetes::wording::{arguments, policy_command_if_bound};
 
@@ -87,7 +87,7 @@ pub(super) async fn run(
     let mut before = Box::pin(Reading::read(&mut reader, &named, &[])).await?;
     let writer = Writer { reader: &reader };
     writer.check(&mut before);
-    let mut plan = Plan::new(&before.facts, &named);
+    let mut plan = KubeUndeletePlan::new(&before.facts, &named);
     let mut saved = None;
     let mut after = None;
     let earlier_warnings = cx.reporter().warnings().len();
@@ -132,7 +132,7 @@ async fn open(args: &KubeUndeleteArgs, cx: &Context) -> Result<ObjectReader> {
 async fn write(
     args: &KubeUndeleteArgs,
     writer: &Writer<'_>,
-    plan: &mut Plan,
+    plan: &mut KubeUndeletePlan,
     (before, named): (&Reading, &[String]),
     cx: &Context,
 ) -> Result<(PathBuf, Reading)> {
@@ -199,7 +199,7 @@ fn save_under_free_name(mut save: impl FnMut(&Path) -> Result<()>) -> Result<Pat
 }
 
 /// Prints the planned steps, even with `--quiet` and `-o json`, because the prompt refers to them.
-fn show_steps(plan: &Plan, cx: &Context) {
+fn show_steps(plan: &KubeUndeletePlan, cx: &Context) {
     let line = |text: String| cx.reporter().line(&printable(text.as_bytes()));
     for step in &plan.steps {
         let Some(entry) = plan.entries.get(&step.key) else {
@@ -227,7 +227,7 @@ fn show_steps(plan: &Plan, cx: &Context) {
 
 /// Reports the side effects of the writes. The old reclaim policy is not restored automatically,
 /// because an undetected deletion would then destroy the disk.
-fn mention_effects(plan: &Plan, after: &Reading, cx: &Context) {
+fn mention_effects(plan: &KubeUndeletePlan, after: &Reading, cx: &Context) {
     let mut remaining = plan.entries.values().filter(|entry| entry.state != State::Gone);
     let is_ok = remaining.all(|entry| entry.error.is_none());
     for (key, entry) in &plan.entries {

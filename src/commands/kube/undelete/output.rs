@@ -6,7 +6,7 @@ use std::path::Path;
 
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{ConnectionFlags, printable};
-use etcdtool_kubernetes::undelete::{Plan, State};
+use etcdtool_kubernetes::undelete::{KubeUndeletePlan, State};
 use etcdtool_kubernetes::wording::arguments;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -45,7 +45,7 @@ struct UndeletedObject {
 
 impl KubeUndeleteOutput {
     pub(super) fn new(
-        plan: &Plan,
+        plan: &KubeUndeletePlan,
         dry_run: bool,
         saved_to: Option<&Path>,
         flags: &ConnectionFlags,

@@ -14,7 +14,7 @@ use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{Outcome, exit, printable};
 use etcdtool_client::kv::{Operation, TxnRequest};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::txn::script::{self, Line, Reader, Script, ScriptInput, Step};
+use etcdtool_keys::txn::script::{self, Line, Reader, Script, ScriptInput, ScriptSection};
 use etcdtool_keys::txn::{SyntaxError, duplicate_key, exact_reads, json};
 
 use self::output::TxnOutput;
@@ -160,7 +160,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let typed = cx.is_interactive();
     let mut is_wrong = false;
     let mut read_line = cx.line_reader(cx.request_limit());
-    while reader.step() != Step::Done {
+    while reader.step() != ScriptSection::Done {
         let prompt = reader.step().prompt().filter(|_| prompted != Some(reader.step()));
         prompted = Some(reader.step());
         if let Some(prompt) = prompt

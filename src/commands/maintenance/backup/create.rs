@@ -13,7 +13,7 @@ use etcdtool_backups::changes::{ChangeListing, Changes};
 use etcdtool_backups::save::{self, Destination};
 use etcdtool_backups::snapshot::{damage_of, summarize};
 use etcdtool_client::base::error::{Kind, Stage};
-use etcdtool_client::base::files::{Draft, Encoding, Form, Target};
+use etcdtool_client::base::files::{Draft, Encoding, Form, OutputTarget};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, shell_word};
 use etcdtool_client::cluster::Position;
@@ -362,7 +362,7 @@ async fn store(
     let file = name.snapshot(form);
     let mut destination = location.create(&file, timeline, revision).await?;
     let record = match (&mut destination, form) {
-        (Destination::Local(Target::File(draft)), Form::PLAIN) => {
+        (Destination::Local(OutputTarget::File(draft)), Form::PLAIN) => {
             save(draft, name, source, samples, cx).await?
         }
         (destination, _) => {

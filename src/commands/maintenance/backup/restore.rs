@@ -3,7 +3,7 @@
 use clap::Args;
 use etcdtool_backups::catalog::{BackupName, Verdict};
 use etcdtool_backups::changes::{
-    ChangeListing, Changes, ChosenBackup, Damage, Route, Selection, Target,
+    ChangeListing, Changes, ChosenBackup, Damage, Route, RouteTarget, Selection,
 };
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::typed_time::TypedTime;
@@ -109,7 +109,7 @@ pub(super) async fn run(
     let backup = chosen.backup;
     let name = chosen.backup.name;
     let reporter = cx.reporter();
-    let target = Target {
+    let target = RouteTarget {
         at: args.at(),
         revision: args.rev.filter(|it| *it > 0),
         file: args.last_file,

@@ -6,7 +6,7 @@ use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::lease::Renewals;
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_cluster::load::{Leases, LoadResult, Step};
+use etcdtool_cluster::load::{Leases, LoadResult, StepTimer};
 
 use super::session::{LoadOptions, Report, Session};
 use crate::output::Printer;
@@ -54,9 +54,9 @@ async fn measure(
     leases: &Leases,
     keep_alives: u32,
 ) -> LoadResult<Report> {
-    let grant = Step::new()?;
-    let keep_alive = Step::new()?;
-    let revoke = Step::new()?;
+    let grant = StepTimer::new()?;
+    let keep_alive = StepTimer::new()?;
+    let revoke = StepTimer::new()?;
     // Each client renews its leases on a stream of its own.
     let streams: Vec<_> = (0..session.plan.clients).map(|_| RefCell::default()).collect();
     let measured = session.load.measure(session.plan, async |client| {

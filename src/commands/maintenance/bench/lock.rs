@@ -4,7 +4,7 @@ use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::concurrency;
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::load::{Keys, LoadResult, MAX_CONCURRENT, Step, leases_left};
+use etcdtool_cluster::load::{Keys, LoadResult, MAX_CONCURRENT, StepTimer, leases_left};
 use futures_util::{TryStreamExt, stream};
 
 use super::session::{LoadOptions, Report, Session};
@@ -77,8 +77,8 @@ async fn measure(
     let open = stream::iter(sessions.iter_mut().map(Ok))
         .try_for_each_concurrent(MAX_CONCURRENT, async |session| session.open(ttl).await);
     session.load.prepare(open).await?;
-    let lock = Step::new()?;
-    let unlock = Step::new()?;
+    let lock = StepTimer::new()?;
+    let unlock = StepTimer::new()?;
     let measured = session.load.measure(session.plan, async |client| {
         let session = sessions.get(client.number);
         let session = session.ok_or_else(|| Error::failed("no such client"))?;

@@ -4,7 +4,7 @@ use clap::Args;
 use etcd_client::{GetOptions, KvClient, Txn, TxnOp};
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::load::{Keys, LoadResult, Plan, Until};
+use etcdtool_cluster::load::{Keys, LoadPlan, LoadResult, Until};
 
 use super::session::{KeyOptions, LoadOptions, Report, Session};
 use crate::output::Printer;
@@ -194,7 +194,7 @@ async fn write_all(session: &mut Session<'_>, keys: &Keys) -> LoadResult<()> {
     let count = counted(keys.count, "key", "keys");
     let reporter = session.cx.reporter();
     reporter.status(&format!("writing {count} to be read"));
-    let plan = Plan { rate: None, until: Until::Requests(keys.count), ..session.plan };
+    let plan = LoadPlan { rate: None, until: Until::Requests(keys.count), ..session.plan };
     let next = std::cell::Cell::new(0);
     let written = session.load.measure(plan, async |mut client| {
         let key = keys.key(next.replace(next.get() + 1));

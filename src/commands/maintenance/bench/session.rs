@@ -7,7 +7,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::load::{
-    self, Cleaned, Distribution, Keys, Load, LoadResult, Measured, Part, Plan, Stop, Until,
+    self, Cleaned, Distribution, Keys, Load, LoadPlan, LoadResult, Measured, Part, Stop, Until,
 };
 
 use super::output::{BenchOutput, Watching};
@@ -59,8 +59,8 @@ pub(super) struct KeyOptions {
 }
 
 impl LoadOptions {
-    pub(super) fn plan(&self) -> Plan {
-        Plan {
+    pub(super) fn plan(&self) -> LoadPlan {
+        LoadPlan {
             clients: self.clients as usize,
             rate: self.rate,
             until: match self.total {
@@ -94,7 +94,7 @@ impl KeyOptions {
 pub(super) struct Session<'a> {
     pub(super) cx: &'a Context,
     pub(super) load: Load<'a>,
-    pub(super) plan: Plan,
+    pub(super) plan: LoadPlan,
     name: &'static str,
     printer: &'a mut Printer,
 }

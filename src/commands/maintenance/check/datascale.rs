@@ -6,7 +6,7 @@ use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
+use etcdtool_cluster::load::{self, Cleaned, Keys, Load, LoadPlan, Measured, Until};
 use etcdtool_cluster::metrics::Sample;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -52,8 +52,8 @@ impl DatascaleArgs {
         self.load.pick([10_000, 100_000, 1_000_000, 3_000_000])
     }
 
-    pub(crate) fn plan(&self) -> Plan {
-        Plan {
+    pub(crate) fn plan(&self) -> LoadPlan {
+        LoadPlan {
             clients: self.load.pick([50, 200, 500, 1000]),
             rate: None,
             until: Until::Requests(self.keys_written()),

@@ -8,8 +8,8 @@ use clap::{Args, Subcommand, ValueEnum};
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::process::Signal;
-use etcdtool_cluster::defragmentation::Targets;
-use etcdtool_cluster::load::{Cleaned, Client, Keys, Load, Measured, Plan, Stop};
+use etcdtool_cluster::defragmentation::DefragTargets;
+use etcdtool_cluster::load::{Cleaned, Client, Keys, Load, LoadPlan, Measured, Stop};
 
 use crate::commands::maintenance::defrag::warn_of_faults;
 use crate::output::Printer;
@@ -85,7 +85,7 @@ impl LoadOptions {
     pub(crate) async fn run<T>(
         &self,
         load: &mut Load<'_>,
-        plan: Plan,
+        plan: LoadPlan,
         keys: &Keys,
         then: impl Future<Output = T>,
         cx: &Context,
@@ -95,7 +95,7 @@ impl LoadOptions {
             Ok(())
         };
         if self.auto_defrag && cx.reporter().shows_status() {
-            warn_of_faults(&Targets::of_endpoints(cx.connector()).await.members, cx);
+            warn_of_faults(&DefragTargets::of_endpoints(cx.connector()).await.members, cx);
         }
         let written = load.run(plan, write).await;
         let then = then.await;

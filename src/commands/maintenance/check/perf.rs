@@ -8,7 +8,7 @@ use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::load::performance::{MAX_LATENCY, MAX_STDDEV, MIN_THROUGHPUT, Performance};
-use etcdtool_cluster::load::{self, Cleaned, Keys, Load, Measured, Plan, Until};
+use etcdtool_cluster::load::{self, Cleaned, Keys, Load, LoadPlan, Measured, Until};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -56,8 +56,8 @@ impl PerfArgs {
         self.load.pick([150, 1000, 8000, 15_000])
     }
 
-    pub(crate) fn plan(&self) -> Plan {
-        Plan {
+    pub(crate) fn plan(&self) -> LoadPlan {
+        LoadPlan {
             clients: self.load.pick([50, 200, 500, 1000]),
             rate: Some(self.writes_per_second()),
             until: Until::Elapsed(self.duration),

@@ -14,7 +14,7 @@ use etcdtool_client::base::golang::{duration, humanize};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, counted, printable};
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::defragmentation::{MinFree, Target, Targets};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree};
 use etcdtool_cluster::health::risks_of_defragmenting;
 
 use self::output::DefragOutput;
@@ -84,9 +84,9 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         ));
     }
     let mut targets = if args.cluster {
-        Targets::of_cluster(cx.connector()).await?
+        DefragTargets::of_cluster(cx.connector()).await?
     } else {
-        Targets::of_endpoints(cx.connector()).await
+        DefragTargets::of_endpoints(cx.connector()).await
     };
     for learner in &targets.learners {
         let reporter = cx.reporter();
@@ -145,7 +145,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
 }
 
 /// Warns if a member runs an etcd version that is known to lose data when it defragments.
-pub(in crate::commands) fn warn_of_faults(members: &[Target], cx: &Context) {
+pub(in crate::commands) fn warn_of_faults(members: &[DefragTarget], cx: &Context) {
     let versions = members.iter().map(|it| it.status.version.as_str());
     for risk in risks_of_defragmenting(versions) {
         cx.reporter().warn(&risk);
@@ -153,7 +153,7 @@ pub(in crate::commands) fn warn_of_faults(members: &[Target], cx: &Context) {
 }
 
 /// The error for members that didn't respond, if there are any.
-pub(in crate::commands) fn no_answer(targets: &Targets, message: &str) -> Option<Error> {
+pub(in crate::commands) fn no_answer(targets: &DefragTargets, message: &str) -> Option<Error> {
     let mut errors = targets.failed.iter().map(|(_, error)| error);
     let kind = if !targets.members.is_empty() {
         Kind::Unhealthy
@@ -176,7 +176,7 @@ fn add(error: Error, (name, other): &(String, Error)) -> Error {
 
 async fn defragment(
     args: &DefragArgs,
-    targets: Targets,
+    targets: DefragTargets,
     cx: &Context,
     mut show: Show<'_, DefragOutput>,
     is_on_terminal: bool,
@@ -234,7 +234,7 @@ async fn defragment(
 /// but the member carries on. If `is_replaced`, the progress line on a terminal is temporary, and
 /// the caller prints the result in its place.
 pub(in crate::commands) async fn defragment_one(
-    target: &Target,
+    target: &DefragTarget,
     (number, count): (usize, usize),
     is_replaced: bool,
     signals: &mut Signals,

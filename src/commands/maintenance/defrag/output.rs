@@ -6,7 +6,7 @@ use std::time::Duration;
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::golang::humanize;
 use etcdtool_client::{Endpoint, Error};
-use etcdtool_cluster::defragmentation::Target;
+use etcdtool_cluster::defragmentation::DefragTarget;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -61,7 +61,7 @@ pub struct DefragOutput {
 }
 
 impl DefragOutput {
-    pub fn planned(target: Target) -> Self {
+    pub fn planned(target: DefragTarget) -> Self {
         Self {
             member_id: Some(Id(target.id())),
             is_leader: Some(target.leads()),
@@ -74,7 +74,11 @@ impl DefragOutput {
     }
 
     /// The result of a defragmentation, with the status after it.
-    pub fn done(target: Target, done: Result<PbStatusResponse, Error>, took: Duration) -> Self {
+    pub fn done(
+        target: DefragTarget,
+        done: Result<PbStatusResponse, Error>,
+        took: Duration,
+    ) -> Self {
         Self {
             ok: done.is_ok(),
             state: if done.is_ok() { State::Done } else { State::Failed },

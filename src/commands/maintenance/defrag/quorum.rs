@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use etcdtool_client::{Deadline, cluster};
-use etcdtool_cluster::defragmentation::Target;
+use etcdtool_cluster::defragmentation::DefragTarget;
 use etcdtool_cluster::quorum::majority;
 use etcdtool_cluster::{Survey, naming};
 
@@ -16,7 +16,7 @@ const STEP_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// A member counts as down only if another member confirms that. One that merely cannot be reached
 /// from here does not.
-pub(super) async fn warn_if_blocked(targets: &[Target], cx: &Context) {
+pub(super) async fn warn_if_blocked(targets: &[DefragTarget], cx: &Context) {
     let Some(first) = targets.first() else {
         return;
     };

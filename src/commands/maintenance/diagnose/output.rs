@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{ConnectionFlags, printable, time};
-use etcdtool_cluster::causes::{Cause, Diagnosis, LogNote, NoteKind, Step};
+use etcdtool_cluster::causes::{Cause, Diagnosis, LogNote, NoteKind, RemedyAction};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -154,13 +154,15 @@ impl DiagnoseOutput {
 
 impl FoundCause {
     fn new(cause: Cause, flags: &ConnectionFlags) -> Self {
-        let step = |step: Step| {
-            let is_one_line = !matches!(step, Step::Advice(_));
+        let step = |step: RemedyAction| {
+            let is_one_line = !matches!(step, RemedyAction::Advice(_));
             let (text, is_command) = match step {
-                Step::Tool(command) => (command.render(flags), true),
-                Step::Unchecked(command) => (format!("run {}", command.render(flags)), false),
-                Step::Shell(command) => (command, true),
-                Step::Advice(text) => (text.render(flags), false),
+                RemedyAction::Tool(command) => (command.render(flags), true),
+                RemedyAction::Unchecked(command) => {
+                    (format!("run {}", command.render(flags)), false)
+                }
+                RemedyAction::Shell(command) => (command, true),
+                RemedyAction::Advice(text) => (text.render(flags), false),
             };
             RemedyStep { text, is_command, is_one_line }
         };

@@ -9,7 +9,7 @@ use etcd_client::proto::PbMember;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::maintenance::{self, PingReport};
-use etcdtool_client::{Connection, Endpoint, Error, Result, Step};
+use etcdtool_client::{Connection, ConnectionStep, Endpoint, Error, Result};
 use etcdtool_cluster::load::Measured;
 
 use self::output::PingOutput;
@@ -155,7 +155,7 @@ impl Times {
             let steps = probed
                 .steps
                 .iter()
-                .filter(|taken| (taken.step == Step::LinearizableRead) == of_read);
+                .filter(|taken| (taken.step == ConnectionStep::LinearizableRead) == of_read);
             steps.filter_map(|taken| taken.took).sum()
         };
         let result = || match probed.failure() {
@@ -204,7 +204,7 @@ fn failure(pinged: &PingOutput) -> Option<Kind> {
     let is_refused = |probed: &PingReport| {
         let failure = probed.failure();
         failure.is_some_and(|(step, error)| {
-            step == Step::Authentication && error.kind() == Kind::Refused
+            step == ConnectionStep::Authentication && error.kind() == Kind::Refused
         })
     };
     Some(if endpoints.all(is_refused) { Kind::Refused } else { Kind::Unhealthy })

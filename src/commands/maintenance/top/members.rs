@@ -10,7 +10,7 @@ use etcdtool_client::kv;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Deadline, Endpoint, Result};
 use etcdtool_cluster::Survey;
-use etcdtool_cluster::health::{Metrics, Observation, Problem, Reading, Target};
+use etcdtool_cluster::health::{HealthTarget, Metrics, Observation, Problem, Reading};
 use etcdtool_cluster::metrics::Sample;
 use futures_util::future::{join, join_all};
 
@@ -95,7 +95,7 @@ impl<'c> Members<'c> {
         }
         self.survey = survey.clone();
 
-        let targets: Vec<_> = survey.visible().iter().map(Target).collect();
+        let targets: Vec<_> = survey.visible().iter().map(HealthTarget).collect();
         let connections: Vec<Reading<_>> =
             targets.iter().map(|it| Ok(self.connection(it.reached()?))).collect();
         let steps = targets.iter().zip(connections);
@@ -209,7 +209,7 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
 
 /// Duration of a read through the member, and its metrics.
 async fn measure(
-    target: &Target<'_>,
+    target: &HealthTarget<'_>,
     connection: &Connection,
     timeout: Duration,
 ) -> (Reading<f64>, Reading<Sample>) {

@@ -8,7 +8,7 @@ use fastrand::Rng;
 
 use super::cluster::Cluster;
 use super::store::{Restored, Store, View};
-use crate::changes::route::Target;
+use crate::changes::route::RouteTarget;
 
 /// Times on the command line are whole seconds, so the state of one can be that of any moment in
 /// the second before it.
@@ -60,8 +60,8 @@ pub(super) struct Checks<'a> {
     pub is_one_chain: bool,
 }
 
-pub(super) fn at(second: i64) -> Target {
-    Target { at: Some(second), ..Target::default() }
+pub(super) fn at(second: i64) -> RouteTarget {
+    RouteTarget { at: Some(second), ..RouteTarget::default() }
 }
 
 impl Checks<'_> {
@@ -69,7 +69,7 @@ impl Checks<'_> {
         let now = self.truth.clock.read() / 1000;
         let status =
             self.view.changes.status(now, Some(Duration::from_secs(MAX_LAG as u64))).unwrap();
-        let latest = self.restore(Target::default());
+        let latest = self.restore(RouteTarget::default());
         if let Ok(latest) = &latest {
             self.check_latest(latest);
         }
@@ -110,7 +110,7 @@ impl Checks<'_> {
             && period.first_revision <= period.last_revision
         {
             let revision = rng.i64(period.first_revision..=period.last_revision);
-            let target = Target { revision: Some(revision), ..Target::default() };
+            let target = RouteTarget { revision: Some(revision), ..RouteTarget::default() };
             self.check_revision(revision);
             match self.restore(target) {
                 Ok(restored) => assert_eq!(restored.state.revision, revision),
@@ -129,7 +129,7 @@ impl Checks<'_> {
         if let Some(file) = self.view.changes.earlier_file_with(revision, None) {
             let revision = Some(revision);
             let file = Some(file.id);
-            match self.restore(Target { revision, file, ..Target::default() }) {
+            match self.restore(RouteTarget { revision, file, ..RouteTarget::default() }) {
                 Ok(restored) => assert_eq!(Some(restored.state.revision), revision),
                 Err(error) => assert_eq!(error.kind(), Kind::Unhealthy, "{error}"),
             }
@@ -137,7 +137,7 @@ impl Checks<'_> {
     }
 
     /// No warning excuses a state that the cluster never had.
-    pub(super) fn restore(&self, target: Target) -> Result<Restored> {
+    pub(super) fn restore(&self, target: RouteTarget) -> Result<Restored> {
         let restored = self.view.restore(target).inspect_err(|error| {
             let is_surprise = error.kind() == Kind::Unhealthy && !self.store.has_unknown_damage();
             assert!(!is_surprise, "{target:?} reads a file with known damage");
@@ -199,7 +199,8 @@ impl Checks<'_> {
             return;
         };
         if latest.warnings.is_empty() && !self.truth.had(latest.state, moment, i64::MAX) {
-            let newer = self.view.restore(Target { file: Some(file.id), ..Target::default() });
+            let newer =
+                self.view.restore(RouteTarget { file: Some(file.id), ..RouteTarget::default() });
             let has_changes = file.last > file.after && self.truth.clock.errors.len() == 1;
             assert!(newer.is_err() && !has_changes, "{latest:?} is older than {file}");
         }

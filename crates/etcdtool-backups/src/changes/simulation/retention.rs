@@ -3,7 +3,7 @@
 use super::checks::{Checks, Outcomes, at};
 use super::cluster::{Origin, State};
 use crate::catalog::{PrunePlan, RetentionPolicy};
-use crate::changes::route::Target;
+use crate::changes::route::RouteTarget;
 
 pub(super) struct Restorable {
     latest: Option<State>,
@@ -61,15 +61,16 @@ impl Checks<'_> {
             (restored.has_changes && !restored.is_inexact).then_some(second)
         };
         Restorable {
-            latest: state(Target::default()),
+            latest: state(RouteTarget::default()),
             seconds: seconds.step_by(3).filter_map(exact).collect(),
         }
     }
 
     pub(super) fn after_prune(&self, before: &Restorable) {
         if let Some(state) = before.latest {
-            let latest =
-                self.restore(Target::default()).expect("the prune has removed the latest state");
+            let latest = self
+                .restore(RouteTarget::default())
+                .expect("the prune has removed the latest state");
             let since = self.truth.record.iter().find(|seen| seen.state == state).unwrap().time;
             assert!(
                 self.truth.had(latest.state, since + 1, i64::MAX),

@@ -10,7 +10,7 @@ use super::checks::Outcomes;
 use super::follower::{Follower, INTERVAL};
 use super::store::policy;
 use super::{Fault, World};
-use crate::changes::{ChangeStatus, Target};
+use crate::changes::{ChangeStatus, RouteTarget};
 
 /// Only the first snapshot is a regular one.
 fn world(rng: &mut Rng) -> World {
@@ -42,7 +42,7 @@ impl World {
         let max_lag = Duration::from_millis(2 * INTERVAL as u64);
         let status = view.changes.status(now / 1000, Some(max_lag)).unwrap();
         assert!(status.is_ok, "{status:?}");
-        assert_eq!(view.restore(Target::default()).unwrap().state, self.cluster.state());
+        assert_eq!(view.restore(RouteTarget::default()).unwrap().state, self.cluster.state());
         status
     }
 }

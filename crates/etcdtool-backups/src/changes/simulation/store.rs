@@ -11,7 +11,7 @@ use super::cluster::{Confirmed, State};
 use crate::catalog::{
     Backup, BackupName, Catalog, Files, Location, PrunePlan, PruneStep, RetentionPolicy,
 };
-use crate::changes::route::{Route, Target};
+use crate::changes::route::{Route, RouteTarget};
 use crate::changes::{ChangeFile, ChangeFolder, ChangeListing, Changes, ChosenBackup, Content};
 
 /// In seconds, as for the names of backups.
@@ -183,7 +183,7 @@ impl View<'_> {
     }
 
     /// The steps of `backup restore`.
-    pub(super) fn restore(&self, target: Target) -> Result<Restored> {
+    pub(super) fn restore(&self, target: RouteTarget) -> Result<Restored> {
         let chosen = ChosenBackup::of(&self.catalog, target.at)?;
         let chosen = chosen.ok_or_else(|| Error::new(Kind::NotFound, "no good backup"))?;
         let plan = chosen.plan(&self.changes, target)?;

@@ -26,7 +26,7 @@ pub use peek::{Peeked, peek, peek_until};
 pub use private::{open_private, private};
 pub use saved::{LARGE, Limited, SMALL, SavedFile, read_at_most};
 pub use secret_name::{shown_name, shown_password_file, without_url_secrets};
-pub use target::{Target, is_stdout, is_stream};
+pub use target::{OutputTarget, is_stdout, is_stream};
 pub use text::{Decoded, NotText, SAMPLE, encoding_of, read_line};
 
 /// How every export of keys begins.

@@ -20,7 +20,7 @@ const DESCRIBED: &str = "/proc/self/fdinfo";
 const CLOSE_ON_EXEC: u32 = 0o2_000_000;
 
 #[derive(Debug)]
-pub enum Target {
+pub enum OutputTarget {
     /// A regular file, which appears once it is complete.
     File(Draft),
     Stream(Stream),
@@ -33,7 +33,7 @@ pub struct Stream {
     target: PathBuf,
 }
 
-impl Target {
+impl OutputTarget {
     /// Opens the target. Opening a FIFO waits for its reader.
     pub async fn open(target: &Path) -> Result<Self> {
         if !is_stream(target) {
@@ -181,7 +181,7 @@ mod tests {
     async fn only_inherited_descriptors_are_written_to() {
         let file = tempfile::tempfile().unwrap();
         let name = format!("/dev/fd/{}", file.as_raw_fd());
-        assert!(Target::open(Path::new(&name)).await.is_err());
+        assert!(OutputTarget::open(Path::new(&name)).await.is_err());
         assert!(!is_our_own(Path::new("2")));
     }
 }

@@ -17,7 +17,7 @@ use self::kube::Kube;
 pub use self::kube::{ApiServer, KubeRecord, api_server, current_context};
 use self::ssh::Ssh;
 use super::stream::Stream;
-use super::trace::{Step, Trace};
+use super::trace::{ConnectionStep, Trace};
 use super::via::{Target, Via};
 use crate::base::Reporter;
 use crate::base::error::{Kind, Stage};
@@ -191,7 +191,7 @@ impl Tunnel {
         limit: Deadline,
         trace: &mut Trace,
     ) -> std::result::Result<Box<dyn Stream>, DialError> {
-        trace.begin(Step::Tunnel);
+        trace.begin(ConnectionStep::Tunnel);
         let Address::Tcp(host, port) = endpoint.address() else {
             let error =
                 DialError::new(Stage::Connect, "a Unix socket cannot be reached through --via");

@@ -3,7 +3,7 @@
 use etcdtool_client::base::counted;
 
 use super::subject::{Subject, is_stalled, receives, sends};
-use crate::causes::{Cause, Step, safety};
+use crate::causes::{Cause, RemedyAction, safety};
 use crate::health::{Member, readable};
 
 /// Blame the disk only if syncs take this many times as long as the response delay, because a CPU
@@ -37,9 +37,9 @@ pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
     let mut cause = it.cause("the disk of", "hangs").evidence(evidence);
     if safety::can_stop(it.members, &it.member.id) {
         let stop = format!("stop {}, so that its clients fail over", it.name());
-        cause = cause.now(Step::advice(stop));
+        cause = cause.now(RemedyAction::advice(stop));
     }
-    Some(cause.then(Step::advice(
+    Some(cause.then(RemedyAction::advice(
         "repair the disk or its mount, and restart the member with the data that it has",
     )))
 }
@@ -59,7 +59,7 @@ pub(super) fn slow(it: &Subject<'_>) -> Option<Cause> {
         others.map_or_else(String::new, |it| format!("the others need {it} at most, and "));
     let evidence = format!("a sync of its log takes {sync}; {others}good is below 10ms");
     let cause = it.with_effect(it.cause("the disk of", "is slow").evidence(evidence));
-    Some(it.with_bypass(cause).then(Step::advice(FASTER_DISK)))
+    Some(it.with_bypass(cause).then(RemedyAction::advice(FASTER_DISK)))
 }
 
 /// Like `slow_syncs` in `health`, but ignores a high mean that a single sync or a CPU shortage
@@ -82,10 +82,10 @@ pub(super) fn stalled(it: &Subject<'_>) -> Option<Cause> {
     let cause = it
         .cause("the disk of", "has stalled")
         .evidence(evidence)
-        .now(Step::advice(
+        .now(RemedyAction::advice(
             "find what used the disk then: the member logs the times as 'slow fdatasync'",
         ))
-        .then(Step::advice(FASTER_DISK));
+        .then(RemedyAction::advice(FASTER_DISK));
     Some(cause)
 }
 

@@ -4,7 +4,7 @@ use etcdtool_client::base::counted;
 use etcdtool_client::base::golang::humanize;
 
 use super::subject::Subject;
-use crate::causes::{Cause, Step, THROTTLE};
+use crate::causes::{Cause, RemedyAction, THROTTLE};
 use crate::health::{Member, Work};
 
 /// Logins per second that count as overload. Each costs 50 to 80 ms of CPU time.
@@ -27,8 +27,8 @@ const UNSENT_EVENTS: f64 = 100.0;
 /// Adds the effect on clients and the remedies to an overload cause. `for_good` is the permanent
 /// fix.
 fn overload(it: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
-    let throttle = Step::advice(THROTTLE);
-    it.with_effect(cause).now(throttle).then(Step::advice(for_good))
+    let throttle = RemedyAction::advice(THROTTLE);
+    it.with_effect(cause).now(throttle).then(RemedyAction::advice(for_good))
 }
 
 pub(super) fn logins(it: &Subject<'_>) -> Option<Cause> {
@@ -64,7 +64,7 @@ pub(super) fn ranges(it: &Subject<'_>) -> Option<Cause> {
     let cause = it
         .cause("clients read large ranges from", "")
         .evidence(format!("it sends {bytes} per second, without events and snapshots"))
-        .now(Step::advice(
+        .now(RemedyAction::advice(
             "measure again, and continue only if the load lasts: a single list ends by itself",
         ));
     Some(overload(it, cause, "let clients read in pages, or read once and then watch"))
@@ -77,7 +77,7 @@ pub(super) fn leases(it: &Subject<'_>) -> Option<Cause> {
         work.lease_expiry_rate
     ));
     let cause = overload(it, cause, "let keys share a lease, and renew it");
-    Some(cause.now(Step::advice("wait until the remaining leases have expired")))
+    Some(cause.now(RemedyAction::advice("wait until the remaining leases have expired")))
 }
 
 /// Detects a flood of writes, and attributes it to the member that receives the most.
@@ -110,7 +110,9 @@ pub(super) fn slow_watcher(it: &Subject<'_>) -> Option<Cause> {
             "{watchers} behind at the start and at the end of the sample, and {:.0} events wait",
             work.unsent_events
         ))
-        .now(Step::advice("find out why that client is busy; other clients are not slowed down"))
-        .then(Step::advice("let it read events at once, or watch fewer keys"));
+        .now(RemedyAction::advice(
+            "find out why that client is busy; other clients are not slowed down",
+        ))
+        .then(RemedyAction::advice("let it read events at once, or watch fewer keys"));
     Some(cause)
 }

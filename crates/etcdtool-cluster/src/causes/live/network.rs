@@ -1,7 +1,7 @@
 //! Links between members that are cut, slow or lossy.
 
 use super::subject::{Subject, is_stalled, move_leader, receives, sends};
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::health::{Member, has_backlog, readable};
 
 /// In seconds: etcd's default heartbeat interval.
@@ -36,7 +36,7 @@ pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
             .now(move_leader(bridge)),
         None => it.with_bypass(cause),
     };
-    Some(cause.then(Step::advice(REPAIR)))
+    Some(cause.then(RemedyAction::advice(REPAIR)))
 }
 
 /// Detects a blocked peer port. A member receives over connections that it opens itself, so the
@@ -53,7 +53,7 @@ pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
             "it receives messages from the leader and responds, but the leader receives nothing",
         )
         .evidence("it serves no reads")
-        .now(Step::advice(format!("allow connections from the other members to {urls}")));
+        .now(RemedyAction::advice(format!("allow connections from the other members to {urls}")));
     Some(cause)
 }
 
@@ -84,7 +84,7 @@ pub(super) fn delay(it: &Subject<'_>) -> Option<Cause> {
         readable(time)
     );
     let cause = it.with_effect(it.cause("the network link of", "is slow").evidence(evidence));
-    Some(it.with_bypass(cause).then(Step::advice(REPAIR)))
+    Some(it.with_bypass(cause).then(RemedyAction::advice(REPAIR)))
 }
 
 pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
@@ -113,7 +113,7 @@ pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
     let cause = it.cause("the network link of", "loses or delays packets").evidence(format!(
         "{late_reads} of {reads} reads through {through} were about {} late, which disks and CPUs do not explain", readable(late_by)
     ));
-    Some(it.with_bypass(it.with_effect(cause)).then(Step::advice(REPAIR)))
+    Some(it.with_bypass(it.with_effect(cause)).then(RemedyAction::advice(REPAIR)))
 }
 
 /// The typical time that a read waits for the member itself: twice its CPU delay plus its disk

@@ -3,7 +3,7 @@
 use etcdtool_client::base::{Suggestion, message};
 
 use super::subject::{Subject, receives};
-use crate::causes::{Cause, NO_QUORUM, Step, separate};
+use crate::causes::{Cause, NO_QUORUM, RemedyAction, separate};
 use crate::health::{Finding, Level, Member, Observation, ProblemKind, has_quorum};
 use crate::quorum::majority;
 
@@ -38,17 +38,18 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
             ),
         )
     };
-    Some(it.cause("", state).evidence(&problem.reason).now(Step::advice(step)))
+    Some(it.cause("", state).evidence(&problem.reason).now(RemedyAction::advice(step)))
 }
 
 pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     let cause = Cause::new(NO_QUORUM, None, "the cluster has no quorum");
-    let start = Step::advice("start the members that are down, with the data that they have");
+    let start =
+        RemedyAction::advice("start the members that are down, with the data that they have");
     let members = match &seen.members {
         Ok(members) => members,
         Err(problem) if problem.kind == ProblemKind::NoQuorum => {
             let cause = cause.evidence(&problem.reason);
-            return Some(cause.now(start).then(Step::lost_majority()));
+            return Some(cause.now(start).then(RemedyAction::lost_majority()));
         }
         Err(_) => return None,
     };
@@ -69,16 +70,16 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     let has_other_cluster = down.clone().any(|it| separate::of_member(it).is_some());
     let (start, last_resort) = if has_other_cluster {
         (
-            Step::advice(
+            RemedyAction::advice(
                 "find out whether the separate cluster has replaced this one, as after a restore; if so, stop the members of this cluster, and do not recover them",
             ),
-            Step::advice(message!(
+            RemedyAction::advice(message!(
                 "only if this is the cluster to keep: stop the separate one, start the members that are down, and see `{}` if too few remain",
                 Suggestion::local("help lost-majority")
             )),
         )
     } else {
-        (start, Step::lost_majority())
+        (start, RemedyAction::lost_majority())
     };
     let mut cause = match () {
         () if running < needed => cause
@@ -86,7 +87,9 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
             .now(start),
         () if has_no_leader => cause
             .evidence(format!("voters that run: {running} of {all}, but none has a leader"))
-            .now(Step::advice("check that the members reach each other at their peer URLs")),
+            .now(RemedyAction::advice(
+                "check that the members reach each other at their peer URLs",
+            )),
         () => return None,
     };
     cause.evidence.extend(down.filter_map(|it| {
@@ -104,7 +107,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
 pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
     let raised = findings.iter().filter(|it| it.check == "alarms" && it.level == Level::Critical);
     raised.map(|finding| Cause {
-        now: Vec::from_iter(finding.command.clone().map(Step::Tool)),
+        now: Vec::from_iter(finding.command.clone().map(RemedyAction::Tool)),
         ..Cause::new("alarm", finding.member.as_deref(), &finding.message)
             .evidence("the alarm is in the status of the members")
     })

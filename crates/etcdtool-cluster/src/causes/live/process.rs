@@ -1,7 +1,7 @@
 //! A member's process: its CPU, its clock, and maintenance that locks its database.
 
 use super::subject::Subject;
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::health::{MAX_CLOCK_DIFFERENCE, Member, readable};
 use crate::quorum::majority;
 
@@ -14,8 +14,10 @@ pub(super) fn defragmentation(it: &Subject<'_>) -> Option<Cause> {
     let cause = it
         .cause("", "defragments its database")
         .evidence("its metrics show a defragmentation, during which it serves no requests")
-        .now(Step::advice("wait until it has finished, and send clients to the other members"))
-        .then(Step::advice("defragment when there is little load, one member at a time"));
+        .now(RemedyAction::advice(
+            "wait until it has finished, and send clients to the other members",
+        ))
+        .then(RemedyAction::advice("defragment when there is little load, one member at a time"));
     Some(cause)
 }
 
@@ -26,8 +28,10 @@ pub(super) fn compaction(it: &Subject<'_>) -> Option<Cause> {
     let evidence = format!("the compaction has locked its database for {percent:.0}% of the time");
     let cause = it
         .with_effect(it.cause("", "removes many old revisions").evidence(evidence))
-        .now(Step::advice("wait until it has finished"))
-        .then(Step::advice("compact more often, so that each compaction removes fewer revisions"));
+        .now(RemedyAction::advice("wait until it has finished"))
+        .then(RemedyAction::advice(
+            "compact more often, so that each compaction removes fewer revisions",
+        ));
     Some(cause)
 }
 
@@ -39,7 +43,7 @@ pub(super) fn cpu(it: &Subject<'_>) -> Option<Cause> {
     let cores = it.member.work().map(|it| format!("it uses {:.2} cores", it.cpu));
     cause.evidence.extend(cores);
     let for_good =
-        Step::advice("raise its CPU limit, or move other processes away from its machine");
+        RemedyAction::advice("raise its CPU limit, or move other processes away from its machine");
     Some(it.with_bypass(it.with_effect(cause)).then(for_good))
 }
 
@@ -63,6 +67,6 @@ pub(super) fn clock(it: &Subject<'_>) -> Option<Cause> {
     let cause = it
         .cause("the clock of", "is wrong")
         .evidence(format!("it is at least {seconds:.0}s {direction} the clocks of a majority"))
-        .now(Step::advice("synchronise it with NTP"));
+        .now(RemedyAction::advice("synchronise it with NTP"));
     Some(cause)
 }

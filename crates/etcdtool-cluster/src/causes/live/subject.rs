@@ -4,7 +4,7 @@ use std::ops::Deref;
 
 use etcdtool_client::base::Suggestion;
 
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::health::{Compared, Member, ProblemKind, readable};
 
 /// Bytes per second that count as traffic. Heartbeats and the timed reads exceed this; keep-alives
@@ -84,15 +84,15 @@ impl<'a> Subject<'a> {
                     "send clients to the other members: {} slows only its own",
                     self.name()
                 );
-                cause.now(Step::advice(step))
+                cause.now(RemedyAction::advice(step))
             }
             None => cause,
         }
     }
 }
 
-pub(super) fn move_leader(to: &Member) -> Step {
-    Step::Tool(Suggestion::on_cluster("move-leader").arg(to.shown_name()))
+pub(super) fn move_leader(to: &Member) -> RemedyAction {
+    RemedyAction::Tool(Suggestion::on_cluster("move-leader").arg(to.shown_name()))
 }
 
 /// Whether the member does not respond, has no leader, or does not serve reads. Learners never

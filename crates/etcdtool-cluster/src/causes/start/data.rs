@@ -4,7 +4,7 @@ use etcd_files::Mismatch;
 use etcdtool_client::base::{Suggestion, message};
 
 use super::case::Case;
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::logs::LogEvent;
 use crate::member_files::{State, WriteVerdict};
 
@@ -56,7 +56,7 @@ pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
     );
     let cause = case.cause("cluster-id-mismatch", summary, [ids, line])?;
     let warning = "keep clients away from it, and do not delete its data: the writes that it has accepted are nowhere else";
-    Some(case.replace(cause.now(Step::advice(warning))))
+    Some(case.replace(cause.now(RemedyAction::advice(warning))))
 }
 
 pub(super) fn wal_corrupt(case: &Case<'_>) -> Option<Cause> {
@@ -72,7 +72,7 @@ pub(super) fn wal_corrupt(case: &Case<'_>) -> Option<Cause> {
         case.cause("wal-corrupt", summary, [damage, case.line(LogEvent::WalCorrupt)])?;
     // With a quorum, a replacement loses no write, so the repair is not worth its risk.
     if case.stops_at_cut_record() && case.quorum().is_none() {
-        cause = cause.now(Step::advice(NEWER_ETCD));
+        cause = cause.now(RemedyAction::advice(NEWER_ETCD));
     }
     Some(case.replace(cause).then(check_disk()))
 }
@@ -134,7 +134,7 @@ pub(super) fn wal_missing(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("the write-ahead log of {} is missing", case.who());
     let cause =
         case.cause("wal-missing", summary, [Some(missing), case.line(LogEvent::Bootstrapped)])?;
-    Some(case.replace(cause.now(Step::advice(CHECK_PATHS))))
+    Some(case.replace(cause.now(RemedyAction::advice(CHECK_PATHS))))
 }
 
 pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
@@ -156,7 +156,7 @@ pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
         files.map(|it| format!("{} has no write-ahead log and no keys", it.data_dir.display()));
     let summary = format!("{} has lost its data, and the cluster still lists it", case.who());
     let cause = case.cause("data-wiped", summary, [line, empty])?;
-    Some(case.replace(cause.now(Step::advice(CHECK_PATHS))))
+    Some(case.replace(cause.now(RemedyAction::advice(CHECK_PATHS))))
 }
 
 pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
@@ -166,8 +166,9 @@ pub(super) fn rolled_back(case: &Case<'_>) -> Option<Cause> {
     );
     let cause = case.cause("data-rolled-back", summary, [case.line(LogEvent::LogTooShort)])?;
     Some(
-        case.replace(cause)
-            .then(Step::advice("never start a single member from a backup or a disk snapshot")),
+        case.replace(cause).then(RemedyAction::advice(
+            "never start a single member from a backup or a disk snapshot",
+        )),
     )
 }
 
@@ -210,11 +211,11 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
     Some(
         Cause::new(COPIED, Some(who), summary)
             .evidence(evidence)
-            .now(Step::advice(format!(
+            .now(RemedyAction::advice(format!(
                 "stop etcd at {}, and keep its files: two processes with one ID can break the cluster",
                 member.peer_urls.join(",")
             )))
-            .then(Step::advice(
+            .then(RemedyAction::advice(
                 message!("start it on its own data, or use `{}` and a new, empty --data-dir", Suggestion::on_cluster("member replace")),
             )),
     )
@@ -231,12 +232,12 @@ pub(super) fn wal_torn(case: &Case<'_>) -> Option<Cause> {
     );
     let cause = case.cause("wal-torn", summary, [case.line(LogEvent::WalRepaired)])?;
     Some(
-        cause
-            .now(Step::advice("nothing after a crash: the write was not confirmed"))
-            .then(Step::advice("if there was no crash, the file was damaged: check the disk")),
+        cause.now(RemedyAction::advice("nothing after a crash: the write was not confirmed")).then(
+            RemedyAction::advice("if there was no crash, the file was damaged: check the disk"),
+        ),
     )
 }
 
-fn check_disk() -> Step {
-    Step::advice("check the disk, and that it does not lose writes that it has confirmed")
+fn check_disk() -> RemedyAction {
+    RemedyAction::advice("check the disk, and that it does not lose writes that it has confirmed")
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use etcdtool_client::base::Suggestion;
 
-use crate::causes::Step;
+use crate::causes::RemedyAction;
 use crate::logs::LogOutput;
 
 const MANIFESTS: &str = "/etc/kubernetes/manifests";
@@ -74,8 +74,8 @@ impl Deployment {
     }
 
     /// Stops etcd so that nothing restarts it.
-    pub(super) fn stop(self, who: &str) -> Step {
-        Step::advice(match self {
+    pub(super) fn stop(self, who: &str) -> RemedyAction {
+        RemedyAction::advice(match self {
             Self::Kubeadm => format!(
                 "on {who}, move etcd.yaml out of {MANIFESTS}, and wait until the kubelet has stopped etcd"
             ),
@@ -114,10 +114,11 @@ impl Deployment {
         self,
         who: &str,
         removed: Option<&str>,
-        set_aside: Step,
-    ) -> Option<Vec<Step>> {
-        let advice = |text: String| Some(Step::advice(text));
-        let remove = removed.map(|id| Step::Tool(Suggestion::on_cluster("member remove").arg(id)));
+        set_aside: RemedyAction,
+    ) -> Option<Vec<RemedyAction>> {
+        let advice = |text: String| Some(RemedyAction::advice(text));
+        let remove =
+            removed.map(|id| RemedyAction::Tool(Suggestion::on_cluster("member remove").arg(id)));
         let steps = match self {
             Self::Plain | Self::Kubeadm => return None,
             Self::Rancher(service) => vec![
@@ -143,7 +144,7 @@ impl Deployment {
             Self::Talos => vec![
                 advice(format!("save /var/lib/etcd of {who} with talosctl copy")),
                 removed.map(|id| {
-                    Step::advice(format!("at another node, run talosctl etcd remove-member {id}"))
+                    RemedyAction::advice(format!("at another node, run talosctl etcd remove-member {id}"))
                 }),
                 advice(format!(
                     "reset only {who} with talosctl reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL, which erases all of /var, also local volumes"

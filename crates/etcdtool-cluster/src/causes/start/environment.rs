@@ -6,7 +6,7 @@ use regex::Regex;
 
 use super::case::Case;
 use super::remedy::shell_path;
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::logs::LogEvent;
 use crate::member_files::{Disk, State};
 
@@ -22,7 +22,7 @@ pub(super) fn unknown_flag(case: &Case<'_>) -> Option<Cause> {
     let flag = format!("--{}", flag.trim_start_matches('-'));
     let summary = format!("{} has the flag {flag}, which its version of etcd lacks", case.who());
     let cause = case.cause("unknown-flag", summary, [case.line(LogEvent::UnknownFlag)])?;
-    Some(cause.now(Step::advice(format!("remove or rename {flag}, and start etcd again"))))
+    Some(cause.now(RemedyAction::advice(format!("remove or rename {flag}, and start etcd again"))))
 }
 
 pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
@@ -31,8 +31,8 @@ pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
     let (before, _) =
         case.event(LogEvent::PortInUse)?.text.split_once(": bind").unwrap_or_default();
     let port = before.rsplit(':').next().and_then(|port| port.parse::<u16>().ok());
-    cause.now.extend(port.map(|port| Step::Shell(format!("ss -ltnp 'sport = :{port}'"))));
-    Some(cause.now(Step::advice(
+    cause.now.extend(port.map(|port| RemedyAction::Shell(format!("ss -ltnp 'sport = :{port}'"))));
+    Some(cause.now(RemedyAction::advice(
         "unless that process is a member that works, end it or change the port, and start etcd again",
     )))
 }
@@ -65,11 +65,11 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
                 .map(|it| shell_path(it))
                 .collect::<Vec<_>>()
                 .join(" ");
-            Step::Shell(format!("chown -R {user}:{group} {paths}"))
+            RemedyAction::Shell(format!("chown -R {user}:{group} {paths}"))
         }
-        None => Step::advice("give the user of etcd access to that path"),
+        None => RemedyAction::advice("give the user of etcd access to that path"),
     });
-    Some(cause.now(Step::advice("start etcd again")))
+    Some(cause.now(RemedyAction::advice("start etcd again")))
 }
 
 pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
@@ -82,20 +82,22 @@ pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause("disk-full", summary, [case.line(LogEvent::NoSpace), free])?;
     Some(
         cause
-            .now(Step::advice(
+            .now(RemedyAction::advice(
                 "move other files off that disk, none of member/ or --wal-dir, and start etcd again",
             ))
-            .then(Step::advice("give etcd a disk of its own")),
+            .then(RemedyAction::advice("give etcd a disk of its own")),
     )
 }
 
 pub(super) fn newer_data(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("the data of {} is of a newer version than its program", case.who());
     let cause = case.cause("data-of-newer-version", summary, [case.line(LogEvent::NewerData)])?;
-    Some(cause.now(Step::advice("start the newer etcd again")).then(Step::advice(message!(
-        "to return to the older one, downgrade the cluster first: `{}`",
-        Suggestion::local("help upgrades")
-    ))))
+    Some(cause.now(RemedyAction::advice("start the newer etcd again")).then(RemedyAction::advice(
+        message!(
+            "to return to the older one, downgrade the cluster first: `{}`",
+            Suggestion::local("help upgrades")
+        ),
+    )))
 }
 
 pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
@@ -112,7 +114,7 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
         let name = if name.is_empty() { case.who() } else { name };
         urls.split(' ').map(move |url| format!("{name}={url}"))
     });
-    Some(cause.now(Step::advice(if members.is_empty() {
+    Some(cause.now(RemedyAction::advice(if members.is_empty() {
         message!("compare its --initial-cluster with `{}`", Suggestion::on_cluster("member list"))
     } else if is_listed {
         message!("start it with --initial-cluster {}", Vec::from_iter(pairs).join(","))
@@ -127,5 +129,9 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
 pub(super) fn other_error(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("{} has ended with an error", case.who());
     let cause = case.cause("fatal-error", summary, [case.line(LogEvent::Fatal)])?;
-    Some(cause.now(Step::advice("keep its files, and remove the reason that the message names")))
+    Some(
+        cause.now(RemedyAction::advice(
+            "keep its files, and remove the reason that the message names",
+        )),
+    )
 }

@@ -4,7 +4,7 @@ use etcdtool_client::base::{Message, Suggestion, counted, message};
 
 use super::case::{Case, quote};
 use super::peers::UNREACHABLE;
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::logs::{Fault, LogEvent, Refusal, Side, Tally};
 
 /// The minimum number of rejected handshakes in a working cluster. Fewer are usually a mistake at a
@@ -75,7 +75,7 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
     if fault == Fault::Plain && side != Side::Client {
         remedy.push(message!(" `{}`", Suggestion::on_cluster("member update")));
     }
-    Some(cause.now(Step::Advice(remedy)))
+    Some(cause.now(RemedyAction::Advice(remedy)))
 }
 
 /// Detects failed handshakes that keep a member from finding a majority or from joining.

@@ -3,7 +3,7 @@
 use etcdtool_client::base::{Suggestion, message};
 
 use super::case::Case;
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::logs::LogEvent;
 
 /// The log event, cause ID, summary and remedy. `{}` stands for the member. [`remedy`] appends a
@@ -94,15 +94,15 @@ pub(super) fn cause(case: &Case<'_>, &(event, id, summary, text): &Row) -> Optio
 }
 
 /// Builds a row's remedy. For some events, appends the command that completes the sentence.
-pub(super) fn remedy(event: LogEvent, text: &str) -> Step {
+pub(super) fn remedy(event: LogEvent, text: &str) -> RemedyAction {
     let command = match event {
         LogEvent::Incompatible => Suggestion::local("help upgrades"),
         LogEvent::Inconsistent => Suggestion::on_cluster("endpoint hashkv --compare --cluster"),
         LogEvent::NotListed => Suggestion::on_cluster("member update"),
         LogEvent::Quota => Suggestion::on_cluster("space reclaim --dry-run"),
-        _ => return Step::advice(text),
+        _ => return RemedyAction::advice(text),
     };
-    Step::Advice(message!("{text} `{}`", command))
+    RemedyAction::Advice(message!("{text} `{}`", command))
 }
 
 pub(super) fn failure(case: &Case<'_>) -> Option<Cause> {
@@ -139,7 +139,7 @@ pub(super) fn blocker(case: &Case<'_>) -> Option<Cause> {
 /// copy.
 pub(super) fn inconsistent(case: &Case<'_>) -> Option<Cause> {
     cause(case, &INCONSISTENT).map(|cause| {
-        cause.then(Step::advice(message!(
+        cause.then(RemedyAction::advice(message!(
             "only if the others agree and have the right keys, use `{}` and `{}`",
             Suggestion::on_cluster("member set-aside"),
             Suggestion::on_cluster("member replace")

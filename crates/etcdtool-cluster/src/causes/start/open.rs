@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use etcdtool_client::base::{counted, time};
 
 use super::case::{Case, Sources, quote};
-use crate::causes::{Cause, Gap, Step};
+use crate::causes::{Cause, Gap, RemedyAction};
 use crate::health::ProblemKind;
 use crate::logs::{LogEvent, LogOutput, Order, Precision, Side};
 
@@ -184,5 +184,5 @@ pub(super) fn connection(sources: Sources<'_>) -> Option<Cause> {
     let cause = Cause::new("connection-failed", None, "the connection to the cluster fails");
     let advice =
         "correct the endpoints or the certificates that the reason names, or start the member";
-    Some(cause.evidence(&problem.reason).now(Step::advice(advice)))
+    Some(cause.evidence(&problem.reason).now(RemedyAction::advice(advice)))
 }

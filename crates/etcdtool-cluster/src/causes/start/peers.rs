@@ -4,7 +4,7 @@ use etcdtool_client::base::{Suggestion, message};
 
 use super::case::{Case, quote, works};
 use super::remedy::listing;
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::logs::{LogEvent, Peer, Tally};
 use crate::quorum::majority;
 
@@ -53,7 +53,7 @@ fn in_dns<'a>(probes: impl IntoIterator<Item = &'a Tally>) -> &'static str {
 }
 
 fn renew(cause: Cause) -> Cause {
-    cause.now(Step::advice(
+    cause.now(RemedyAction::advice(
         "replace the files of --peer-cert-file and --peer-key-file; etcd needs no restart",
     ))
 }
@@ -70,7 +70,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
             Cause::new(id, Some(&name), summary).evidence(quote(log, tally))
         };
         let ask = || {
-            Step::advice(format!(
+            RemedyAction::advice(format!(
                 "run this command with the --log and the --data-dir of {name}"
             ))
         };
@@ -90,7 +90,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
                 format!("{} does not reach {name}{}", case.who(), in_dns([probes])),
                 probes,
             )
-            .now(Step::advice(message!(
+            .now(RemedyAction::advice(message!(
                 "start {name} with the data that it has, or open its peer port; if it has moved, see `{}`", Suggestion::on_cluster("member update")
             )))
             .now(ask()),
@@ -146,12 +146,12 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
         Err(blocker) => {
             let later =
                 message!("give it the new URL with `{}`", Suggestion::on_cluster("member update"));
-            return Some(case.keep(cause, blocker).then(Step::advice(later)));
+            return Some(case.keep(cause, blocker).then(RemedyAction::advice(later)));
         }
     };
     Some(
         cause
-            .now(Step::Tool(
+            .now(RemedyAction::Tool(
                 Suggestion::on_cluster("member update")
                     .arg(member)
                     .words("--peer-urls")
@@ -159,8 +159,11 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
             ))
             // On an idle etcd 3.7, the member finishes starting only after a new log entry follows
             // its snapshot. `alarm list` creates one.
-            .now(Step::Tool(Suggestion::on_cluster("alarm list")))
-            .now(Step::advice(format!("repeat the last command until {} responds", case.who()))),
+            .now(RemedyAction::Tool(Suggestion::on_cluster("alarm list")))
+            .now(RemedyAction::advice(format!(
+                "repeat the last command until {} responds",
+                case.who()
+            ))),
     )
 }
 
@@ -192,18 +195,18 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
         ),
         evidence,
     )?;
-    let keep = Step::advice(format!(
+    let keep = RemedyAction::advice(format!(
         "keep all files of {who}: it can have the only copy of the latest writes"
     ));
     Some(match case.quorum() {
-        Some(_) => cause.now(Step::advice(format!(
+        Some(_) => cause.now(RemedyAction::advice(format!(
             "the others run: open the network from {who} to their peer ports"
         ))),
         None => cause
             .now(keep)
-            .now(Step::advice(format!(
+            .now(RemedyAction::advice(format!(
                 "start {names} with the existing data, or open the peer ports"
             )))
-            .then(Step::lost_majority()),
+            .then(RemedyAction::lost_majority()),
     })
 }

@@ -8,7 +8,7 @@ use etcdtool_client::base::{Message, Suggestion, message, shell_bytes, shell_wor
 use super::case::Case;
 use super::deployment::{Deployment, real_data_dir};
 use crate::causes::safety::{self, Blocker};
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::logs::LogEvent;
 use crate::member_files::{State, WriteVerdict};
 
@@ -100,7 +100,7 @@ impl Case<'_> {
 
     /// Returns the command that moves the data aside, and the evidence that the other members have
     /// that data.
-    fn check_data(&self) -> Result<(Step, &str), Blocker> {
+    fn check_data(&self) -> Result<(RemedyAction, &str), Blocker> {
         let flags = self.log.map(|it| &it.flags);
         let logged = flags
             .and_then(|it| it.data_dir.as_deref().map(real_data_dir))
@@ -140,7 +140,7 @@ impl Case<'_> {
                 command = command.words(flag).bytes(path.as_os_str().as_encoded_bytes());
             }
         }
-        Ok((Step::Tool(command), evidence))
+        Ok((RemedyAction::Tool(command), evidence))
     }
 
     /// Checks that a restart without data cannot bootstrap a new cluster, because a supervisor may
@@ -169,8 +169,9 @@ impl Case<'_> {
     /// latest writes.
     pub(super) fn keep(&self, cause: Cause, blocker: Blocker) -> Cause {
         let keep = format!("keep all files of {}: {}", self.who(), blocker.reason);
-        let mut cause = cause.now(Step::advice(keep)).now(Step::advice(blocker.next));
-        cause.then.extend(self.quorum().is_none().then(Step::lost_majority));
+        let mut cause =
+            cause.now(RemedyAction::advice(keep)).now(RemedyAction::advice(blocker.next));
+        cause.then.extend(self.quorum().is_none().then(RemedyAction::lost_majority));
         cause
     }
 
@@ -180,7 +181,7 @@ impl Case<'_> {
     }
 
     /// The steps to take once it is clear that the member's data is not needed.
-    fn later_steps(&self) -> Vec<Step> {
+    fn later_steps(&self) -> Vec<RemedyAction> {
         let differs =
             matches!(self.files.map(|it| &it.write_verdict), Some(WriteVerdict::Differs(_)));
         let condition = if differs {
@@ -190,7 +191,7 @@ impl Case<'_> {
         };
         let set_aside = Suggestion::on_cluster("member set-aside");
         let steps = if self.deployment().has_own_flags() {
-            vec![Step::advice(message!(
+            vec![RemedyAction::advice(message!(
                 "{}, and use `{}` and `{}`",
                 self.join_flags(),
                 set_aside,
@@ -198,10 +199,10 @@ impl Case<'_> {
             ))]
         } else {
             let set_aside = message!("on {}, use `{}`", self.who(), set_aside);
-            self.procedure(Step::advice(set_aside))
+            self.procedure(RemedyAction::advice(set_aside))
         };
         let steps = steps.into_iter().map(unchecked);
-        [Step::advice(condition)].into_iter().chain(steps).collect()
+        [RemedyAction::advice(condition)].into_iter().chain(steps).collect()
     }
 
     fn join_flags(&self) -> String {
@@ -217,7 +218,7 @@ impl Case<'_> {
     }
 
     /// All steps that replace the member, adapted to its deployment.
-    fn procedure(&self, set_aside: Step) -> Vec<Step> {
+    fn procedure(&self, set_aside: RemedyAction) -> Vec<RemedyAction> {
         let who = self.who();
         let deployment = self.deployment();
         let id = self.listed.map(|it| it.id.as_str());
@@ -225,19 +226,20 @@ impl Case<'_> {
             return steps;
         }
         let start = deployment.start(who);
-        let mut steps = vec![deployment.stop(who), Step::advice(self.join_flags()), set_aside];
+        let mut steps =
+            vec![deployment.stop(who), RemedyAction::advice(self.join_flags()), set_aside];
         match self.listed {
-            Some(listed) if listed.name.is_empty() => steps.push(Step::advice(start)),
+            Some(listed) if listed.name.is_empty() => steps.push(RemedyAction::advice(start)),
             // Use the ID, because the name would select the new member if the command were repeated
             // later.
             Some(listed) => steps.extend([
-                Step::Tool(
+                RemedyAction::Tool(
                     Suggestion::on_cluster("member replace")
                         .arg(&listed.id)
                         .words("--peer-urls")
                         .arg(listed.peer_urls.join(",")),
                 ),
-                Step::advice(format!("while that command waits, {start}")),
+                RemedyAction::advice(format!("while that command waits, {start}")),
             ]),
             None => steps.extend(self.add_again(start)),
         }
@@ -252,10 +254,10 @@ impl Case<'_> {
         }
     }
 
-    fn add_again(&self, start: String) -> Vec<Step> {
+    fn add_again(&self, start: String) -> Vec<RemedyAction> {
         let urls = self.peer_urls().join(",");
         let Some(name) = self.name.as_deref().filter(|_| !urls.is_empty()) else {
-            return vec![Step::advice(message!(
+            return vec![RemedyAction::advice(message!(
                 "unless a new member has taken its place, add it again as a learner with `{}`",
                 Suggestion::on_cluster("member add")
             ))];
@@ -263,9 +265,9 @@ impl Case<'_> {
         let add = Suggestion::on_cluster("member add").arg(name);
         let promote = Suggestion::on_cluster("member promote").arg(name);
         vec![
-            Step::Tool(add.words("--peer-urls").arg(urls).words("--learner")),
-            Step::advice(start),
-            Step::Tool(promote.words("--wait=10m")),
+            RemedyAction::Tool(add.words("--peer-urls").arg(urls).words("--learner")),
+            RemedyAction::advice(start),
+            RemedyAction::Tool(promote.words("--wait=10m")),
         ]
     }
 
@@ -281,9 +283,9 @@ impl Case<'_> {
 }
 
 /// Marks a command as one whose preconditions were not all checked.
-fn unchecked(step: Step) -> Step {
+fn unchecked(step: RemedyAction) -> RemedyAction {
     match step {
-        Step::Tool(command) => Step::Unchecked(command),
+        RemedyAction::Tool(command) => RemedyAction::Unchecked(command),
         step => step,
     }
 }

@@ -4,7 +4,7 @@
 use etcdtool_client::base::{Suggestion, message, time};
 
 use super::case::{Case, quote};
-use crate::causes::{Cause, Gap, Step};
+use crate::causes::{Cause, Gap, RemedyAction};
 use crate::logs::{LogEvent, Tally};
 
 /// An earlier empty or forced start no longer prevents "nothing found" if the log ends more than
@@ -24,19 +24,19 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
     );
     let cause = case.cause("empty-start", summary, [Some(line), Some(earlier)])?;
     if start.time.is_some_and(|it| case.sources.now - it > DAY) {
-        return Some(cause.now(Step::advice(
+        return Some(cause.now(RemedyAction::advice(
             "if that was intended, give only the later lines; otherwise keep all files: the old data and its backups lack the writes since then",
         )));
     }
     Some(
         cause
-            .now(Step::advice(format!(
+            .now(RemedyAction::advice(format!(
                 "unless that was intended, keep clients away from {who}, and keep its new files"
             )))
-            .now(Step::advice(
+            .now(RemedyAction::advice(
                 "check --data-dir, --wal-dir and their mounts: the old data can be elsewhere, and etcd can start on it again",
             ))
-            .then(Step::advice(message!(
+            .then(RemedyAction::advice(message!(
                 "if no member has the old data, `{}` restores a backup: see `{}`",
                 Suggestion::local("snapshot restore --in-place"),
                 Suggestion::local("help restore")
@@ -64,16 +64,16 @@ pub(super) fn forced_start(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause("forced-new-cluster", summary, [Some(line)])?;
     Some(
         cause
-            .now(Step::advice(format!(
+            .now(RemedyAction::advice(format!(
                 "remove --force-new-cluster or ETCD_FORCE_NEW_CLUSTER from the configuration of {who}, and restart it"
             )))
-            .now(Step::advice(format!(
+            .now(RemedyAction::advice(format!(
                 "keep the files of the other members: they can have writes that {who} lacks"
             )))
-            .then(Step::advice(
+            .then(RemedyAction::advice(
                 "run this command with the --log and the --data-dir of each of them, to add them again",
             ))
-            .then(Step::advice(message!(
+            .then(RemedyAction::advice(message!(
                 "if one of them has more writes, keep clients away, and continue from that one with `{}`",
                 Suggestion::local("member recover")
             ))),

@@ -7,7 +7,7 @@ use etcdtool_client::base::{counted, rounded};
 use super::case::{Case, quote};
 use super::messages::{self, INCOMPATIBLE, NO_DESCRIPTORS, Row};
 use super::{handshakes, peers};
-use crate::causes::{Cause, NO_QUORUM, Step};
+use crate::causes::{Cause, NO_QUORUM, RemedyAction};
 use crate::logs::{LogEvent, Tally};
 
 /// The minimum number of restarts for a restart loop. Fewer may be maintenance: replacing a
@@ -133,7 +133,11 @@ fn defragmentation(case: &Case<'_>) -> Option<Cause> {
     let summary =
         format!("{} has served no requests while it defragmented its database", case.who());
     let cause = case.cause("defragmentation", summary, [Some(evidence)])?;
-    Some(cause.now(Step::advice("defragment when there is little load, one member at a time")))
+    Some(
+        cause.now(RemedyAction::advice(
+            "defragment when there is little load, one member at a time",
+        )),
+    )
 }
 
 fn slow_disk(case: &Case<'_>) -> Option<Cause> {
@@ -145,10 +149,10 @@ fn slow_disk(case: &Case<'_>) -> Option<Cause> {
     let cause = case.cause("disk-slow", summary, evidence.map(Some))?;
     Some(
         cause
-            .now(Step::advice(
+            .now(RemedyAction::advice(
                 "run this command with --endpoints while it is slow: that measures the disks and the CPUs",
             ))
-            .then(Step::advice("if its syncs are slow, give etcd a faster disk, or one of its own")),
+            .then(RemedyAction::advice("if its syncs are slow, give etcd a faster disk, or one of its own")),
     )
 }
 
@@ -176,7 +180,7 @@ fn restart_loop(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("{} is started and {how} again and again", case.who());
     let evidence = [Some(starts), no_memory.map(|it| quote(log, it))];
     let cause = case.cause("restart-loop", summary, evidence)?;
-    Some(cause.now(Step::advice(remedy)))
+    Some(cause.now(RemedyAction::advice(remedy)))
 }
 
 /// Detects a single run that a signal stopped early. A pod's log covers only one run, so it cannot
@@ -193,7 +197,7 @@ fn stopped(case: &Case<'_>) -> Option<Cause> {
         case.who()
     );
     let cause = case.cause("stopped-by-signal", summary, [case.line(LogEvent::Stop)])?;
-    Some(cause.now(Step::advice(find_sender(case))))
+    Some(cause.now(RemedyAction::advice(find_sender(case))))
 }
 
 fn find_sender(case: &Case<'_>) -> &'static str {

@@ -1,7 +1,7 @@
 //! Detects a member that is still starting. A restart would only begin that work again.
 
 use super::case::Case;
-use crate::causes::{Cause, Step};
+use crate::causes::{Cause, RemedyAction};
 use crate::logs::LogEvent;
 use crate::member_files::State;
 
@@ -18,13 +18,13 @@ pub(super) fn opens_database(case: &Case<'_>) -> Option<Cause> {
     let summary = format!("{who} is still opening its database");
     Some(
         case.cause("slow-start", summary, [Some(line), lock])?
-            .now(Step::advice(format!(
+            .now(RemedyAction::advice(format!(
                 "wait while the process of {who} runs: each new start begins again"
             )))
-            .now(Step::advice(
+            .now(RemedyAction::advice(
                 "check that no second etcd runs on the same directory, since that holds the lock",
             ))
-            .then(Step::advice(
+            .then(RemedyAction::advice(
                 "allow more time in its startup probe or service, and defragment it or give it a faster disk",
             )),
     )

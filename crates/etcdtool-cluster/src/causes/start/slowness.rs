@@ -7,7 +7,7 @@ use etcdtool_client::base::{counted, rounded};
 
 use super::case::Case;
 use super::notes::shown_time;
-use crate::causes::{Cause, Step, THROTTLE};
+use crate::causes::{Cause, RemedyAction, THROTTLE};
 use crate::logs::{LogEvent, Tally};
 use crate::quorum::majority;
 
@@ -75,8 +75,8 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
     )?;
     Some(
         cause
-            .now(Step::advice(THROTTLE))
-            .then(Step::advice("make it read once, in pages, and then watch")),
+            .now(RemedyAction::advice(THROTTLE))
+            .then(RemedyAction::advice("make it read once, in pages, and then watch")),
     )
 }
 
@@ -96,8 +96,8 @@ fn stalled_disk(case: &Case<'_>) -> Option<Cause> {
     )?;
     Some(
         cause
-            .now(Step::advice("find out what else used the disk at that time"))
-            .then(Step::advice("give etcd a disk of its own")),
+            .now(RemedyAction::advice("find out what else used the disk at that time"))
+            .then(RemedyAction::advice("give etcd a disk of its own")),
     )
 }
 
@@ -129,7 +129,7 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
                 duration(drift.largest),
                 until(drift)
             ))
-            .now(Step::advice(format!("synchronize the clock of {name} with NTP")))
+            .now(RemedyAction::advice(format!("synchronize the clock of {name} with NTP")))
     });
     causes.collect()
 }

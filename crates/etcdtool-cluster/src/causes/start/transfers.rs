@@ -3,7 +3,7 @@
 use etcdtool_client::base::{Suggestion, counted, message};
 
 use super::case::{Case, quote, works};
-use crate::causes::{Cause, MEMBER_DOWN, Step};
+use crate::causes::{Cause, MEMBER_DOWN, RemedyAction};
 use crate::logs::{LogOutput, Tally};
 
 pub(super) const ID: &str = "snapshot-transfer-fails";
@@ -78,10 +78,10 @@ fn cause(name: Option<&str>, log: &LogOutput, failed: &Tally) -> Cause {
     Cause::new(ID, name, summary)
         .evidence(format!("{}: {count} failed in a row", log.source))
         .evidence(quote(log, failed))
-        .now(Step::advice(format!(
+        .now(RemedyAction::advice(format!(
             "keep all files, because a new member would need the same transfer; check the disk of {who}, and the network from the leader to its peer port: bandwidth, packet loss, and timeouts of proxies"
         )))
-        .then(Step::advice(message!(
+        .then(RemedyAction::advice(message!(
             "a smaller database needs less time to arrive: see `{}`",
             Suggestion::on_cluster("space")
         )))

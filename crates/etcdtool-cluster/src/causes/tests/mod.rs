@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use etcd_files::Mismatch;
 use etcdtool_client::base::time;
 
-use super::{Cause, Diagnosis, Sources, Step};
+use super::{Cause, Diagnosis, RemedyAction, Sources};
 use crate::health::{self, Observation};
 use crate::logs::LogOutput;
 use crate::member_files::{Disk, MemberFiles, State, WriteVerdict};
@@ -108,11 +108,13 @@ fn names(diagnosis: &Diagnosis) -> Vec<String> {
     diagnosis.causes.iter().map(name).collect()
 }
 
-fn text(step: &Step) -> String {
+fn text(step: &RemedyAction) -> String {
     match step {
-        Step::Tool(command) | Step::Unchecked(command) => command.quoted_arguments(),
-        Step::Shell(command) => command.clone(),
-        Step::Advice(advice) => advice.without_flags().to_owned(),
+        RemedyAction::Tool(command) | RemedyAction::Unchecked(command) => {
+            command.quoted_arguments()
+        }
+        RemedyAction::Shell(command) => command.clone(),
+        RemedyAction::Advice(advice) => advice.without_flags().to_owned(),
     }
 }
 

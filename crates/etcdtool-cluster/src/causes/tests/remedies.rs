@@ -3,7 +3,7 @@
 use etcdtool_client::base::{ConnectionFlags, FlagRole, time};
 
 use super::{as_of_now, gives_up_data, names, path};
-use crate::causes::{Diagnosis, Sources, Step, safety};
+use crate::causes::{Diagnosis, RemedyAction, Sources, safety};
 use crate::logs::LogOutput;
 use crate::member_files::{Ids, MemberFiles, State, WriteVerdict};
 
@@ -45,10 +45,12 @@ fn remedy(diagnosis: &Diagnosis) -> [String; 2] {
     assert_eq!(names(diagnosis), ["wal-corrupt m3"], "{diagnosis:#?}");
     let mut flags = ConnectionFlags::default();
     flags.push(FlagRole::Cluster, "context", "prod");
-    let line = |step: &Step| match step {
-        Step::Tool(command) | Step::Unchecked(command) => command.render(&flags) + "\n",
-        Step::Shell(command) => format!("{command}\n"),
-        Step::Advice(advice) => advice.render(&flags) + "\n",
+    let line = |step: &RemedyAction| match step {
+        RemedyAction::Tool(command) | RemedyAction::Unchecked(command) => {
+            command.render(&flags) + "\n"
+        }
+        RemedyAction::Shell(command) => format!("{command}\n"),
+        RemedyAction::Advice(advice) => advice.render(&flags) + "\n",
     };
     let cause = &diagnosis.causes[0];
     [&cause.now, &cause.then].map(|steps| steps.iter().map(line).collect())
@@ -57,7 +59,8 @@ fn remedy(diagnosis: &Diagnosis) -> [String; 2] {
 fn assert_keeps_data(diagnosis: &Diagnosis) {
     let causes = diagnosis.causes.iter();
     let mut steps = causes.flat_map(|cause| cause.now.iter().chain(&cause.then));
-    let has_command = steps.any(|step| matches!(step, Step::Tool(_) | Step::Shell(_)));
+    let has_command =
+        steps.any(|step| matches!(step, RemedyAction::Tool(_) | RemedyAction::Shell(_)));
     assert!(!has_command && !gives_up_data(diagnosis), "{diagnosis:#?}");
 }
 

@@ -8,7 +8,7 @@ use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
 
-use super::{Plan, Selection, Terms, describe_keys, is_part_of};
+use super::{Selection, Terms, UndeletePlan, describe_keys, is_part_of};
 use crate::Notice;
 use crate::diff::KeyDifference;
 use crate::past::deletion::Deletion;
@@ -90,7 +90,7 @@ pub fn plan<'a>(
     selection: &Selection,
     state: LogState<'a>,
     only_certain: bool,
-) -> Result<(Plan, Vec<UndecidedEntry<'a>>)> {
+) -> Result<(UndeletePlan, Vec<UndecidedEntry<'a>>)> {
     let index = state.index;
     let doubts = state.doubts;
     let deletion = state.deletion;

@@ -24,7 +24,7 @@ pub struct Selection {
 
 /// The keys to restore. In each difference, `old` is the state to write.
 #[derive(Debug)]
-pub struct Plan {
+pub struct UndeletePlan {
     pub differences: Vec<KeyDifference>,
     pub notices: Vec<Notice>,
 }
@@ -130,7 +130,7 @@ pub fn plan(
     mut differences: Vec<KeyDifference>,
     deletion: Option<&Deletion>,
     state_flag: &str,
-) -> Plan {
+) -> UndeletePlan {
     let filter = &selection.filter;
     let mut notices = Vec::new();
     differences.retain(|difference| match (&difference.old, &difference.new) {
@@ -155,7 +155,7 @@ pub fn plan(
             "leaving out {keys} with a lease: {state_flag} restores all keys"
         )));
     }
-    Plan { differences, notices }
+    UndeletePlan { differences, notices }
 }
 
 /// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores

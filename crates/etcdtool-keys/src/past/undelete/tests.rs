@@ -30,11 +30,11 @@ fn names<'a>(keys: impl Iterator<Item = &'a [u8]>) -> String {
     Vec::from_iter(keys.map(printable)).join(" ")
 }
 
-fn restored(plan: &Plan) -> String {
+fn restored(plan: &UndeletePlan) -> String {
     names(plan.differences.iter().map(KeyDifference::key))
 }
 
-fn undelete(selection: &Selection, lines: &[&str], deletion: Option<&Deletion>) -> Plan {
+fn undelete(selection: &Selection, lines: &[&str], deletion: Option<&Deletion>) -> UndeletePlan {
     plan(selection, differences(lines), deletion, "--rev 9")
 }
 
@@ -147,7 +147,7 @@ fn log_state<'a>(lines: &[&str], doubts: &'a Doubts) -> LogState<'a> {
     }
 }
 
-fn risks(plan: &Plan) -> Vec<&str> {
+fn risks(plan: &UndeletePlan) -> Vec<&str> {
     let risks = plan.notices.iter().filter_map(|notice| match notice {
         Notice::Risk(text) => Some(text.as_str()),
         _ => None,

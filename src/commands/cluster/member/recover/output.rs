@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use etcdtool_client::Result;
 use etcdtool_client::base::{counted, printable};
-use etcdtool_cluster::recovery::{self, Step, Survivor};
+use etcdtool_cluster::recovery::{self, RecoveryStep, Survivor};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -55,10 +55,10 @@ pub(super) struct Recovered {
     /// Notes to read before starting the members.
     pub notes: Vec<String>,
     /// The commands to run, in their order. They start etcd by hand.
-    pub steps: Vec<Step>,
+    pub steps: Vec<RecoveryStep>,
     /// Like `steps`, but using each member's usual settings and `member replace`. A terminal shows
     /// these.
-    pub service_steps: Vec<Step>,
+    pub service_steps: Vec<RecoveryStep>,
     /// The notes that only `steps` need.
     #[serde(skip)]
     pub manual_notes: Vec<String>,
@@ -180,7 +180,7 @@ impl Output for MemberRecoverOutput {
         recovered.old_data.iter().try_for_each(|old| old.write(out))?;
         let steps =
             if out.is_human_readable() { &recovered.service_steps } else { &recovered.steps };
-        for Step { member, purpose, command, .. } in steps {
+        for RecoveryStep { member, purpose, command, .. } in steps {
             writeln!(out, "\n# on {}: {purpose}\n{command}", printable(member.as_bytes()))?;
         }
         Ok(())

@@ -16,8 +16,9 @@ use etcdtool_cluster::in_place::{running, wrong_level};
 use etcdtool_cluster::join::{Facts, Join, OldData};
 use etcdtool_cluster::joining_member::initial_cluster;
 use etcdtool_cluster::member_files::{MemberFiles, State, WriteVerdict};
-use etcdtool_cluster::plan::Plan;
-use etcdtool_cluster::{Survey, naming, set_aside, write_check};
+use etcdtool_cluster::plan::MembershipPlan;
+use etcdtool_cluster::set_aside::{self, SetAsidePlan};
+use etcdtool_cluster::{Survey, naming, write_check};
 
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
@@ -276,7 +277,7 @@ async fn plan_moves(
     data: &OldData,
     is_configured: bool,
     cx: &Context,
-) -> Result<Option<set_aside::Plan>> {
+) -> Result<Option<SetAsidePlan>> {
     let guard = args.change.guard();
     let is_forced = args.change.is_forced();
     let id = format!("{:x}", files.ids.map_or(0, |ids| ids.member));
@@ -307,7 +308,7 @@ async fn plan_moves(
 /// Returns false for a dry run.
 fn confirm(
     args: &ReplaceArgs,
-    plan: Option<&Plan>,
+    plan: Option<&MembershipPlan>,
     steps: &[String],
     cx: &Context,
     printer: &mut Printer,

@@ -22,7 +22,7 @@ use etcdtool_client::kv::read_from_majority;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::join::Settings;
 use etcdtool_cluster::joining_member::{EnvironmentFile, JoiningMember};
-use etcdtool_cluster::plan::Plan;
+use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::{Survey, naming, peer_urls};
 
 use super::add::add;
@@ -120,10 +120,16 @@ impl ReplaceArgs {
 
     /// Plans the membership change. `old` is `None` if an earlier run has removed the member, or if
     /// the name is new.
-    fn plan(&self, survey: Survey, old: Option<&PbMember>, name: &str, urls: &[String]) -> Plan {
+    fn plan(
+        &self,
+        survey: Survey,
+        old: Option<&PbMember>,
+        name: &str,
+        urls: &[String],
+    ) -> MembershipPlan {
         match old {
-            Some(old) => Plan::replace(survey, old.clone(), urls),
-            None => Plan::add_replacement(survey, name, urls, self.wait.is_some()),
+            Some(old) => MembershipPlan::replace(survey, old.clone(), urls),
+            None => MembershipPlan::add_replacement(survey, name, urls, self.wait.is_some()),
         }
     }
 

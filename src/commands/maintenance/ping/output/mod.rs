@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use etcd_client::proto::{PbMember, PbResponseHeader, PbStatusResponse};
-use etcdtool_client::Step;
+use etcdtool_client::ConnectionStep;
 use etcdtool_client::base::{ConnectionFlags, printable};
 use etcdtool_client::maintenance::PingReport;
 use schemars::JsonSchema;
@@ -205,8 +205,8 @@ impl<'a> EndpointPing<'a> {
     }
 
     /// The certificates that the server sent in this step.
-    fn certificates(&self, step: Step) -> &[CertificateView<'a>] {
-        let tls = self.tls.as_ref().filter(|_| step == Step::Tls);
+    fn certificates(&self, step: ConnectionStep) -> &[CertificateView<'a>] {
+        let tls = self.tls.as_ref().filter(|_| step == ConnectionStep::Tls);
         tls.map_or(&[], |tls| &tls.chain)
     }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use etcdtool_client::base::ConnectionFlags;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::maintenance::{StepOutcome, StepReport};
-use etcdtool_client::{Error, Step};
+use etcdtool_client::{ConnectionStep, Error};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -13,7 +13,7 @@ use serde::Serialize;
 #[derive(Serialize, JsonSchema)]
 pub(super) struct StepView<'a> {
     /// The step.
-    pub(super) step: Step,
+    pub(super) step: ConnectionStep,
     /// Result of the step.
     pub(super) result: StepResult,
     /// Duration in seconds; null for a skipped step.
@@ -59,7 +59,7 @@ impl<'a> StepView<'a> {
             StepOutcome::Skipped => (StepResult::Skipped, None),
             StepOutcome::Failed(error) => (StepResult::Failed, Some(StepError::new(error, flags))),
         };
-        let member = member.filter(|_| taken.step == Step::Status);
+        let member = member.filter(|_| taken.step == ConnectionStep::Status);
         Self {
             step: taken.step,
             result,
@@ -112,17 +112,17 @@ pub(super) fn milliseconds(seconds: f64) -> String {
 }
 
 /// The name of the step, as in JSON.
-pub(super) fn name(step: Step) -> &'static str {
+pub(super) fn name(step: ConnectionStep) -> &'static str {
     match step {
-        Step::Tunnel => "tunnel",
-        Step::Dns => "dns",
-        Step::Connect => "connect",
-        Step::Tls => "tls",
-        Step::Http2 => "http2",
-        Step::Authentication => "authentication",
-        Step::Status => "status",
-        Step::SerializableRead => "serializable_read",
-        Step::LinearizableRead => "linearizable_read",
-        Step::Gateway => "gateway",
+        ConnectionStep::Tunnel => "tunnel",
+        ConnectionStep::Dns => "dns",
+        ConnectionStep::Connect => "connect",
+        ConnectionStep::Tls => "tls",
+        ConnectionStep::Http2 => "http2",
+        ConnectionStep::Authentication => "authentication",
+        ConnectionStep::Status => "status",
+        ConnectionStep::SerializableRead => "serializable_read",
+        ConnectionStep::LinearizableRead => "linearizable_read",
+        ConnectionStep::Gateway => "gateway",
     }
 }

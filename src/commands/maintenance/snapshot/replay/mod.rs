@@ -16,7 +16,7 @@ use etcdtool_backups::snapshot::error::in_use;
 use etcdtool_backups::snapshot::{Snapshot, Verify, check_complete, summarize};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::files::{Target, is_stdout};
+use etcdtool_client::base::files::{OutputTarget, is_stdout};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::cluster::Minor;
 use etcdtool_client::{Error, Result};
@@ -191,7 +191,7 @@ async fn replay(
 }
 
 /// Writes the database with its checksum, and returns the number of bytes.
-fn write(result: &Replayed, target: &mut Target) -> Result<u64> {
+fn write(result: &Replayed, target: &mut OutputTarget) -> Result<u64> {
     let database = result.file.get(..result.size).unwrap_or_default();
     let checksum = digest(&SHA256, database);
     target.write(database)?;

@@ -16,7 +16,7 @@ use etcdtool_backups::Address;
 use etcdtool_backups::save::{self, Check, Destination, Encoded, Fetched, Spool};
 use etcdtool_backups::store::Bucket;
 use etcdtool_client::base::error::{Kind, Stage};
-use etcdtool_client::base::files::{Encoding, Form, Target, is_stdout};
+use etcdtool_client::base::files::{Encoding, Form, OutputTarget, is_stdout};
 use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message};
@@ -117,12 +117,12 @@ async fn save(
     let endpoint = source.endpoint.clone();
     let status = source.status.clone();
     let fetched = match (&mut destination, encoding.form()) {
-        (Destination::Local(Target::File(draft)), Form::PLAIN) => {
+        (Destination::Local(OutputTarget::File(draft)), Form::PLAIN) => {
             let save =
                 async |connection: Connection| save::save(&connection, cx.reporter(), draft).await;
             within_timeout(&endpoint, cx, save).await?
         }
-        (Destination::Local(Target::Stream(stream)), Form::PLAIN) => {
+        (Destination::Local(OutputTarget::Stream(stream)), Form::PLAIN) => {
             copy(&endpoint, cx, async |bytes| stream.write(bytes)).await?
         }
         (destination, _) => {

@@ -10,7 +10,7 @@ use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::kv::CompactRequest;
 use etcdtool_client::{Connection, Endpoint, Error, Result, cluster, maintenance};
-use etcdtool_cluster::defragmentation::{Target, Targets};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
 use etcdtool_cluster::quota::{Quota, Quotas};
 use etcdtool_cluster::{Survey, naming};
 use tokio::time::sleep;
@@ -168,8 +168,8 @@ async fn plan(
 
 /// Returns the members, the leader last. Fails if one doesn't respond: while another one
 /// defragments, the cluster could lose its quorum.
-async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
-    let targets = Targets::of_cluster(cx.connector()).await?;
+async fn check_members(cx: &Context, message: &str) -> Result<DefragTargets> {
+    let targets = DefragTargets::of_cluster(cx.connector()).await?;
     match no_answer(&targets, message) {
         Some(error) => {
             Err(error.hint("start the members that are down, or add the unreachable members' addresses to --endpoints"))
@@ -180,7 +180,7 @@ async fn check_members(cx: &Context, message: &str) -> Result<Targets> {
 
 /// Waits until the member's background compaction stops freeing pages, because pages freed after a
 /// defragmentation stay in the file.
-async fn wait_for_compaction(target: &Target, cx: &Context) -> Result<()> {
+async fn wait_for_compaction(target: &DefragTarget, cx: &Context) -> Result<()> {
     let mut in_use = i64::MAX;
     let mut quiet = 0;
     while quiet < QUIET_PAUSES {

@@ -4,7 +4,7 @@ use std::io;
 
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::printable;
-use etcdtool_cluster::defragmentation::Target;
+use etcdtool_cluster::defragmentation::DefragTarget;
 use etcdtool_cluster::quota::Quota;
 use etcdtool_keys::prefixes::Prefix;
 use etcdtool_keys::space::KeySpace;
@@ -30,7 +30,7 @@ pub struct SpaceReclaimOutput {
 #[derive(Debug)]
 pub struct ReclaimedMember {
     /// The member, with its status before the defragmentation.
-    pub target: Target,
+    pub target: DefragTarget,
     pub quota: Quota,
     /// Its status after the defragmentation.
     pub after: Option<PbStatusResponse>,

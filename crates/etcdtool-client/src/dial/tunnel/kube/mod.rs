@@ -29,7 +29,7 @@ use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::dial::read_ahead::ReadAhead;
 use crate::dial::stream::Stream;
-use crate::dial::trace::{Step, Trace};
+use crate::dial::trace::{ConnectionStep, Trace};
 use crate::dial::via::KubeObject;
 use crate::tls::Tls;
 
@@ -260,7 +260,7 @@ impl Kube {
         // Use at most half of the time, so that a silent pod leaves enough for the dial itself.
         let naming = Deadline::after(limit.left().unwrap_or(START_TIMEOUT) / 2);
         naming.limit(Box::pin(self.name_certificates())).await;
-        trace.begin(Step::Connect);
+        trace.begin(ConnectionStep::Connect);
         trace.forwarder = Some((log, Instant::now()));
         let stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await;
         // A failure means that kubectl has just exited. Report it as closed, so that a redial

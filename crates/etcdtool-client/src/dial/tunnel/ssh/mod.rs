@@ -21,7 +21,7 @@ use crate::base::{Reporter, no_response_within};
 use crate::connection::deadline::Deadline;
 use crate::dial::error::DialError;
 use crate::dial::stream::Stream;
-use crate::dial::trace::{Step, Trace};
+use crate::dial::trace::{ConnectionStep, Trace};
 use crate::dial::via::SshHost;
 
 /// Prints ssh's configuration. Without `-N`, this fails if `ForkAfterAuthentication` is set.
@@ -222,7 +222,7 @@ impl Ssh {
     ) -> Result<Box<dyn Stream>, DialError> {
         let late = || program::still_starting(SSH, limit);
         let master = limit.limit(self.ready()).await.ok_or_else(late)??;
-        trace.begin(Step::Connect);
+        trace.begin(ConnectionStep::Connect);
         let socket = master.as_ref().map(|(socket, _)| socket.as_path());
         let command = self.forwarding(socket, &format!("[{host}]:{port}"));
         let since = Instant::now();

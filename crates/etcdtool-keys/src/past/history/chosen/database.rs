@@ -2,7 +2,7 @@
 
 use etcd_files::Backend;
 use etcdtool_backups::Storage;
-use etcdtool_backups::changes::{Damage, Target};
+use etcdtool_backups::changes::{Damage, RouteTarget};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
@@ -13,9 +13,10 @@ impl ChosenTimeline {
     /// Returns a database with the revisions `first` to `last` and the state just before them. It
     /// may also have later revisions.
     pub(crate) fn database(&self, first: i64, last: i64, storage: &Storage) -> Result<Snapshot> {
-        let target = Target { revision: Some(last), since: Some(first - 1), ..Target::default() };
+        let target =
+            RouteTarget { revision: Some(last), since: Some(first - 1), ..RouteTarget::default() };
         let ends =
-            self.lineage.file_with(last).map(|file| Target { file: Some(file.id), ..target });
+            self.lineage.file_with(last).map(|file| RouteTarget { file: Some(file.id), ..target });
         if let Some(Ok(Some(route))) = ends.map(|target| self.backups.changes.route(target)) {
             return route.open(u64::MAX, Damage::Report, storage);
         }

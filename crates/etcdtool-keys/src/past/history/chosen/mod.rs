@@ -6,7 +6,7 @@ mod database;
 mod find;
 
 use etcdtool_backups::catalog::{KnownTime, cluster_at};
-use etcdtool_backups::changes::{ChangeFile, Lineage, Route, Target};
+use etcdtool_backups::changes::{ChangeFile, Lineage, Route, RouteTarget};
 use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::{Error, Result};
@@ -124,7 +124,7 @@ impl ChosenTimeline {
         }
         let at = start.at;
         let backup = own.named;
-        let target = Target { at, backup, file, ..Target::default() };
+        let target = RouteTarget { at, backup, file, ..RouteTarget::default() };
         let route = match at.map(|_| own.changes.route(target)) {
             Some(route) if start.selects => route?,
             route => route.and_then(|route| route.ok()?),

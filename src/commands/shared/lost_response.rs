@@ -35,7 +35,7 @@ pub async fn recover<A>(
     let failed = lost.causes().iter().find_map(|cause| cause.endpoint.as_deref());
     // Try to learn the member's cluster ID, so that the reads below reject members of other
     // clusters.
-    if let Some(member) = failed.and_then(|failed| connection.only(failed)) {
+    if let Some(member) = failed.and_then(|failed| connection.cluster_id_probe(failed)) {
         let _ = maintenance::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
     }
     let reading = connection.elsewhere(failed);

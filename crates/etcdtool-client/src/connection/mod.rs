@@ -144,7 +144,7 @@ impl Connection {
 
     /// A new connection to just this endpoint, to learn its cluster ID. `None` if the ID is known
     /// or there is only one endpoint.
-    pub fn only(&self, endpoint: &str) -> Option<Self> {
+    pub fn cluster_id_probe(&self, endpoint: &str) -> Option<Self> {
         let all = &self.shared.endpoints;
         let chosen = all.iter().find(|one| one.as_str() == endpoint)?;
         let is_needed = all.len() > 1 && !self.shared.cluster.is_known();

@@ -35,8 +35,9 @@ pub use parse::{Parsed, parse};
 pub struct Cli {
     pub options: GlobalOptions,
     pub command: Command,
-    /// Whether the command runs natively or imitates etcdctl.
-    pub mode: Mode,
+    /// Whether the command runs natively or imitates etcdctl. This can differ from the name that
+    /// the program was called by: `etcdctl` runs natively with a flag that only etcdtool has.
+    pub behaviour: Mode,
     abbreviation: Option<abbreviation::Abbreviation>,
     /// Whether the line has `--yes`.
     yes: bool,

@@ -52,7 +52,7 @@ mod tests {
 
     fn mode(line: &str) -> Mode {
         match parse(line.split(' ').map(Into::into).collect(), Mode::Etcdctl, false) {
-            Parsed::Run(cli) => cli.mode,
+            Parsed::Run(cli) => cli.behaviour,
             _ => panic!("{line} is wrong"),
         }
     }

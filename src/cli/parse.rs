@@ -152,13 +152,13 @@ fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::E
     let mut grammar = without_help(like_cobra(grammar, mode));
     let mut matches = grammar.try_get_matches_from_mut(words)?;
     let abbreviation = Abbreviation::find(&grammar, &matches, words).filter(|_| mode.is_native());
-    let mode =
+    let behaviour =
         if mode.is_drop_in() && has_own_flag(&grammar, &matches) { Mode::Native } else { mode };
     let yes = yes::is_given(&matches);
     let options = GlobalOptions::from_arg_matches_mut(&mut matches);
     let command = Command::from_arg_matches_mut(&mut matches);
     options
-        .and_then(|options| Ok(Cli { options, command: command?, mode, abbreviation, yes }))
+        .and_then(|options| Ok(Cli { options, command: command?, behaviour, abbreviation, yes }))
         .map_err(|error| error.format(&mut grammar))
 }
 

@@ -25,42 +25,45 @@ use crate::settings::{Rank, Settings};
 
 /// Runs the command line of the process and returns the exit code.
 pub fn run(process: Process) -> u8 {
-    let mode = mode(&process.words);
-    if mode == Mode::Etcdutl {
+    let called_as = mode(&process.words);
+    if called_as == Mode::Etcdutl {
         return run_etcdutl(process);
     }
     if complete::is_requested(&process.words) {
-        return complete::run(process, mode);
+        return complete::run(process, called_as);
     }
-    if mode == Mode::Etcdctl
+    if called_as == Mode::Etcdctl
         && let Some(words) = snapshot_of_etcdctl::find(&process.words)
     {
         return snapshot_of_etcdctl::run(&words, process);
     }
     let raw: Vec<String> =
         process.words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
-    let mut style =
-        if mode.is_native() { Style::guess(&raw, &process.environment) } else { Style::default() };
+    let mut style = if called_as.is_native() {
+        Style::guess(&raw, &process.environment)
+    } else {
+        Style::default()
+    };
     let colorful = requested_color(&raw, &process.environment);
-    style.color = colorful.unwrap_or(process.terminals.stderr) && mode.is_native();
+    style.color = colorful.unwrap_or(process.terminals.stderr) && called_as.is_native();
     let words = process.words.clone();
     let resembled = words.first().and_then(|it| Mode::resembled_by(it));
-    match cli::parse(words, mode, colorful.unwrap_or(process.terminals.stdout)) {
+    match cli::parse(words, called_as, colorful.unwrap_or(process.terminals.stdout)) {
         Parsed::Text(text) => {
-            let reporter = Reporter::new(process.stderr, mode.program(), false, 0);
+            let reporter = Reporter::new(process.stderr, called_as.program(), false, 0);
             warn_of_name(resembled, style, &reporter);
-            if let Some(warning) = lock_command::warning_for_help(&process.words, mode) {
+            if let Some(warning) = lock_command::warning_for_help(&process.words, called_as) {
                 reporter.structured(style.structured).warn_always(&warning);
             }
             show_text(process.stdout, &text)
         }
         Parsed::Wrong(error) => {
-            let reporter = Reporter::new(process.stderr, mode.program(), false, 0)
+            let reporter = Reporter::new(process.stderr, called_as.program(), false, 0)
                 .on_terminal(process.terminals.stderr);
             warn_of_name(resembled, style, &reporter);
-            finish(Err(error), mode, style, &reporter)
+            finish(Err(error), called_as, style, &reporter)
         }
-        Parsed::Run(cli) => resolve_and_run(&cli, mode, resembled, style, process),
+        Parsed::Run(cli) => resolve_and_run(&cli, called_as, resembled, style, process),
     }
 }
 
@@ -88,7 +91,7 @@ fn run_etcdutl(process: Process) -> u8 {
 
 fn resolve_and_run(
     cli: &Cli,
-    mode: Mode,
+    called_as: Mode,
     resembled: Option<Mode>,
     mut style: Style,
     mut process: Process,
@@ -100,49 +103,49 @@ fn resolve_and_run(
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
         // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
-        if let Some(warning) = lock_command::warning(&cli.command, &process.words, mode) {
+        if let Some(warning) = lock_command::warning(&cli.command, &process.words, called_as) {
             reporter.clone().structured(style.structured).warn_always(&warning);
         }
     };
-    let resolved = settings(cli, mode, &process.environment);
+    let resolved = settings(cli, called_as, &process.environment);
     let resolved = resolved.map(|settings| {
         if cli.command.needs_cluster() { settings } else { settings.without_prompt() }
     });
     let mut settings = match resolved {
         Ok(settings) => settings,
         Err(error) => {
-            let reporter = Reporter::new(process.stderr, mode.program(), false, 0)
+            let reporter = Reporter::new(process.stderr, called_as.program(), false, 0)
                 .with_connection_flags(cli.options.settings.connection_flags(false))
                 .on_terminal(terminals.stderr);
             warn_of_line(style, &reporter);
-            let error = match for_wrong_setting(cli, &error).filter(|_| mode.is_native()) {
+            let error = match for_wrong_setting(cli, &error).filter(|_| called_as.is_native()) {
                 Some(hint) => error.add_hint(hint),
                 None => error,
             };
-            return finish(Err(error), mode, style, &reporter);
+            return finish(Err(error), called_as, style, &reporter);
         }
     };
     let shown = &settings.output;
     style.structured = wants_structure(shown.format);
-    style.color = has_color(shown.color, terminals.stderr, mode);
+    style.color = has_color(shown.color, terminals.stderr, called_as);
     // The drop-in is quiet by default, because etcdctl prints nothing but its output and errors.
-    let is_quiet = shown.quiet || cli.mode.is_drop_in() && shown.verbose == 0;
-    let reporter = Reporter::new(process.stderr, mode.program(), is_quiet, shown.verbose)
+    let is_quiet = shown.quiet || cli.behaviour.is_drop_in() && shown.verbose == 0;
+    let reporter = Reporter::new(process.stderr, called_as.program(), is_quiet, shown.verbose)
         .with_connection_flags(settings.connection_flags())
         .on_terminal(terminals.stderr)
         .structured(style.structured);
     warn_of_line(style, &reporter);
     if let Err(error) =
-        reach_cluster(&cli.command, mode, &mut settings, &process.environment, &reporter)
+        reach_cluster(&cli.command, called_as, &mut settings, &process.environment, &reporter)
     {
-        return finish(Err(error), mode, style, &reporter);
+        return finish(Err(error), called_as, style, &reporter);
     }
     let stdout = if terminals.stdout && terminals.stderr {
         reporter.beside_bar(process.stdout)
     } else {
         process.stdout
     };
-    let mut printer = printer(stdout, terminals.stdout, &cli.command, mode, &settings)
+    let mut printer = printer(stdout, terminals.stdout, &cli.command, called_as, &settings)
         .with_notes(reporter.clone(), style.color);
     let context = Context::new(
         settings,
@@ -156,16 +159,21 @@ fn resolve_and_run(
     if let Some(abbreviation) = &cli.abbreviation
         && let Err(error) = abbreviation.confirm(&context)
     {
-        return finish(Err(error), mode, style, &reporter);
+        return finish(Err(error), called_as, style, &reporter);
     }
-    if cli.mode.is_drop_in() {
-        return etcdctl::finish(run_as_etcdctl(cli, mode, &context, &mut printer), &reporter);
+    if cli.behaviour.is_drop_in() {
+        return etcdctl::finish(run_as_etcdctl(cli, called_as, &context, &mut printer), &reporter);
     }
-    finish(run_command(cli, mode, &context, &mut printer), mode, style, &reporter)
+    finish(run_command(cli, called_as, &context, &mut printer), called_as, style, &reporter)
 }
 
-fn run_command(cli: &Cli, mode: Mode, context: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let ready = get_ready(cli, mode, context);
+fn run_command(
+    cli: &Cli,
+    called_as: Mode,
+    context: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let ready = get_ready(cli, called_as, context);
     let outcome = ready.and_then(|()| block_on(cli.command.run(context, printer)));
     outcome.map_err(|error| {
         let has_user = context.settings().connection.identity.is_some();
@@ -175,27 +183,27 @@ fn run_command(cli: &Cli, mode: Mode, context: &Context, printer: &mut Printer) 
 
 fn run_as_etcdctl(
     cli: &Cli,
-    mode: Mode,
+    called_as: Mode,
     context: &Context,
     printer: &mut Printer,
 ) -> std::result::Result<Outcome, Failure> {
-    get_ready(cli, mode, context)?;
+    get_ready(cli, called_as, context)?;
     block_on(super::etcdctl::run(&cli.command, context, printer))
 }
 
 /// Gets the password, and waits for a server that is starting.
-fn get_ready(cli: &Cli, mode: Mode, context: &Context) -> Result<()> {
-    if !(mode.is_drop_in() && super::etcdctl::asks_first(&cli.command)) {
+fn get_ready(cli: &Cli, called_as: Mode, context: &Context) -> Result<()> {
+    if !(called_as.is_drop_in() && super::etcdctl::asks_first(&cli.command)) {
         context.identify()?;
     }
     wait_for_server(cli, context)
 }
 
-fn has_color(choice: ColorChoice, is_terminal: bool, mode: Mode) -> bool {
+fn has_color(choice: ColorChoice, is_terminal: bool, called_as: Mode) -> bool {
     match choice {
         ColorChoice::Always => true,
         ColorChoice::Never => false,
-        ColorChoice::Auto => is_terminal && mode.is_native(),
+        ColorChoice::Auto => is_terminal && called_as.is_native(),
     }
 }
 
@@ -203,13 +211,13 @@ fn printer(
     stdout: Box<dyn Write + Send>,
     is_terminal: bool,
     command: &Command,
-    mode: Mode,
+    called_as: Mode,
     settings: &Settings,
 ) -> Printer {
     let shown = &settings.output;
-    let color = has_color(shown.color, is_terminal, mode);
+    let color = has_color(shown.color, is_terminal, called_as);
     let printer = Printer::new(stdout, shown.format, shown.hex, color, is_terminal);
-    if mode.is_drop_in() {
+    if called_as.is_drop_in() {
         printer_of_etcdctl(printer, command, shown.format_rank)
     } else if shown.format_rank < Rank::Flag {
         printer.or(OutputChoice::Auto)
@@ -233,14 +241,14 @@ fn printer_of_etcdctl(printer: Printer, command: &Command, format_rank: Rank) ->
 /// if the command can use a cluster.
 fn reach_cluster(
     command: &Command,
-    mode: Mode,
+    called_as: Mode,
     settings: &mut Settings,
     environment: &Environment,
     reporter: &Reporter,
 ) -> Result<()> {
     if command.needs_cluster() {
         print_warnings(settings, reporter);
-        if mode.is_drop_in()
+        if called_as.is_drop_in()
             && reporter.is_terminal()
             && let Some(name) = environment.name_of_tunnel()
         {
@@ -319,27 +327,29 @@ fn wait_for_server(cli: &Cli, context: &Context) -> Result<()> {
     Ok(())
 }
 
-fn settings(cli: &Cli, mode: Mode, environment: &Environment) -> Result<Settings> {
+fn settings(cli: &Cli, called_as: Mode, environment: &Environment) -> Result<Settings> {
     if cli.command.reads_file()
         && let Some(name) = cli.options.settings.of_connection()
     {
         let message = format!("--{name} has no effect: the command only reads files");
         return Err(Error::usage(message));
     }
-    if !mode.is_drop_in() && !cli.command.uses_context() {
-        return Settings::without_context(&cli.options, environment, mode);
+    if !called_as.is_drop_in() && !cli.command.uses_context() {
+        return Settings::without_context(&cli.options, environment, called_as);
     }
-    if !mode.is_drop_in() || cli.command.needs_cluster() {
-        return Settings::resolve(&cli.options, environment, mode);
+    if !called_as.is_drop_in() || cli.command.needs_cluster() {
+        return Settings::resolve(&cli.options, environment, called_as);
     }
     // etcdctl validates most settings only when it connects. Until then, the only error is a flag
     // value of the wrong type, and any text is a valid endpoint.
-    let nothing = Environment::new(mode, []);
+    let nothing = Environment::new(called_as, []);
     let mut options = cli.options.clone();
     options.settings.remove("endpoints");
-    Settings::resolve(&options, &nothing, mode).or_else(|error| match error.code_of_etcdctl() {
-        exit::etcdctl::ERROR => Err(error),
-        _ => Settings::resolve(&GlobalOptions::default(), &nothing, mode),
+    Settings::resolve(&options, &nothing, called_as).or_else(|error| {
+        match error.code_of_etcdctl() {
+            exit::etcdctl::ERROR => Err(error),
+            _ => Settings::resolve(&GlobalOptions::default(), &nothing, called_as),
+        }
     })
 }
 
@@ -355,8 +365,8 @@ fn print_warnings(settings: &Settings, reporter: &Reporter) {
     }
 }
 
-fn finish(outcome: Result<Outcome>, mode: Mode, style: Style, reporter: &Reporter) -> u8 {
-    if mode.is_drop_in() {
+fn finish(outcome: Result<Outcome>, called_as: Mode, style: Style, reporter: &Reporter) -> u8 {
+    if called_as.is_drop_in() {
         return etcdctl::finish(outcome, reporter);
     }
     match outcome {

@@ -7,8 +7,9 @@
 //! many places. A comment gives the reason wherever a function bypasses etcd-client.
 //!
 //! [`concurrency`] builds locks and elections on leases and watches. `connection/` has sessions,
-//! retries and the log-in. `dial/` and `tls/` get the bytes to a member. [`base`] has what all
-//! crates use: errors, files, processes and messages on stderr.
+//! retries and the log-in. It imports none of the six modules: `protocol.rs` has the requests that
+//! it shares with them. `dial/` and `tls/` get the bytes to a member. [`base`] has what all crates
+//! use: errors, files, processes and messages on stderr.
 //!
 //! A *session* is one HTTP/2 connection to one member. A [`Connector`] makes the connections of a
 //! command; give it an [`Endpoint`] with a [`MemberId`] for a request that one particular member
@@ -27,12 +28,15 @@ mod dial;
 pub mod kv;
 pub mod lease;
 pub mod maintenance;
+mod protocol;
 mod tls;
 pub mod watch;
 
+pub use auth::permission::denied_keys;
 pub use base::error::{Error, Result};
+pub use cluster::startup::{can_pass, wait_for_server};
 pub use connection::call::call_error::{CallError, Failure};
-pub use connection::call::classify::{denied_keys, refusal};
+pub use connection::call::classify::refusal;
 pub(crate) use connection::cluster_id::ExpectedCluster;
 pub use connection::cluster_id::{check_one_cluster, headers};
 pub use connection::connector::Connector;
@@ -45,7 +49,6 @@ pub use connection::protected::ProtectedContexts;
 pub use connection::protection::Protection;
 pub use connection::refusals::{identify, majority_hint};
 pub use connection::settings::{ConnectionSettings, Identity, Password};
-pub use connection::startup::{can_pass, wait_for_server};
 pub use connection::{Connection, rpc};
 pub use dial::discovery::Discovery;
 pub use dial::dns::records;

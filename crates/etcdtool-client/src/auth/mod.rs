@@ -1,6 +1,5 @@
 //! etcd's Auth module: users, roles and their permissions. The log-in is in `connection/login/`.
 
-pub(crate) mod denied;
 pub(crate) mod permission;
 
 use base64::Engine as _;
@@ -9,10 +8,10 @@ use etcd_client::proto::PbResponseHeader;
 use prost::Message;
 use secrecy::{ExposeSecret, SecretString};
 
-pub use self::denied::user_name;
 use crate::Result;
 use crate::base::error::ServerError;
 use crate::connection::Connection;
+pub use crate::connection::call::denied::user_name;
 use crate::rpc;
 
 impl Connection {

@@ -4,15 +4,17 @@
 use etcd_client::proto::{PbAuthUserGetResponse, PbTxnOpRequest, PbTxnRequest, PbTxnRequestOp};
 use prost::Message;
 use prost::encoding::{WireType, encode_key, encode_varint};
+use tonic::Status;
 
-use crate::auth::denied::{Account, Denied, DeniedUser};
-use crate::base::error::ServerError;
+use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::printable;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::call::denied::{Account, Denied, DeniedUser};
 use crate::connection::deadline::Deadline;
 use crate::kv::KeyRange;
 use crate::rpc::{self, FRAME_HEAD, Rpc};
+use crate::{ConnectionSettings, Error};
 
 /// Maximum number of permissions that an error lists.
 const MAX_LISTED: usize = 4;
@@ -161,6 +163,24 @@ fn keys(key: &[u8], end: &[u8]) -> String {
     } else {
         format!("the keys from '{from}' up to '{to}'")
     }
+}
+
+/// The error for a stream that was refused for a missing permission to read its keys.
+pub fn denied_keys(
+    failed: &str,
+    endpoint: Option<String>,
+    settings: &ConnectionSettings,
+    keys: &KeyRange,
+) -> Error {
+    let denied = Denied {
+        status: Status::permission_denied(""),
+        needs: to_read(keys),
+        user: DeniedUser::of(settings),
+        is_destination: settings.is_destination,
+    };
+    Error::new(Kind::Refused, failed)
+        .cause(Stage::Authentication, endpoint, denied.reason())
+        .hint(denied.hint())
 }
 
 #[cfg(test)]

@@ -2,17 +2,20 @@
 
 mod match_pods;
 pub(crate) mod minor;
+mod one_cluster;
 pub(crate) mod position;
+pub(crate) mod startup;
 pub(crate) mod version;
 
 use etcd_client::proto::PbMemberListResponse;
-use prost::Message;
 
 pub use self::minor::{Minor, Release};
 pub use self::position::{Break, Continuity, Position, Witness};
 pub use self::version::{has_fix, version_numbers};
 use crate::Result;
 use crate::connection::Connection;
+use crate::protocol::MemberListRequest;
+pub use crate::protocol::is_of_proxy;
 use crate::rpc;
 
 impl Connection {
@@ -20,12 +23,6 @@ impl Connection {
     pub async fn cluster(&self) -> Result<etcd_client::ClusterClient> {
         Ok(self.client().await?.cluster_client())
     }
-}
-
-#[derive(Clone, Copy, PartialEq, Message)]
-pub(crate) struct MemberListRequest {
-    #[prost(bool, tag = "1")]
-    linearizable: bool,
 }
 
 /// Lists the members: the cluster's current list if `linearizable`, otherwise the connected
@@ -41,10 +38,4 @@ pub async fn list_members(
         Box::pin(connection.match_pods(tunnel, &list)).await;
     }
     Ok(list)
-}
-
-/// Whether the list comes from etcd's gRPC proxy, which lists itself instead of the members and
-/// sends no header.
-pub fn is_of_proxy(list: &PbMemberListResponse) -> bool {
-    list.header.is_none() && !list.members.is_empty()
 }

@@ -4,7 +4,6 @@ use etcd_client::proto::PbMemberListResponse;
 use tokio::time::Instant;
 
 use crate::base::error::{Kind, Stage};
-use crate::cluster::MemberListRequest;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::login::Token;
@@ -13,6 +12,7 @@ use crate::connection::open_session::OpenSession;
 use crate::dial::dialer::Dialer;
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::DialError;
+use crate::protocol::MemberListRequest;
 use crate::rpc;
 use crate::{Error, Result};
 

@@ -22,7 +22,6 @@ pub(crate) mod http_status;
 pub(crate) mod login;
 pub(crate) mod member_id;
 pub(crate) mod member_state;
-pub(crate) mod one_cluster;
 pub(crate) mod open_session;
 pub(crate) mod protected;
 pub(crate) mod protection;
@@ -31,7 +30,6 @@ pub mod rpc;
 pub(crate) mod second_cluster;
 pub(crate) mod session;
 pub(crate) mod settings;
-pub(crate) mod startup;
 pub(crate) mod waiting;
 pub(crate) mod wire;
 

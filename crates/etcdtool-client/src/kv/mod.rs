@@ -10,7 +10,6 @@ mod key_value;
 pub(crate) mod kine;
 mod nesting;
 mod range;
-mod range_request;
 mod request;
 
 pub use self::batch::{Batch, BatchAnswer, NESTED_OPERATIONS, OPERATIONS, Write};
@@ -18,8 +17,6 @@ pub use self::key_range::KeyRange;
 pub use self::key_value::KeyValue;
 pub use self::kine::{is_of_kine, missing_in_kine};
 pub use self::range::{Chunk, Pair, RangeCall, RangeSummary};
-pub use self::range_request::HEALTH_KEY;
-pub(crate) use self::range_request::RangeRequest;
 pub use self::request::{
     CompactRequest, Compare, CompareOperator, CompareTarget, DeleteRequest, GetRequest, Operation,
     PutRequest, Sort, TxnRequest,
@@ -27,6 +24,8 @@ pub use self::request::{
 use crate::Result;
 use crate::base::error::ServerError;
 use crate::connection::Connection;
+pub use crate::protocol::HEALTH_KEY;
+use crate::protocol::RangeRequest;
 use crate::rpc;
 
 impl Connection {

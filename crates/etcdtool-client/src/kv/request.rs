@@ -1,10 +1,12 @@
 //! Requests of the KV service, and their conversion into etcd-client's types.
 
+use bytes::Bytes;
 use etcd_client as client;
 pub use etcd_client::CompareOp as CompareOperator;
 use etcd_client::{SortOrder, SortTarget};
 
 use super::KeyRange;
+use crate::protocol::RangeRequest;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PutRequest {
@@ -126,6 +128,27 @@ impl GetRequest {
             options = options.with_count_only();
         }
         options
+    }
+}
+
+impl From<&GetRequest> for RangeRequest {
+    fn from(request: &GetRequest) -> Self {
+        let bytes = Bytes::copy_from_slice;
+        Self {
+            key: bytes(request.range.key()),
+            range_end: bytes(request.range.end().unwrap_or_default()),
+            limit: request.limit,
+            revision: request.revision,
+            sort_order: request.sort.order_on_the_wire() as i32,
+            sort_target: request.sort.target as i32,
+            serializable: request.serializable,
+            keys_only: request.keys_only,
+            count_only: request.count_only,
+            min_mod_revision: request.mod_revision.0,
+            max_mod_revision: request.mod_revision.1,
+            min_create_revision: request.create_revision.0,
+            max_create_revision: request.create_revision.1,
+        }
     }
 }
 

@@ -10,11 +10,11 @@ use std::time::Duration;
 use etcd_client::proto::{PbRangeResponse, PbStatusResponse};
 use tokio::time::Instant;
 
-use crate::auth::denied::DeniedUser;
 use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Reporter, counted, no_response_within};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::call::denied::DeniedUser;
 use crate::connection::login::Token;
 use crate::connection::member_id::{MemberId, search};
 use crate::connection::open_session::OpenSession;
@@ -23,7 +23,8 @@ use crate::dial::dialer::Dialer;
 use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::dial::trace::{ConnectionStep, TlsSession, Trace};
-use crate::kv::{HEALTH_KEY, RangeRequest};
+use crate::kv::HEALTH_KEY;
+use crate::protocol::RangeRequest;
 use crate::tls::{Handshake, Recorder, expiry_warnings};
 use crate::{ConnectionSettings, Error, Identity, Result, Via, rpc};
 

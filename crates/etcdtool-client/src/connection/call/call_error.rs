@@ -6,9 +6,9 @@ use std::time::Duration;
 use tonic::{Code, Status};
 
 use crate::Error;
-use crate::auth::denied::Denied;
 use crate::base::error::ServerError;
 use crate::base::{no_response_within, printable};
+use crate::connection::call::denied::Denied;
 use crate::connection::cluster_id::WrongCluster;
 use crate::connection::http_status::HttpStatus;
 use crate::connection::member_id::WrongMember;

@@ -3,15 +3,12 @@
 use tonic::{Code, Status};
 
 use super::call_error::{CallError, Failure, TOO_LARGE, is_server_timeout, refuses_request};
-use crate::auth::denied::{Denied, DeniedUser};
-use crate::auth::permission;
+use crate::Error;
 use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
 use crate::connection::member_id::WrongMember;
 use crate::connection::refusals;
-use crate::kv::KeyRange;
 use crate::rpc::{self, Access, Rpc};
-use crate::{ConnectionSettings, Error};
 
 /// etcdctl's message for every timeout.
 const OUT_OF_TIME: &str = "context deadline exceeded";
@@ -167,24 +164,6 @@ pub fn refusal(failed: &str, endpoint: Option<String>, message: &str) -> Error {
         Error::failed(failed).cause(Stage::ServerRefusal, endpoint, plain(message))
     });
     error.with_server_error(refusals::identify(message))
-}
-
-/// The error for a stream that was refused for a missing permission to read its keys.
-pub fn denied_keys(
-    failed: &str,
-    endpoint: Option<String>,
-    settings: &ConnectionSettings,
-    keys: &KeyRange,
-) -> Error {
-    let denied = Denied {
-        status: Status::permission_denied(""),
-        needs: permission::to_read(keys),
-        user: DeniedUser::of(settings),
-        is_destination: settings.is_destination,
-    };
-    Error::new(Kind::Refused, failed)
-        .cause(Stage::Authentication, endpoint, denied.reason())
-        .hint(denied.hint())
 }
 
 fn refused(rpc: Rpc, failed: String, endpoint: Option<String>, status: &Status) -> Error {

@@ -3,6 +3,7 @@
 pub(crate) mod attempts;
 pub(crate) mod call_error;
 pub(crate) mod classify;
+pub(crate) mod denied;
 pub(crate) mod retry;
 pub(crate) mod slow_call;
 

@@ -12,7 +12,7 @@ use tonic::Code;
 use super::call_error::{CallError, Failure};
 use crate::base::error::ServerError;
 use crate::connection::deadline::Deadline;
-use crate::kv::RangeRequest;
+use crate::protocol::RangeRequest;
 use crate::rpc::{self, Access, Rpc};
 
 /// Retry limit and pause for calls that were refused because users or roles changed; the same as in

@@ -16,13 +16,13 @@ use http::HeaderValue;
 
 use super::call_error::{CallError, Failure, is_server_timeout};
 use crate::base::error::ServerError;
-use crate::cluster::{MemberListRequest, is_of_proxy};
 use crate::connection::Connection;
 use crate::connection::deadline::Deadline;
 use crate::connection::login::Token;
 use crate::connection::member_state::MemberState;
 use crate::connection::session::Session;
-use crate::kv::RangeRequest;
+use crate::protocol::RangeRequest;
+use crate::protocol::{MemberListRequest, is_of_proxy};
 use crate::rpc::{self, Rpc};
 
 /// Interval between two probes of the member's state during one call.

@@ -10,7 +10,7 @@ use crate::base::error::ServerError;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
-use crate::kv::RangeRequest;
+use crate::protocol::RangeRequest;
 use crate::rpc;
 
 /// Whether the member accepts the token, whatever its user may do.

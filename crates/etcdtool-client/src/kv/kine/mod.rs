@@ -18,9 +18,9 @@ use tonic::body::Body;
 
 use crate::Error;
 use crate::base::error::{ServerError, Stage};
-use crate::cluster::MemberListRequest;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
+use crate::protocol::MemberListRequest;
 use crate::rpc::{self, Rpc};
 
 type Result<T> = std::result::Result<T, CallError>;

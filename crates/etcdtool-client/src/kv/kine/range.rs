@@ -16,7 +16,8 @@ use crate::Error;
 use crate::base::error::{ServerError, Stage};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
-use crate::kv::{KeyRange, RangeRequest};
+use crate::kv::KeyRange;
+use crate::protocol::RangeRequest;
 use crate::rpc;
 
 const PAGE: i64 = 500;

@@ -23,7 +23,8 @@ use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure, TOO_LARGE};
 use crate::connection::session::ENDPOINT;
 use crate::connection::wire::Malformed;
-use crate::kv::{GetRequest, RangeRequest};
+use crate::kv::GetRequest;
+use crate::protocol::RangeRequest;
 use crate::rpc::{self, Rpc};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

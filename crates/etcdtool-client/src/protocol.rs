@@ -1,9 +1,9 @@
-//! etcd's range request: etcd-client's own type is private.
+//! The parts of etcd's protocol that both `connection/` and the six modules use. The requests are
+//! defined here because etcd-client's own types are private.
 
 use bytes::Bytes;
+use etcd_client::proto::PbMemberListResponse;
 use prost::Message;
-
-use super::GetRequest;
 
 /// The key that is read to check a member. It need not exist.
 pub const HEALTH_KEY: &str = "health";
@@ -44,23 +44,14 @@ impl RangeRequest {
     }
 }
 
-impl From<&GetRequest> for RangeRequest {
-    fn from(request: &GetRequest) -> Self {
-        let bytes = Bytes::copy_from_slice;
-        Self {
-            key: bytes(request.range.key()),
-            range_end: bytes(request.range.end().unwrap_or_default()),
-            limit: request.limit,
-            revision: request.revision,
-            sort_order: request.sort.order_on_the_wire() as i32,
-            sort_target: request.sort.target as i32,
-            serializable: request.serializable,
-            keys_only: request.keys_only,
-            count_only: request.count_only,
-            min_mod_revision: request.mod_revision.0,
-            max_mod_revision: request.mod_revision.1,
-            min_create_revision: request.create_revision.0,
-            max_create_revision: request.create_revision.1,
-        }
-    }
+#[derive(Clone, Copy, PartialEq, Message)]
+pub(crate) struct MemberListRequest {
+    #[prost(bool, tag = "1")]
+    pub(crate) linearizable: bool,
+}
+
+/// Whether the list comes from etcd's gRPC proxy, which lists itself instead of the members and
+/// sends no header.
+pub fn is_of_proxy(list: &PbMemberListResponse) -> bool {
+    list.header.is_none() && !list.members.is_empty()
 }

@@ -67,19 +67,4 @@ mod tests {
         assert_ne!(parsed("rm k", Mode::Etcdctl), parsed("del k", Mode::Etcdctl));
         assert_ne!(parsed("user ls", Mode::Etcdctl), parsed("user list", Mode::Etcdctl));
     }
-
-    /// `abbreviations.txt` has each command with the abbreviations that a release accepts.
-    #[test]
-    fn each_released_abbreviation_keeps_its_command() {
-        for line in include_str!("abbreviations.txt").lines() {
-            let (path, abbreviations) = line.split_once(": ").unwrap();
-            let (parent, _) = path.rsplit_once(' ').unwrap_or_default();
-            let help = parsed(&format!("{path} -h"), Mode::Native);
-            assert!(help.contains(&format!("etcdtool {path}")), "{path}");
-            for word in abbreviations.split(' ') {
-                let typed = format!("{parent} {word}");
-                assert_eq!(parsed(&format!("{typed} -h"), Mode::Native), help, "{typed}");
-            }
-        }
-    }
 }

@@ -1,5 +1,10 @@
 //! Abbreviated commands that make changes ask on a terminal, and warn in scripts.
 
+use std::ffi::OsString;
+
+use etcdtool::internal::cli::{Parsed, parse};
+use etcdtool_client::base::mode::Mode;
+
 use crate::support::{Servers, Terminal, drop_in, put, run, stdout_of, tool, words};
 
 static SERVERS: Servers = Servers::new();
@@ -56,4 +61,28 @@ fn file_of_auth_apply_can_follow_the_flag_of_kubectl() {
         program.stdin("roles: {shop: {}}").run().expect(0).stdout
     };
     assert_eq!(apply("auth apply -f - --dry-run"), apply("auth apply - --dry-run"));
+}
+
+fn help_text(line: &str) -> String {
+    let words = ["etcdtool"].into_iter().chain(line.split_whitespace());
+    match parse(words.map(OsString::from).collect(), Mode::Native, false) {
+        Parsed::Text(text) => text,
+        Parsed::Run(_) => panic!("{line} prints no help"),
+        Parsed::Wrong(error) => panic!("{line}: {error}"),
+    }
+}
+
+/// `abbreviations.txt` has each command with the abbreviations that a release accepts.
+#[test]
+fn each_released_abbreviation_keeps_its_command() {
+    for line in include_str!("abbreviations.txt").lines() {
+        let (path, abbreviations) = line.split_once(": ").unwrap();
+        let (parent, _) = path.rsplit_once(' ').unwrap_or_default();
+        let help = help_text(&format!("{path} -h"));
+        assert!(help.contains(&format!("etcdtool {path}")), "{path}");
+        for word in abbreviations.split(' ') {
+            let typed = format!("{parent} {word}");
+            assert_eq!(help_text(&format!("{typed} -h")), help, "{typed}");
+        }
+    }
 }

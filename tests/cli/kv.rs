@@ -16,6 +16,7 @@ mod get;
 mod history;
 mod import;
 mod ls;
+mod many_keys;
 mod mirror;
 mod model;
 mod put;

@@ -36,7 +36,7 @@ fn rows() -> &'static BTreeMap<String, Row> {
     static ROWS: OnceLock<BTreeMap<String, Row>> = OnceLock::new();
     ROWS.get_or_init(|| {
         let mut rows = BTreeMap::new();
-        for line in include_str!("diagnosis/errors.txt").lines() {
+        for line in include_str!("error_table/errors.txt").lines() {
             let [name, stage, code, cause, hint] = cells(line);
             let row = Row {
                 cause: cause.to_owned(),
@@ -125,13 +125,13 @@ fn cell_matches_text_with_ellipsis() {
 /// The tests' sources.
 fn sources() -> Vec<PathBuf> {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli");
-    let own = fs::read_dir(tests.join("diagnosis")).unwrap();
+    let own = fs::read_dir(tests.join("error_table")).unwrap();
     let own = own.map(|entry| entry.unwrap().path());
     own.chain([tests.join("tls/errors.rs")]).collect()
 }
 
 #[test]
-fn every_diagnosis_row_has_a_test() {
+fn every_row_has_a_test() {
     let sources: String =
         sources().into_iter().map(|path| fs::read_to_string(path).unwrap()).collect();
     assert!(rows().len() > 30, "the table has lost rows");

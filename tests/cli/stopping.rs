@@ -311,7 +311,7 @@ fn process_that_our_caller_has_started_is_not_killed() {
     let folder = folder_with("trap '' TERM; echo $$ >pid; echo sibling >>log; exec sleep 600");
     let folder = folder.path();
     // The caller starts its own step some clock ticks after the job, and dies from the signal.
-    let caller = r#""$@" & until [ -e log ]; do sleep 0.02; done; sleep 0.1; sh step >/dev/null 2>&1 & wait"#;
+    let caller = r#""$@" & until [ -e log ]; do sleep 0.02; done; sleep 0.1; env -i PATH=$PATH sh step >/dev/null 2>&1 & wait"#;
     let job = "echo started >>log; exec sleep 600";
     let program = with_job(server, "lock sibling --", job, folder);
     let running = Running::start(program.started_by(&["setsid", "sh", "-c", caller, "sh"]));
@@ -421,4 +421,29 @@ fn daemon_from_before_a_reload_outlives_its_service() {
     let daemon = Pid::from_raw(daemon.trim().parse().unwrap()).unwrap();
     assert!(is_running(daemon));
     kill_process(daemon, Signal::KILL).unwrap();
+}
+
+#[test]
+fn step_in_its_own_group_ends_with_a_service_that_exits_after_a_hangup() {
+    let folder = folder_with("echo $$ >pid; echo step >>log; exec sleep 600");
+    let folder = folder.path();
+    let script = "exec >/dev/null 2>&1; trap 'exit 0' HUP; timeout 600 sh step & wait";
+    let line = "put with-step up --ttl 60s --keep-alive --";
+    let running = Running::start(with_job(SERVERS.newest(), line, script, folder));
+    wait_for_log(folder, "step");
+    running.signal(Signal::HUP);
+    let step = fs::read_to_string(folder.join("pid")).unwrap();
+    assert!(!is_running(Pid::from_raw(step.trim().parse().unwrap()).unwrap()));
+}
+
+#[test]
+fn orphan_of_our_caller_gets_no_warning() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let folder = folder.path();
+    let caller = r#""$@" & until [ -e log ]; do sleep 0.02; done; sleep 0.1; (sh step >/dev/null 2>&1 &)
+        until [ -s pid ]; do sleep 0.02; done; kill $!; wait $!; kill $(cat pid)"#;
+    let job = "echo started >>log; exec sleep 600";
+    let program = with_job(SERVERS.newest(), "lock helper --", job, folder);
+    let finished = program.started_by(&["setsid", "sh", "-c", caller, "sh"]).run().expect(0);
+    assert!(!finished.stderr_text().contains("warning"), "{finished}");
 }

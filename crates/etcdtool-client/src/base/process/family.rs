@@ -31,6 +31,7 @@ pub(super) struct Process {
     pub(super) id: u32,
     parent: u32,
     group: u32,
+    session: u32,
     /// The start time, which distinguishes a later process with the same ID.
     start: u64,
     /// A bit for each signal that the process ignores.
@@ -117,11 +118,19 @@ impl Family {
         let known = self.descendants();
         let mut group = running();
         group.retain(|it| it.group == ours.group);
+        // Our own settings are often set for this process alone.
+        let mut inherited = ours.variables();
+        inherited.retain(|name| !name.starts_with("ETCD") && name != "_");
         let mut orphans = Vec::new();
         for process in &group {
             let is_orphan = group.iter().all(|it| it.id != process.parent);
             let is_known = known.iter().any(|it| it.id == process.id);
-            if is_orphan && !is_known && process.start > start {
+            if !is_orphan || is_known || process.start <= start {
+                continue;
+            }
+            // A descendant that had kept all these variables would also have the family's variable.
+            let variables = process.variables();
+            if inherited.is_empty() || inherited.iter().any(|name| !variables.contains(name)) {
                 orphans.push(*process);
             }
         }
@@ -204,6 +213,7 @@ impl Process {
             is_zombie: field(3)? == "Z" && field(20)? == "1",
             parent: field(4)?.parse().ok()?,
             group: field(5)?.parse().ok()?,
+            session: field(6)?.parse().ok()?,
             start: field(22)?.parse().ok()?,
             ignored: field(33)?.parse().ok()?,
         })
@@ -215,6 +225,11 @@ impl Process {
 
     pub(super) fn is_running(&self) -> bool {
         Self::read(self.id).is_some_and(|now| now.start == self.start && !now.is_zombie)
+    }
+
+    /// Whether the process has stayed in our session, which a daemon leaves.
+    pub(super) fn is_in_our_session(&self) -> bool {
+        Self::read(std::process::id()).is_some_and(|ours| ours.session == self.session)
     }
 
     /// The names of the process's variables; empty for another user's process.

@@ -134,7 +134,7 @@ impl Job {
                 }
                 (Event::Signal(Signal::Hangup), _) if on_hangup == OnHangup::Forward => {
                     let mut steps = self.family.descendants();
-                    steps.retain(|step| family::is_in_our_group(step.id));
+                    steps.retain(Process::is_in_our_session);
                     steps_at_hangup = Some(steps);
                     self.busy_since = Instant::now();
                     self.pass_on(Request::End(Signal::Hangup)).await;

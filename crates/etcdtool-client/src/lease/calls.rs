@@ -24,11 +24,16 @@ impl Connection {
 }
 
 /// Grants a lease of `ttl` seconds. With ID 0 the server chooses the ID.
+///
+/// Unlike `grant_lease_repeatedly`, this never resends a grant that may have been applied. A second
+/// grant would create another lease if the server chooses the ID, and would fail for a given ID.
 pub async fn grant_lease(
     connection: &Connection,
     ttl: i64,
     id: i64,
 ) -> Result<PbLeaseGrantResponse> {
+    // Uses etcd-client, because `Connection::call` would report a malformed response differently:
+    // it lacks etcd-client's limit of 4 MiB, and names the call in the error for an empty response.
     let mut client = connection.lease().await?;
     let options = LeaseGrantOptions::new().with_id(id);
     Ok(Box::pin(client.grant(ttl, Some(options))).await?.0)

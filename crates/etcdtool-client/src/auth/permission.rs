@@ -126,8 +126,9 @@ fn add_operation(operation: &PbTxnRequestOp, needs: &mut Vec<String>) {
         }
         Some(PbTxnOpRequest::RequestTxn(txn)) => {
             let PbTxnRequest { compare, success, failure } = txn;
-            let compare = compare.iter();
-            needs.extend(compare.map(|one| format!("read {}", keys(&one.key, &one.range_end))));
+            for condition in compare {
+                needs.push(format!("read {}", keys(&condition.key, &condition.range_end)));
+            }
             // etcd checks the permissions of both branches, so list both.
             for operation in success.iter().chain(failure) {
                 add_operation(operation, needs);

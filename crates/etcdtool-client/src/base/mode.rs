@@ -27,8 +27,8 @@ impl Mode {
     pub fn resembled_by(argv0: &OsStr) -> Option<Self> {
         let name = Path::new(argv0).file_name()?.to_string_lossy();
         let is_part = |mode: &Self| name.to_ascii_lowercase().contains(mode.program());
-        let found = [Self::Etcdctl, Self::Etcdutl].into_iter().find(is_part);
-        found.filter(|_| Self::from_program(argv0).is_native())
+        let found = [Self::Etcdctl, Self::Etcdutl].into_iter().find(is_part)?;
+        if Self::from_program(argv0).is_native() { Some(found) } else { None }
     }
 
     pub fn program(self) -> &'static str {

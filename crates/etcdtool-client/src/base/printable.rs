@@ -81,11 +81,13 @@ pub fn without_controls(bytes: &[u8]) -> Cow<'_, str> {
     let mut shown = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
         for c in chunk.valid().chars() {
-            match is_shown(c) {
-                true => shown.push(c),
+            if is_shown(c) {
+                shown.push(c);
+            } else if c == '\x7f' {
                 // JSON does not escape DEL itself and has no `\x7f` notation, so use the `\u` form.
-                false if c == '\x7f' => shown += r"\u007f",
-                false => shown += &printable(c.encode_utf8(&mut [0; 4]).as_bytes()),
+                shown += r"\u007f";
+            } else {
+                shown += &printable(c.encode_utf8(&mut [0; 4]).as_bytes());
             }
         }
         shown += &printable(chunk.invalid());
@@ -158,9 +160,11 @@ pub fn shortened(message: String) -> String {
     let shorten = |line: &str| {
         let end = line.char_indices().nth(KEPT).map(|(index, _)| index);
         let rest = line.char_indices().nth_back(KEPT).map(|(index, _)| index);
-        match end.zip(rest).filter(|(end, rest)| end < rest && line.len() > MAX_LINE) {
-            Some((end, rest)) => format!("{}…{}", line.split_at(end).0, line.split_at(rest).1),
-            None => line.to_owned(),
+        match (end, rest) {
+            (Some(end), Some(rest)) if end < rest && line.len() > MAX_LINE => {
+                format!("{}…{}", line.split_at(end).0, line.split_at(rest).1)
+            }
+            _ => line.to_owned(),
         }
     };
     message.split_inclusive('\n').map(shorten).collect()

@@ -172,7 +172,9 @@ impl Suggestion {
                 words.push(reusable_word(value));
             }
         }
-        words.extend(needs_separator.then(|| "--".to_owned()));
+        if needs_separator {
+            words.push("--".to_owned());
+        }
         [words, last].concat().join(" ")
     }
 }

@@ -22,8 +22,10 @@ pub fn unix(time: SystemTime) -> i64 {
 
 /// A Unix time as in `2027-01-31`.
 pub fn date(seconds: i64) -> String {
-    let time = Timestamp::from_second(seconds);
-    time.map_or_else(|_| "an invalid date".to_owned(), |time| time.strftime("%F").to_string())
+    match Timestamp::from_second(seconds) {
+        Ok(time) => time.strftime("%F").to_string(),
+        Err(_) => "an invalid date".to_owned(),
+    }
 }
 
 /// A Unix time as in `2027-01-31T12:00:00Z`; beyond the year 9999, as `@SECONDS`.
@@ -52,7 +54,7 @@ pub(super) fn parse_at(text: &str, now: i64) -> Result<i64, String> {
     } else if let Some(seconds) = text.strip_prefix('@') {
         let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
         let is_number = fraction.bytes().all(|byte| byte.is_ascii_digit());
-        whole.parse().ok().filter(|_| is_number)
+        if is_number { whole.parse().ok() } else { None }
     } else if let Some((_, name)) = text.rsplit_once("etcd-") {
         // The name of a backup.
         name.split('-').next().and_then(absolute)
@@ -97,7 +99,10 @@ fn civil(text: &str) -> Option<DateTime> {
 
 /// The most recent past occurrence of a time such as `14:02` or `14:02:30+01:00`.
 fn time_of_day(text: &str, now: i64) -> Option<i64> {
-    let today = absolute(&format!("{} {text}", date(now))).filter(|_| text.contains(':'))?;
+    if !text.contains(':') {
+        return None;
+    }
+    let today = absolute(&format!("{} {text}", date(now)))?;
     Some(now - (now - today).rem_euclid(86_400))
 }
 
@@ -126,7 +131,10 @@ fn of_mail(text: &str) -> Option<Timestamp> {
     let zone = text.split('(').next()?.split_whitespace().next_back()?;
     let is_known = zone.starts_with(['+', '-'])
         || NAMES.split(' ').any(|name| name.eq_ignore_ascii_case(zone));
-    Some(rfc2822::parse(text).ok().filter(|_| is_known)?.timestamp())
+    if !is_known {
+        return None;
+    }
+    Some(rfc2822::parse(text).ok()?.timestamp())
 }
 
 fn absolute(text: &str) -> Option<i64> {

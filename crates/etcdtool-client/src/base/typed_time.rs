@@ -69,8 +69,10 @@ impl TypedTime {
             if text.starts_with('@') && self.seconds / 100 > time::now() {
                 warning += ", and @ takes seconds, not milliseconds";
             }
-            let all = self.warning.into_iter().chain([warning]);
-            self.warning = Some(Vec::from_iter(all).join("; "));
+            self.warning = match self.warning {
+                Some(earlier) => Some(format!("{earlier}; {warning}")),
+                None => Some(warning),
+            };
         }
         self
     }

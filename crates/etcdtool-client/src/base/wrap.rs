@@ -27,7 +27,7 @@ pub fn wrap_message(message: &str, width: usize) -> String {
             fill(words(line), width, hanging_indent(line)).join("\n")
         }
     });
-    Vec::from_iter(lines).join("\n")
+    lines.collect::<Vec<_>>().join("\n")
 }
 
 /// The indent for continuation lines: the column after the line's label, or else the line's own

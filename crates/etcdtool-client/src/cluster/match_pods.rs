@@ -18,8 +18,9 @@ impl Connection {
             let connection = self.with_endpoints(vec![pod.clone()], None);
             let connection = connection.with_capped_timeout(self.dial_timeout());
             let status = connection.try_call::<_, PbStatusResponse>(rpc::STATUS, ()).await;
-            let id = status.ok().as_ref().and_then(MemberId::of);
-            if let Some(id) = id.filter(|id| MemberId::listed(list, id.member) == Some(*id)) {
+            if let Some(id) = status.ok().as_ref().and_then(MemberId::of)
+                && MemberId::listed(list, id.member) == Some(id)
+            {
                 tunnel.match_pod(pod, id.member);
             }
         });

@@ -11,6 +11,8 @@ pub fn has_fix(version: &str, fixed_since: &[[u32; 3]]) -> bool {
     let [major, minor, patch, ..] = version_numbers(version)[..] else {
         return false;
     };
-    let last = fixed_since.iter().rfind(|[of, minors, _]| [*of, *minors] <= [major, minor]);
-    last.is_some_and(|[of, minors, since]| [*of, *minors] < [major, minor] || patch >= *since)
+    let latest_fix = fixed_since
+        .iter()
+        .rfind(|&&[fix_major, fix_minor, _]| (fix_major, fix_minor) <= (major, minor));
+    latest_fix.is_some_and(|fix| [major, minor, patch] >= *fix)
 }

@@ -71,8 +71,7 @@ impl Connection {
         let path = PathAndQuery::from_static(rpc.path);
         let mut requests = tonic::Request::new(requests);
         requests.extensions_mut().insert(rpc);
-        let answer = grpc.streaming(requests, path, ProstBytes::<Q, A>::default());
-        let answer = answer.await;
+        let answer = grpc.streaming(requests, path, ProstBytes::<Q, A>::default()).await;
         let answer = answer.map_err(|status| CallError::from_status(rpc, status))?;
         Ok(answer.into_inner())
     }

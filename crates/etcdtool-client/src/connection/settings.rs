@@ -68,7 +68,9 @@ impl ConnectionSettings {
         };
         let opened = Box::pin(tunnel.open(timeout, reporter)).await;
         self.wait_for_server = self.wait_for_server.saturating_sub(tunnel.waited());
-        if let Some(protection) = tunnel.protection().filter(|_| reporter.is_terminal()) {
+        if let Some(protection) = tunnel.protection()
+            && reporter.is_terminal()
+        {
             // Keep the prompt of a matching protected context, because the tunnel may still lead to
             // that cluster.
             let is_protected = match &self.protected {

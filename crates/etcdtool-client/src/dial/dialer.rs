@@ -44,7 +44,7 @@ impl Dialer {
         trace: &mut Trace,
     ) -> Result<Session, DialError> {
         let limit = Deadline::after(self.settings.dial_timeout);
-        let tls = self.tls.as_ref().filter(|_| endpoint.is_tls());
+        let tls = if endpoint.is_tls() { self.tls.as_ref() } else { None };
         let opened = self.open(endpoint, tls, limit, trace).await;
         trace.end();
         if opened.as_ref().is_err_and(|error| error.is_closed)
@@ -89,7 +89,7 @@ impl Dialer {
     /// HTTP/2.
     pub(crate) async fn connect(&self, endpoint: &Endpoint) -> Result<Box<dyn Stream>, DialError> {
         let limit = Deadline::after(self.settings.dial_timeout);
-        let tls = self.tls.as_ref().filter(|_| endpoint.is_tls());
+        let tls = if endpoint.is_tls() { self.tls.as_ref() } else { None };
         let mut trace = Trace::default();
         let socket = self.secure_socket(endpoint, tls, limit, &mut trace);
         socket.await.map_err(|error| error.at(endpoint))

@@ -65,11 +65,10 @@ impl EndpointMap {
         let scheme = if advertised.is_tls() { "https" } else { "http" };
         let has_scheme = to.contains("://") || to.starts_with("unix");
         let to = if has_scheme { to.clone() } else { format!("{scheme}://{to}") };
-        let reached = Endpoint::parse(&to, advertised.is_tls());
-        reached.map_or_else(
-            |_| advertised.clone(),
-            |reached| reached.standing_for(&advertised, !has_scheme),
-        )
+        match Endpoint::parse(&to, advertised.is_tls()) {
+            Ok(reached) => reached.standing_for(&advertised, !has_scheme),
+            Err(_) => advertised,
+        }
     }
 }
 

@@ -40,7 +40,8 @@ pub async fn open_http_socket(
     let endpoint = Endpoint::parse(&address, is_tls).map_err(SocketError::Address)?;
     let limit = Deadline::after(timeout);
     let mut trace = Trace::default();
-    let socket = socket::connect(&endpoint, proxy.filter(|_| is_tls), limit, &mut trace).await;
+    let proxy = if is_tls { proxy } else { None };
+    let socket = socket::connect(&endpoint, proxy, limit, &mut trace).await;
     let socket = socket.map_err(|error| SocketError::Unreachable(error.stage, error.message))?;
     let socket = Box::new(SilenceLimit::new(socket, timeout));
     if !is_tls {

@@ -40,7 +40,8 @@ impl<S: AsyncRead + Unpin> AsyncRead for ReadAhead<S> {
             }
             let mut buffer = ReadBuf::new(&mut this.buffer);
             ready!(Pin::new(&mut this.stream).poll_read(cx, &mut buffer))?;
-            (this.received, this.read) = (buffer.filled().len(), 0);
+            this.received = buffer.filled().len();
+            this.read = 0;
         }
         let unread = this.buffer.get(this.read..this.received);
         let unread = unread.unwrap_or_default();

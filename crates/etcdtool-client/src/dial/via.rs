@@ -100,7 +100,11 @@ fn kube_object(text: &str) -> Result<KubeObject, String> {
 }
 
 fn with_port(text: &str) -> Result<(&str, Option<u16>), String> {
-    match text.rsplit_once(':').filter(|_| !text.ends_with(']')) {
+    // An IPv6 address without a port has colons too, so do not split inside the brackets.
+    if text.ends_with(']') {
+        return Ok((text, None));
+    }
+    match text.rsplit_once(':') {
         None => Ok((text, None)),
         Some((rest, port)) => match port.parse() {
             Ok(port @ 1..) => Ok((rest, Some(port))),

@@ -189,8 +189,7 @@ impl Batch {
             conditions += its_conditions;
             writes += its_writes;
         }
-        let guard = self.txn.compare.iter().take(self.guard).cloned();
-        let mut compare: Vec<_> = guard.collect();
+        let mut compare: Vec<_> = self.txn.compare.iter().take(self.guard).cloned().collect();
         compare.extend(self.txn.compare.split_off(conditions));
         let txn = WriteRequest { compare, success: self.txn.success.split_off(writes) };
         self.bytes = self.txn.encoded_len();
@@ -301,8 +300,7 @@ impl Connection {
     ) -> Result<impl Iterator<Item = PbRangeResponse>, CallError> {
         let txn = PbTxnRequest::from(Txn::new().and_then(reads));
         let answer: PbTxnResponse = self.try_call(rpc::READING_TXN, txn).await?;
-        let responses = answer.responses.into_iter();
-        Ok(responses.map(|answer| match answer.response {
+        Ok(answer.responses.into_iter().map(|answer| match answer.response {
             Some(PbTxnOpResponse::ResponseRange(range)) => range,
             _ => PbRangeResponse::default(),
         }))

@@ -37,7 +37,8 @@ impl Connection {
             return Ok(false);
         }
         // No member is older than the storage version, so above 3.6 all members have the fix.
-        if matches!(version_numbers(&first.storage_version)[..], [major, minor, ..] if [major, minor] > [3, 6])
+        if let [major, minor, ..] = version_numbers(&first.storage_version)[..]
+            && (major, minor) > (3, 6)
         {
             return Ok(true);
         }

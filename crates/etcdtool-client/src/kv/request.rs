@@ -103,7 +103,7 @@ impl GetRequest {
 
     /// Whether it has bounds on revisions. The count in a response ignores them.
     pub fn has_bounds(&self) -> bool {
-        [self.create_revision, self.mod_revision] != [(0, 0); 2]
+        self.create_revision != (0, 0) || self.mod_revision != (0, 0)
     }
 
     pub fn options(&self) -> client::GetOptions {

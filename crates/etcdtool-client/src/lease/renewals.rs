@@ -35,8 +35,7 @@ impl Renewals {
     ) -> Result<(Self, PbLeaseKeepAliveResponse)> {
         // One slot is enough, because only one renewal is in flight at a time.
         let (requests, ids) = mpsc::channel(1);
-        let sent = requests.try_send(id);
-        sent.map_err(|_| ended(id))?;
+        requests.try_send(id).map_err(|_| ended(id))?;
         let answers = crate::lease::keep_leases(connection, ids).await?;
         let mut this = Self { id, requests, answers };
         let renewed = this.answer().await?;
@@ -51,8 +50,7 @@ impl Renewals {
     }
 
     pub(super) async fn renew(&mut self) -> Result<PbLeaseKeepAliveResponse> {
-        let sent = self.requests.send(self.id).await;
-        sent.map_err(|_| ended(self.id))?;
+        self.requests.send(self.id).await.map_err(|_| ended(self.id))?;
         self.answer().await
     }
 

@@ -126,7 +126,11 @@ fn judge(status: StatusCode, body: &[u8]) -> Result<Value> {
         _ => ("the gateway refused the request", None),
     };
     let error = failed(Stage::ServerRefusal, format!("{cause} (HTTP {}: {text})", status.as_u16()));
-    Err(hint.into_iter().fold(error.with_server_error(refusal), Error::hint))
+    let error = error.with_server_error(refusal);
+    match hint {
+        Some(hint) => Err(error.hint(hint)),
+        None => Err(error),
+    }
 }
 
 fn failed(stage: Stage, reason: String) -> Error {

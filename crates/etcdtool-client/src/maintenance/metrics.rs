@@ -95,9 +95,9 @@ impl Connection {
         if let Some(tls) = dialer.tls.as_mut() {
             Arc::make_mut(tls).alpn_protocols = vec![b"http/1.1".to_vec()];
         }
-        let socket = dialer.connect(endpoint).await;
-        let socket = socket.map_err(|it| {
-            unread(if it.is_closed { Stage::Transport } else { it.stage }, it.message)
+        let socket = dialer.connect(endpoint).await.map_err(|error| {
+            let stage = if error.is_closed { Stage::Transport } else { error.stage };
+            unread(stage, error.message)
         })?;
         let mut sender = http1::connect(socket)
             .await

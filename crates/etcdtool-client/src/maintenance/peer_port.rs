@@ -22,6 +22,17 @@ pub enum PeerPort {
     Silent(String),
 }
 
+/// How a port reacts to the start of a TLS handshake.
+enum Probe {
+    /// Nothing listens on the port.
+    Closed,
+    /// The port accepts the connection, but does not respond in time.
+    Silent,
+    Responds {
+        uses_tls: bool,
+    },
+}
+
 impl Connection {
     /// Probes the first endpoint as a peer port.
     pub async fn peer_port(&self) -> PeerPort {
@@ -29,33 +40,45 @@ impl Connection {
             Err(error) if error.message() == socket::REFUSED => PeerPort::Closed,
             Err(error) => PeerPort::Silent(error.message().to_owned()),
             Ok(_) => match self.probe().await {
-                Some(Some(_)) => PeerPort::Responds,
-                Some(None) => PeerPort::Silent(no_response_within(self.deadline.allowed())),
-                None => PeerPort::Closed,
+                Probe::Responds { .. } => PeerPort::Responds,
+                Probe::Silent => PeerPort::Silent(no_response_within(self.deadline.allowed())),
+                Probe::Closed => PeerPort::Closed,
             },
         }
     }
 
     /// Whether anything accepts connections at the first endpoint, with its scheme.
     pub async fn is_listening(&self) -> bool {
-        let (Ok(endpoint), Some(uses_tls)) = (self.first_endpoint(), self.probe().await) else {
+        let Ok(endpoint) = self.first_endpoint() else {
             return false;
         };
-        uses_tls.is_none_or(|uses_tls| uses_tls == endpoint.is_tls())
+        match self.probe().await {
+            Probe::Closed => false,
+            Probe::Silent => true,
+            Probe::Responds { uses_tls } => uses_tls == endpoint.is_tls(),
+        }
     }
 
     /// Whether a process responds at the first endpoint. Connecting is not enough: the kernel also
     /// accepts for a frozen process.
     pub async fn is_running(&self) -> bool {
-        self.probe().await.flatten().is_some()
+        matches!(self.probe().await, Probe::Responds { .. })
     }
 
-    /// The result of [`uses_tls`]; `None` if nothing listens.
-    async fn probe(&self) -> Option<Option<bool>> {
+    /// Sends the start of a TLS handshake to the first endpoint.
+    async fn probe(&self) -> Probe {
         let mut trace = Trace::default();
-        let (socket, name) = self.socket(&mut trace).await.ok()?;
-        let uses_tls = uses_tls(socket, name, self.deadline).await;
-        trace.forwarding_error().await.is_none().then_some(uses_tls)
+        let Ok((socket, name)) = self.socket(&mut trace).await else {
+            return Probe::Closed;
+        };
+        let response = uses_tls(socket, name, self.deadline).await;
+        if trace.forwarding_error().await.is_some() {
+            return Probe::Closed;
+        }
+        match response {
+            Some(uses_tls) => Probe::Responds { uses_tls },
+            None => Probe::Silent,
+        }
     }
 
     /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing

@@ -103,15 +103,18 @@ pub async fn ping(connection: &Connection, with_gateway: bool) -> Result<PingRep
     let endpoint = connection.first_endpoint()?;
     // A tunnel to pods already routes by member ID, so it needs no search.
     let is_routed = connection.via().is_some_and(Via::names_cluster);
-    let Some(wanted) = endpoint.member().filter(|_| !is_routed) else {
-        return ping_at(endpoint, connection, with_gateway).await;
+    let wanted = match endpoint.member() {
+        Some(wanted) if !is_routed => wanted,
+        _ => return ping_at(endpoint, connection, with_gateway).await,
     };
     let any = endpoint.for_member(None);
     let attempt = async || {
         let report = ping_at(&any, connection, with_gateway).await;
         let status = report.as_ref().ok().and_then(|it| it.status.as_ref());
-        let other = status.and_then(MemberId::of).filter(|it| *it != wanted);
-        other.map_or(Ok(report), Err)
+        match status.and_then(MemberId::of) {
+            Some(other) if other != wanted => Err(other),
+            _ => Ok(report),
+        }
     };
     let balanced = |other: &MemberId| (other.cluster == wanted.cluster).then_some(other.member);
     match Box::pin(search(attempt, balanced)).await {
@@ -210,10 +213,12 @@ impl Ping<'_> {
             // Blame the connect step, because kubectl reports a refused connection only after the
             // first bytes.
             let is_unforwarded = self.trace.forwarder.is_some() && !self.trace.is_tunneled;
-            match () {
-                () if is_unforwarded => ConnectionStep::Connect,
-                () if is_tls => ConnectionStep::Tls,
-                () => last,
+            if is_unforwarded {
+                ConnectionStep::Connect
+            } else if is_tls {
+                ConnectionStep::Tls
+            } else {
+                last
             }
         });
         for (step, took) in steps {
@@ -260,10 +265,12 @@ impl Ping<'_> {
                 (StepOutcome::Skipped, detail)
             }
             (None, _) => {
-                let name = settings.tls.common_name().map(|name| {
-                    format!("no user is given; the client certificate's common name is '{name}'")
-                });
-                let detail = name.unwrap_or_else(|| "no user is given".to_owned());
+                let detail = match settings.tls.common_name() {
+                    Some(name) => format!(
+                        "no user is given; the client certificate's common name is '{name}'"
+                    ),
+                    None => "no user is given".to_owned(),
+                };
                 (StepOutcome::Skipped, detail)
             }
         };
@@ -344,30 +351,33 @@ impl Ping<'_> {
     fn report(mut self, with_gateway: bool) -> PingReport {
         let settings = Arc::clone(&self.connection.shared.settings);
         let has_tunnel = settings.tunnel.is_some();
-        let settings = settings.tls.settings();
         let is_tls = self.endpoint.is_tls();
         let is_socket = self.is_socket();
-        let steps = ConnectionStep::ALL.into_iter().filter(|step| match step {
-            ConnectionStep::Tunnel => has_tunnel,
-            ConnectionStep::Gateway => with_gateway,
-            _ => true,
-        });
-        let steps = steps.map(|step| {
+        let mut steps = Vec::new();
+        for step in ConnectionStep::ALL {
+            let is_reported = match step {
+                ConnectionStep::Tunnel => has_tunnel,
+                ConnectionStep::Gateway => with_gateway,
+                _ => true,
+            };
+            if !is_reported {
+                continue;
+            }
             let detail = match step {
                 ConnectionStep::Dns if has_tunnel => "the tunnel finds the address",
                 ConnectionStep::Dns if is_socket => "it is a socket",
                 ConnectionStep::Tls if !is_tls => "the endpoint has no TLS",
                 _ => "not reached",
             };
-            self.steps.remove(&step).unwrap_or_else(|| StepReport {
+            let report = self.steps.remove(&step).unwrap_or_else(|| StepReport {
                 step,
                 took: None,
                 outcome: StepOutcome::Skipped,
                 detail: detail.to_owned(),
-            })
-        });
-        let steps = steps.collect();
-        let name = settings.server_name.as_deref();
+            });
+            steps.push(report);
+        }
+        let name = settings.tls.settings().server_name.as_deref();
         let tls = is_tls.then(|| TlsReport {
             session: self.trace.tls.clone(),
             handshake: self.recorder.handshake(),

@@ -279,8 +279,10 @@ fn names(presented: &[String]) -> String {
     let bare = presented.iter().map(|name| {
         let inside = name.split_once('(').map_or(name.as_str(), |(_, name)| name);
         let inside = inside.trim_end_matches(')').trim_matches('"');
-        let address = inside.parse::<IpAddr>();
-        address.map_or_else(|_| inside.to_owned(), |address| address.to_string())
+        match inside.parse::<IpAddr>() {
+            Ok(address) => address.to_string(),
+            Err(_) => inside.to_owned(),
+        }
     });
     let mut names: Vec<String> = bare.filter(|name| !name.is_empty()).collect();
     names.sort_unstable();

@@ -42,8 +42,7 @@ pub(super) fn decoded(file: &Path, saved: &SavedFile, is_pem_only: bool) -> Resu
 fn cleaned(text: &str) -> Vec<u8> {
     let text = text.replace('\u{feff}', "");
     from_base64(&text).unwrap_or_else(|| {
-        let lines = text.lines().flat_map(|line| [line.trim(), "\n"]);
-        String::from_iter(lines).into_bytes()
+        text.lines().flat_map(|line| [line.trim(), "\n"]).collect::<String>().into_bytes()
     })
 }
 

@@ -248,9 +248,9 @@ impl Tls {
     /// previous content.
     fn read_all(&self, last: Option<&Built>) -> Result<Contents> {
         let settings = &self.settings;
-        let cacert = settings.cacert.iter().filter(|_| !settings.skip_verify);
+        let cacert = if settings.skip_verify { None } else { settings.cacert.as_ref() };
         let mut contents = Contents::new();
-        for file in cacert.chain(&settings.cert).chain(&settings.key) {
+        for file in cacert.into_iter().chain(&settings.cert).chain(&settings.key) {
             let content = match last.and_then(|last| last.contents.get(file)) {
                 _ if contents.contains_key(file) => continue,
                 Some(last) if !file.is_file() && path_on_host(file).is_none() => {

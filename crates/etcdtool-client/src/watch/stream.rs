@@ -100,7 +100,7 @@ impl StreamRequest {
             range_end: bytes(request.range.end().unwrap_or_default()),
             start_revision: request.revision,
             progress_notify: request.progress_notify,
-            filters: Vec::from_iter(request.excluded_type()),
+            filters: request.excluded_type().into_iter().collect(),
             prev_kv: request.prev_kv,
         };
         Self { create: Some(create), ..Self::default() }
@@ -132,8 +132,7 @@ impl Connection {
             let mut splitter = Splitter::new(bytes.min(max_bytes));
             Body::new(body.map_frame(move |frame| frame.map_data(|data| splitter.push(&data))))
         };
-        let answers = self.open_messages(rpc::WATCH, sent, max_bytes, split);
-        let answers = answers.await?;
+        let answers = self.open_messages(rpc::WATCH, sent, max_bytes, split).await?;
         Ok(WatchStream { requests, answers })
     }
 }

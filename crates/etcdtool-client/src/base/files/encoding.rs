@@ -118,5 +118,5 @@ impl Write for Chunks {
 }
 
 fn joined(chunks: &Receiver<Vec<u8>>) -> Vec<u8> {
-    Vec::from_iter(chunks.try_iter()).concat()
+    chunks.try_iter().collect::<Vec<_>>().concat()
 }

@@ -22,8 +22,10 @@ impl<R: BufRead> Read for Gzip<R> {
                 return Ok(read);
             }
             let has_more = skip_zeros(member.get_mut())?;
-            let input = self.0.take().filter(|_| has_more);
-            self.0 = input.map(|member| GzDecoder::new(member.into_inner()));
+            self.0 = match self.0.take() {
+                Some(ended) if has_more => Some(GzDecoder::new(ended.into_inner())),
+                _ => None,
+            };
         }
         Ok(0)
     }

@@ -94,8 +94,7 @@ pub fn is_stream(target: &Path) -> bool {
 /// Whether this is the Windows device that ignores its input. It has no metadata, and is in every
 /// folder.
 fn is_nul(target: &Path) -> bool {
-    let name = target.file_name().filter(|_| cfg!(windows));
-    name.is_some_and(|name| name.eq_ignore_ascii_case("nul"))
+    cfg!(windows) && target.file_name().is_some_and(|name| name.eq_ignore_ascii_case("nul"))
 }
 
 /// The number of the descriptor that the path names, directly or through links.
@@ -104,7 +103,7 @@ fn descriptor(target: &Path) -> Option<PathBuf> {
     link_chain(target).find_map(|resolved| {
         let folder = folder_of(&resolved).canonicalize().ok()?;
         let is_ours = folders.iter().flatten().any(|ours| *ours == folder);
-        resolved.file_name().filter(|_| is_ours).map(PathBuf::from)
+        if is_ours { resolved.file_name().map(PathBuf::from) } else { None }
     })
 }
 

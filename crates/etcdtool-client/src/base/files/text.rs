@@ -131,7 +131,8 @@ impl<R: BufRead> Decoded<R> {
     }
 
     fn refill(&mut self) -> io::Result<()> {
-        (self.start, self.end) = (0, 0);
+        self.start = 0;
+        self.end = 0;
         while self.end == 0 && self.state == State::Reading {
             let bytes = self.input.fill_buf()?;
             let is_last = bytes.is_empty();

@@ -107,7 +107,10 @@ impl<R: BufRead> Entry<R> {
         let mut extra = vec![0; field(24, 2) as usize];
         input.read_exact(&mut name)?;
         input.read_exact(&mut extra)?;
-        let size = large_size(&extra).filter(|_| size == u64::from(u32::MAX)).unwrap_or(size);
+        let size = match large_size(&extra) {
+            Some(large) if size == u64::from(u32::MAX) => large,
+            _ => size,
+        };
         let is_encrypted = flags & 1 != 0;
         let has_descriptor = flags & 8 != 0;
         let is_folder = name.ends_with(b"/");

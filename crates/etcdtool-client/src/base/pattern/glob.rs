@@ -58,7 +58,8 @@ fn translate(glob: &str) -> Result<String, &'static str> {
             '?' => regex += "[^/]",
             '[' => regex += &class(&mut rest)?,
             '{' => {
-                (braces, begins_level) = (braces + 1, was_at_level);
+                braces += 1;
+                begins_level = was_at_level;
                 regex += "(?:";
             }
             ',' if braces > 0 => {

@@ -115,7 +115,10 @@ impl Job {
         signals: &mut Signals,
         on_hangup: OnHangup,
     ) -> io::Result<u8> {
-        let mut passed_on = self.passed_on.take().map_or_else(JobSignals::listen, Ok)?;
+        let mut passed_on = match self.passed_on.take() {
+            Some(passed_on) => passed_on,
+            None => JobSignals::listen()?,
+        };
         // The steps at the time of the last SIGHUP that was only passed on. A daemon is no step.
         let mut steps_at_hangup: Option<Vec<Process>> = None;
         // Which processes Ctrl-C has reached, once it was pressed.

@@ -21,10 +21,10 @@ pub fn split_command(line: &OsStr) -> Vec<OsString> {
             shlex::split(line)
         }
     });
-    words.map_or_else(
-        || vec![line.to_owned()],
-        |words| words.into_iter().map(OsString::from).collect(),
-    )
+    match words {
+        Some(words) => words.into_iter().map(OsString::from).collect(),
+        None => vec![line.to_owned()],
+    }
 }
 
 /// Fails with a usage error if the program does not exist. Call it before anything is sent.
@@ -55,7 +55,7 @@ pub(super) fn executable(program: &OsStr) -> Cow<'_, OsStr> {
 fn find(program: &Path) -> Result<PathBuf, String> {
     let is_bare = is_bare_name(program);
     // For a path with a folder, search only the empty folder, which leaves the path unchanged.
-    let folders = env::var_os("PATH").filter(|_| is_bare).unwrap_or_default();
+    let folders = if is_bare { env::var_os("PATH").unwrap_or_default() } else { OsString::new() };
     let mut candidates =
         env::split_paths(&folders).flat_map(|folder| file_names(folder.join(program)));
     match candidates.find(|candidate| check_runnable(candidate).is_ok()) {

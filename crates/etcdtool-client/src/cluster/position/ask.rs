@@ -32,7 +32,7 @@ impl Position {
             let Some(after) = raft_status(&connection).await? else {
                 break;
             };
-            if after.header.is_some_and(|it| it.member_id == now.member_id) {
+            if after.header.is_some_and(|header| header.member_id == now.member_id) {
                 return Ok(Self::of_read(&before, &now, Some(&after)));
             }
         }
@@ -45,6 +45,6 @@ impl Position {
 async fn raft_status(connection: &Connection) -> Result<Option<PbStatusResponse>> {
     match status(connection).await {
         Err(error) if error.kind() == Kind::Unreachable => Err(error),
-        status => Ok(status.ok().filter(|it| it.raft_index > 0)),
+        status => Ok(status.ok().filter(|status| status.raft_index > 0)),
     }
 }

@@ -66,15 +66,16 @@ impl Position {
         // up with `before` meanwhile.
         let has_current_term = |after: &PbStatusResponse| {
             let applied = after.raft_applied_index;
-            applied >= after.raft_index
-                || applied >= before.raft_index && applied > before.raft_applied_index
+            let has_applied_all = applied >= after.raft_index;
+            let has_caught_up = applied >= before.raft_index && applied > before.raft_applied_index;
+            has_applied_all || has_caught_up
         };
         let mut position = Self::from(read);
-        if let Some(after) = after {
-            position.term = Some(after.raft_term).filter(|_| has_current_term(after));
-        }
         position.min_surplus = Some(surplus(before.raft_index));
-        position.max_surplus = after.map(|after| surplus(after.raft_index));
+        if let Some(after) = after {
+            position.term = if has_current_term(after) { Some(after.raft_term) } else { None };
+            position.max_surplus = Some(surplus(after.raft_index));
+        }
         position
     }
 
@@ -84,21 +85,24 @@ impl Position {
     /// A user who may not read the status can compare only the revision and the term, and so can
     /// get a false alarm from a member that has caught up from a raft snapshot.
     pub fn continues(&self, earlier: &Self) -> Continuity {
-        let clusters = [self.cluster, earlier.cluster];
-        let reason = if !clusters.contains(&0) && self.cluster != earlier.cluster {
-            Break::Cluster
-        } else if self.revision < earlier.revision {
-            Break::Revision
-        } else if self.term.is_some() && self.term < earlier.term {
-            Break::Term
-        } else {
-            match self.max_surplus.zip(earlier.min_surplus) {
-                None => return Continuity::Unknown,
-                Some((now, then)) if now >= then => return Continuity::Yes,
-                Some(_) => Break::Surplus,
-            }
-        };
-        Continuity::No(reason)
+        let are_clusters_known = self.cluster != 0 && earlier.cluster != 0;
+        if are_clusters_known && self.cluster != earlier.cluster {
+            return Continuity::No(Break::Cluster);
+        }
+        if self.revision < earlier.revision {
+            return Continuity::No(Break::Revision);
+        }
+        if let Some(term) = self.term
+            && let Some(earlier_term) = earlier.term
+            && term < earlier_term
+        {
+            return Continuity::No(Break::Term);
+        }
+        match (self.max_surplus, earlier.min_surplus) {
+            (Some(now), Some(then)) if now < then => Continuity::No(Break::Surplus),
+            (Some(_), Some(_)) => Continuity::Yes,
+            _ => Continuity::Unknown,
+        }
     }
 
     /// Whether the cluster was certainly restored or replaced since `earlier`.
@@ -131,13 +135,16 @@ impl From<&PbResponseHeader> for Position {
 impl From<&PbStatusResponse> for Position {
     fn from(status: &PbStatusResponse) -> Self {
         let header = status.header.unwrap_or_default();
-        let index = Some(status.raft_index.cast_signed()).filter(|index| *index > 0);
-        let position = Self::from(&header);
-        Self {
-            term: (position.term).filter(|_| status.raft_applied_index >= status.raft_index),
-            max_surplus: index.map(|index| index.saturating_sub(header.revision)),
-            ..position
+        let mut position = Self::from(&header);
+        let has_applied_all = status.raft_applied_index >= status.raft_index;
+        if !has_applied_all {
+            position.term = None;
         }
+        let index = status.raft_index.cast_signed();
+        if index > 0 {
+            position.max_surplus = Some(index.saturating_sub(header.revision));
+        }
+        position
     }
 }
 

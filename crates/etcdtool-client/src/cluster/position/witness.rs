@@ -55,9 +55,11 @@ impl Witness {
             .filter(|(_, pair)| pair.mod_revision > known.until && pair.key.len() <= MAX_KEY);
         let mut writes = Vec::new();
         let mut seen = Vec::new();
-        let most = if whole.is_some() { KEYS } else { 1 };
+        let max_writes = if whole.is_some() { KEYS } else { 1 };
         let mut earlier = events.clone();
-        while let Some((kind, pair)) = earlier.next_back().filter(|_| writes.len() < most) {
+        while writes.len() < max_writes
+            && let Some((kind, pair)) = earlier.next_back()
+        {
             if seen.contains(&&pair.key) {
                 continue;
             }
@@ -68,12 +70,16 @@ impl Witness {
                 .take_while(|(_, other)| other.mod_revision == pair.mod_revision);
             // Skip a key that was put and deleted in one transaction, because no read can show that
             // it existed.
-            if kind != DELETE || !same_revision.any(|(_, other)| other.key == pair.key) {
-                writes.insert(0, Write::of(&pair.into(), kind == DELETE));
+            let is_deletion = kind == DELETE;
+            let was_put_and_deleted =
+                is_deletion && same_revision.any(|(_, other)| other.key == pair.key);
+            if !was_put_and_deleted {
+                writes.insert(0, Write::of(&pair.into(), is_deletion));
             }
         }
-        let is_watched = |write: &Write| {
-            whole.zip(write.key().ok()).is_some_and(|(range, key)| range.contains(&key))
+        let is_watched = |write: &Write| match (whole, write.key()) {
+            (Some(range), Ok(key)) => range.contains(&key),
+            _ => false,
         };
         let continues =
             message.next_revision <= known.until + 1 && known.writes.iter().all(is_watched);
@@ -86,10 +92,12 @@ impl Witness {
         let is_untouched = |write: &Write| {
             write.key().is_ok_and(|key| !events.clone().any(|(_, pair)| pair.key == key))
         };
-        let mut all: Vec<_> =
-            known.writes.iter().filter(|write| continues && is_untouched(write)).cloned().collect();
+        let mut all = Vec::new();
+        if continues {
+            all.extend(known.writes.iter().filter(|write| is_untouched(write)).cloned());
+        }
         all.append(&mut writes);
-        let writes = all.split_off(all.len().saturating_sub(most));
+        let writes = all.split_off(all.len().saturating_sub(max_writes));
         *known = Self { writes, until };
     }
 
@@ -97,7 +105,8 @@ impl Witness {
     pub fn note_pair(newest: &mut Option<Self>, pair: &Pair<'_>) {
         let writes = &mut newest.get_or_insert_default().writes;
         let index = writes.partition_point(|write| write.revision < pair.mod_revision);
-        if (index > 0 || writes.len() < KEYS) && pair.key.len() <= MAX_KEY {
+        let is_among_newest = index > 0 || writes.len() < KEYS;
+        if is_among_newest && pair.key.len() <= MAX_KEY {
             writes.insert(index, Write::of(pair, false));
             writes.drain(..writes.len().saturating_sub(KEYS));
         }
@@ -112,11 +121,15 @@ impl Witness {
     /// Replaces `newest` with `other` if `other` is valid up to a later revision. Returns whether
     /// it was replaced.
     pub fn note(newest: &mut Option<Self>, other: Option<&Self>) -> bool {
-        let is_newer = |other: &&Self| {
-            !other.writes.is_empty()
-                && newest.as_ref().is_none_or(|newest| newest.until < other.until)
+        let Some(other) = other else {
+            return false;
         };
-        other.filter(is_newer).map(|newer| *newest = Some(newer.clone())).is_some()
+        let is_newer = !other.writes.is_empty()
+            && newest.as_ref().is_none_or(|newest| newest.until < other.until);
+        if is_newer {
+            *newest = Some(other.clone());
+        }
+        is_newer
     }
 
     /// The reason to print when the cluster is missing one of the writes.

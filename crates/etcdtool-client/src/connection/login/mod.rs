@@ -168,8 +168,9 @@ impl Login {
         let current = password.read();
         let answer = self.try_password(name, &current, session, deadline).await;
         let accepted = self.lock().accepted.clone();
-        let Some(accepted) = accepted.filter(|_| password.has_file() && is_refused(&answer)) else {
-            return answer;
+        let accepted = match accepted {
+            Some(accepted) if password.has_file() && is_refused(&answer) => accepted,
+            _ => return answer,
         };
         if accepted.expose_secret() != current.expose_secret() {
             let answer = self.try_password(name, &accepted, session, deadline).await;

@@ -66,9 +66,10 @@ impl PasswordCommand {
                 ended => {
                     let _ = child.kill();
                     let _ = child.wait();
-                    return Err(
-                        ended.map_or_else(|error| self.failed(&error.to_string()), |_| late())
-                    );
+                    return Err(match ended {
+                        Ok(_) => late(),
+                        Err(error) => self.failed(&error.to_string()),
+                    });
                 }
             }
         };

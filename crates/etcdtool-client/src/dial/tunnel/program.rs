@@ -148,9 +148,12 @@ impl<'a> Relay<'a> {
     }
 
     fn show(&mut self, log: &Log) {
-        let Some(reporter) = self.reporter.filter(|_| self.start.elapsed() > RELAY_AFTER) else {
+        let Some(reporter) = self.reporter else {
             return;
         };
+        if self.start.elapsed() <= RELAY_AFTER {
+            return;
+        }
         for (time, line) in log.after(self.shown) {
             reporter.status_verbatim(&printable(line.as_bytes()).into_owned());
             self.shown = time;
@@ -205,16 +208,17 @@ pub(super) fn is_lasting(message: &str) -> bool {
 /// An error with the last lines of the program.
 pub(super) fn failure(name: &str, lines: impl IntoIterator<Item = impl AsRef<str>>) -> DialError {
     let prefix = format!("{name}: ");
-    let lines = lines.into_iter().map(|line| {
+    let mut messages = Vec::new();
+    for line in lines {
         let line = line.as_ref().trim().trim_start_matches(&prefix);
-        printable(line.as_bytes()).into_owned()
-    });
-    let mut lines: Vec<_> = lines.filter(|line| !line.is_empty()).collect();
-    lines.dedup();
-    let text = match lines.split_off(lines.len().saturating_sub(SHOWN_LINES)) {
-        last if last.is_empty() => "it has ended without a message".to_owned(),
-        last => last.join(" "),
-    };
+        if !line.is_empty() {
+            messages.push(printable(line.as_bytes()).into_owned());
+        }
+    }
+    messages.dedup();
+    let last = messages.split_off(messages.len().saturating_sub(SHOWN_LINES));
+    let text =
+        if last.is_empty() { "it has ended without a message".to_owned() } else { last.join(" ") };
     DialError::new(Stage::Connect, prefix + &text)
 }
 

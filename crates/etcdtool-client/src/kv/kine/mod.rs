@@ -43,9 +43,10 @@ pub fn missing_in_kine(doing: &str, endpoint: Option<String>) -> Error {
 impl Connection {
     /// Whether the connected server is kine. False before the first call, and in the drop-in.
     pub async fn is_kine(&self) -> bool {
-        let is_open = self.is_native() && !self.shared.cluster.is_known();
-        let Some(live) = self.current().filter(|_| is_open) else {
-            return self.is_known_as_kine();
+        let may_be_kine = self.is_native() && !self.shared.cluster.is_known();
+        let live = match self.current() {
+            Some(live) if may_be_kine => live,
+            _ => return self.is_known_as_kine(),
         };
         let ask = async || {
             let request = MemberListRequest::default();
@@ -87,7 +88,8 @@ impl Connection {
             let sent = send.await;
             was_applied = sent.is_ok();
             let is_refused = sent.as_ref().is_err_and(|it| it.is(ServerError::Unsupported));
-            if !(is_refused || is_adapted && was_applied) || !self.is_kine().await {
+            let may_need_emulation = is_refused || (is_adapted && was_applied);
+            if !may_need_emulation || !self.is_kine().await {
                 return sent;
             }
         }

@@ -60,13 +60,15 @@ impl Connection {
                 return Ok(PbPutResponse { header, prev_kv });
             }
             let options = PutOptions::new().with_lease(put.lease);
+            let on_conflict =
+                if current.is_some() { vec![TxnOp::get(key.key(), None)] } else { Vec::new() };
             let txn = Txn::new()
                 .when([Compare::mod_revision(key.key(), CompareOp::Equal, revision)])
                 .and_then([TxnOp::put(key.key(), &*put.value, Some(options))])
-                .or_else(current.iter().map(|_| TxnOp::get(key.key(), None)).collect::<Vec<_>>());
+                .or_else(on_conflict);
             let done: PbTxnResponse = self.ask_kine(rpc::TXN, PbTxnRequest::from(txn)).await?;
             if done.succeeded {
-                let prev_kv = current.filter(|_| put.prev_kv);
+                let prev_kv = if put.prev_kv { current } else { None };
                 return Ok(PbPutResponse { header: done.header, prev_kv });
             }
         }

@@ -77,7 +77,9 @@ impl Connection {
                 return Box::pin(self.range_of_kine(RangeRequest { range_end, ..request })).await;
             }
             let header = *result.header.get_or_insert(page.header.unwrap_or_default());
-            revision = if revision > 0 { revision } else { header.revision };
+            if revision <= 0 {
+                revision = header.revision;
+            }
             let mut has_more = false;
             for kv in page.kvs {
                 // Skip keys already seen, because before 0.16.3 kine ignores the null byte at the
@@ -89,11 +91,14 @@ impl Connection {
                     has_more = false;
                     break;
                 }
-                (start, has_more) = ([&kv.key, &b"\0"[..]].concat(), page.more);
+                start = [&kv.key, &b"\0"[..]].concat();
+                has_more = page.more;
                 result.count += 1;
                 if !request.count_only && is_within_bounds(&kv, &request) {
                     result.more |= !is_sorted && result.kvs.len() >= limit;
-                    result.kvs.extend((!result.more).then_some(kv));
+                    if !result.more {
+                        result.kvs.push(kv);
+                    }
                 }
             }
             if !has_more {
@@ -104,7 +109,9 @@ impl Connection {
         result.more |= result.kvs.len() > limit;
         result.kvs.truncate(limit);
         if request.keys_only {
-            result.kvs.iter_mut().for_each(|kv| kv.value.clear());
+            for kv in &mut result.kvs {
+                kv.value.clear();
+            }
         }
         Ok(result)
     }

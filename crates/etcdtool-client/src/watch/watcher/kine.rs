@@ -11,9 +11,13 @@ impl Watcher {
         if self.is_kine || !self.connection.is_kine().await {
             return;
         }
-        (self.is_kine, self.stream, self.requested) = (true, None, None);
+        self.is_kine = true;
+        self.stream = None;
+        self.requested = None;
         self.confirmed_before = 0;
-        self.watches.iter_mut().flatten().for_each(|it| it.id = None);
+        for watch in self.watches.iter_mut().flatten() {
+            watch.id = None;
+        }
     }
 
     pub(super) async fn request_for_kine(
@@ -39,13 +43,17 @@ impl Watch {
                 return false;
             };
             if event.r#type == DELETE {
-                (kv.create_revision, kv.lease) = (0, 0);
+                kv.create_revision = 0;
+                kv.lease = 0;
                 kv.value.clear();
             }
             // kine ignores event filters and may watch a wider range, so filter here.
             self.request.range.contains(&kv.key)
                 && self.request.excluded_type() != Some(event.r#type)
         });
-        (!had_events || !response.events.is_empty()).then_some(response)
+        if had_events && response.events.is_empty() {
+            return None;
+        }
+        Some(response)
     }
 }

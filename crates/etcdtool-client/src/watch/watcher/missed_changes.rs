@@ -67,7 +67,8 @@ impl Watcher {
             // Request the watch again on the same stream, so that it goes to the member whose
             // version was checked.
             Some(resumed) if sends_deletions => {
-                (resumed.is_exact, resumed.id) = (true, None);
+                resumed.is_exact = true;
+                resumed.id = None;
                 self.confirmed_before = self.confirmed_before.min(watch);
             }
             Some(_) => self.end(watch, refusal),
@@ -108,10 +109,11 @@ impl Watcher {
             now = exact.map_err(|_| reconnect::ended())?;
             // Drop a surplus that was not tracked before, because it would turn on the periodic
             // checks.
-            now.min_surplus = now.min_surplus.filter(|_| has_surplus);
+            if !has_surplus {
+                now.min_surplus = None;
+            }
         }
-        let missing = Box::pin(self.missing_write()).await;
-        let missing = missing.map_err(|_| reconnect::ended())?;
+        let missing = Box::pin(self.missing_write()).await.map_err(|_| reconnect::ended())?;
         self.is_behind = false;
         self.compare(&now, missing)
     }
@@ -168,11 +170,15 @@ impl Watcher {
     }
 
     pub(super) async fn check_if_due(&mut self) -> std::result::Result<(), CallError> {
-        let watch = self.watches.iter().flatten().next();
-        match watch.filter(|_| self.next_check().is_some_and(|due| due <= Instant::now())) {
-            Some(watch) => self.check_briefly(&watch.request.range.clone()).await,
-            None => Ok(()),
+        let Some(watch) = self.watches.iter().flatten().next() else {
+            return Ok(());
+        };
+        let is_due = self.next_check().is_some_and(|due| due <= Instant::now());
+        if !is_due {
+            return Ok(());
         }
+        let range = watch.request.range.clone();
+        self.check_briefly(&range).await
     }
 
     /// Checks the timeline with a short timeout. Failed calls are ignored, because the stream
@@ -188,8 +194,10 @@ impl Watcher {
             missing = found.ok().and_then(Result::ok).flatten();
         }
         self.checked = Instant::now();
-        let now = now.ok().and_then(Result::ok);
-        now.map_or(Ok(()), |now| self.compare(&now, missing))
+        match now {
+            Ok(Ok(now)) => self.compare(&now, missing),
+            Ok(Err(_)) | Err(_) => Ok(()),
+        }
     }
 
     fn compare(

@@ -227,7 +227,8 @@ impl Watcher {
         }
         self.check_for_kine().await;
         self.check_for_proxy().await;
-        let request = match self.requested.map_or_else(|| self.unconfirmed(), |_| None) {
+        let unconfirmed = if self.requested.is_none() { self.unconfirmed() } else { None };
+        let request = match unconfirmed {
             Some((number, request)) if self.is_kine => {
                 Some((number, Box::pin(self.request_for_kine(number, request)).await?))
             }
@@ -250,8 +251,7 @@ impl Watcher {
             }
             (Some(stream), None) => stream,
             (None, Some((number, request))) => {
-                let opened = self.connection.watch(&request, fragment_bytes);
-                let opened = opened.await?;
+                let opened = self.connection.watch(&request, fragment_bytes).await?;
                 self.requested = Some(number);
                 self.stream.insert(opened)
             }
@@ -269,8 +269,11 @@ impl Watcher {
     async fn next_of_stream(&mut self) -> std::result::Result<Option<WatchResponse>, CallError> {
         loop {
             self.check_if_due().await?;
-            let poll = self.polling.as_ref().filter(|_| !self.is_kine).map(|it| it.due);
-            let due = poll.into_iter().chain(self.next_check()).min();
+            let next_poll = match &self.polling {
+                Some(polling) if !self.is_kine => Some(polling.due),
+                _ => None,
+            };
+            let due = next_poll.into_iter().chain(self.next_check()).min();
             let Some(stream) = &mut self.stream else {
                 return Ok(None);
             };
@@ -280,7 +283,7 @@ impl Watcher {
             if let Ok(response) = timeout_at(due, stream.next()).await {
                 return response;
             }
-            if poll == Some(due) {
+            if next_poll == Some(due) {
                 Box::pin(self.poll_progress()).await;
             }
         }
@@ -289,18 +292,20 @@ impl Watcher {
     /// The first unconfirmed watch, and its request.
     fn unconfirmed(&mut self) -> Option<(WatchNumber, WatchRequest)> {
         while let Some(slot) = self.watches.get(self.confirmed_before) {
-            if let Some(watch) = slot.as_ref().filter(|watch| watch.id.is_none()) {
+            if let Some(watch) = slot
+                && watch.id.is_none()
+            {
                 // A new watch for future events requests revision 0. Given the next revision
                 // instead, newer servers would send no progress until that revision exists.
                 let revision =
                     if watch.was_confirmed { watch.resume_revision() } else { watch.next_revision };
                 let starts_earlier =
                     watch.starts_earlier(self.needs_all_events, self.policy.is_native());
+                let follows_progress = self.polling.is_some() && !self.is_kine;
                 let request = WatchRequest {
                     revision: revision - i64::from(starts_earlier),
-                    progress_notify: watch.request.progress_notify
-                        || self.polling.is_some() && !self.is_kine,
-                    only: watch.request.only.filter(|_| self.is_proxy != Some(true)),
+                    progress_notify: watch.request.progress_notify || follows_progress,
+                    only: if self.is_proxy == Some(true) { None } else { watch.request.only },
                     ..watch.request.clone()
                 };
                 return Some((self.confirmed_before, request));
@@ -313,10 +318,12 @@ impl Watcher {
     /// Reads the current revision for a watch of new events, so that a reconnect does not deliver
     /// older events. The revision in the server's confirmation is only approximate.
     async fn find_start(&mut self) -> std::result::Result<(), CallError> {
-        let unconfirmed = self.unconfirmed();
-        let Some((number, request)) = unconfirmed.filter(|(_, it)| it.revision == 0) else {
+        let Some((number, request)) = self.unconfirmed() else {
             return Ok(());
         };
+        if request.revision != 0 {
+            return Ok(());
+        }
         let now = current_state(&self.connection, &request.range).await?;
         if let Some(watch) = self.watch(number) {
             watch.began = now.revision + 1;

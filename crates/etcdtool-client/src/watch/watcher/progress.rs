@@ -79,18 +79,23 @@ impl Watcher {
             let status = status.filter(|status| has_fix(&status.version, &ORDERED_SINCE));
             polling.ordered_member = status.and_then(|status| Some(status.header?.member_id));
         }
-        if let Some(stream) = self.stream.as_ref().filter(|_| polling.ordered_member.is_some()) {
+        if polling.ordered_member.is_some()
+            && let Some(stream) = &self.stream
+        {
             stream.ask_progress();
         }
     }
 
     /// Handles the response to a request for progress.
     pub(super) fn advance_all(&mut self, header: &PbResponseHeader) {
-        let polling = self.polling.as_mut();
-        let Some(polling) = polling.filter(|it| it.ordered_member == Some(header.member_id)) else {
+        let Some(polling) = &mut self.polling else {
             return;
         };
-        (polling.due, polling.interval) = (Instant::now() + INTERVAL, INTERVAL);
+        if polling.ordered_member != Some(header.member_id) {
+            return;
+        }
+        polling.due = Instant::now() + INTERVAL;
+        polling.interval = INTERVAL;
         for watch in self.watches.iter_mut().flatten() {
             watch.advance_to(header.revision);
         }

@@ -40,16 +40,18 @@ impl Watcher {
         }
         let is_proxy = Box::pin(self.connection.is_proxy(TIMEOUT)).await;
         self.is_proxy = Some(is_proxy);
-        if is_proxy
-            && std::mem::replace(&mut self.proxy_care, ProxyHandling::Resume) == ProxyHandling::Warn
-        {
+        if !is_proxy {
+            return;
+        }
+        if self.proxy_care == ProxyHandling::Warn {
             self.reporter.warn(
                 "the endpoint is etcd's gRPC proxy, which can drop events without an error: connect to the members",
             );
         }
+        self.proxy_care = ProxyHandling::Resume;
         // Restart without the event filter, because it could hide a batch. `deliver` filters
         // instead.
-        if is_proxy && self.watches.iter().flatten().any(|it| it.request.only.is_some()) {
+        if self.watches.iter().flatten().any(|it| it.request.only.is_some()) {
             self.leave_stream();
         }
     }
@@ -57,9 +59,12 @@ impl Watcher {
     /// Passes on a message with events that were not seen before, or with progress.
     pub(super) fn deliver(&mut self, mut message: Message) {
         let response = &mut message.response;
-        if let Some(last) = response.events.last().filter(|_| self.is_proxy == Some(true)) {
-            if !response.fragment && response.header.is_some_and(|it| revision(last) < it.revision)
-            {
+        if self.is_proxy == Some(true)
+            && let Some(last) = response.events.last()
+        {
+            let may_have_more_batches = !response.fragment
+                && response.header.is_some_and(|header| revision(last) < header.revision);
+            if may_have_more_batches {
                 self.leave_stream();
             }
             let excluded = self.watch(message.watch).and_then(|it| it.request.excluded_type());

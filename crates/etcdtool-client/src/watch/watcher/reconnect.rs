@@ -142,9 +142,12 @@ impl Watcher {
         self.requested = None;
         self.confirmed_before = 0;
         self.at_compaction = None;
-        self.polling = self.polling.take().map(|_| Polling::new());
+        if let Some(polling) = &mut self.polling {
+            *polling = Polling::new();
+        }
         for watch in self.watches.iter_mut().flatten() {
-            (watch.id, watch.is_exact) = (None, false);
+            watch.id = None;
+            watch.is_exact = false;
             if watch.was_confirmed {
                 watch.next_revision = watch.resume_revision();
             }
@@ -189,13 +192,17 @@ impl Watcher {
         // there.
         let is_impossible = matches!(error.failure, Failure::Settings(_));
         let error = Error::from(error);
-        let mut next = self.watches.iter().flatten().map(Watch::resume_revision);
-        match (self.was_connected, next.next(), next.next()) {
-            (true, Some(revision @ 1..), None) if !is_impossible => error.hint(format!(
+        let mut revisions = self.watches.iter().flatten().map(Watch::resume_revision);
+        if self.was_connected
+            && !is_impossible
+            && let Some(revision @ 1..) = revisions.next()
+            && revisions.next().is_none()
+        {
+            return error.hint(format!(
                 "no event before revision {revision} was missed: continue with --rev {revision}"
-            )),
-            _ => error,
+            ));
         }
+        error
     }
 }
 
@@ -215,8 +222,7 @@ async fn silence(connection: &Connection, last: &mut Instant, interval: Duration
 }
 
 fn lost_stream(message: String) -> CallError {
-    let sent = true;
-    CallError::local(rpc::WATCH, Failure::Lost { sent, message })
+    CallError::local(rpc::WATCH, Failure::Lost { sent: true, message })
 }
 
 pub(super) fn ended() -> CallError {

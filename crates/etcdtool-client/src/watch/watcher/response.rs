@@ -40,7 +40,9 @@ impl Watcher {
         };
         // Cancel the ended watch explicitly. Otherwise the gRPC proxy keeps it, and attaches the
         // range's next watch to it.
-        if let Some(stream) = self.stream.as_ref().filter(|_| response.canceled) {
+        if response.canceled
+            && let Some(stream) = &self.stream
+        {
             stream.cancel(response.watch_id);
         }
         let divides_revisions = self.divides_revisions;
@@ -100,8 +102,7 @@ impl Watcher {
             return Ok(());
         };
         if is_refused {
-            let canceled = true;
-            self.end(number, WatchResponse { canceled, ..response });
+            self.end(number, WatchResponse { canceled: true, ..response });
             return Ok(());
         }
         watch.id = Some(response.watch_id);
@@ -140,7 +141,9 @@ impl Watcher {
     /// positions are not advanced.
     fn notify_all(&mut self, response: &WatchResponse) {
         for (number, watch) in self.watches.iter().enumerate() {
-            if let Some(watch) = watch.as_ref().filter(|watch| watch.id.is_some()) {
+            if let Some(watch) = watch
+                && watch.id.is_some()
+            {
                 let revision = watch.resume_revision();
                 let message = Message::without_events(number, revision, response.clone());
                 self.ready.push_back(message);
@@ -160,10 +163,12 @@ impl Watcher {
             |watch: &Option<Watch>| watch.as_ref().is_some_and(|watch| watch.id == Some(id));
         // Try the ID as an index first, because the server numbers watches as we do, unless some
         // have ended.
-        let likely = WatchNumber::try_from(id).ok();
-        likely
-            .filter(|&number| self.watches.get(number).is_some_and(has_id))
-            .or_else(|| self.watches.iter().position(has_id))
+        if let Ok(number) = WatchNumber::try_from(id)
+            && self.watches.get(number).is_some_and(has_id)
+        {
+            return Some(number);
+        }
+        self.watches.iter().position(has_id)
     }
 }
 
@@ -199,7 +204,9 @@ impl Watch {
         let seen = self.next_revision;
         response.events.retain(|event| revision(event) >= seen);
         let of_next = response.events.partition_point(|it| revision(it) == seen);
-        self.repeated -= response.events.drain(..self.repeated.min(of_next)).len();
+        let skipped = self.repeated.min(of_next);
+        response.events.drain(..skipped);
+        self.repeated -= skipped;
         if had_events && response.events.is_empty() {
             return None;
         }

@@ -8,6 +8,7 @@ use futures_util::stream::FuturesUnordered;
 use tokio::net::TcpStream;
 
 use super::Kube;
+use super::pods::Pod;
 use crate::tls::{self, Tls};
 
 impl Kube {
@@ -28,15 +29,15 @@ impl Kube {
     /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but the start of
     /// a handshake, and each connection then verifies the certificate for the chosen name.
     async fn find_certificate_name(&self, tls: &Tls) -> Option<usize> {
-        let probes = self.pods().into_iter().map(async |pod| {
+        let probe = async |pod: Pod| {
             let (port, _) = self.forward(&pod.name, pod.port).ready().await.ok()?;
             let socket = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.ok()?;
             // Use an IP address, so that the handshake sends no server name.
             let chain = tls.presented_by(Box::new(socket), tls::server_name("127.0.0.1")?).await;
             let names = &chain.first()?.contents.as_ref().ok()?.names;
             Some(pod.name_among(names))
-        });
-        let mut probes = FuturesUnordered::from_iter(probes);
+        };
+        let mut probes: FuturesUnordered<_> = self.pods().into_iter().map(probe).collect();
         // If a certificate has none of the names, fall back to the first name, so that the search
         // is not repeated.
         let mut fallback = None;

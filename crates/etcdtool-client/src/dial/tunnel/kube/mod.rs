@@ -86,15 +86,17 @@ impl Kube {
     pub(super) async fn open(&self, needs_one: bool, reporter: &Reporter) -> Result<(), DialError> {
         if self.choice.get().is_none() {
             let choice = self.record.choose().await;
-            choice.warning.iter().for_each(|warning| reporter.warn_always(warning));
+            if let Some(warning) = &choice.warning {
+                reporter.warn_always(warning);
+            }
             let _ = self.choice.set(choice);
         }
         self.list(Some(reporter)).await?;
-        let forwards = self
+        let mut starting: FuturesUnordered<_> = self
             .pods()
             .into_iter()
-            .map(async |pod| self.forward(&pod.name, pod.port).ready_with(Some(reporter)).await);
-        let mut starting = FuturesUnordered::from_iter(forwards);
+            .map(async |pod| self.forward(&pod.name, pod.port).ready_with(Some(reporter)).await)
+            .collect();
         let mut limit = Deadline::never();
         let mut has_one = false;
         let mut failure = None;
@@ -107,24 +109,27 @@ impl Kube {
             }
             failure = ready.err().or(failure);
         }
-        failure.filter(|_| needs_one && !has_one).map_or(Ok(()), Err)
+        match failure {
+            Some(error) if needs_one && !has_one => Err(error),
+            _ => Ok(()),
+        }
     }
 
     /// kubectl's context, and the recorded API server. The server is `None` if the context may lead
     /// elsewhere.
     pub(super) fn identity(&self) -> (Option<&str>, Option<&str>) {
-        let choice = self.choice.get();
-        let server =
-            self.record.server.as_deref().filter(|_| choice.is_some_and(|it| !it.is_doubtful));
-        (choice.and_then(|choice| choice.context.as_deref()), server)
+        let Some(choice) = self.choice.get() else {
+            return (None, None);
+        };
+        let server = if choice.is_doubtful { None } else { self.record.server.as_deref() };
+        (choice.context.as_deref(), server)
     }
 
     pub(super) fn protection(&self) -> Option<Protection> {
-        let owner = self
-            .record
-            .owner
-            .clone()
-            .filter(|_| self.choice.get().is_some_and(|it| it.is_doubtful))?;
+        if !self.choice.get()?.is_doubtful {
+            return None;
+        }
+        let owner = self.record.owner.clone()?;
         Some(Protection::in_doubt(owner, self.record.confirmed.clone()))
     }
 
@@ -145,9 +150,13 @@ impl Kube {
     }
 
     fn flags(&self) -> Vec<String> {
-        let context = self.identity().0.into_iter();
-        let context = context.map(|name| format!("--context={name}"));
-        context.chain([format!("--namespace={}", self.object.namespace)]).collect()
+        let (context, _) = self.identity();
+        let mut flags = Vec::new();
+        if let Some(context) = context {
+            flags.push(format!("--context={context}"));
+        }
+        flags.push(format!("--namespace={}", self.object.namespace));
+        flags
     }
 
     /// Updates the pods, unless they were listed a short time ago.
@@ -276,11 +285,16 @@ impl Kube {
         let (pod, port) = {
             let state = self.state();
             let Some((pod, port)) = pods::route(endpoint, &state.slots, &state.advertised) else {
-                let failure = state.failure.clone().filter(|_| state.slots.is_empty());
-                return Err(failure.unwrap_or_else(|| {
-                    DialError::new(Stage::Connect, "no pod of --via responds for this address")
-                        .hint("name a service that has the pods of all members; kube:// needs no --endpoints")
-                }));
+                if state.slots.is_empty()
+                    && let Some(failure) = &state.failure
+                {
+                    return Err(failure.clone());
+                }
+                let error =
+                    DialError::new(Stage::Connect, "no pod of --via responds for this address");
+                return Err(error.hint(
+                    "name a service that has the pods of all members; kube:// needs no --endpoints",
+                ));
             };
             (pod.name.clone(), port)
         };

@@ -111,16 +111,18 @@ impl Pod {
         let subdomain = text(pod, "/spec/subdomain").unwrap_or(&object.name);
         let namespace = &object.namespace;
         let in_cluster = |host: &str| {
-            [".svc.cluster.local", ".svc", ""]
-                .map(|domain| format!("{host}.{namespace}{domain}"))
-                .into_iter()
-                .chain([host.to_owned()])
+            [
+                format!("{host}.{namespace}.svc.cluster.local"),
+                format!("{host}.{namespace}.svc"),
+                format!("{host}.{namespace}"),
+                host.to_owned(),
+            ]
         };
-        let others = [name, ip.unwrap_or(name), "localhost", "127.0.0.1"].map(str::to_owned);
-        let names = in_cluster(&format!("{host}.{subdomain}"))
-            .collect::<Vec<_>>()
-            .into_iter()
-            .chain(in_cluster(&object.name));
+        let mut certificate_names = Vec::new();
+        certificate_names.extend(in_cluster(&format!("{host}.{subdomain}")));
+        certificate_names.extend(in_cluster(&object.name));
+        certificate_names
+            .extend([name, ip.unwrap_or(name), "localhost", "127.0.0.1"].map(str::to_owned));
         Some(Self {
             name: name.to_owned(),
             port,
@@ -128,14 +130,15 @@ impl Pod {
             subdomain: subdomain.to_owned(),
             namespace: namespace.clone(),
             is_terminating: text(pod, "/metadata/deletionTimestamp").is_some(),
-            certificate_names: names.chain(others).collect(),
+            certificate_names,
         })
     }
 
     /// Whether the host name begins with the pod's name, and is not that of a pod in another
     /// namespace.
     fn is_named_by(&self, host: &str) -> bool {
-        match Vec::from_iter(host.split('.'))[..] {
+        let labels: Vec<_> = host.split('.').collect();
+        match labels[..] {
             [name, ..] if name != self.name => false,
             [_, _, namespace, "svc", ..] => namespace == self.namespace,
             [_, subdomain, namespace] if subdomain == self.subdomain => namespace == self.namespace,
@@ -166,7 +169,8 @@ pub(super) fn update(slots: &mut Vec<Slot>, pods: &[Pod]) {
         } else if pod.is_terminating && !is_first_list {
             continue;
         } else if let Some(slot) = slots.iter_mut().find(is_gone) {
-            (slot.pod, slot.member) = (pod.clone(), None);
+            slot.pod = pod.clone();
+            slot.member = None;
         } else {
             slots.push(Slot { name: pod.name.clone(), pod: pod.clone(), member: None });
         }

@@ -43,7 +43,8 @@ impl Daemon for PortForward {
     }
 
     fn remedy(&self, _: &str) -> (String, Duration) {
-        let (flags, Self { pod, port, .. }) = (shell_words(&self.flags), self);
+        let flags = shell_words(&self.flags);
+        let Self { pod, port, .. } = self;
         (format!("check that `kubectl port-forward {flags} pod/{pod} :{port}` works"), RETRY_DELAY)
     }
 }

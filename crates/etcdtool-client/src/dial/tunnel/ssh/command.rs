@@ -21,15 +21,22 @@ pub(super) fn through(socket: Option<&Path>) -> Command {
 }
 
 pub(super) fn shown_destination(host: &SshHost) -> String {
-    let words = destination(host).into_iter().filter(|word| word != "--");
-    Vec::from_iter(words).join(" ")
+    let mut words = destination(host);
+    words.retain(|word| word != "--");
+    words.join(" ")
 }
 
 /// The destination arguments that end every ssh command line.
 pub(super) fn destination(SshHost { user, host, port }: &SshHost) -> Vec<String> {
-    let user = user.iter().flat_map(|user| ["-l".to_owned(), user.clone()]);
-    let port = port.iter().flat_map(|port| ["-p".to_owned(), port.to_string()]);
-    user.chain(port).chain(["--".to_owned(), host.clone()]).collect()
+    let mut words = Vec::new();
+    if let Some(user) = user {
+        words.extend(["-l".to_owned(), user.clone()]);
+    }
+    if let Some(port) = port {
+        words.extend(["-p".to_owned(), port.to_string()]);
+    }
+    words.extend(["--".to_owned(), host.clone()]);
+    words
 }
 
 /// An ssh that can prompt on the terminal. It ignores Ctrl-C, because a command may still need it

@@ -30,8 +30,10 @@ pub(super) async fn forward(
     command.kill_on_drop(true);
     let started = spawn_with_output(command);
     let (mut child, stdout) = started.map_err(|error| program::not_started(SSH, &error))?;
-    let id = child.id().filter(|_| !ends_with_master);
-    let guard = id.and_then(|id| Guard::start(id, None));
+    let guard = match child.id() {
+        Some(id) if !ends_with_master => Guard::start(id, None),
+        _ => None,
+    };
     let (Some(stdin), Some(stderr)) = (child.stdin.take(), child.stderr.take()) else {
         return Err(program::failure(SSH, ["it has no pipes"]));
     };

@@ -88,8 +88,11 @@ impl Ssh {
                 self.master.get_or_init(|| configured)
             }
         };
-        let master = master.as_ref().map_err(Clone::clone)?.as_ref();
-        Ok(master.filter(|_| !self.is_shared.load(Ordering::Relaxed)))
+        match master {
+            Err(error) => Err(error.clone()),
+            Ok(Some(master)) if !self.is_shared.load(Ordering::Relaxed) => Ok(Some(master)),
+            Ok(_) => Ok(None),
+        }
     }
 
     /// Stops using the user's master if it has ended. Otherwise each socket would log in, without a
@@ -197,7 +200,10 @@ impl Ssh {
         // exits.
         let now = limit.limit(self.ready()).await.ok_or_else(late)??;
         let is_same = now.map(|(socket, _)| socket) == master.map(|(socket, _)| socket);
-        is_same.then_some(()).ok_or_else(|| program::failure(SSH, ["it has lost its connection"]))
+        if !is_same {
+            return Err(program::failure(SSH, ["it has lost its connection"]));
+        }
+        Ok(())
     }
 
     /// Probes the user's master in the background, and stops using it if it is silent, as after a

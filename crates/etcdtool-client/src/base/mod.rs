@@ -1,16 +1,19 @@
 //! What every other folder uses: errors, exit codes, environment variables, files, processes,
 //! prompts, messages on stderr, and Go's text formats.
 
+mod duration_text;
 pub mod env;
 pub mod error;
 pub mod exit;
 pub mod files;
 pub mod golang;
+mod hex;
 mod message;
 pub mod mode;
 mod nearest;
 mod outcome;
 pub mod pattern;
+mod plural;
 mod printable;
 pub mod process;
 mod progress;
@@ -19,6 +22,8 @@ pub mod prompt;
 mod reporter;
 pub mod runtime;
 mod server_error;
+mod shell_quote;
+mod shorten;
 pub mod simulation;
 mod suggestion;
 pub mod time;
@@ -26,16 +31,18 @@ pub mod typed_time;
 pub mod wrap;
 pub mod yaml;
 
+pub use duration_text::{go_duration, no_response_within, readable_duration, rounded};
+pub use hex::to_hex;
 pub use message::{Message, MessageBuilder};
 pub use nearest::nearest;
 pub use outcome::Outcome;
-pub use printable::{
-    counted, go_duration, no_response_within, printable, printable_lines, readable_duration,
-    rounded, shell_bytes, shell_word, shortened, to_hex, unix_word, without_controls,
-};
+pub use plural::counted;
+pub use printable::{printable, printable_lines, without_controls};
 pub use progress::{BAR_DELAY, Progress, Unit, grouped};
 pub use prometheus::MetricsText;
 pub use reporter::{MAX_LISTED_KEYS, Reporter};
+pub use shell_quote::{shell_bytes, shell_word, unix_word};
+pub use shorten::shortened;
 pub use suggestion::{ConnectionFlags, FlagRole, Suggestion, is_shell_pipe};
 
 pub use crate::message;

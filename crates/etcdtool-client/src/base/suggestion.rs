@@ -31,7 +31,7 @@
 
 use std::fmt::Display;
 
-use super::printable::shell_bytes;
+use super::shell_quote::shell_bytes;
 
 /// A command of this program, without the program name and the connection flags.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -133,9 +133,10 @@ pub async fn resolve(
     let frees_volumes =
         frees_volumes && !conflicts.has_current_data && new_definitions(objects).is_empty();
     for volume in reserved {
-        match volume.free_manifest().filter(|_| frees_volumes) {
-            Some(manifest) => conflicts.volumes.push(manifest),
-            None => conflicts.commands.push(volume.free_command()),
+        if frees_volumes && let Some(manifest) = volume.free_manifest() {
+            conflicts.volumes.push(manifest);
+        } else {
+            conflicts.commands.push(volume.free_command());
         }
     }
     Ok(conflicts)
@@ -165,8 +166,8 @@ impl Conflicts {
         objects: &mut [Planned],
     ) -> Result<BTreeMap<String, String>> {
         let parents: BTreeSet<_> = objects.iter().flat_map(Planned::parents).collect();
-        let parents = Vec::from_iter(parents);
-        let mut missing = BTreeSet::from_iter(&parents);
+        let parents: Vec<_> = parents.into_iter().collect();
+        let mut missing: BTreeSet<_> = parents.iter().collect();
         let mut terminating = BTreeMap::new();
         let read = cluster.each_of(&parents, |_, parent| {
             if is_terminating(&parent) {
@@ -174,7 +175,9 @@ impl Conflicts {
                 terminating.insert(parent.key, arguments(&parent.name));
             } else {
                 missing.remove(&parent.key);
-                if let (Ok(content), false) = (parent.content, parent.name.kind == "namespace") {
+                if parent.name.kind != "namespace"
+                    && let Ok(content) = parent.content
+                {
                     self.definitions.insert(parent.key, content);
                 }
             }
@@ -210,9 +213,10 @@ impl Conflicts {
             let Ok(current) = current.content else {
                 return;
             };
-            let [now, then] = [&current, object.manifest.json()].map(|it| text(it, RESTARTED));
-            if !now.is_empty() && now != then {
-                self.restarted.push((object.manifest.name(), !then.is_empty()));
+            let current_restart = text(&current, RESTARTED);
+let earlier_restart = text(object.manifest.json(), RESTARTED);
+if !current_restart.is_empty() && current_restart != earlier_restart {
+    self.restarted.push((object.manifest.name(), !earlier_restart.is_empty()));
             }
             self.needs_merge |= !Manifest::can_replace(&current);
             if let Some(field) = object.manifest.immutable_difference(&current) {

@@ -17,6 +17,13 @@ pub struct Part {
     pub revision: i64,
 }
 
+/// The kinds of terminating objects for which [`before_termination`] goes back in the history.
+#[derive(Clone, Copy)]
+pub(super) enum Rewind {
+    AnyKind,
+    NamespacesAndDefinitions,
+}
+
 /// Moves each part back to the revision before its deletion began, if the reader's revision deleted
 /// a selected object or a named namespace or definition was being deleted. A part is not moved if
 /// the earlier revision is compacted.
@@ -25,8 +32,11 @@ pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<
     for Part { selected, revision } in &mut *parts {
         let range = &selected.range;
         let is_deleted = asked > 1 && deletes(reader, range, asked).await;
-        let start = if is_deleted { asked - 1 } else { asked };
-        *revision = before_termination(reader, range, start, is_deleted).await?;
+        *revision = if is_deleted {
+            before_termination(reader, range, asked - 1, Rewind::AnyKind).await?
+        } else {
+            before_termination(reader, range, asked, Rewind::NamespacesAndDefinitions).await?
+        };
     }
     // Move the other parts back too, because one kubectl command or namespace deletion removes its
     // objects over several revisions.
@@ -39,7 +49,7 @@ pub async fn go_before(reader: &mut ObjectReader, parts: &mut [Part]) -> Result<
                 let deletion = last_deletion(reader, range, asked).await?;
                 start = deletion.map_or(asked, |revision| revision - 1);
             }
-            *revision = before_termination(reader, range, start, true).await?;
+            *revision = before_termination(reader, range, start, Rewind::AnyKind).await?;
         }
     }
     reader.move_to(asked);
@@ -73,18 +83,21 @@ pub(super) async fn last_deletion(
 }
 
 /// The last revision up to `start` at which the object had no `deletionTimestamp`; later versions
-/// have different finalizers. Returns `start` if that revision cannot be read or, without
-/// `any_kind`, if the object is neither a namespace nor a CRD.
+/// have different finalizers. Returns `start` if that revision cannot be read, or if `rewind` does
+/// not include the object's kind.
 pub(super) async fn before_termination(
     reader: &mut ObjectReader,
     range: &ObjectRange,
     start: i64,
-    any_kind: bool,
+    rewind: Rewind,
 ) -> Result<i64> {
     if !range.is_single {
         return Ok(start);
     }
-    let is_late = |it: &StoredObject| is_losing_objects(it) || (any_kind && is_terminating(it));
+    let is_late = |object: &StoredObject| match rewind {
+        Rewind::AnyKind => is_terminating(object),
+        Rewind::NamespacesAndDefinitions => is_losing_objects(object),
+    };
     reader.move_to(start);
     let mut object = reader.get(&range.key).await?;
     while let Some(version) = object.filter(is_late) {
@@ -123,7 +136,10 @@ pub(super) async fn earlier_deletions(
         }
         deleted.remove(&change.key);
         let content = change.old.as_ref().and_then(|it| it.content.as_ref().ok());
-        let name = content.map_or_else(|| ObjectName::of_key(&change.key), ObjectName::of);
+        let name = match content {
+            Some(content) => ObjectName::of(content),
+            None => ObjectName::of_key(&change.key),
+        };
         if change.new.is_none() && name.kind != "event" && content.and_then(LeftOut::of).is_none() {
             let last_revision = change.old.map(|_| change.revision - 1);
             deleted.insert(change.key, EarlierDeletion { name, last_revision });

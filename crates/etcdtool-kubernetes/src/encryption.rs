@@ -31,12 +31,11 @@ impl KeyRing {
         reporter: &Reporter,
     ) -> Result<Self> {
         let on_host = tunnel.cloned().zip(config.and_then(path_on_host).map(str::to_owned));
-        Ok(Self {
-            given: config.filter(|_| on_host.is_none()).map(read).transpose()?,
-            on_host,
-            found: OnceLock::new(),
-            reporter: reporter.clone(),
-        })
+        let given = match config {
+            Some(file) if on_host.is_none() => Some(read(file)?),
+            _ => None,
+        };
+        Ok(Self { given, on_host, found: OnceLock::new(), reporter: reporter.clone() })
     }
 
     /// A key ring that has no keys and does not search for any.

@@ -47,7 +47,7 @@ pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
     });
     let script = format!(
         r#"may_exist() {{ d=$1; while [ -n "$d" ] && [ ! -e "$d" ]; do d=${{d%/*}}; done; [ "$d" = "$1" ] || [ ! -x "$d/" ]; }}; {} for f in $(grep -ls {PROGRAM} /proc/[0-9]*/cmdline); do printf 'process\t'; tr '\0\n' '\t ' <"$f"; echo; done; true"#,
-        String::from_iter(files)
+        files.collect::<String>()
     );
     let output = tunnel.run_on_host(&format!("sh -c {}", unix_word(&script))).await?;
     let output = String::from_utf8_lossy(&output);

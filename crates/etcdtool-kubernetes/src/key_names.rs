@@ -51,10 +51,14 @@ impl KeyNames {
         if !is_custom && !Resource::built_in().any(|it| it.is_named(&kind)) {
             return None;
         }
-        let name = Some(name).filter(|name| !name.is_empty());
-        let name = name.map_or_else(String::new, |name| format!("/{name}"));
-        let namespace = namespace.map_or_else(String::new, |namespace| format!(" -n {namespace}"));
-        Some(kind + &name + &namespace)
+        let mut arguments = kind;
+        if !name.is_empty() {
+            arguments += &format!("/{name}");
+        }
+        if let Some(namespace) = namespace {
+            arguments += &format!(" -n {namespace}");
+        }
+        Some(arguments)
     }
 
     /// The kind of the objects in a directory that has all objects of a kind.

@@ -27,7 +27,7 @@ impl KeyResource {
         let first = parts.next().unwrap_or_default();
         let second = parts.next();
         let is_group = first.contains('.') && !Resource::has_group(first);
-        let custom = second.filter(|_| is_group);
+        let custom = if is_group { second } else { None };
         let name = match (built_in, custom) {
             (Some(it), _) if it.group.is_empty() => it.plural.clone(),
             (Some(it), _) => format!("{}.{}", it.plural, it.group),

@@ -61,22 +61,26 @@ impl KubectlPlan {
         } else {
             Some(Verb::Create)
         };
-        let is_apply = matches!(verb, Some(Verb::Apply | Verb::Overwrite));
-        let refused = objects.iter().filter(|_| is_apply).filter_map(|object| {
-            Some(Refused {
-                duplicate: object.manifest.duplicate()?,
-                name: object.manifest.name(),
-                is_applied: is_applied(object),
-                exists: object.exists,
-            })
-        });
+        let mut refused = Vec::new();
+        if matches!(verb, Some(Verb::Apply | Verb::Overwrite)) {
+            for object in objects {
+                if let Some(duplicate) = object.manifest.duplicate() {
+                    refused.push(Refused {
+                        name: object.manifest.name(),
+                        duplicate,
+                        is_applied: is_applied(object),
+                        exists: object.exists,
+                    });
+                }
+            }
+        }
         let existing = objects.iter().filter(|object| object.exists);
         Self {
             verb,
             existing: existing.map(|object| object.manifest.name()).collect(),
             all_exist,
             new_definitions,
-            refused: refused.collect(),
+            refused,
         }
     }
 

@@ -35,14 +35,14 @@ impl Selection {
     pub fn parse(words: &[String]) -> Result<Self> {
         let with_slash = words.iter().filter(|word| word.contains('/')).count();
         let words = if with_slash == 0 {
-            let (kinds, names) =
-                words.split_first().map_or((None, words), |(kinds, names)| (Some(kinds), names));
-            let kinds = kinds.into_iter().flat_map(|kinds| kinds.split(','));
+            let Some((kinds, names)) = words.split_first() else {
+                return Ok(Self::default());
+            };
             let of_kind = |kind: &str| match names {
                 [] => vec![(kind.to_owned(), None)],
                 names => names.iter().map(|name| (kind.to_owned(), Some(name.clone()))).collect(),
             };
-            kinds.flat_map(of_kind).collect()
+            kinds.split(',').flat_map(of_kind).collect()
         } else if with_slash == words.len() {
             let split = |word: &String| {
                 let (kind, name) = word.split_once('/').unwrap_or_default();
@@ -131,7 +131,7 @@ impl Selection {
     }
 
     fn select(&self, resource: &Resource, name: Option<&str>) -> Selected {
-        let namespace = self.namespace.as_deref().filter(|_| resource.is_namespaced);
+        let namespace = if resource.is_namespaced { self.namespace.as_deref() } else { None };
         let has_key = name.is_some() && (namespace.is_some() || !resource.is_namespaced);
         let named = name.map(|name| {
             let place = namespace.map(|namespace| format!(" in the namespace {namespace}"));

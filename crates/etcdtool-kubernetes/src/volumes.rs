@@ -159,11 +159,12 @@ pub(super) async fn ending_volumes(
         Ok(())
     });
     read.await?;
-    let related: BTreeSet<_> = volumes.iter().flat_map(|it| it.1.clone()).collect();
-    let related = Vec::from_iter(related);
+    let related: BTreeSet<_> = volumes.iter().flat_map(|(_, related, _)| related.clone()).collect();
+    let related: Vec<_> = related.into_iter().collect();
     let mut found = BTreeMap::new();
-    let read =
-        cluster.each_of(&related, |_, object| drop(found.insert(object.key.clone(), object)));
+    let read = cluster.each_of(&related, |_, object| {
+        found.insert(object.key.clone(), object);
+    });
     read.await?;
     let ending = volumes.into_iter().map(|(volume, [namespace, claim], uid)| {
         let is_bound = |it: &&StoredObject| {

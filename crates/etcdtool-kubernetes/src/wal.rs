@@ -44,8 +44,9 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
     let mut times = Vec::new();
     log.each_write(&KeyRange::prefix(""), log.log().committed(), |write| {
         let is_lease = memchr::memmem::find(write.key, b"/leases/").is_some();
-        let time = write.value().filter(|_| is_lease).and_then(renew_time);
-        times.extend(time.map(|time| (write.index, time)));
+        if is_lease && let Some(time) = write.value().and_then(renew_time) {
+            times.push((write.index, time));
+        }
         Ok(())
     })?;
     // Clocks differ, so choose the cut that leaves the fewest times on the wrong side.
@@ -99,9 +100,12 @@ pub fn before_deletion(
     part: &Selected,
     end: u64,
 ) -> Result<u64> {
-    let Some(named) = part.named.as_ref().filter(|_| part.range.is_single) else {
-        let message = "without the name of an object, --wal needs --until-index or --at";
-        return Err(Error::usage(message).hint(find_entry_hint()));
+    let named = match &part.named {
+        Some(named) if part.range.is_single => named,
+        _ => {
+            let message = "without the name of an object, --wal needs --until-index or --at";
+            return Err(Error::usage(message).hint(find_entry_hint()));
+        }
     };
     let mut start = None;
     let mut is_ending = false;
@@ -189,7 +193,8 @@ impl LoggedObjects {
     pub fn with_contents(mut self, with_resources: bool) -> Self {
         const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefinitions/";
         for (range, index) in self.ranges.clone() {
-            let definition = range.key.strip_prefix(DEFINITIONS).filter(|_| with_resources);
+            let definition =
+                if with_resources { range.key.strip_prefix(DEFINITIONS) } else { None };
             let contents = match (range.key.strip_prefix("/namespaces/"), definition) {
                 (Some(""), _) | (_, Some("")) => Some(ObjectRange::all()),
                 (Some(namespace), _) => Some(ObjectRange::namespace(namespace)),
@@ -197,7 +202,9 @@ impl LoggedObjects {
                     ObjectRange { key: format!("/{group}/{plural}/"), ..ObjectRange::default() }
                 }),
             };
-            self.ranges.extend(contents.map(|it| (it, index)));
+            if let Some(contents) = contents {
+                self.ranges.push((contents, index));
+            }
         }
         self
     }
@@ -219,10 +226,12 @@ impl LoggedObjects {
                 let old = write.before.get(key);
                 if matches!(write.change, Change::Put { .. }) {
                     deleted.remove(*key);
-                } else if let Some(old) = old.first().filter(|old| old.exists) {
-                    let name = self.name_of(key, old.value.as_deref());
-                    let name = name.filter(|it| old.value.is_some() || !is_usually_derived(it));
-                    deleted.extend(name.map(|name| (key.to_vec(), (write.index, name))));
+                } else if let Some(old) = old.first()
+                    && old.exists
+                    && let Some(name) = self.name_of(key, old.value.as_deref())
+                    && (old.value.is_some() || !is_usually_derived(&name))
+                {
+                    deleted.insert(key.to_vec(), (write.index, name));
                 }
             }
             Ok(())

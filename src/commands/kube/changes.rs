@@ -48,8 +48,8 @@ impl ChangedField {
 }
 
 fn differing_lines(old: &str, new: &str) -> (String, String) {
-    let (mut old, mut new): (Vec<_>, Vec<_>) =
-        (old.split('\n').collect(), new.split('\n').collect());
+    let mut old: Vec<_> = old.split('\n').collect();
+    let mut new: Vec<_> = new.split('\n').collect();
     let is_equal = |(old, new): &(&&str, &&str)| old == new;
     let ends = old.iter().rev().zip(new.iter().rev()).take_while(is_equal).count();
     // Keep at least one line, so that a removed line is not shown as an empty string.

@@ -73,9 +73,7 @@ impl KubeDiffArgs {
             let own = of_context(name, cx)?;
             let keys = connect(own.connection.clone(), cx).await?;
             let reader = self.reader.open_context(keys.clone(), &own, cx).await?;
-            let prefix = Vec::new();
-            let revision = 0;
-            (DiffSource { keys, prefix, revision }, reader)
+            (DiffSource { keys, prefix: Vec::new(), revision: 0 }, reader)
         } else {
             let keys = source.open(Vec::new(), cx).await?;
             let has_context = cx
@@ -140,17 +138,17 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let mut show = printer.stream::<KubeDiffOutput>()?;
-    let ((old, old_reader), (new, new_reader)) = (
-        Box::pin(args.open(&args.old, &args.new_source(), cx)).await?,
-        Box::pin(args.open(&args.new_source(), &args.old, cx)).await?,
-    );
-    let excluded = ["events", "leases", "masterleases"]
-        .iter()
-        .filter(|_| !args.all)
-        .map(|name| format!("{}/{name}/", new_reader.prefix()).into_bytes());
+    let (old, old_reader) = Box::pin(args.open(&args.old, &args.new_source(), cx)).await?;
+    let (new, new_reader) = Box::pin(args.open(&args.new_source(), &args.old, cx)).await?;
+    let mut excluded = Vec::new();
+    if !args.all {
+        for name in ["events", "leases", "masterleases"] {
+            excluded.push(format!("{}/{name}/", new_reader.prefix()).into_bytes());
+        }
+    }
     let options = DiffOptions {
         are_members: false,
-        excluded: excluded.collect::<Arc<_>>(),
+        excluded: Arc::from(excluded),
         timeout: cx.command_timeout(),
     };
     let range = args.namespace.as_deref().map(ObjectRange::namespace);
@@ -166,9 +164,11 @@ pub(super) async fn run(
         let KeyDifference { old, new } = difference;
         let old = old.map(|kv| old_reader.object(&(&kv).into()));
         let new = new.map(|kv| new_reader.object(&(&kv).into()));
-        let both = old.as_ref().zip(new.as_ref());
-        undecoded +=
-            u64::from(both.is_some_and(|(old, new)| old.content.is_err() || new.content.is_err()));
+        if let (Some(old), Some(new)) = (&old, &new)
+            && (old.content.is_err() || new.content.is_err())
+        {
+            undecoded += 1;
+        }
         if let Some(output) = args.difference(old, new) {
             differ += 1;
             show.add(&output)?;

@@ -124,7 +124,7 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
 fn release(object: &Value) -> Option<String> {
     let annotation = object.pointer("/metadata/annotations/meta.helm.sh~1release-name");
     let is_history = object.get("type").is_some_and(|it| it == "helm.sh/release.v1");
-    let label = object.pointer("/metadata/labels/name").filter(|_| is_history);
+    let label = if is_history { object.pointer("/metadata/labels/name") } else { None };
     annotation.or(label)?.as_str().map(str::to_owned)
 }
 

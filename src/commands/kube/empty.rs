@@ -13,7 +13,7 @@ fn namespace_hint(selected: &[Selected]) -> Option<&'static str> {
 }
 
 pub(super) fn report(selected: &[Selected], cx: &Context) {
-    let hint = namespace_hint(selected).map_or_else(String::new, |hint| format!("; {hint}"));
+    let hint = namespace_hint(selected).map(|hint| format!("; {hint}")).unwrap_or_default();
     cx.reporter().status(&format!("no such objects{hint}"));
 }
 

@@ -97,7 +97,11 @@ pub(super) async fn run(
         });
         let objects = objects.await?;
         found += objects;
-        missing.extend(part.named.as_ref().filter(|_| objects == 0));
+        if objects == 0
+            && let Some(named) = &part.named
+        {
+            missing.push(named);
+        }
     }
     show.end()?;
     problems.end()?;

@@ -54,8 +54,9 @@ impl List for KubeGetOutput {
     fn plain(&self, item: KubeObject<'_>, out: &mut Text<'_>) -> io::Result<()> {
         let name = item.name.to_string();
         write!(out, "{}", shell_word(&name))?;
-        let namespace = item.name.namespace.as_ref();
-        if let Some(namespace) = namespace.filter(|_| !self.names_only) {
+        if !self.names_only
+            && let Some(namespace) = &item.name.namespace
+        {
             write!(out, " -n {}", shell_word(namespace))?;
         }
         writeln!(out)

@@ -141,19 +141,26 @@ impl ReaderOptions {
         let is_variable = |it: &Explained| {
             it.setting == "etcd-prefix" && matches!(it.origin, Origin::Variable(_))
         };
-        let of_variable =
-            current.etcd_prefix.as_ref().filter(|_| current.explained.iter().any(is_variable));
+        let of_variable = if current.explained.iter().any(is_variable) {
+            current.etcd_prefix.as_ref()
+        } else {
+            None
+        };
         let prefix = self.prefix.etcd_prefix.as_ref().or(own.etcd_prefix.as_ref()).or(of_variable);
         let has_own_keys = self.encryption_config.is_none() && own.encryption_config.is_some();
-        let key_ring = match has_own_keys.then(|| self.key_ring(own, cx)) {
-            Some(Ok(key_ring)) => key_ring,
-            // Only warn, because equal values can be compared without decrypting them.
-            Some(Err(error)) => {
-                cx.reporter()
-                    .warn(&format!("the encryption keys of the context cannot be used: {error}"));
-                self.key_ring(current, cx)?
+        let key_ring = if has_own_keys {
+            match self.key_ring(own, cx) {
+                Ok(key_ring) => key_ring,
+                // Only warn, because equal values can be compared without decrypting them.
+                Err(error) => {
+                    let warning =
+                        format!("the encryption keys of the context cannot be used: {error}");
+                    cx.reporter().warn(&warning);
+                    self.key_ring(current, cx)?
+                }
             }
-            None => self.key_ring(current, cx)?,
+        } else {
+            self.key_ring(current, cx)?
         };
         let prefix = prefix.map(String::as_str);
         let reader =

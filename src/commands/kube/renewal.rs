@@ -116,8 +116,11 @@ async fn read(
     while let Some(chunk) = scan.next().await? {
         for pair in chunk.pairs() {
             let pair = pair?;
-            let key = pair.key.strip_prefix(prefix.as_bytes());
-            leases.extend(key.and_then(Holder::of).map(|it| (it, pair.mod_revision)));
+            if let Some(key) = pair.key.strip_prefix(prefix.as_bytes())
+                && let Some(holder) = Holder::of(key)
+            {
+                leases.insert(holder, pair.mod_revision);
+            }
         }
     }
     Ok((scan.header().revision, leases))

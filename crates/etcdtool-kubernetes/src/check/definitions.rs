@@ -79,17 +79,22 @@ pub(super) fn stored_version_notes(
     facts: &Facts,
     with_old_objects: &BTreeSet<String>,
 ) -> Vec<String> {
-    let notes = facts.definitions.iter().filter_map(|(name, definition)| {
-        let is_done = !with_old_objects.contains(name);
-        let definition = definition.as_ref().filter(|it| is_done && !it.old_stored.is_empty())?;
+    let mut notes = BTreeSet::new();
+    for (name, definition) in &facts.definitions {
+        let Some(definition) = definition else {
+            continue;
+        };
+        if with_old_objects.contains(name) || definition.old_stored.is_empty() {
+            continue;
+        }
         let object = word(&format!("crd/{name}"));
-let old = shown(&definition.old_stored.join(", "));
+        let old = shown(&definition.old_stored.join(", "));
         let patch = word(&json!({"status": {"storedVersions": [definition.storage]}}).to_string());
-        Some(format!(
-            "{object}: no object is stored as {old}; before you remove that version: kubectl patch {object} --subresource status --type merge -p {patch}"
-        ))
-    });
-    Vec::from_iter(BTreeSet::from_iter(notes))
+        notes.insert(format!(
+        "{object}: no object is stored as {old}; before you remove that version: kubectl patch {object} --subresource status --type merge -p {patch}"
+    ));
+    }
+    notes.into_iter().collect()
 }
 
 /// Reports a built-in object in an unserved alpha version as unchecked. Kubernetes still decodes

@@ -114,7 +114,9 @@ impl Facts {
             .into_iter()
             .filter_map(|hash| Some(&**self.volumes.get(&hash)?))
             .collect();
-        volumes.extend((item.plural() == "persistentvolumes").then_some(name));
+        if item.plural() == "persistentvolumes" {
+            volumes.insert(name);
+        }
         volumes.retain(|it| self.has(Fact::Destructive(it)));
         volumes
     }
@@ -331,15 +333,17 @@ fn definition(definition: &Value) -> Definition {
     let versions = list(definition, "/spec/versions").iter();
     let name = |version: &Value| text(version, "/name").to_owned();
     let is_storage = |version: &&Value| version.get("storage") == Some(&true.into());
-    // Old definitions have only `version`.
-    let only = || text(definition, "/spec/version").to_owned();
     let kind = text(definition, "/spec/names/kind");
     let is_consistent = |it: &Resource| {
         text(definition, "/metadata/name") == format!("{}.{}", it.plural, it.group)
             && text(definition, "/status/acceptedNames/kind") == kind
             && ["Cluster", "Namespaced"].contains(&text(definition, "/spec/scope"))
     };
-    let storage = versions.clone().find(is_storage).map_or_else(only, name);
+    let storage = match versions.clone().find(is_storage) {
+        Some(version) => name(version),
+        // Old definitions have only `version`.
+        None => text(definition, "/spec/version").to_owned(),
+    };
     let stored =
         list(definition, "/status/storedVersions").iter().map(|it| text(it, "").to_owned());
     Definition {

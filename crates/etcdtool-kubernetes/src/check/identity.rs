@@ -20,7 +20,9 @@ pub(super) fn damage(item: &Item<'_>, facts: &Facts) -> Option<DecodeError> {
         Err(_) => return None,
     };
     let resource = facts.resource_of(item)?;
-    if let Some(definition) = facts.definition_of(item).filter(|_| item.resource.is_custom) {
+    if item.resource.is_custom
+        && let Some(definition) = facts.definition_of(item)
+    {
         let (_, version) = item.api_version().split_once('/').unwrap_or_default();
         if text(json, "/kind") != definition.kind || !is_label(version) {
             return Some(OTHER_KIND);

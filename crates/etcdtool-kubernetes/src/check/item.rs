@@ -81,18 +81,21 @@ pub(super) async fn each_item(
     let handle = |key: &str, pair: &Pair<'_>| {
         let resource = KeyResource::of(key);
         let mut object = decode(reader, pair, &resource);
-        if let Ok(Err(error)) = object.content.as_ref().map(|it| check_type(it, &resource)) {
+        if let Ok(json) = &object.content
+            && let Err(error) = check_type(json, &resource)
+        {
             object.content = Err(error);
             object.name = ObjectName::of_key(key);
         }
         let refusal = config.and_then(|it| it.refusal(&resource.name, pair.key, pair.value));
+        // For an unknown resource, the matching configuration entry is a guess, so report a refusal
+        // only if decoding failed too.
+        let is_refusal_certain = resource.is_known() || object.content.is_err();
         handle(&Item {
             key,
             name: object.name,
             envelope: config.map_or(Envelope::of(pair.value), |it| it.envelope(pair.value)),
-            // For an unknown resource, the matching configuration entry is a guess, so report a
-            // refusal only if decoding failed too.
-            refusal: refusal.filter(|_| resource.is_known() || object.content.is_err()),
+            refusal: if is_refusal_certain { refusal } else { None },
             content: object.content,
             key_size: pair.key.len(),
             value_size: pair.value.len(),
@@ -131,5 +134,5 @@ fn check_type(json: &Value, resource: &KeyResource) -> std::result::Result<(), D
     if json.get("metadata").is_some_and(|it| !it.is_object()) {
         return Err(DecodeError::Damaged("its metadata is invalid"));
     }
-    resource.built_in.map_or(Ok(()), |_| validate(json))
+    if resource.built_in.is_some() { validate(json) } else { Ok(()) }
 }

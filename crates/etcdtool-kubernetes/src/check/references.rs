@@ -75,8 +75,10 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
             for webhook in list(json, "/webhooks") {
                 let can_block = text(webhook, "/failurePolicy") == "Fail"
                     && !list(webhook, "/rules").is_empty();
-                let Some(cause) = cause(webhook, "/clientConfig/service").filter(|_| can_block)
-                else {
+                if !can_block {
+                    continue;
+                }
+                let Some(cause) = cause(webhook, "/clientConfig/service") else {
                     continue;
                 };
                 let name = text(webhook, "/name");

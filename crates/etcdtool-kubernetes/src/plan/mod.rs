@@ -73,7 +73,7 @@ impl KubeRestorePlan {
         if !is_named && objects.contains_key(&object.key) {
             return;
         }
-        if let Some(reason) = LeftOut::of(&content).filter(|_| !is_named) {
+        if !is_named && let Some(reason) = LeftOut::of(&content) {
             self.left_out.insert(object.key, (object.name, reason));
             return;
         }
@@ -99,12 +99,13 @@ impl KubeRestorePlan {
         for (key, (name, reason)) in &self.left_out {
             let mut owner = reason.controller(name.namespace.as_deref());
             for _ in 0..MAX_OWNERS {
-                // Ignore cluster-scoped owners, because a node registers itself.
-                let missing = owner
-                    .filter(|(resource, key)| resource.is_namespaced && !objects.contains_key(key));
-                let Some((resource, owner_key)) = missing else {
+                let Some((resource, owner_key)) = owner else {
                     break;
                 };
+                // Ignore cluster-scoped owners, because a node registers itself.
+                if !resource.is_namespaced || objects.contains_key(&owner_key) {
+                    break;
+                }
                 match owners.left_out.get(&owner_key) {
                     Some(reason) => owner = reason.controller(name.namespace.as_deref()),
                     None if owners.read_kinds.contains(&*resource.plural) => {
@@ -124,14 +125,15 @@ impl KubeRestorePlan {
     pub fn complete(&mut self, conflicts: &Conflicts) {
         for name in &conflicts.missing_volumes {
             let key = format!("/persistentvolumes/{name}");
-            let restored = self.objects.iter().find(|it| it.key == key);
-            let volume = restored.map(|it| it.manifest.json()).or(self.volumes.get(name));
+            let volume = match self.objects.iter().find(|object| object.key == key) {
+                Some(restored) => Some(restored.manifest.json()),
+                None => self.volumes.get(name),
+            };
             self.warnings.push(fate_of_disk(name, volume));
         }
         for object in &mut self.objects {
             let key = object.definition().unwrap_or_default();
-            let definition = conflicts.definitions.get(&key);
-            let definition = definition.or_else(|| self.definitions.get(&key));
+            let definition = conflicts.definitions.get(&key).or_else(|| self.definitions.get(&key));
             let Some(problem) = object.manifest.adapt(definition) else {
                 continue;
             };
@@ -188,8 +190,10 @@ fn contents(object: &StoredObject, with_resources: bool) -> Option<ObjectRange> 
     if object.name.kind == "namespace" {
         return Some(ObjectRange::namespace(&object.name.name));
     }
-    let content = object.content.as_ref().ok();
-    let definition = content.filter(|_| with_resources && is_definition(&object.name))?;
+    if !with_resources || !is_definition(&object.name) {
+        return None;
+    }
+    let definition = object.content.as_ref().ok()?;
     Resource::of_definition(definition).map(|resource| ObjectRange::of(&resource))
 }
 

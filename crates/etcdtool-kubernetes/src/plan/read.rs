@@ -34,9 +34,10 @@ impl KubeRestorePlan {
         let mut moved = Vec::new();
         parts.reverse();
         while let Some(part) = parts.pop() {
-            let (Selected { range, named }, revision) = (&part.selected, part.revision);
+            let Selected { range, named } = &part.selected;
+            let revision = part.revision;
             earlier.move_to(revision);
-            let found = earlier.each(range, |object| {
+            let read = earlier.each(range, |object| {
                 inspect(&object);
                 if is_losing_objects(&object) && !later.contains(&object.name) {
                     let name = arguments(&object.name);
@@ -48,14 +49,16 @@ impl KubeRestorePlan {
                     let names = namespaces.entry(revision).or_default();
                     names.push(object.name.name.clone());
                 }
-                parts.extend(contents(&object, with_resources).map(|range| Part {
-                    selected: Selected { range, named: None },
-                    revision,
-                }));
+                if let Some(range) = contents(&object, with_resources) {
+    parts.push(Part { selected: Selected { range, named: None }, revision });
+}
                 plan.select(object, named.is_some(), &mut objects);
                 Ok(())
             });
-            if let (0, Some(named)) = (found.await?, named) {
+            let found = read.await?;
+            if found == 0
+                && let Some(named) = named
+            {
                 let message = match revision {
                     0 => format!("the snapshot has no {named}"),
                     revision => format!("revision {revision} has no {named}"),
@@ -119,8 +122,11 @@ impl KubeRestorePlan {
         while let Err(resource) = self.follow_owners(objects, &owners) {
             let range = ObjectRange::of(resource);
             let read = earlier.each(&range, |object| {
-                let reason = object.content.as_ref().ok().and_then(LeftOut::of);
-                owners.left_out.extend(reason.map(|reason| (object.key, reason)));
+                if let Ok(content) = &object.content
+                    && let Some(reason) = LeftOut::of(content)
+                {
+                    owners.left_out.insert(object.key, reason);
+                }
                 Ok(())
             });
             read.await?;
@@ -150,8 +156,9 @@ impl KubeRestorePlan {
         let mut used = UsedClaims::default();
         for Planned { key, manifest, .. } in &self.objects {
             used.add(manifest);
-            let volume = manifest.volume().map(|name| (key.clone(), name.to_owned()));
-            self.earlier_volumes.extend(volume);
+            if let Some(volume) = manifest.volume() {
+                self.earlier_volumes.insert(key.clone(), volume.to_owned());
+            }
         }
         if used.is_empty() {
             return Ok(());
@@ -174,7 +181,9 @@ impl KubeRestorePlan {
         }
         let range = ObjectRange::of_kind("persistentvolumes");
         let read = earlier.each(&range, |volume| {
-            if let (true, Ok(json)) = (used.contains(volume.name.name.as_str()), volume.content) {
+            if used.contains(volume.name.name.as_str())
+                && let Ok(json) = volume.content
+            {
                 self.volumes.insert(volume.name.name, json);
             }
             Ok(())

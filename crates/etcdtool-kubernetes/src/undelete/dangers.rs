@@ -19,17 +19,21 @@ impl Facts {
     /// Why a deletion can destroy this volume's data, if it can. This is the only rule for disks.
     pub(super) fn danger(&self, volume: &Object) -> Option<String> {
         volume.destructive_policy.as_ref()?;
-        let of_claim = volume.partner.as_ref().and_then(|claim| {
-            let state = match (self.find(claim), self.0.contains_key(&claim.key)) {
-                (Some(found), _) if found.is_deleting => "is being deleted",
-                (Some(_), _) if self.is_ending(&claim.key) => "is about to be deleted",
-                (None, true) if self.is_released(volume) => "was replaced by a new one",
-                (None, false) if self.is_released(volume) => "is gone",
-                _ => return None,
+        if let Some(claim) = &volume.partner {
+            let is_name_in_use = self.0.contains_key(&claim.key);
+            let state = match self.find(claim) {
+                Some(found) if found.is_deleting => Some("is being deleted"),
+                Some(_) if self.is_ending(&claim.key) => Some("is about to be deleted"),
+                Some(_) => None,
+                None if !self.is_released(volume) => None,
+                None if is_name_in_use => Some("was replaced by a new one"),
+                None => Some("is gone"),
             };
-            Some(format!("{} {state}", arguments(&self.name(&claim.key))))
-        });
-        of_claim.or_else(|| volume.is_deleting.then(|| "the volume is being deleted".to_owned()))
+            if let Some(state) = state {
+                return Some(format!("{} {state}", arguments(&self.name(&claim.key))));
+            }
+        }
+        volume.is_deleting.then(|| "the volume is being deleted".to_owned())
     }
 
     pub(super) fn is_disk_in_danger(&self, volume: &Object) -> bool {
@@ -38,38 +42,57 @@ impl Facts {
 
     /// A warning for each volume that is in danger or cannot be judged, by its key.
     pub fn disk_warnings(&self) -> BTreeMap<&str, String> {
-        let volumes = self.0.iter().filter(|(key, _)| is_volume(key));
-        let warnings = volumes.filter_map(|(key, volume)| {
-            let name = self.name(key);
-            let object = arguments(&name);
-let retain = policy_command(&name.name, "Retain");
-            let warning = match self.danger(volume) {
-                Some(reason) => format!("the disk of {object} is in danger: {reason}; to keep the disk: {retain}"),
-                None => {
-                    let (unread, value) = [key].into_iter().chain(volume.partner.iter().map(|claim| &claim.key)).filter_map(|key| self.0.get_key_value(key)).find(|(_, value)| value.name.is_none())?;
-                    let is_safe = volume.name.is_some() && volume.destructive_policy.is_none();
-                    let unread = arguments(&self.name(unread));
-let problem = value.problem.as_ref().filter(|_| !is_safe)?;
-                    format!("it is unknown whether the disk of {object} is in danger, because {unread} cannot be read: {problem}")
-                }
-            };
-            Some((key.as_str(), warning))
-        });
-        warnings.collect()
+        self.0
+            .iter()
+            .filter(|(key, _)| is_volume(key))
+            .filter_map(|(key, volume)| Some((key.as_str(), self.disk_warning(key, volume)?)))
+            .collect()
+    }
+
+    fn disk_warning(&self, key: &str, volume: &Object) -> Option<String> {
+        let name = self.name(key);
+        let object = arguments(&name);
+        if let Some(reason) = self.danger(volume) {
+            let retain = policy_command(&name.name, "Retain");
+            return Some(format!(
+                "the disk of {object} is in danger: {reason}; to keep the disk: {retain}"
+            ));
+        }
+        let unread_key = if volume.name.is_none() {
+            key
+        } else if volume.destructive_policy.is_some() {
+            &volume.partner.as_ref()?.key
+        } else {
+            // The policy keeps the disk, so an unreadable claim does not matter.
+            return None;
+        };
+        let unread = self.0.get(unread_key).filter(|object| object.name.is_none())?;
+        let problem = unread.problem.as_ref()?;
+        let unread_name = arguments(&self.name(unread_key));
+        Some(format!(
+            "it is unknown whether the disk of {object} is in danger, because {unread_name} cannot be read: {problem}"
+        ))
     }
 
     /// The stopping pods of a namespace that nothing recreates, by key, each with the key of its
     /// Job if it has one.
     pub(super) fn lost_pods(&self, namespace: &str) -> BTreeMap<&str, Option<&str>> {
-        let pods = self.contents(namespace);
-        let pods = pods.filter(|(key, pod)| key.starts_with("/pods/") && pod.is_deleting);
-        let lost = pods.filter_map(|(key, pod)| {
-            let job =
-                pod.owners.iter().find(|owner| self.find(owner).is_some_and(|it| it.has_no_retry));
-            let is_lost = job.is_some() || pod.owners.is_empty() && !pod.is_derived;
-            is_lost.then(|| (key.as_str(), job.map(|job| job.key.as_str())))
-        });
-        lost.collect()
+        let mut lost = BTreeMap::new();
+        for (key, pod) in self.contents(namespace) {
+            if !key.starts_with("/pods/") || !pod.is_deleting {
+                continue;
+            }
+            let job_without_retry = pod
+                .owners
+                .iter()
+                .find(|owner| self.find(owner).is_some_and(|job| job.has_no_retry));
+            if let Some(job) = job_without_retry {
+                lost.insert(key.as_str(), Some(job.key.as_str()));
+            } else if pod.owners.is_empty() && !pod.is_derived {
+                lost.insert(key.as_str(), None);
+            }
+        }
+        lost
     }
 
     /// A warning for each workload in the namespace that is missing pods, by its key. A ReplicaSet
@@ -82,23 +105,28 @@ let problem = value.problem.as_ref().filter(|_| !is_safe)?;
                 *running.entry(&owner.key).or_default() += 1;
             }
         }
-        let warnings = self.contents(namespace).filter_map(|(key, workload)| {
+        let mut warnings = BTreeMap::new();
+        for (key, workload) in self.contents(namespace) {
+            let Some(wanted) = workload.wanted_pods else {
+                continue;
+            };
             let pods = running.get(key.as_str()).copied().unwrap_or_default();
-            let wanted =
-                workload.wanted_pods.filter(|wanted| pods < *wanted && !self.is_ending(key))?;
+            if pods >= wanted || self.is_ending(key) {
+                continue;
+            }
             let object = arguments(&self.name(key));
             let remedy = if workload.can_restart {
                 format!("to bring them back: kubectl rollout restart {object}")
             } else if workload.owners.iter().any(|owner| owner.key.starts_with("/deployments/")) {
-                return None;
+                continue;
             } else {
                 "a restart of kube-controller-manager brings them back".to_owned()
             };
             let warning = format!(
                 "{object} has {pods} of {wanted} pods, and may not replace the lost ones; {remedy}"
             );
-            Some((key.as_str(), warning))
-        });
-        warnings.collect()
+            warnings.insert(key.as_str(), warning);
+        }
+        warnings
     }
 }

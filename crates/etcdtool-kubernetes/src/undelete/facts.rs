@@ -116,7 +116,7 @@ pub(super) fn is_volume(key: &str) -> bool {
 /// Whether the user named this claim or its namespace.
 pub(super) fn is_named_claim(claim: &str, named: &[String]) -> bool {
     let namespace = claim.split('/').nth(2);
-    let is_named = |it: &String| it == claim || it.strip_prefix("/namespaces/") == namespace;
+    let is_named = |key: &String| key == claim || key.strip_prefix("/namespaces/") == namespace;
     is_claim(claim) && named.iter().any(is_named)
 }
 
@@ -124,11 +124,22 @@ pub(super) fn is_named_claim(claim: &str, named: &[String]) -> bool {
 /// exist.
 pub(super) fn parents_of(key: &str) -> Vec<String> {
     let resource = KeyResource::of(key);
-    let namespace = ObjectName::of_key(key).namespace;
-    let namespace = namespace.map(|name| format!("/namespaces/{name}"));
-    let definition = format!("{DEFINITIONS}{}", resource.name);
-    let definition = resource.is_custom.then_some(definition);
-    namespace.into_iter().chain(definition).collect()
+    let mut parents = Vec::new();
+    if let Some(namespace) = ObjectName::of_key(key).namespace {
+        parents.push(format!("/namespaces/{namespace}"));
+    }
+    if resource.is_custom {
+        parents.push(format!("{DEFINITIONS}{}", resource.name));
+    }
+    parents
+}
+
+/// Splits a key of the form `/RESOURCE/NAMESPACE/STEM-ORDINAL` into these four parts.
+fn split_ordinal_key(key: &str) -> Option<(&str, &str, &str, i64)> {
+    let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
+    let (namespace, name) = rest.split_once('/')?;
+    let (stem, ordinal) = name.rsplit_once('-')?;
+    Some((resource, namespace, stem, ordinal.parse().ok()?))
 }
 
 impl Facts {
@@ -140,8 +151,9 @@ impl Facts {
     /// The object that a reference points to. An undecodable object matches any UID.
     pub(super) fn find(&self, reference: &Reference) -> Option<&Object> {
         let Reference { key, uid } = reference;
-        let is_same = |it: &&Object| uid.is_empty() || it.name.is_none() || it.uid == *uid;
-        self.0.get(key).filter(is_same)
+        let object = self.0.get(key)?;
+        let is_same = uid.is_empty() || object.name.is_none() || object.uid == *uid;
+        is_same.then_some(object)
     }
 
     pub(super) fn is_gone(&self, owner: &Reference) -> bool {
@@ -165,17 +177,12 @@ impl Facts {
     /// The StatefulSets whose naming scheme matches this pod or claim, each with the ordinal from
     /// the name.
     fn positions_in_sets<'a>(&'a self, key: &str) -> impl Iterator<Item = SetPosition<'a>> {
-        let parts = || {
-            let (resource, rest) = key.strip_prefix('/')?.split_once('/')?;
-            let (namespace, name) = rest.split_once('/')?;
-            let (stem, ordinal) = name.rsplit_once('-')?;
-            Some((resource, namespace, stem, ordinal.parse().ok()?))
-        };
-        parts().into_iter().flat_map(move |(resource, namespace, stem, ordinal)| {
+        split_ordinal_key(key).into_iter().flat_map(move |(resource, namespace, stem, ordinal)| {
             let start = format!("/statefulsets/{namespace}/");
-            let sets = self.0.range(start.clone()..);
-            let sets =
-                sets.map_while(move |(key, set)| Some((key, key.strip_prefix(&start)?, set)));
+            let sets = self
+                .0
+                .range(start.clone()..)
+                .map_while(move |(set, object)| Some((set, set.strip_prefix(&start)?, object)));
             sets.filter_map(move |(set, name, object)| {
                 let scale = object.scale.as_ref()?;
                 let is_template = |template: &String| stem == format!("{template}-{name}");
@@ -197,8 +204,9 @@ impl Facts {
     /// If a scale-down removes this pod or claim, returns the keys of the StatefulSet and of the
     /// surplus pod. That pod may already be gone.
     pub(super) fn surplus_pod(&self, key: &str) -> Option<(&str, String)> {
-        let is_deleted =
-            |it: &SetPosition<'_>| !it.is_wanted && (it.scale.deletes_claims || !is_claim(key));
+        let is_deleted = |position: &SetPosition<'_>| {
+            !position.is_wanted && (position.scale.deletes_claims || !is_claim(key))
+        };
         let position = self.positions_in_sets(key).find(is_deleted)?;
         Some((position.set, position.pod))
     }
@@ -210,46 +218,46 @@ impl Facts {
 
     /// The StatefulSet that creates this claim if it is missing.
     pub(super) fn set_that_needs(&self, claim: &str) -> Option<SetPosition<'_>> {
-        let mut positions = self.positions_in_sets(claim);
-        positions.find(|it| it.is_wanted && !self.is_ending(it.set))
+        self.positions_in_sets(claim)
+            .find(|position| position.is_wanted && !self.is_ending(position.set))
     }
 
     /// The key of the StatefulSet that is about to delete this pod or claim. A StatefulSet stops
     /// its pods one by one, and keeps the claim of a pod that is gone already.
     pub(super) fn scaled_down_by(&self, key: &str) -> Option<&str> {
         let (set, pod) = self.surplus_pod(key)?;
-        self.0
-            .get(&pod)?
-            .owners
-            .iter()
-            .any(|owner| owner.key == set && !self.is_gone(owner))
-            .then_some(set)
+        let owners = &self.0.get(&pod)?.owners;
+        let is_pod_of_set = owners.iter().any(|owner| owner.key == set && !self.is_gone(owner));
+        is_pod_of_set.then_some(set)
     }
 
     /// Why a controller will delete this object even if it has no `deletionTimestamp` itself, and
     /// how to prevent that.
     pub(super) fn blocker(&self, key: &str, cancelled: &Cancelled<'_>) -> Option<String> {
-        let other = self.deleted_with(key, cancelled, MAX_OWNERS)?;
-        let object = arguments(&self.name(key));
-        let name = arguments(&self.name(other));
-        if self.0.get(key)?.parents.iter().any(|it| it == other) {
+        let cause = self.deleted_with(key, cancelled, MAX_OWNERS)?;
+        let object = self.0.get(key)?;
+        let name = arguments(&self.name(cause));
+        if object.parents.iter().any(|parent| parent == cause) {
             return Some(format!("it is deleted with {name}: name that, too"));
         }
-        if self.scaled_down_by(key) == Some(other) {
+        if self.scaled_down_by(key) == Some(cause) {
             let remedy = if is_claim(key) { KEEP_CLAIMS } else { "scale that up again" };
             return Some(format!("it is deleted by the scale-down of {name}: {remedy}"));
         }
-        let volume = self.partner(key).filter(|it| is_volume(it));
-        let retain = volume.map(|it| policy_command(&self.name(it).name, "Retain") + " && ");
+        let retain = match self.partner(key) {
+            Some(partner) if is_volume(partner) => {
+                policy_command(&self.name(partner).name, "Retain") + " && "
+            }
+            _ => String::new(),
+        };
         let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
-        let disown = format!("{}kubectl patch {object} {patch}", retain.unwrap_or_default());
-        let mut owners = self.0.get(key)?.owners.iter();
-        if owners.all(|it| self.is_gone(it)) {
+        let disown = format!("{retain}kubectl patch {} {patch}", arguments(&self.name(key)));
+        if object.owners.iter().all(|owner| self.is_gone(owner)) {
             return Some(format!(
                 "its owner {name} is gone, so it will be deleted: run `{disown}`"
             ));
         }
-        let remedy = if other.starts_with("/pods/") {
+        let remedy = if cause.starts_with("/pods/") {
             // Removing the reference is safe here, because only a scale-down adds it again. It is
             // also necessary, because nothing else removes it while the pod stops, even after a
             // scale-up or a change of the retention policy.
@@ -265,13 +273,19 @@ impl Facts {
     /// The references to the owners of an object, to their owners, and so on. A chain ends at an
     /// owner that is gone.
     pub(super) fn ancestors(&self, key: &str) -> Vec<&Reference> {
-        let mut waiting: Vec<_> = self.0.get(key).into_iter().flat_map(|it| &it.owners).collect();
+        let Some(object) = self.0.get(key) else {
+            return Vec::new();
+        };
+        let mut waiting: Vec<_> = object.owners.iter().collect();
         let mut found = Vec::new();
         while let Some(owner) = waiting.pop() {
-            if !found.contains(&owner) {
-                waiting.extend(self.find(owner).into_iter().flat_map(|it| &it.owners));
-                found.push(owner);
+            if found.contains(&owner) {
+                continue;
             }
+            if let Some(existing) = self.find(owner) {
+                waiting.extend(&existing.owners);
+            }
+            found.push(owner);
         }
         found
     }
@@ -279,15 +293,17 @@ impl Facts {
     /// Why it is unknown whether the object will survive. Reading it again cannot settle that,
     /// because the garbage collector can act much later.
     pub(super) fn doubt(&self, key: &str) -> Option<String> {
-        let objects = self
+        let owners_and_object = self
             .ancestors(key)
             .into_iter()
-            .map(|it| it.key.as_str())
+            .map(|owner| owner.key.as_str())
             .chain([key])
-            .filter_map(|it| self.0.get_key_value(it));
-        let unread = objects
+            .filter_map(|key| self.0.get_key_value(key));
+        let is_unread =
+            |key: &&String| self.0.get(*key).is_some_and(|object| object.name.is_none());
+        let unread = owners_and_object
             .flat_map(|(key, object)| object.parents.iter().chain([key]))
-            .find(|key| self.0.get(*key).is_some_and(|it| it.name.is_none()))?;
+            .find(is_unread)?;
         let name = arguments(&self.name(unread));
         let problem = self.0.get(unread)?.problem.as_ref()?;
         Some(format!("it may be deleted with {name}, which cannot be read: {problem}"))
@@ -303,23 +319,28 @@ impl Facts {
         let object = self.0.get(key)?;
         let depth = depth.checked_sub(1)?;
         let is_ending = |key: &str| self.0.contains_key(key) && !self.stays(key, cancelled, depth);
-        if let Some(parent) = object.parents.iter().find(|it| is_ending(it)) {
+        if let Some(parent) = object.parents.iter().find(|parent| is_ending(parent)) {
             return Some(parent);
         }
         if let Some(set) = self.scaled_down_by(key) {
             return Some(set);
         }
         let is_dropped = |owner: &Reference| cancelled.contains(key) && self.is_gone(owner);
-        let mut owners = object.owners.iter().filter(|it| !is_dropped(it));
-        let existing = owners.clone().find(|it| !self.is_gone(it));
-        let first = existing.or(owners.clone().next())?;
-        let has_none = owners.all(|it| self.is_gone(it) || is_ending(&it.key));
-        has_none.then_some(&first.key)
+        let owners = || object.owners.iter().filter(|owner| !is_dropped(owner));
+        let has_surviving_owner =
+            owners().any(|owner| !self.is_gone(owner) && !is_ending(&owner.key));
+        if has_surviving_owner {
+            return None;
+        }
+        let existing_owner = owners().find(|owner| !self.is_gone(owner));
+        let owner = existing_owner.or_else(|| owners().next())?;
+        Some(&owner.key)
     }
 
     fn stays(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> bool {
-        let is_marked = self.0.get(key).is_none_or(|it| it.is_deleting) && !cancelled.contains(key);
-        !is_marked && self.deleted_with(key, cancelled, depth).is_none()
+        let is_gone_or_deleting = self.0.get(key).is_none_or(|object| object.is_deleting);
+        let is_deleted = is_gone_or_deleting && !cancelled.contains(key);
+        !is_deleted && self.deleted_with(key, cancelled, depth).is_none()
     }
 
     /// The objects of a namespace or a definition.
@@ -327,7 +348,7 @@ impl Facts {
         &'a self,
         parent: &str,
     ) -> impl Iterator<Item = (&'a String, &'a Object)> {
-        self.0.iter().filter(move |(_, object)| object.parents.iter().any(|it| it == parent))
+        self.0.iter().filter(move |(_, object)| object.parents.iter().any(|key| key == parent))
     }
 }
 

@@ -11,7 +11,7 @@ use serde_json::Value;
 use super::facts::{Facts, is_claim, is_named_claim};
 use super::object::partner;
 use super::plan::{Entry, KubeUndeletePlan, State};
-use super::read::Reading;
+use super::read::{DeletionStart, Reading};
 use crate::deletion::last_deletion;
 use crate::fields::{list, text};
 use crate::history::each_change;
@@ -36,15 +36,16 @@ pub async fn list_gone(
     };
     for (key, range) in &before.contents {
         warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
-        let start = before.deletions.get(key).copied().flatten();
+        let deletion = before.deletions.get(key).copied();
+        let revision_before = deletion.and_then(DeletionStart::revision_before);
         let mut pods = before.facts.lost_pods(key);
         // Keep only the pods of Jobs, because ownerless pods that are already gone are listed in
         // the plan.
         pods.retain(|_, job| job.is_some());
         pods.extend(now.lost_pods(key));
-        warnings.extend(pods.into_iter().map(|(pod, job)| {
+        for (pod, job) in pods {
             let name = |key| arguments(&before.facts.name(key));
-            match job {
+            warnings.push(match job {
                 Some(job) => message!(
                     "{} has no retries left, so it fails when {} has stopped: delete the Job and create it again",
                     name(job),
@@ -53,11 +54,11 @@ pub async fn list_gone(
                 None => message!(
                     "{} is stopping, and has no owner that recreates it; once it is gone, `{}` brings it back",
                     name(pod),
-                    from_revision(restore_of(pod), start)
+                    from_revision(restore_of(pod), revision_before)
                 ),
-            }
-        }));
-        let Some(&start) = before.deletions.get(key) else {
+            });
+        }
+        let Some(start) = deletion else {
             if before.facts.0.contains_key(key) {
                 let name = arguments(&before.facts.name(key));
                 warnings.push(format!("the history since the last compaction has no deletion of {name}, so the losses of an earlier one are unknown").into());
@@ -65,10 +66,14 @@ pub async fn list_gone(
             continue;
         };
         let added = match start {
-            Some(start) => add_contents(reader, plan, before, (key, range, start), restore_of(key))
-                .await
-                .map_err(|error| error.reason()),
-            None => Err("the revision before the deletion is compacted".to_owned()),
+            DeletionStart::After(revision) => {
+                add_contents(reader, plan, before, (key, range, revision), restore_of(key))
+                    .await
+                    .map_err(|error| error.reason())
+            }
+            DeletionStart::Compacted => {
+                Err("the revision before the deletion is compacted".to_owned())
+            }
         };
         let Err(reason) = added else {
             continue;
@@ -87,8 +92,10 @@ pub async fn list_gone(
         }
     }
     warnings.extend(new_disks(reader, &plan.named, now, &restore_of).await);
-    let entries = plan.entries.iter_mut();
-    for (key, entry) in entries.filter(|(_, it)| it.state == State::Gone && it.restore.is_none()) {
+    for (key, entry) in &mut plan.entries {
+        if entry.state != State::Gone || entry.restore.is_some() {
+            continue;
+        }
         let revision = if before.facts.0.contains_key(key) {
             Some(before.revision)
         } else {
@@ -132,16 +139,21 @@ async fn new_disks(
     // The revision of each deletion, by the keys of the claim and of its volume.
     let mut old = BTreeMap::new();
     for (claim, volumes) in facts.released_volumes() {
-        let volumes = volumes.into_iter().filter(|it| is_selected(claim) || is_named(it));
-        old.extend(volumes.map(|volume| ((claim.to_owned(), volume.to_owned()), None)));
+        for volume in volumes {
+            if is_selected(claim) || is_named(volume) {
+                old.insert((claim.to_owned(), volume.to_owned()), None);
+            }
+        }
     }
     let kinds = ["/persistentvolumeclaims/", "/statefulsets/", "/namespaces/"];
     let mut warnings = Vec::new();
     if named.iter().any(|key| kinds.iter().any(|kind| key.starts_with(kind))) {
         let claims = ObjectRange::of_kind("persistentvolumeclaims");
         let read = each_change(reader, &claims, |change| {
-            let deleted = change.old.filter(|_| change.new.is_none() && is_selected(&change.key));
-            if let Some(Ok(claim)) = deleted.map(|it| it.content)
+            if let Some(deleted) = change.old
+                && change.new.is_none()
+                && is_selected(&change.key)
+                && let Ok(claim) = deleted.content
                 && let Some(volume) = partner(&change.key, &claim)
             {
                 old.insert((change.key, volume.key), Some(change.revision));
@@ -155,15 +167,17 @@ async fn new_disks(
         }
     }
     old.retain(|(claim, volume), _| !facts.was_moved_back(claim, volume));
-    warnings.extend(old.into_iter().filter_map(|((claim, volume), revision)| {
-        let warning = facts.new_disk_warning(&claim, &volume)?;
-        Some(if facts.has_lost_claim(&volume) {
+    for ((claim, volume), revision) in old {
+        let Some(warning) = facts.new_disk_warning(&claim, &volume) else {
+            continue;
+        };
+        warnings.push(if facts.has_lost_claim(&volume) {
             let restore = from_revision(restore_of(&claim), revision);
             message!("{warning}; `{}` prints the steps that bring the old PVC back", restore)
         } else {
             warning.into()
-        })
-    }));
+        });
+    }
     warnings
 }
 
@@ -190,13 +204,15 @@ async fn add_contents(
             let entry = Entry::new(object.name, State::Gone);
             plan.entries.entry(object.key.clone()).or_insert(entry);
         }
-        let entry = plan.entries.get_mut(&object.key);
-        let entry = entry.filter(|it| it.state == State::Gone);
-        if is_lost || entry.is_some() {
-            let volume = content.map(|it| text(it, "/spec/volumeName").to_owned());
-            volumes.extend(volume.filter(|it| is_claim(&object.key) && !it.is_empty()));
+        let gone_entry =
+            plan.entries.get_mut(&object.key).filter(|entry| entry.state == State::Gone);
+        if (is_lost || gone_entry.is_some()) && is_claim(&object.key) {
+            let volume = content.map_or("", |claim| text(claim, "/spec/volumeName"));
+            if !volume.is_empty() {
+                volumes.push(volume.to_owned());
+            }
         }
-        if let Some(entry) = entry {
+        if let Some(entry) = gone_entry {
             entry.restore = Some(restore.clone());
         }
         Ok(())
@@ -226,8 +242,9 @@ async fn add_claims(
     let mut lost = Vec::new();
     let read = each_change(reader, &claims, |change| {
         let is_deleted = change.new.is_none() && change.revision <= before.revision;
-        if let Some(old) =
-            change.old.filter(|old| is_deleted && old.name.namespace == set.namespace)
+        if is_deleted
+            && let Some(old) = change.old
+            && old.name.namespace == set.namespace
             && let Ok(json) = &old.content
             && list(json, "/metadata/ownerReferences").iter().any(is_of_set)
         {

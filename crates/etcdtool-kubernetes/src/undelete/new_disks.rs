@@ -13,7 +13,8 @@ impl Facts {
     pub(super) fn released_volumes(&self) -> BTreeMap<&str, Vec<&str>> {
         let mut released = BTreeMap::<_, Vec<_>>::new();
         for (key, volume) in self.0.iter().filter(|(key, _)| is_volume(key)) {
-            if let Some(claim) = volume.partner.as_ref().filter(|_| self.is_released(volume))
+            if let Some(claim) = &volume.partner
+                && self.is_released(volume)
                 && !self.was_moved_back(&claim.key, key)
             {
                 released.entry(&*claim.key).or_default().push(&**key);
@@ -26,15 +27,18 @@ impl Facts {
     /// [`Facts::steps_to_old_disk`]. The released volume is then the empty one, so it must not be
     /// called the old data.
     pub(super) fn was_moved_back(&self, claim: &str, released: &str) -> bool {
-        let is_back = || {
-            let claim = self.0.get(claim)?;
-            let volume = self.0.get(&claim.partner.as_ref()?.key)?;
+        if let Some(claim) = self.0.get(claim)
+            && let Some(partner) = &claim.partner
+            && let Some(volume) = self.0.get(&partner.key)
+            && let Some(released) = self.0.get(released)
+        {
             // Kubernetes can also choose an old volume that was never used, if a person has created
             // that volume in advance.
             let was_used = !claim.is_bound_by_controller || volume.is_provisioned;
-            Some(was_used && volume.created < self.0.get(released)?.created)
-        };
-        is_back() == Some(true)
+            was_used && volume.created < released.created
+        } else {
+            false
+        }
     }
 
     /// A warning if a claim is about to be created on `volume`, although an older volume still
@@ -46,7 +50,9 @@ impl Facts {
                 && other.created < created
                 && other.partner.as_ref().is_some_and(|it| it.key == claim)
         })?;
-        let [claim, volume, older] = [claim, volume, older].map(|key| arguments(&self.name(key)));
+        let claim = arguments(&self.name(claim));
+        let volume = arguments(&self.name(volume));
+        let older = arguments(&self.name(older));
         Some(format!(
             "{claim} comes back on {volume}, but the older {older} has had this PVC, too: check which disk has your data"
         ))
@@ -66,7 +72,11 @@ impl Facts {
             Some(current) if current.name.is_none() => return None,
             Some(current) if current.partner.as_ref().is_some_and(|it| it.key == old) => {
                 // A scale-up keeps the claim if it comes before the end of the pod.
-                on_new_disk("may", "is about to be deleted").filter(|_| self.is_ending(claim))?
+                let warning = on_new_disk("may", "is about to be deleted")?;
+                if !self.is_ending(claim) {
+                    return None;
+                }
+                warning
             }
             Some(_) => format!(
                 "{} was replaced by a new PVC, so its pods run on a new and probably empty disk",
@@ -105,8 +115,8 @@ impl Facts {
         // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down
         // would delete further claims.
         let set = arguments(&self.name(set));
-        let [few, all] =
-            [ordinal, scale.ordinals.end].map(|end| end.saturating_sub(scale.ordinals.start));
+        let reduced_replicas = ordinal.saturating_sub(scale.ordinals.start);
+        let replicas = scale.ordinals.end.saturating_sub(scale.ordinals.start);
         let command = |from: i64, to: i64, policy: &str| {
             // Without the test, a late paste could scale down a StatefulSet that has grown, and
             // delete its claims.
@@ -119,8 +129,8 @@ impl Facts {
             }
             format!("kubectl patch {set} --type json -p {}", word(&json!(patch).to_string()))
         };
-        let down = command(all, few, "Retain");
-        let up = command(few, all, "Delete");
+        let down = command(replicas, reduced_replicas, "Retain");
+        let up = command(reduced_replicas, replicas, "Delete");
         Some(format!(
             "run `{first} && {down} && {delete}`, which stops the pods from number {ordinal} upwards; then {create}; and then run `{up}`"
         ))

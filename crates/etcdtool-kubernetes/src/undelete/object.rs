@@ -42,7 +42,7 @@ impl Kinds {
                 };
             }
         };
-        let mut finalizers = Vec::from_iter(list(json, "/metadata/finalizers"));
+        let mut finalizers: Vec<_> = list(json, "/metadata/finalizers").iter().collect();
         let is_namespace = stored.name.kind == "namespace";
         if is_namespace {
             finalizers.extend(list(json, "/spec/finalizers"));
@@ -63,9 +63,11 @@ impl Kinds {
                 .pointer("/metadata/annotations/pv.kubernetes.io~1provisioned-by")
                 .is_some(),
             created: 0,
-            destructive_policy: destructive_policy(json)
-                .filter(|_| is_volume(key))
-                .map(str::to_owned),
+            destructive_policy: if is_volume(key) {
+                destructive_policy(json).map(str::to_owned)
+            } else {
+                None
+            },
             is_derived: LeftOut::of(json).is_some(),
             problem: None,
             is_untouched: false,
@@ -95,9 +97,13 @@ impl Kinds {
             let key = resource.key(namespace, Some(name));
             return Reference { key, uid };
         }
-        let parts = [group, kind, namespace.unwrap_or_default(), name];
-        let parts = parts.iter().filter(|it| !it.is_empty());
-        let key = parts.fold(String::new(), |key, part| key + "/" + part);
+        let mut key = String::new();
+        for part in [group, kind, namespace.unwrap_or_default(), name] {
+            if !part.is_empty() {
+                key.push('/');
+                key.push_str(part);
+            }
+        }
         let is_built_in = Resource::built_in().any(|it| it.group == group);
         if resource.is_some() || is_built_in || self.unread_groups.contains(group) {
             let unread = Object {
@@ -111,19 +117,20 @@ impl Kinds {
 }
 
 pub(super) fn partner(key: &str, json: &Value) -> Option<Reference> {
-    let (key, uid) = match (text(json, "/spec/volumeName"), json.pointer("/spec/claimRef")) {
-        (volume, _) if is_claim(key) && !volume.is_empty() => {
-            (format!("/persistentvolumes/{volume}"), "")
-        }
-        (_, Some(claim)) if is_volume(key) => {
-            let namespace = text(claim, "/namespace");
-            let name = text(claim, "/name");
-            (format!("/persistentvolumeclaims/{namespace}/{name}"), text(claim, "/uid"))
-        }
-        _ => return None,
-    };
-    let uid = uid.to_owned();
-    Some(Reference { key, uid })
+    let volume = text(json, "/spec/volumeName");
+    if is_claim(key) && !volume.is_empty() {
+        return Some(Reference { key: format!("/persistentvolumes/{volume}"), uid: String::new() });
+    }
+    if !is_volume(key) {
+        return None;
+    }
+    let claim = json.pointer("/spec/claimRef")?;
+    let namespace = text(claim, "/namespace");
+    let name = text(claim, "/name");
+    Some(Reference {
+        key: format!("/persistentvolumeclaims/{namespace}/{name}"),
+        uid: text(claim, "/uid").to_owned(),
+    })
 }
 
 fn number(json: &Value, pointer: &str) -> Option<i64> {

@@ -52,20 +52,23 @@ impl Outlook {
                 }
                 restored.sets.insert(key, scale(json));
             } else if is_volume(&key) && object.exists {
-                let claim =
-                    ["namespace", "name"].map(|it| text(json, &format!("/spec/claimRef/{it}")));
-                claims.push(format!("/persistentvolumeclaims/{}", claim.join("/")));
+                let namespace = text(json, "/spec/claimRef/namespace");
+                let name = text(json, "/spec/claimRef/name");
+                claims.push(format!("/persistentvolumeclaims/{namespace}/{name}"));
                 restored.volumes.insert(key, destructive_policy(json).map(str::to_owned));
             } else if is_claim(&key) && !object.exists {
                 restored.new_claims.insert(key);
             }
         }
-        let existing = objects.iter().filter(|it| it.exists && is_claim(&it.key));
-        restored.existing_claims = existing.map(|it| it.key.clone()).collect();
-        let volumes = earlier_volumes
+        restored.existing_claims = objects
             .iter()
-            .map(|(claim, name)| (claim.clone(), format!("/persistentvolumes/{name}")));
-        restored.earlier_volumes = volumes.collect();
+            .filter(|it| it.exists && is_claim(&it.key))
+            .map(|it| it.key.clone())
+            .collect();
+        restored.earlier_volumes = earlier_volumes
+            .iter()
+            .map(|(claim, name)| (claim.clone(), format!("/persistentvolumes/{name}")))
+            .collect();
         let scope =
             Scope::around(restored.sets.keys().chain(&claims).chain(earlier_volumes.keys()));
         if scope.is_empty() {
@@ -79,8 +82,9 @@ impl Outlook {
         }
         // Also read the pods that the manifest would scale away, because nothing has referred to
         // them yet.
-        let after = reading.facts.after(&restored);
-        let pods = after.0.keys().filter_map(|key| Some(after.surplus_pod(key)?.1));
+        let preliminary = reading.facts.after(&restored);
+        let pods =
+            preliminary.0.keys().filter_map(|key| preliminary.surplus_pod(key)).map(|(_, pod)| pod);
         reading.read_related(cluster, pods.collect()).await?;
         let after = reading.facts.after(&restored);
         let dangers = after.dangers_of(&restored).into_iter();

@@ -64,21 +64,26 @@ impl<'a> OwnedClaims<'a> {
             roots.iter().any(|root| root == key)
                 || parents_of(key).iter().any(|it| roots.contains(it))
         };
-        let is_end = |owner: &&Reference| facts.find(owner).is_none_or(|it| it.name.is_none());
+        let is_gone_or_unread =
+            |owner: &&Reference| facts.find(owner).is_none_or(|object| object.name.is_none());
         for (key, claim) in facts.0.iter().filter(|(key, _)| is_claim(key) && scope.contains(key)) {
             let mut owners = facts.ancestors(key);
             let is_ending = facts.is_ending(key);
             let set = facts.scaled_down_by(key);
-            owners.extend(set.into_iter().flat_map(|set| facts.ancestors(set)));
+            if let Some(set) = set {
+                owners.extend(facts.ancestors(set));
+            }
             if scope.is_whole_cluster() {
-                let namespace = claim.parents.iter().filter(|it| facts.is_ending(it));
-                owners.extend(namespace.flat_map(|it| facts.ancestors(it)));
+                for namespace in claim.parents.iter().filter(|parent| facts.is_ending(parent)) {
+                    owners.extend(facts.ancestors(namespace));
+                }
             }
             let volume = facts.partner(key).and_then(|it| facts.0.get(it));
+            let is_reached = is_ending || volume.is_some_and(|volume| volume.is_deleting);
             let mut causes = owners.iter().map(|owner| owner.key.as_str()).chain(set);
-            if (is_ending || volume.is_some_and(|it| it.is_deleting)) && causes.any(is_root) {
+            if is_reached && causes.any(is_root) {
                 claims.certain.push(key);
-            } else if claim.name.is_none() || is_ending && owners.iter().any(is_end) {
+            } else if claim.name.is_none() || (is_ending && owners.iter().any(is_gone_or_unread)) {
                 claims.possible.push(key);
             }
         }

@@ -91,7 +91,8 @@ impl Entry {
     }
 
     fn fail(&mut self, state: State, error: impl Into<String>) {
-        (self.state, self.error) = (state, Some(error.into()));
+        self.state = state;
+        self.error = Some(error.into());
     }
 }
 
@@ -105,13 +106,13 @@ impl KubeUndeletePlan {
         for key in &selected {
             plan.add(facts, key);
         }
-        for claim in claims.possible.iter().filter(|it| !selected.contains(*it)) {
+        for claim in claims.possible.iter().filter(|claim| !selected.contains(*claim)) {
             plan.add_possible(facts, claim);
         }
         // Set Retain first, because that is the urgent write.
         plan.steps.sort_by_key(|step| step.change != Change::Retain);
         let is_planned =
-            |key: &&str| plan.entries.get(*key).is_some_and(|it| it.state == State::Planned);
+            |key: &&str| plan.entries.get(*key).is_some_and(|entry| entry.state == State::Planned);
         let mut waiting: Vec<_> = selected.iter().copied().filter(is_planned).collect();
         // Cancel claims first, because a claim protects its volume. Apart from that, each object
         // waits for the parents and owners that would delete it again.
@@ -150,23 +151,29 @@ impl KubeUndeletePlan {
     /// Protects the disk of a claim that may belong to a named object. No deletion is cancelled on
     /// a guess.
     fn add_possible(&mut self, facts: &Facts, claim: &str) {
-        for key in facts.partner(claim).into_iter().chain([claim]) {
-            self.add(facts, key);
-            match self.entries.get_mut(key) {
-                Some(entry) if key == claim && entry.state != State::Unknown => {
-                    entry.fail(State::Terminating, POSSIBLY_OWNED);
-                }
-                Some(entry) if entry.state == State::Planned => entry.state = State::Terminating,
-                _ => {}
+        if let Some(volume) = facts.partner(claim) {
+            self.add(facts, volume);
+            if let Some(entry) = self.entries.get_mut(volume)
+                && entry.state == State::Planned
+            {
+                entry.state = State::Terminating;
             }
+        }
+        self.add(facts, claim);
+        if let Some(entry) = self.entries.get_mut(claim)
+            && entry.state != State::Unknown
+        {
+            entry.fail(State::Terminating, POSSIBLY_OWNED);
         }
     }
 
     /// Adds the entry of an object, and the step that protects its disk.
     fn add(&mut self, facts: &Facts, key: &str) {
-        let is_named = self.named.iter().any(|it| it == key);
-        let entry = Entry::new(facts.name(key), State::NotDeleted);
-        let entry = self.entries.entry(key.to_owned()).or_insert(entry);
+        let is_named = self.named.iter().any(|named| named == key);
+        let entry = self
+            .entries
+            .entry(key.to_owned())
+            .or_insert(Entry::new(facts.name(key), State::NotDeleted));
         let Some(object) = facts.0.get(key) else {
             entry.state = State::Gone;
             if is_named || is_volume(key) {
@@ -178,18 +185,19 @@ impl KubeUndeletePlan {
         if object.is_deleting {
             entry.state = State::Terminating;
         }
-        match &object.problem {
-            Some(problem) if object.name.is_none() => return entry.fail(State::Unknown, problem),
-            Some(problem) if object.is_deleting || is_in_danger => {
-                return entry.fail(entry.state, problem);
+        if let Some(problem) = &object.problem {
+            if object.name.is_none() {
+                entry.fail(State::Unknown, problem);
+                return;
             }
-            _ => {}
+            if object.is_deleting || is_in_danger {
+                entry.fail(entry.state, problem);
+                return;
+            }
         }
         if is_in_danger {
             entry.replaced_policy.clone_from(&object.destructive_policy);
-            let key = key.to_owned();
-            let change = Change::Retain;
-            self.steps.push(KubeUndeleteStep { key, change });
+            self.steps.push(KubeUndeleteStep { key: key.to_owned(), change: Change::Retain });
             if facts.is_released(object) {
                 let error = "its claim was gone before its policy became Retain: check that the disk still exists";
                 entry.error = Some(error.to_owned());
@@ -197,9 +205,8 @@ impl KubeUndeletePlan {
         }
         if !object.is_deleting {
             if object.lacks_finalizer && object.problem.is_none() {
-                let key = key.to_owned();
-                let change = Change::AddFinalizer;
-                self.steps.push(KubeUndeleteStep { key, change });
+                self.steps
+                    .push(KubeUndeleteStep { key: key.to_owned(), change: Change::AddFinalizer });
             }
             return;
         }
@@ -213,15 +220,14 @@ impl KubeUndeletePlan {
     }
 
     fn cancel(&mut self, facts: &Facts, key: &str) {
-        let owners = facts.0.get(key).into_iter().flat_map(|it| &it.owners);
-        let gone = owners.clone().filter(|it| facts.is_gone(it));
+        let owners = facts.0.get(key).into_iter().flat_map(|object| &object.owners);
+        let (gone, existing): (Vec<_>, Vec<_>) = owners.partition(|owner| facts.is_gone(owner));
         if let Some(entry) = self.entries.get_mut(key) {
-            entry.is_owned = owners.count() > gone.clone().count();
-            entry.dropped_owners = gone.clone().map(|it| facts.name(&it.key)).collect();
+            entry.is_owned = !existing.is_empty();
+            entry.dropped_owners = gone.iter().map(|owner| facts.name(&owner.key)).collect();
         }
-        let change = Change::Cancel(gone.map(|it| it.uid.clone()).collect());
-        let key = key.to_owned();
-        self.steps.push(KubeUndeleteStep { key, change });
+        let change = Change::Cancel(gone.iter().map(|owner| owner.uid.clone()).collect());
+        self.steps.push(KubeUndeleteStep { key: key.to_owned(), change });
     }
 
     /// Checks each object against facts read some time after the writes. A successful write proves
@@ -230,26 +236,30 @@ impl KubeUndeletePlan {
     pub fn verify(&mut self, before: &Facts, after: &Facts, skipped: &BTreeSet<String>) {
         // Also check the contents of named namespaces and definitions, because a controller that
         // has begun to empty one does not stop.
-        for (key, object) in self.named.iter().flat_map(|it| before.contents(it)) {
-            let now = after.0.get(key).filter(|it| it.uid == object.uid);
-            if !object.is_derived && now.is_none_or(|it| it.is_deleting || it.is_doubtful()) {
+        for (key, old) in self.named.iter().flat_map(|parent| before.contents(parent)) {
+            let new = after.0.get(key).filter(|new| new.uid == old.uid);
+            let may_be_lost = new.is_none_or(|new| new.is_deleting || new.is_doubtful());
+            if !old.is_derived && may_be_lost {
                 let entry = Entry::new(before.name(key), State::NotDeleted);
                 self.entries.entry(key.clone()).or_insert(entry);
             }
         }
         for (key, entry) in &mut self.entries {
-            let Some(old) = before.0.get(key).filter(|it| !it.is_doubtful()) else {
+            let Some(old) = before.0.get(key).filter(|old| !old.is_doubtful()) else {
                 continue;
             };
             let is_promised = matches!(entry.state, State::Planned | State::NotDeleted);
-            let Some(new) = after.0.get(key).filter(|it| it.uid == old.uid) else {
-                (entry.state, entry.replaced_policy) = (State::Gone, None);
+            let Some(new) = after.0.get(key).filter(|new| new.uid == old.uid) else {
+                entry.state = State::Gone;
+                entry.replaced_policy = None;
                 if is_promised {
                     entry.fail(State::Gone, "Kubernetes has completed its deletion meanwhile");
                 }
                 continue;
             };
-            if let Some(problem) = new.problem.as_ref().filter(|_| new.is_doubtful()) {
+            if new.is_doubtful()
+                && let Some(problem) = &new.problem
+            {
                 entry.fail(State::Unknown, problem);
             }
             if new.destructive_policy.is_some() {
@@ -258,26 +268,26 @@ impl KubeUndeletePlan {
             if !is_promised || new.is_doubtful() {
                 continue;
             }
-            let state = match entry.state {
-                _ if new.is_deleting => State::Terminating,
-                State::Planned => State::Cancelled,
-                state => state,
-            };
-            entry.state = state;
+            if new.is_deleting {
+                entry.state = State::Terminating;
+            } else if entry.state == State::Planned {
+                entry.state = State::Cancelled;
+            }
             let error = if new.is_deleting || after.is_disk_in_danger(new) {
-                Some(if skipped.contains(key) {
-                    "another client has changed it since it was read: run the command again"
-                        .to_owned()
+                let reason = if skipped.contains(key) {
+                    "another client has changed it since it was read"
                 } else {
-                    "a deletion has reached it meanwhile: run the command again".to_owned()
-                })
+                    "a deletion has reached it meanwhile"
+                };
+                Some(format!("{reason}: run the command again"))
             } else if new.lacks_finalizer {
                 Some(LOST_NAMESPACE_FINALIZER.to_owned())
             } else {
-                let blocker = after.blocker(key, &Cancelled::new());
-                blocker.or_else(|| lost_finalizers(old, new))
+                after.blocker(key, &Cancelled::new()).or_else(|| lost_finalizers(old, new))
             };
-            entry.error = error.or(entry.error.take());
+            if error.is_some() {
+                entry.error = error;
+            }
         }
     }
 }
@@ -288,9 +298,9 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
     let mut selected: BTreeSet<_> = named.iter().map(String::as_str).collect();
     selected.extend(claims);
     for parent in named {
-        let is_deleting = facts.0.get(parent).is_some_and(|it| it.is_deleting);
+        let is_parent_deleting = facts.0.get(parent).is_some_and(|parent| parent.is_deleting);
         for (key, object) in facts.contents(parent) {
-            if object.is_deleting || object.is_doubtful() || is_deleting && is_claim(key) {
+            if object.is_deleting || object.is_doubtful() || (is_parent_deleting && is_claim(key)) {
                 selected.insert(key);
             }
         }
@@ -298,9 +308,10 @@ fn select<'a>(facts: &'a Facts, named: &'a [String], claims: &[&'a str]) -> BTre
     // Select a named claim's endangered volume even if the claim is gone or replaced, because its
     // disk can still exist, for example until it is detached.
     for (key, volume) in facts.0.iter().filter(|(key, _)| is_volume(key)) {
-        let claim = volume.partner.as_ref().filter(|it| is_named_claim(&it.key, named));
+        let has_named_claim =
+            volume.partner.as_ref().is_some_and(|claim| is_named_claim(&claim.key, named));
         let is_bound = facts.partner(key).is_some() || facts.is_released(volume);
-        if claim.is_some() && is_bound && (volume.is_deleting || facts.is_disk_in_danger(volume)) {
+        if has_named_claim && is_bound && (volume.is_deleting || facts.is_disk_in_danger(volume)) {
             selected.insert(key);
         }
     }
@@ -320,17 +331,21 @@ fn try_cancel<'a>(facts: &Facts, key: &'a str, cancelled: &mut Cancelled<'a>) ->
 }
 
 fn lost_finalizers(old: &Object, new: &Object) -> Option<String> {
+    if !old.is_deleting {
+        return None;
+    }
     let is_retained = old.destructive_policy.is_some() && new.destructive_policy.is_none();
     let is_expected =
-        |name: &str| name == DEFINITION_CLEANUP || is_retained && DISK_FINALIZERS.contains(&name);
+        |name: &str| name == DEFINITION_CLEANUP || (is_retained && DISK_FINALIZERS.contains(&name));
     let lost = old
         .finalizers
         .iter()
-        .filter(|it| !new.finalizers.contains(it) && !is_expected(it))
+        .filter(|name| !new.finalizers.contains(name) && !is_expected(name))
         .map(String::as_str)
         .collect::<Vec<_>>()
         .join(", ");
-    (old.is_deleting && !lost.is_empty()).then(|| {
-        format!("it has lost the finalizer {lost}: check what its controller has cleaned up")
-    })
+    if lost.is_empty() {
+        return None;
+    }
+    Some(format!("it has lost the finalizer {lost}: check what its controller has cleaned up"))
 }

@@ -9,7 +9,7 @@ use kube_objects::Resource;
 use super::facts::{DEFINITIONS, Facts, is_claim, is_volume};
 use super::object::{Kinds, partner};
 use super::owned::{OwnedClaims, Scope};
-use crate::deletion::{before_termination, is_terminating};
+use crate::deletion::{Rewind, before_termination, is_terminating};
 use crate::fields::text;
 use crate::{ObjectRange, ObjectReader, Selected};
 
@@ -23,9 +23,33 @@ pub struct Reading {
     /// The ranges of the contents of the named namespaces and definitions, by their keys.
     pub(super) contents: BTreeMap<String, ObjectRange>,
     /// The named namespaces and definitions that have a deletion in the history, even a cancelled
-    /// one. The value is the last revision before that deletion; `None` if it is compacted.
-    pub(super) deletions: BTreeMap<String, Option<i64>>,
+    /// one.
+    pub(super) deletions: BTreeMap<String, DeletionStart>,
     kinds: Kinds,
+}
+
+/// When the deletion of a namespace or a definition began.
+#[derive(Clone, Copy)]
+pub(super) enum DeletionStart {
+    /// Holds the last revision before the deletion.
+    After(i64),
+    /// The revision before the deletion is compacted.
+    Compacted,
+}
+
+impl DeletionStart {
+    /// The last revision before the deletion, unless it is compacted.
+    pub(super) fn revision_before(self) -> Option<i64> {
+        match self {
+            Self::After(revision) => Some(revision),
+            Self::Compacted => None,
+        }
+    }
+
+    /// Whether the deletion is known to have begun after `revision`.
+    fn is_after(self, revision: i64) -> bool {
+        self.revision_before().is_some_and(|before| before >= revision)
+    }
 }
 
 /// The keys of the named objects, plus any other selected objects that are terminating or cannot be
@@ -45,7 +69,7 @@ pub async fn selected_keys(reader: &ObjectReader, selected: &[Selected]) -> Resu
         });
         read.await?;
     }
-    Ok(Vec::from_iter(keys))
+    Ok(keys.into_iter().collect())
 }
 
 /// The keys of the claims that will be, or may be, deleted along with one of these owners.
@@ -106,27 +130,33 @@ impl Reading {
     ) -> Result<Self> {
         let mut reading = Self::start(reader).await?;
         let mut wanted = [named, others].concat();
-        let ranges = named.iter().filter_map(|key| Some((key.clone(), reading.contents_of(key)?)));
-        let contents = BTreeMap::from_iter(ranges);
+        let contents: BTreeMap<_, _> =
+            named.iter().filter_map(|key| Some((key.clone(), reading.contents_of(key)?))).collect();
         for key in contents.keys() {
             let deletion = latest_deletion(reader, key).await;
             reader.move_to(reading.revision);
-            reading.deletions.extend(deletion?.map(|revision| (key.clone(), revision)));
+            if let Some(start) = deletion? {
+                reading.deletions.insert(key.clone(), start);
+            }
         }
         let reader = &*reader;
         // Read several ranges in one pass over all keys, because a namespace's objects are spread
         // over the whole key space.
-        let range = match Vec::from_iter(contents.values()).as_slice() {
-            [] => None,
-            [range] => Some((*range).clone()),
-            _ => Some(ObjectRange::all()),
+        let range = if contents.len() > 1 {
+            Some(ObjectRange::all())
+        } else {
+            contents.values().next().cloned()
         };
         if let Some(range) = range {
             let read = reader.each_value(&range, |key, pair| {
-                let has_key =
-                    |it: &ObjectRange| key.starts_with(&it.key) && it.may_contain(pair.key);
-                if contents.values().any(has_key) && reading.add(reader, pair) {
-                    wanted.push(key.to_owned());
+                let has_key = |range: &ObjectRange| {
+                    key.starts_with(&range.key) && range.may_contain(pair.key)
+                };
+                if contents.values().any(has_key) {
+                    let is_deleting = reading.add(reader, pair);
+                    if is_deleting {
+                        wanted.push(key.to_owned());
+                    }
                 }
                 Ok(())
             });
@@ -136,8 +166,12 @@ impl Reading {
         // For a named volume, use the namespace of its claim.
         let mut touched: Vec<_> = named.iter().filter(|key| !is_volume(key)).cloned().collect();
         for key in named.iter().filter(|key| is_volume(key)) {
-            let volume = reader.get(key).await?.and_then(|volume| volume.content.ok());
-            touched.extend(volume.and_then(|json| Some(partner(key, &json)?.key)));
+            if let Some(volume) = reader.get(key).await?
+                && let Ok(json) = &volume.content
+                && let Some(claim) = partner(key, json)
+            {
+                touched.push(claim.key);
+            }
         }
         reading.follow(reader, &Scope::around(&touched), wanted).await?;
         Ok(reading)
@@ -151,25 +185,30 @@ impl Reading {
         scope: &Scope,
         mut wanted: Vec<String>,
     ) -> Result<()> {
-        let namespaces = scope.is_whole_cluster().then_some("namespaces");
-        for kind in namespaces.into_iter().chain([
-            "statefulsets",
-            "persistentvolumeclaims",
-            "persistentvolumes",
-        ]) {
+        let mut kinds = Vec::new();
+        if scope.is_whole_cluster() {
+            kinds.push("namespaces");
+        }
+        kinds.extend(["statefulsets", "persistentvolumeclaims", "persistentvolumes"]);
+        for kind in kinds {
             let range = ObjectRange::of_kind(kind);
             let read = reader.each_value(&range, |key, pair| {
-                // A volume that cannot be decoded can belong to any namespace.
-                let is_in_scope = match is_volume(key).then(|| reader.object(pair).content) {
-                    Some(Ok(json)) => {
-                        partner(key, &json).is_some_and(|claim| scope.contains(&claim.key))
+                let is_in_scope = if is_volume(key) {
+                    match reader.object(pair).content {
+                        Ok(json) => {
+                            partner(key, &json).is_some_and(|claim| scope.contains(&claim.key))
+                        }
+                        // A volume that cannot be decoded can belong to any namespace.
+                        Err(_) => true,
                     }
-                    Some(Err(_)) => true,
-                    None => scope.contains(key),
+                } else {
+                    scope.contains(key)
                 };
                 if is_in_scope {
                     self.add(reader, pair);
-                    wanted.extend((is_claim(key) || is_volume(key)).then(|| key.to_owned()));
+                    if is_claim(key) || is_volume(key) {
+                        wanted.push(key.to_owned());
+                    }
                 }
                 Ok(())
             });
@@ -199,8 +238,10 @@ impl Reading {
             if let Some(object) = self.facts.0.get(&key) {
                 let references = object.owners.iter().chain(&object.partner);
                 wanted.extend(references.map(|it| &it.key).chain(&object.parents).cloned());
-                let surplus = self.facts.surplus_pod(&key).into_iter();
-                wanted.extend(surplus.flat_map(|(set, pod)| [set.to_owned(), pod]));
+                if let Some((set, pod)) = self.facts.surplus_pod(&key) {
+                    wanted.push(set.to_owned());
+                    wanted.push(pod);
+                }
             }
         }
         Ok(())
@@ -210,8 +251,8 @@ impl Reading {
         if let Some(name) = key.strip_prefix("/namespaces/") {
             return Some(ObjectRange::namespace(name));
         }
-        let name = key.strip_prefix(DEFINITIONS)?.split_once('.')?;
-        let is_defined = |it: &&Resource| (it.plural.as_str(), it.group.as_str()) == name;
+        let (plural, group) = key.strip_prefix(DEFINITIONS)?.split_once('.')?;
+        let is_defined = |it: &&Resource| it.plural == plural && it.group == group;
         self.kinds.custom.iter().find(is_defined).map(ObjectRange::of)
     }
 
@@ -221,11 +262,11 @@ impl Reading {
         let mut object = self.kinds.object(&stored, &mut self.facts);
         let mut deletions =
             object.parents.iter().filter_map(|parent| self.deletions.get(parent)).peekable();
-        let is_older =
-            deletions.peek().is_some() && deletions.all(|start| *start >= Some(stored.revision));
+        let predates_deletion =
+            deletions.peek().is_some() && deletions.all(|start| start.is_after(stored.revision));
         // Setting a `deletionTimestamp` takes a write after the creation, so an object that was
         // written only once has none.
-        object.is_untouched = is_older || stored.writes == 1;
+        object.is_untouched = predates_deletion || stored.writes == 1;
         object.created = pair.create_revision;
         let is_deleting = object.is_deleting;
         if is_deleting || object.destructive_policy.is_some() || object.lacks_finalizer {
@@ -238,23 +279,28 @@ impl Reading {
 
 /// Computes the entry of a namespace or a definition in [`Reading::deletions`]. Leaves the reader
 /// at another revision.
-async fn latest_deletion(reader: &mut ObjectReader, key: &str) -> Result<Option<Option<i64>>> {
+async fn latest_deletion(reader: &mut ObjectReader, key: &str) -> Result<Option<DeletionStart>> {
     let mut version = reader.get(key).await?;
     while let Some(object) = version {
         if is_terminating(&object) {
             let range = ObjectRange::single(key);
             let marked = reader.revision();
-            let before = before_termination(reader, &range, marked, false).await?;
-            return Ok(Some(Some(before).filter(|before| *before < marked)));
+            let before =
+                before_termination(reader, &range, marked, Rewind::NamespacesAndDefinitions)
+                    .await?;
+            let start = if before < marked {
+                DeletionStart::After(before)
+            } else {
+                DeletionStart::Compacted
+            };
+            return Ok(Some(start));
         }
         reader.move_to(object.revision - 1);
         // Treat an error as the end of the history, because compacted revisions cannot be read.
-        version = reader
-            .get(key)
-            .await
-            .ok()
-            .flatten()
-            .filter(|earlier| earlier.revision < object.revision);
+        version = match reader.get(key).await {
+            Ok(Some(earlier)) if earlier.revision < object.revision => Some(earlier),
+            _ => None,
+        };
     }
     Ok(None)
 }

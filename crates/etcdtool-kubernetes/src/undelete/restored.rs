@@ -57,19 +57,25 @@ impl Facts {
         // A StatefulSet adopts the pods that have its names and no owner, and then deletes the
         // surplus ones. It can also be faster than the garbage collector for a surplus pod whose
         // owner is gone.
-        let orphans = after.0.iter().filter(|(key, pod)| {
-            key.starts_with("/pods/") && pod.owners.iter().all(|owner| after.is_gone(owner))
-        });
-        let adopted = orphans.filter_map(|(key, pod)| {
-            let own = restored.sets.keys().map(String::as_str).find(|set| {
-                pod.owners.is_empty() && after.is_named_after_set(key, |it| it == *set)
-            });
-            let set = own.or_else(|| Some(after.surplus_pod(key)?.0))?;
-            Some((key.clone(), set.to_owned()))
-        });
-        for (pod, key) in Vec::from_iter(adopted) {
-            let uid = String::new();
-            after.0.entry(pod).or_default().owners = vec![Reference { key, uid }];
+        let mut adopted = Vec::new();
+        for (key, pod) in after.0.iter().filter(|(key, _)| key.starts_with("/pods/")) {
+            let is_orphan = pod.owners.iter().all(|owner| after.is_gone(owner));
+            if !is_orphan {
+                continue;
+            }
+            let adopts = |set: &&String| {
+                pod.owners.is_empty()
+                    && after.is_named_after_set(key, |candidate| candidate == *set)
+            };
+            if let Some(set) = restored.sets.keys().find(adopts) {
+                adopted.push((key.clone(), set.clone()));
+            } else if let Some((set, _)) = after.surplus_pod(key) {
+                adopted.push((key.clone(), set.to_owned()));
+            }
+        }
+        for (pod, set) in adopted {
+            after.0.entry(pod).or_default().owners =
+                vec![Reference { key: set, uid: String::new() }];
         }
         for (key, policy) in &restored.volumes {
             if let Some(volume) = after.0.get_mut(key) {
@@ -82,21 +88,22 @@ impl Facts {
     /// Why each volume of the restored objects would be in danger, by its key. `self` is the result
     /// of [`Facts::after`].
     pub(super) fn dangers_of(&self, restored: &Restored) -> BTreeMap<&str, String> {
-        let volumes = self.0.iter().filter(|(key, _)| is_volume(key));
-        let dangers = volumes.filter_map(|(key, volume)| {
-            let claim = &volume.partner.as_ref()?.key;
-            let is_restored =
-                restored.volumes.contains_key(key) || self.is_of_restored_set(claim, restored);
-            let reason = self.danger(volume).filter(|_| is_restored)?;
-            let reason = match self.scaled_down_by(claim) {
-                Some(set) => {
-                    format!("{} scales down with whenScaled: Delete, so {reason}", self.name(set))
-                }
-                None => reason,
+        let mut dangers = BTreeMap::new();
+        for (key, volume) in self.0.iter().filter(|(key, _)| is_volume(key)) {
+            let Some(claim) = &volume.partner else {
+                continue;
             };
-            Some((key.as_str(), reason))
-        });
-        dangers.collect()
+            let is_restored =
+                restored.volumes.contains_key(key) || self.is_of_restored_set(&claim.key, restored);
+            if is_restored && let Some(mut reason) = self.danger(volume) {
+                if let Some(set) = self.scaled_down_by(&claim.key) {
+                    let set = self.name(set);
+                    reason = format!("{set} scales down with whenScaled: Delete, so {reason}");
+                }
+                dangers.insert(key.as_str(), reason);
+            }
+        }
+        dangers
     }
 
     /// A warning for each claim of the restored objects that does not get its earlier disk back.
@@ -104,7 +111,7 @@ impl Facts {
         let mut old: BTreeMap<_, _> = restored
             .earlier_volumes
             .iter()
-            .map(|(claim, volume)| (&**claim, vec![&**volume]))
+            .map(|(claim, volume)| (claim.as_str(), vec![volume.as_str()]))
             .collect();
         // The claim can be missing from the restore source, such as a write-ahead log, so also look
         // for its old volume among the cluster's released volumes.
@@ -114,36 +121,41 @@ impl Facts {
             }
         }
         old.retain(|claim, _| !restored.new_claims.contains(*claim));
-        let pairs =
-            old.iter().flat_map(|(claim, volumes)| volumes.iter().map(move |it| (claim, it)));
-        let warnings = pairs.filter_map(|(claim, volume)| {
-            let warning = self.new_disk_warning(claim, volume)?;
-            let has_manifest = restored.existing_claims.contains(*claim);
-            let steps = self.steps_to_old_disk(claim, volume);
-            Some(match steps.filter(|_| has_manifest) {
-                Some(steps) => format!("{warning}. To bring the old PVC back, {steps}"),
-                None if !self.0.contains_key(*claim) && self.has_lost_claim(volume) => {
-                    format!("{warning}. To start on that disk, restore {}, too", self.name(claim))
+        let mut warnings = Vec::new();
+        for (claim, volumes) in old {
+            let has_manifest = restored.existing_claims.contains(claim);
+            for volume in volumes {
+                let Some(mut warning) = self.new_disk_warning(claim, volume) else {
+                    continue;
+                };
+                if has_manifest && let Some(steps) = self.steps_to_old_disk(claim, volume) {
+                    warning += &format!(". To bring the old PVC back, {steps}");
+                } else if !self.0.contains_key(claim) && self.has_lost_claim(volume) {
+                    warning +=
+                        &format!(". To start on that disk, restore {}, too", self.name(claim));
                 }
-                None => warning,
-            })
-        });
-        let created = restored
-            .earlier_volumes
-            .iter()
-            .filter(|(claim, _)| restored.new_claims.contains(*claim));
-        let doubts = created.filter_map(|(claim, volume)| self.older_disk_warning(claim, volume));
-        warnings.chain(doubts).collect()
+                warnings.push(warning);
+            }
+        }
+        for (claim, volume) in &restored.earlier_volumes {
+            if restored.new_claims.contains(claim)
+                && let Some(warning) = self.older_disk_warning(claim, volume)
+            {
+                warnings.push(warning);
+            }
+        }
+        warnings
     }
 
     /// The claims that a restored StatefulSet needs, and that are about to be deleted.
     pub(super) fn ending_claims_of(&self, restored: &Restored) -> Vec<ObjectName> {
-        let needed = restored
+        restored
             .earlier_volumes
             .keys()
-            .filter(|it| self.0.contains_key(*it) && self.set_that_needs(it).is_some());
-        let ending = needed.filter(|claim| self.is_ending(claim));
-        ending.map(|claim| self.name(claim)).collect()
+            .filter(|claim| self.0.contains_key(*claim) && self.set_that_needs(claim).is_some())
+            .filter(|claim| self.is_ending(claim))
+            .map(|claim| self.name(claim))
+            .collect()
     }
 
     fn is_of_restored_set(&self, claim: &str, restored: &Restored) -> bool {

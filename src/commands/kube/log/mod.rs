@@ -192,7 +192,11 @@ impl Times {
             return;
         };
         change.time = Some(receipt.timestamp());
-        self.late.extend(change.revision.filter(|_| receipt.is_late));
+        if receipt.is_late
+            && let Some(revision) = change.revision
+        {
+            self.late.insert(revision);
+        }
     }
 
     fn warn_of_late(&self, cx: &Context) {
@@ -244,7 +248,7 @@ impl KubeLogArgs {
         // If nothing is found after the start, read the older files too, to tell an object deleted
         // long ago from a wrong name.
         for is_whole in [false, true] {
-            let base = saved.and_then(|it| it.chosen.base()).filter(|_| !is_whole);
+            let base = if is_whole { None } else { saved.and_then(|it| it.chosen.base()) };
             if let Some(saved) = saved {
                 let lineage = saved.chosen.lineage.after(base.map_or(0, |it| it.revision));
                 let events = lineage.read(&reader.key_range(&object.range), &cx.storage())?;
@@ -283,7 +287,10 @@ impl KubeLogArgs {
             ));
         }
         let last = versions.values().rev().flatten().next();
-        let name = last.map_or_else(|| ObjectName::of_key(key), ObjectName::of);
+        let name = match last {
+            Some(version) => ObjectName::of(version),
+            None => ObjectName::of_key(key),
+        };
         let mut logged = self.logged(&name.into(), &versions);
         let mut times = Times::default();
         for change in &mut logged {

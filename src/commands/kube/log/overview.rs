@@ -105,10 +105,12 @@ pub(super) async fn overview(
             if !old.iter().chain(&new).any(is_shown) && (old.is_some() || new.is_some()) {
                 return Ok(());
             }
-            let known = new.as_ref().or(old.as_ref());
-            let name = known.map_or_else(|| ObjectName::of_key(&key), |it| it.name.clone());
-            let name = ObjectNames::from(name);
-            let creation = receipt.filter(|_| new.as_ref().is_some_and(|it| it.writes == 1));
+            let name = ObjectNames::from(match new.as_ref().or(old.as_ref()) {
+                Some(known) => known.name.clone(),
+                None => ObjectName::of_key(&key),
+            });
+            let is_creation = new.as_ref().is_some_and(|it| it.writes == 1);
+            let creation = if is_creation { receipt } else { None };
             let content = |object: Option<StoredObject>| object.map(|it| it.content).transpose();
             // Objects that cannot be decoded are reported below.
             let (Ok(old), Ok(new)) = (content(old), content(new)) else {
@@ -121,13 +123,17 @@ pub(super) async fn overview(
             }
             match (&old, &new) {
                 (None, Some(new)) => {
-                    let entry =
-                        creation.map_or(args.entry(change.revision), |_| Some(change.revision));
+                    let entry = if creation.is_some() {
+                        Some(change.revision)
+                    } else {
+                        args.entry(change.revision)
+                    };
                     log.add_writes(&name, new, args.status, entry, creation);
                 }
                 (Some(old), Some(new)) => {
-                    let change = args.change(&name, [old, new], change.revision, false);
-                    change.into_iter().for_each(|change| log.add(change, receipt));
+                    if let Some(logged) = args.change(&name, [old, new], change.revision, false) {
+                        log.add(logged, receipt);
+                    }
                 }
                 (_, None) => log.add(LoggedChange::deletion(name, Some(change.revision)), receipt),
             }

@@ -31,11 +31,16 @@ impl Saved {
             return Ok(Self { chosen, snapshots });
         }
         let found = own.catalog.snapshots(own.cluster, &cx.storage());
-        let listed = own.known_times.times().iter().filter_map(|it| it.snapshot.as_ref());
-        let listed = HashSet::<String>::from_iter(listed.map(Address::to_string));
+        let listed: HashSet<_> = own
+            .known_times
+            .times()
+            .iter()
+            .filter_map(|it| it.snapshot.as_ref())
+            .map(Address::to_string)
+            .collect();
         let count = found.addresses.len();
-        let unlisted = found.addresses.into_iter();
-        snapshots.extend(unlisted.filter(|it| !listed.contains(&it.to_string())));
+        snapshots
+            .extend(found.addresses.into_iter().filter(|it| !listed.contains(&it.to_string())));
         if chosen.base().is_none() {
             let left_out = found.before_restore + count.saturating_sub(snapshots.len());
             warn_of_left_out(left_out, BEFORE_RESTORE, reporter);
@@ -80,13 +85,14 @@ impl Saved {
     /// The snapshots needed for the versions since the start. If the change files are complete, the
     /// last snapshot before the start is enough.
     pub(super) fn snapshots(&self, is_whole: bool, has_damage: bool) -> Vec<&Address> {
-        let base = self.chosen.base().filter(|_| !is_whole).map(|it| it.name);
+        let base = if is_whole { None } else { self.chosen.base().map(|it| it.name) };
         let is_complete = base.is_some() && !has_damage && self.chosen.is_complete(0);
-        let times = self.chosen.own_times();
-        let unneeded = times
-            .filter(|it| Some(it.name) < base || is_complete && Some(it.name) > base)
-            .filter_map(|it| Some(it.snapshot.as_ref()?.to_string()));
-        let unneeded = HashSet::<String>::from_iter(unneeded);
+        let unneeded: HashSet<_> = self
+            .chosen
+            .own_times()
+            .filter(|it| Some(it.name) < base || (is_complete && Some(it.name) > base))
+            .filter_map(|it| Some(it.snapshot.as_ref()?.to_string()))
+            .collect();
         self.snapshots.iter().filter(|it| !unneeded.contains(&it.to_string())).collect()
     }
 }

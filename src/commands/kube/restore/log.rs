@@ -96,7 +96,7 @@ pub(super) async fn earlier(
         };
         let undecided = doubts.undecided.get(reader.full_key(key).as_bytes());
         let is_lacking = undecided.is_some_and(|it| it.chosen == Chosen::Lacking);
-        if let Some(namespace) = key.strip_prefix("/namespaces/").filter(|_| is_lacking) {
+        if is_lacking && let Some(namespace) = key.strip_prefix("/namespaces/") {
             contents.push((key.clone(), ObjectRange::namespace(namespace)));
             continue;
         }

@@ -13,12 +13,10 @@ use etcdtool_kubernetes::wording::{APPLY, naming, shown};
 /// Prints the revisions that differ from the requested one.
 pub(super) fn name_revisions(parts: &[Part], asked: i64, reporter: &Reporter) {
     for Part { selected, revision } in parts.iter().filter(|part| part.revision != asked) {
-        let named = selected
-            .named
-            .as_ref()
-            .filter(|_| parts.len() > 1)
-            .map(|name| format!(" of the {name}"))
-            .unwrap_or_default();
+        let named = match &selected.named {
+            Some(name) if parts.len() > 1 => format!(" of the {name}"),
+            _ => String::new(),
+        };
         let message = format!("reading revision {revision}, before the deletion{named}");
         reporter.status(&printable(message.as_bytes()));
     }

@@ -93,7 +93,9 @@ pub(super) async fn run(
     let earlier_warnings = cx.reporter().warnings().len();
     if !args.guard.dry_run && !plan.steps.is_empty() {
         let written = write(args, &writer, &mut plan, (&before, &named), cx);
-        (saved, after) = Some(Box::pin(written).await?).unzip();
+        let (file, reading) = Box::pin(written).await?;
+        saved = Some(file);
+        after = Some(reading);
     } else {
         for warning in plan.disk_warnings(&before.facts).values() {
             cx.reporter().warn_always(warning);
@@ -214,7 +216,7 @@ fn show_steps(plan: &KubeUndeletePlan, cx: &Context) {
             Change::Retain => format!("{name}: set the reclaim policy to Retain"),
             Change::AddFinalizer => format!("{name}: add the finalizer kubernetes"),
             Change::Cancel(_) => {
-                format!("{name}: cancel the deletion{}", String::from_iter(owners))
+                format!("{name}: cancel the deletion{}", owners.collect::<String>())
             }
         });
     }
@@ -232,8 +234,9 @@ fn mention_effects(plan: &KubeUndeletePlan, after: &Reading, cx: &Context) {
     let is_ok = remaining.all(|entry| entry.error.is_none());
     for (key, entry) in &plan.entries {
         let name = arguments(&entry.name);
-        let mut steps = plan.steps.iter().filter(|_| entry.error.is_none());
-        if steps.any(|step| step.key == *key && step.change == Change::AddFinalizer) {
+        let adds_finalizer =
+            plan.steps.iter().any(|step| step.key == *key && step.change == Change::AddFinalizer);
+        if adds_finalizer && entry.error.is_none() {
             cx.reporter().status_verbatim(&format!("{name} has the finalizer kubernetes again"));
         }
         if let Some(policy) = &entry.replaced_policy {

@@ -82,8 +82,10 @@ impl KubeUndeleteOutput {
         };
         let is_written = matches!(object.state, State::Planned | State::Cancelled);
         let verb = if self.dry_run { "would be" } else { "is" };
-        for owner in object.dropped_owners.iter().filter(|_| is_written) {
-            result += &format!("; the reference to its deleted owner {owner} {verb} removed");
+        if is_written {
+            for owner in &object.dropped_owners {
+                result += &format!("; the reference to its deleted owner {owner} {verb} removed");
+            }
         }
         // After a successful run, leave the policy out here, because stderr reports it with advice
         // on setting it back.
@@ -99,8 +101,9 @@ impl Output for KubeUndeleteOutput {
         for object in &self.objects {
             writeln!(out, "{}: {}", object.object, self.result(object))?;
         }
-        let commands = self.objects.iter().filter_map(|it| it.restore.as_ref());
-        for command in BTreeSet::from_iter(commands) {
+        let commands: BTreeSet<_> =
+            self.objects.iter().filter_map(|it| it.restore.as_ref()).collect();
+        for command in commands {
             writeln!(out, "to restore deleted objects: {command}")?;
         }
         Ok(())

@@ -32,23 +32,8 @@ pub struct FieldChange {
 #[must_use]
 pub fn changes(old: &Value, new: &Value, with_status: bool) -> Vec<FieldChange> {
     let is_secret = [old, new].iter().any(|it| it.get("kind").is_some_and(|kind| kind == "Secret"));
-    let [old, new] = [old, new].map(|object| {
-        let mut object = object.clone();
-        if let Some(fields) = object.as_object_mut() {
-            if !with_status {
-                fields.remove("status");
-            }
-            if let Some(Value::Object(metadata)) = fields.get_mut("metadata") {
-                metadata.retain(|name, _| !IGNORED.contains(&name.as_str()));
-                if let Some(Value::Object(annotations)) = metadata.get_mut("annotations") {
-                    annotations.remove(LAST_APPLIED);
-                }
-                // Drop empty maps, because an object without annotations has no such field.
-                metadata.retain(|_, value| value.as_object().is_none_or(|it| !it.is_empty()));
-            }
-        }
-        object
-    });
+    let old = without_ignored_fields(old, with_status);
+    let new = without_ignored_fields(new, with_status);
     let mut changes = Vec::new();
     compare(&old, &new, String::new(), &mut changes);
     if is_secret {
@@ -64,6 +49,25 @@ pub fn changes(old: &Value, new: &Value, with_status: bool) -> Vec<FieldChange> 
     changes
 }
 
+/// A copy of an object that has only the fields to compare.
+fn without_ignored_fields(object: &Value, with_status: bool) -> Value {
+    let mut object = object.clone();
+    if let Some(fields) = object.as_object_mut() {
+        if !with_status {
+            fields.remove("status");
+        }
+        if let Some(Value::Object(metadata)) = fields.get_mut("metadata") {
+            metadata.retain(|name, _| !IGNORED.contains(&name.as_str()));
+            if let Some(Value::Object(annotations)) = metadata.get_mut("annotations") {
+                annotations.remove(LAST_APPLIED);
+            }
+            // Drop empty maps, because an object without annotations has no such field.
+            metadata.retain(|_, value| value.as_object().is_none_or(|it| !it.is_empty()));
+        }
+    }
+    object
+}
+
 fn compare(old: &Value, new: &Value, path: String, changes: &mut Vec<FieldChange>) {
     match (old, new) {
         _ if old == new => {}
@@ -71,10 +75,11 @@ fn compare(old: &Value, new: &Value, path: String, changes: &mut Vec<FieldChange
             compare_maps(old, new, |name| field(&path, name), changes);
         }
         (Value::Array(old_items), Value::Array(new_items)) => {
-            match [old_items, new_items].map(|items| by_name(items)) {
-                [Some(old), Some(new)] => {
+            match (by_name(old_items), by_name(new_items)) {
+                (Some(old), Some(new)) => {
                     changes.extend(reordering(&path, &old, &new));
-                    let [old, new] = [old, new].map(Map::from_iter);
+                    let old = Map::from_iter(old);
+                    let new = Map::from_iter(new);
                     compare_maps(&old, &new, |name| format!("{path}[{name}]"), changes);
                 }
                 _ => changes.push(change(path, Some(old), Some(new))),
@@ -117,9 +122,10 @@ pub(crate) fn field(path: &str, name: &str) -> String {
 /// A change with both lists' item names, if the common items were reordered. Order matters: init
 /// containers run in order, and an `env` variable can use only earlier ones.
 fn reordering(path: &str, old: &[(String, Value)], new: &[(String, Value)]) -> Option<FieldChange> {
-    let [old, new] =
-        [old, new].map(|items| items.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>());
-    let [in_old, in_new] = [&old, &new].map(HashSet::<_>::from_iter);
+    let old: Vec<_> = old.iter().map(|(name, _)| name.as_str()).collect();
+    let new: Vec<_> = new.iter().map(|(name, _)| name.as_str()).collect();
+    let in_old: HashSet<_> = old.iter().collect();
+    let in_new: HashSet<_> = new.iter().collect();
     let kept = old.iter().filter(|name| in_new.contains(name));
     let is_reordered = kept.ne(new.iter().filter(|name| in_old.contains(name)));
     is_reordered.then(|| change(path.to_owned(), Some(&json!(old)), Some(&json!(new))))

@@ -203,7 +203,9 @@ impl Entry {
         let mut providers = Vec::new();
         for provider in listed.ok_or("an item of 'resources' has no list 'providers'")? {
             let settings = |name| provider.get(name).filter(|it| !it.is_null());
-            providers.extend(settings("identity").map(|_| Provider::Identity));
+            if settings("identity").is_some() {
+                providers.push(Provider::Identity);
+            }
             if let Some(kms) = settings("kms") {
                 let version = kms.get("apiVersion").and_then(Value::as_str);
                 providers.push(Provider::Kms {
@@ -248,8 +250,10 @@ impl Provider {
             Self::Kms { version, .. } => version,
             _ => "v1",
         };
-        let is_same = (provider, version) == (envelope.provider, envelope.version);
-        envelope.named(name).filter(|_| is_same)
+        if provider != envelope.provider || version != envelope.version {
+            return None;
+        }
+        envelope.named(name)
     }
 }
 

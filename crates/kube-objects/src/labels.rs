@@ -22,12 +22,11 @@ impl FromStr for LabelSelector {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let mut is_in_set = false;
-        let conditions = text.split(|c| {
+        let parts = text.split(|c| {
             is_in_set = c == '(' || is_in_set && c != ')';
             c == ',' && !is_in_set
         });
-        let conditions = conditions.map(Condition::parse);
-        Ok(Self(conditions.collect::<Result<_, _>>()?))
+        Ok(Self(parts.map(Condition::parse).collect::<Result<_, _>>()?))
     }
 }
 

@@ -22,19 +22,19 @@ pub struct Manager {
 #[must_use]
 pub fn managers(object: &Value) -> Vec<Manager> {
     let entries = object.pointer("/metadata/managedFields").and_then(Value::as_array);
-    let managers = entries.into_iter().flatten().map(|entry| {
+    let mut managers = Vec::new();
+    for entry in entries.into_iter().flatten() {
         let text = |name| entry.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
         let mut fields = Vec::new();
         if let Some(Value::Object(owned)) = entry.get("fieldsV1") {
             add_owned(owned, "", &mut fields);
         }
-        Manager {
+        managers.push(Manager {
             name: text("manager"),
             time: Some(text("time")).filter(|time| !time.is_empty()),
             fields,
-        }
-    });
-    let mut managers: Vec<_> = managers.collect();
+        });
+    }
     managers.sort_by(|one, other| one.time.cmp(&other.time));
     managers
 }
@@ -49,10 +49,9 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
     // field to another program.
     let has_written = |manager: &Manager| {
         !known.iter().any(|before| {
-            let fields = &manager.fields;
-            let known = &before.fields;
-            (&before.name, &before.time) == (&manager.name, &manager.time)
-                && fields.iter().all(|field| known.contains(field))
+            before.name == manager.name
+                && before.time == manager.time
+                && manager.fields.iter().all(|field| before.fields.contains(field))
         })
     };
     // Fall back to field ownership, because an entry does not change if a program rewrites the same
@@ -63,9 +62,11 @@ pub fn author(old: &Value, new: &Value, changes: &[FieldChange]) -> Option<Manag
             |change: &FieldChange| manager.fields.iter().any(|field| overlap(field, &change.field));
         changed.peek().is_some() && changed.all(owns)
     };
-    let index = managers.iter().rposition(has_written);
-    let guess = || managers.iter().rposition(owns_all).filter(|_| !is_rescue(old, new));
-    let index = index.or_else(guess)?;
+    let index = match managers.iter().rposition(has_written) {
+        Some(index) => index,
+        None if is_rescue(old, new) => return None,
+        None => managers.iter().rposition(owns_all)?,
+    };
     Some(managers.swap_remove(index))
 }
 
@@ -122,7 +123,7 @@ pub fn kept_fields(applied: &Value, current: &Value, managed: &[Value]) -> Vec<S
         add_kept(owned, applied, current, "", &mut kept);
     }
     kept.retain(|it| !overlap(it, "status") && !it.contains(LAST_APPLIED));
-    Vec::from_iter(kept)
+    kept.into_iter().collect()
 }
 
 fn add_kept(

@@ -205,12 +205,14 @@ impl ObjectName {
         let first = parts.next().unwrap_or_default();
         // The group of a custom resource has a dot. Keys of other resources begin with their
         // plural.
-        let plural = first.contains('.').then(|| parts.next()).flatten();
-        Self {
-            kind: plural.map_or_else(|| first.to_owned(), |plural| format!("{plural}.{first}")),
-            namespace: parts.next().map(str::to_owned),
-            name,
-        }
+        let kind = if first.contains('.')
+            && let Some(plural) = parts.next()
+        {
+            format!("{plural}.{first}")
+        } else {
+            first.to_owned()
+        };
+        Self { kind, namespace: parts.next().map(str::to_owned), name }
     }
 }
 

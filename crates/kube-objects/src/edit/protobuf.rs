@@ -65,14 +65,18 @@ fn replace(
     change: impl Fn(&[u8]) -> Result<Option<Vec<u8>>, Error>,
 ) -> Result<Vec<u8>, Error> {
     let changed = |value: &[u8]| -> Result<_, Error> {
-        Ok(change(value)?.map_or_else(Vec::new, |new| encode(number, &new)))
+        Ok(match change(value)? {
+            Some(new) => encode(number, &new),
+            None => Vec::new(),
+        })
     };
     let mut fields = Fields::of(message);
     let mut out = Vec::new();
     let mut is_found = false;
     let mut start = 0;
     while let Some(field) = fields.next() {
-        let ((found, wire), end) = (field?, message.len() - fields.remaining());
+        let (found, wire) = field?;
+        let end = message.len() - fields.remaining();
         if found == number {
             is_found = true;
             out.extend(changed(wire.bytes().unwrap_or_default())?);

@@ -66,7 +66,8 @@ impl LeftOut {
                 && DERIVED.contains(&(&name.kind, &ObjectName::of(owner).kind))
         };
         if let Some(owner) = list(object, "/metadata/ownerReferences").find(is_maker) {
-            let [kind, name] = ["/kind", "/name"].map(|path| text(owner, path).to_owned());
+            let kind = text(owner, "/kind").to_owned();
+            let name = text(owner, "/name").to_owned();
             return Some(Self::MadeBy { kind, name });
         }
         if is_made_by_cluster(&name, object) {

@@ -235,16 +235,18 @@ impl Manifest {
     /// The node that the author of a pod has chosen.
     #[must_use]
     pub fn node(&self) -> Option<&str> {
-        let node = self.json.pointer("/spec/nodeName")?.as_str();
-        node.filter(|_| self.name().kind == "pod")
+        let node = self.json.pointer("/spec/nodeName")?.as_str()?;
+        let is_pod = self.name().kind == "pod";
+        is_pod.then_some(node)
     }
 
     /// The volume that a claim is bound to.
     #[must_use]
     pub fn volume(&self) -> Option<&str> {
-        let is_claim = self.name().kind == "persistentvolumeclaim";
-        let volume = self.json.pointer("/spec/volumeName").filter(|_| is_claim);
-        volume.and_then(Value::as_str)
+        if self.name().kind != "persistentvolumeclaim" {
+            return None;
+        }
+        self.json.pointer("/spec/volumeName")?.as_str()
     }
 
     /// Sets the reclaim policy of a volume to `Retain`.

@@ -148,9 +148,9 @@ impl Reduction<'_> {
         let temporary = keeping_role(self.role);
         let grant = |role: &str| Request::Grant(role.to_owned(), self.keys.clone(), self.access);
         let mut requests = vec![Request::AddRole(temporary.clone()), grant(&temporary)];
-        requests.extend(
-            holders.into_iter().map(|user| Request::GrantRole { user, role: temporary.clone() }),
-        );
+        for user in holders {
+            requests.push(Request::GrantRole { user, role: temporary.clone() });
+        }
         requests.extend([
             Request::Revoke(self.role.to_owned(), self.keys.clone()),
             grant(self.role),

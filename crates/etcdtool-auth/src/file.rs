@@ -159,7 +159,8 @@ fn known_role(node: &Node, file: &Definitions) -> Result<String> {
 /// text, and logging in would then fail.
 fn is_bcrypt(hash: &str) -> bool {
     let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'/');
-    match *Vec::from_iter(hash.split('$')) {
+    let parts: Vec<_> = hash.split('$').collect();
+    match parts.as_slice() {
         ["", "2" | "2a" | "2b" | "2x" | "2y", cost, digits] => {
             let has_cost = cost.len() == 2 && matches!(cost.parse::<u8>(), Ok(4..=31));
             has_cost && digits.len() == 53 && digits.bytes().all(is_digit)
@@ -182,8 +183,10 @@ fn entries<'a>(node: &'a Node, what: &str) -> Result<&'a [Field]> {
 
 /// The users or the roles with their names.
 fn named<'a>(section: Option<&'a Node>, what: &str) -> Result<Vec<(&'a str, &'a Node)>> {
-    let all = section.map(|node| entries(node, what)).transpose()?;
-    all.unwrap_or_default()
+    let Some(section) = section else {
+        return Ok(Vec::new());
+    };
+    entries(section, what)?
         .iter()
         .map(|Field { name, value }| match str::from_utf8(name) {
             Ok("") => Err(at(value, "the name is empty")),

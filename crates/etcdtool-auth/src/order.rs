@@ -24,7 +24,10 @@ impl Order<'_> {
         while let Some(change) = rest.pop_front() {
             if rest.iter().any(|other| self.waits_for(&change, other)) {
                 let is_grant = matches!(change, Change::Grant { .. } | Change::GrantRole { .. });
-                if delayed <= rest.len() || !is_grant {
+                // Each remaining change was delayed since the last progress, so there is a cycle.
+                let is_stuck = delayed > rest.len();
+                let breaks_cycle = is_stuck && is_grant;
+                if !breaks_cycle {
                     delayed += 1;
                     rest.push_back(change);
                     continue;

@@ -93,18 +93,16 @@ impl Planner<'_> {
         // If a role is not in the file and is not pruned, keep its temporary role. After an
         // interrupted run, the temporary role may hold the only copy of a permission, and this file
         // cannot grant that permission again.
-        let others = self
-            .current
-            .roles
-            .keys()
-            .filter(|role| !self.prunes && !self.wanted.roles.contains_key(*role));
-        needed.extend(others.map(|role| keeping_role(role)));
-        let left = self
-            .current
-            .roles
-            .keys()
-            .filter(|role| role.starts_with(TEMPORARY) && !needed.contains(*role));
-        changes.extend(left.cloned().map(Change::DeleteRole));
+        for role in self.current.roles.keys() {
+            if !self.prunes && !self.wanted.roles.contains_key(role) {
+                needed.insert(keeping_role(role));
+            }
+        }
+        for role in self.current.roles.keys() {
+            if role.starts_with(TEMPORARY) && !needed.contains(role) {
+                changes.push(Change::DeleteRole(role.clone()));
+            }
+        }
         self.revoke_permissions(&mut changes);
         if self.prunes {
             self.prune(&mut changes);
@@ -112,13 +110,16 @@ impl Planner<'_> {
         let order =
             Order { current: self.current, will_have: &|user, role| self.will_have(user, role) };
         let (mut changes, has_cycle) = order.sort(changes);
-        warnings.extend(has_cycle.then_some(Warning::MixedPermissions));
+        if has_cycle {
+            warnings.push(Warning::MixedPermissions);
+        }
         // Change the caller's password last, because the command cannot continue after that.
-        let mut passwords = Vec::from_iter(passwords);
+        let mut passwords = passwords.into_iter().collect::<Vec<_>>();
         passwords
             .sort_by_key(|(user, _)| (self.is_caller(user), self.current.has_role(user, ROOT)));
-        let passwords = passwords.into_iter();
-        changes.extend(passwords.map(|(user, password)| Change::SetPassword(user, password)));
+        for (user, password) in passwords {
+            changes.push(Change::SetPassword(user, password));
+        }
         AuthPlan { changes, warnings }
     }
 
@@ -143,9 +144,10 @@ impl Planner<'_> {
                 let Some(access) = wanted.without(current) else {
                     continue;
                 };
-                if let Some(reason) = likely_mistake(keys).filter(|_| current.is_none()) {
-                    let role = role.clone();
-                    warnings.push(Warning::LikelyMistake { role, reason });
+                if current.is_none()
+                    && let Some(reason) = likely_mistake(keys)
+                {
+                    warnings.push(Warning::LikelyMistake { role: role.clone(), reason });
                 }
                 changes.push(Change::Grant {
                     role: role.clone(),
@@ -165,10 +167,13 @@ impl Planner<'_> {
         passwords: &mut BTreeMap<String, Password>,
         changes: &mut Vec<Change>,
     ) -> BTreeSet<String> {
-        let existing = self.current.users.keys();
-        let stays = |user: &&String| !self.is_pruned(user);
-        let mut pending: BTreeSet<_> =
-            existing.filter(stays).map(|user| pending_role(user)).collect();
+        let mut pending: BTreeSet<_> = self
+            .current
+            .users
+            .keys()
+            .filter(|user| !self.is_pruned(user))
+            .map(|user| pending_role(user))
+            .collect();
         for user in self.wanted.users.keys() {
             let role = pending_role(user);
             if !self.current.users.contains_key(user) {
@@ -193,31 +198,29 @@ impl Planner<'_> {
     }
 
     fn grant_roles(&self, changes: &mut Vec<Change>) {
-        let all = [self.current, self.wanted];
-        let mut lacks_root = all.iter().all(|side| !side.roles.contains_key(ROOT));
+        let mut has_root_role =
+            self.current.roles.contains_key(ROOT) || self.wanted.roles.contains_key(ROOT);
         for (user, wanted) in &self.wanted.users {
-            let roles = wanted.roles.iter();
-            for role in roles.filter(|role| !self.current.has_role(user, role)) {
-                if role == ROOT && std::mem::take(&mut lacks_root) {
+            for role in wanted.roles.iter().filter(|role| !self.current.has_role(user, role)) {
+                if role == ROOT && !has_root_role {
                     changes.push(Change::AddRole(role.clone()));
+                    has_root_role = true;
                 }
-                let user = user.clone();
-                let role = role.clone();
-                changes.push(Change::GrantRole { user, role });
+                changes.push(Change::GrantRole { user: user.clone(), role: role.clone() });
             }
         }
     }
 
     fn revoke_roles(&self, changes: &mut Vec<Change>, warnings: &mut Vec<Warning>) {
         for (user, wanted) in &self.wanted.users {
-            let current = self.current.users.get(user).into_iter();
-            for role in current.flat_map(|current| current.roles.difference(&wanted.roles)) {
+            let Some(current) = self.current.users.get(user) else {
+                continue;
+            };
+            for role in current.roles.difference(&wanted.roles) {
                 if user == ROOT && role == ROOT {
                     warnings.push(Warning::RootKeepsRole);
                 } else {
-                    let user = user.clone();
-                    let role = role.clone();
-                    changes.push(Change::RevokeRole { user, role });
+                    changes.push(Change::RevokeRole { user: user.clone(), role: role.clone() });
                 }
             }
         }
@@ -227,12 +230,14 @@ impl Planner<'_> {
         for role in self.wanted.roles.keys() {
             for (keys, current) in self.current.roles.get(role).into_iter().flatten() {
                 let result = access_in(self.wanted, role, keys);
-                changes.extend(current.without(result).map(|access| Change::Revoke {
-                    role: role.clone(),
-                    keys: keys.clone(),
-                    access,
-                    result,
-                }));
+                if let Some(access) = current.without(result) {
+                    changes.push(Change::Revoke {
+                        role: role.clone(),
+                        keys: keys.clone(),
+                        access,
+                        result,
+                    });
+                }
             }
         }
     }

@@ -71,14 +71,15 @@ pub(super) fn likely_mistake(Keys { key, end }: &Keys) -> Option<String> {
 /// The warning for a prefix that ends inside a name, and so includes longer names.
 pub fn wide_prefix_warning(prefix: &[u8]) -> Option<String> {
     let is_inside_name = String::from_utf8_lossy(prefix).ends_with(char::is_alphanumeric);
-    is_inside_name.then(|| {
-        let shown = printable(prefix);
-let below = [prefix, b"/"].concat();
-        format!(
-            "the prefix '{shown}' also includes keys such as '{shown}2/a': for only the keys below it, use {}",
-            shell_bytes(&below)
-        )
-    })
+    if !is_inside_name {
+        return None;
+    }
+    let shown = printable(prefix);
+    let below = [prefix, b"/"].concat();
+    Some(format!(
+        "the prefix '{shown}' also includes keys such as '{shown}2/a': for only the keys below it, use {}",
+        shell_bytes(&below)
+    ))
 }
 
 #[cfg(test)]

@@ -35,7 +35,8 @@ impl Definitions {
     pub fn for_file(mut self) -> Self {
         // After an interrupted run, a role's temporary `keeping_role` may hold the only copy of one
         // of its permissions, so copy those permissions back before dropping the temporary roles.
-        for name in Vec::from_iter(self.roles.keys().cloned()) {
+        let names: Vec<_> = self.roles.keys().cloned().collect();
+        for name in names {
             let kept = self.roles.get(&keeping_role(&name)).cloned();
             let permissions = self.roles.entry(name).or_default();
             for (keys, access) in kept.unwrap_or_default() {
@@ -57,11 +58,16 @@ pub fn effective_permissions(
     stored: impl Iterator<Item = (i32, Vec<u8>, Vec<u8>)>,
 ) -> Permissions {
     let mut permissions = Permissions::new();
-    for (number, key, end) in stored.filter(|_| role != ROOT) {
+    if role == ROOT {
+        return permissions;
+    }
+    for (number, key, end) in stored {
         let keys = Keys { key, end };
         let access =
             Access::ALL.into_iter().find(|access| i32::from(access.permission_type()) == number);
-        if let Some(access) = access.filter(|_| !keys.is_empty()) {
+        if let Some(access) = access
+            && !keys.is_empty()
+        {
             add_permission(&mut permissions, keys, access);
         }
     }

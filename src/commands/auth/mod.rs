@@ -99,8 +99,9 @@ async fn with_roles(users: &[String], auth: &AuthClient) -> Result<Vec<(String, 
 /// The users who have the role.
 async fn holders(role: &str, auth: &mut AuthClient) -> Result<PbAuthUserListResponse> {
     let all = auth.user_list().await?.0;
-    let users = with_roles(&all.users, auth).await?.into_iter();
-    let users = users
+    let users = with_roles(&all.users, auth)
+        .await?
+        .into_iter()
         .filter(|(_, roles)| roles.iter().any(|held| held == role))
         .map(|(user, _)| user)
         .collect();

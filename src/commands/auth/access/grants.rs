@@ -25,7 +25,8 @@ impl Grants {
         roles: impl Iterator<Item = &String>,
         auth: &AuthClient,
     ) -> Result<Self> {
-        let requests = BTreeSet::from_iter(roles).into_iter().map(async |role| {
+        let distinct: BTreeSet<_> = roles.collect();
+        let requests = distinct.into_iter().map(async |role| {
             Ok::<_, Error>((role.clone(), permissions(role, auth.clone()).await?))
         });
         let roles = stream::iter(requests).buffered(CONCURRENT);

@@ -99,8 +99,11 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
     let auth_enabled = auth::has_authentication(&cx.silent_connection()).await?;
     // Ignore the configured user name while authentication is off, because that user need not
     // exist.
-    let own = || auth::user_name(&cx.settings().connection).filter(|_| auth_enabled);
-    let user = args.as_user.clone().or_else(own);
+    let user = match &args.as_user {
+        Some(user) => Some(user.clone()),
+        None if auth_enabled => auth::user_name(&cx.settings().connection),
+        None => None,
+    };
     let mut is_granted = false;
     let mut roles = Vec::new();
     if let Some(user) = &user {
@@ -108,7 +111,8 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
         let held = auth.user_get(user.as_str()).await?.0.roles;
         let grants = Grants::read(held.iter(), &auth).await?;
         let (coverage, granting) = grants.coverage(&held, args.question.needs(), &range);
-        (is_granted, roles) = (coverage == Coverage::All, granting);
+        is_granted = coverage == Coverage::All;
+        roles = granting;
     } else if auth_enabled {
         let error = Error::usage("no user to check");
         return Err(error.hint("log in with --user, or specify the user with --as"));

@@ -136,7 +136,9 @@ fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {
     let name = saved.name();
     let invalid = |reason: String| Error::usage(format!("cannot apply {name}")).local_cause(reason);
     let file = AuthFile::parse(&saved.text()?).map_err(invalid)?;
-    if let Some(section) = file.missing_section.filter(|_| args.prune) {
+    if args.prune
+        && let Some(section) = file.missing_section
+    {
         let reason = format!("the file has no {section}, so --prune would delete all of them");
         return Err(invalid(reason).hint(format!("if that is intended, write '{section}: {{}}'")));
     }

@@ -28,6 +28,15 @@ pub(super) struct Passwords<'a> {
     pub(super) cx: &'a Context,
 }
 
+/// The result of checking an existing user's password with a login.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PasswordCheck {
+    Matches,
+    MayDiffer,
+    /// No login is possible, so the password is unchecked.
+    AuthIsOff,
+}
+
 impl Passwords<'_> {
     /// The passwords to set, by user.
     pub(super) async fn to_set(
@@ -53,8 +62,9 @@ impl Passwords<'_> {
                     continue;
                 }
                 PasswordStep::Keep => {
-                    let is_hash = matches!(user.password, Some(PasswordSource::Hash(_)));
-                    kept_hashes.extend(is_hash.then_some(shown));
+                    if matches!(user.password, Some(PasswordSource::Hash(_))) {
+                        kept_hashes.push(shown);
+                    }
                     continue;
                 }
             };
@@ -64,13 +74,17 @@ impl Passwords<'_> {
                     "the user root gets no password: without a client certificate for the name root, 'auth enable' locks everybody out",
                 );
             }
-            let is_set = matches!(step, PasswordStep::Set(_)) || {
-                let differs = self.differs(name, password.as_ref()).await;
-                let differs = differs.map_err(|error| error.about(&location))?;
-                is_unchecked |= differs.is_none();
-                differs.unwrap_or(true)
-            };
-            passwords.extend(password.filter(|_| is_set).map(|password| (name.clone(), password)));
+            if matches!(step, PasswordStep::Update(_)) {
+                let check = self.check(name, password.as_ref()).await;
+                match check.map_err(|error| error.about(&location))? {
+                    PasswordCheck::Matches => continue,
+                    PasswordCheck::MayDiffer => {}
+                    PasswordCheck::AuthIsOff => is_unchecked = true,
+                }
+            }
+            if let Some(password) = password {
+                passwords.insert(name.clone(), password);
+            }
         }
         if is_unchecked {
             reporter.warn(
@@ -124,17 +138,17 @@ impl Passwords<'_> {
         }
     }
 
-    /// Checks by logging in whether an existing user's password may differ from `wanted`. Returns
-    /// `None` while authentication is off, because no login is possible. Fails if a password would
-    /// have to be added or removed, which etcd cannot do.
-    async fn differs(&self, user: &str, wanted: Option<&Password>) -> Result<Option<bool>> {
+    /// Checks by logging in whether an existing user's password may differ from `wanted`. Fails if
+    /// a password would have to be added or removed, which etcd cannot do.
+    async fn check(&self, user: &str, wanted: Option<&Password>) -> Result<PasswordCheck> {
         let tried = match wanted {
             Some(Password::Plain(password)) => password.clone(),
             _ => random_password()?,
         };
         let connection = self.connection.with_command_timeout();
         let has_password = match connection.try_log_in(user, &tried).await {
-            Ok(is_on) => return Ok(is_on.then_some(false)),
+            Ok(true) => return Ok(PasswordCheck::Matches),
+            Ok(false) => return Ok(PasswordCheck::AuthIsOff),
             Err(error) if error.is(ServerError::NoPassword) => false,
             Err(error) if error.kind() == Kind::Refused => true,
             Err(error) => return Err(error),
@@ -142,7 +156,8 @@ impl Passwords<'_> {
         let message = match (has_password, wanted) {
             (false, Some(_)) => "etcd ignores a password for a user that was added without one",
             (true, None) => "the user has a password, and etcd cannot remove a password",
-            _ => return Ok(Some(has_password)),
+            (true, Some(_)) => return Ok(PasswordCheck::MayDiffer),
+            (false, None) => return Ok(PasswordCheck::Matches),
         };
         Err(Error::new(Kind::ConditionNotMet, message).hint(
             "nothing was changed: correct the file, or delete the user and apply the file again",

@@ -18,8 +18,9 @@ pub(super) async fn make_change(change: &Change, connection: &Connection) -> Res
     let sent = send_all(change.requests(), connection).await;
     if let Err(error) = &sent
         && error.is(ServerError::UserExists)
+        && let Some(cleanup) = change.cleanup_if_user_exists()
     {
-        send_all(Vec::from_iter(change.cleanup_if_user_exists()), connection).await?;
+        send_all(vec![cleanup], connection).await?;
     }
     sent?;
     let Some(reduction) = change.reduction() else {

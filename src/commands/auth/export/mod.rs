@@ -56,11 +56,15 @@ impl ExportArgs {
     }
 
     fn check(&self) -> Result<()> {
-        let reason = match self.file() {
-            _ if !self.with_passwords => return Ok(()),
-            _ if self.from.is_none() => "needs --from: only a snapshot has the password hashes",
-            Some(file) if !is_stream(file) => return Ok(()),
-            _ => "needs the name of a regular file, which only its owner can read",
+        if !self.with_passwords {
+            return Ok(());
+        }
+        let reason = if self.from.is_none() {
+            "needs --from: only a snapshot has the password hashes"
+        } else if self.file().is_some_and(|file| !is_stream(file)) {
+            return Ok(());
+        } else {
+            "needs the name of a regular file, which only its owner can read"
         };
         Err(Error::usage(format!("--with-passwords {reason}")).hint(message!(
             "run `{}`, then `{}`",

@@ -136,13 +136,15 @@ impl AuthExportOutput {
         for (name, user) in &self.users {
             lines.push(format!("  {}:", inline(name)));
             lines.push(format!("    roles:{}", empty(user.roles.is_empty(), " []")));
-            let roles = user.roles.iter();
-            lines.extend(roles.map(|role| format!("      - {}", inline(role))));
-            lines.extend(user.no_password.map(|it| format!("    no_password: {it}")));
-            let hash = user.password_hash.as_ref();
-            lines.extend(
-                hash.map(|it| format!("    password_hash: {}", inline(it.expose_secret()))),
-            );
+            for role in &user.roles {
+                lines.push(format!("      - {}", inline(role)));
+            }
+            if let Some(no_password) = user.no_password {
+                lines.push(format!("    no_password: {no_password}"));
+            }
+            if let Some(hash) = &user.password_hash {
+                lines.push(format!("    password_hash: {}", inline(hash.expose_secret())));
+            }
         }
         lines.join("\n") + "\n"
     }
@@ -157,7 +159,7 @@ impl Output for AuthExportOutput {
         let shown = |name: &String| printable(name.as_bytes()).into_owned();
         let roles = self.roles.iter().map(|(name, lists)| {
             let permissions = lists.values().flatten().map(|it| it.description.clone());
-            ("role", name, Vec::from_iter(permissions))
+            ("role", name, permissions.collect::<Vec<_>>())
         });
         let users = self
             .users

@@ -139,8 +139,8 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
         [b"range ", &*key_range(&written_key, &end)].concat()
     };
     let role = args.role.as_str();
-    let revoked = format!(" is revoked from role {role}");
-    let message = [b"Permission of ", &*keys, revoked.as_bytes()].concat();
+    let suffix = format!(" is revoked from role {role}");
+    let message = [b"Permission of ", &*keys, suffix.as_bytes()].concat();
     warn_of_root(role, cx);
     let options = RoleRevokePermissionOptions::new().with_range_end(end);
     let mut auth = connect(cx).await?;
@@ -151,8 +151,10 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
             Ok(done.on_terminal(format!("Permission on {described} is revoked from role {role}")))
         }
         Err(error) if error.kind() == Kind::NotFound => {
-            let hint = revocations(&mut auth, role, &written_key).await;
-            Err(hint.into_iter().fold(error, Error::hint))
+            match revocations(&mut auth, role, &written_key).await {
+                Some(hint) => Err(error.hint(hint)),
+                None => Err(error),
+            }
         }
         Err(error) => Err(error),
     }
@@ -162,12 +164,16 @@ pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<
 /// `role get` displays as `written`.
 async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Option<Message> {
     let granted = auth.role_get(role).await.ok()?.permissions();
-    let commands = granted.iter().filter_map(|permission| {
+    let mut commands = Vec::new();
+    for permission in &granted {
         let key = permission.key();
         let end = permission.range_end();
         let scope = Scope::of(key, end);
         let is_shown = scope.describe(key, end).as_bytes() == written;
         let is_meant = is_shown || key == written || Some(key) == written.strip_suffix(b"*");
+        if !is_meant {
+            continue;
+        }
         let command = Suggestion::on_cluster("role revoke-permission").operand(role);
         let command = match scope {
             Scope::Key => command.operand(key),
@@ -176,9 +182,8 @@ async fn revocations(auth: &mut AuthClient, role: &str, written: &[u8]) -> Optio
             Scope::All => command.operand("").words("--prefix"),
             Scope::Range => command.operand(key).operand(end),
         };
-        is_meant.then(|| message!("`{}` revokes {}", command, scope.describe(key, end)))
-    });
-    let commands = Vec::from_iter(commands);
+        commands.push(message!("`{}` revokes {}", command, scope.describe(key, end)));
+    }
     (!commands.is_empty()).then(|| Message::join(commands, "; "))
 }
 
@@ -258,7 +263,7 @@ impl PermissionOptions {
                 shell_bytes(&key)
             ));
         }
-        wide_prefix_warning(&key).filter(|_| self.prefix)
+        if self.prefix { wide_prefix_warning(&key) } else { None }
     }
 
     fn of_empty(&self) -> Result<(Vec<u8>, Vec<u8>)> {

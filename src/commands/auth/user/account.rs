@@ -69,8 +69,9 @@ impl AccessOptions {
             let error = Error::usage("the role root always has all permissions");
             return Err(error.hint("use --role root, or another name for the user"));
         }
-        let prefixes = self.read.iter().chain(&self.write).chain(&self.readwrite);
-        for prefix in BTreeSet::from_iter(prefixes) {
+        let prefixes: BTreeSet<_> =
+            self.read.iter().chain(&self.write).chain(&self.readwrite).collect();
+        for prefix in prefixes {
             // A warning is enough, because on a terminal the preview asks for confirmation anyway.
             if let Some(warning) = PermissionOptions::of_prefix(prefix).likely_mistake() {
                 cx.reporter().warn(&warning);

@@ -132,8 +132,10 @@ impl AddArgs {
     /// Splits NAME:PASSWORD. With `--no-password` or `--new-user-password`, a colon is part of the
     /// name.
     fn split(&self) -> Option<(&str, &str)> {
-        let has_flag = self.no_password || self.given_password().is_some();
-        self.name.expose_secret().split_once(':').filter(|_| !has_flag)
+        if self.no_password || self.given_password().is_some() {
+            return None;
+        }
+        self.name.expose_secret().split_once(':')
     }
 
     fn name(&self) -> Result<&str> {

@@ -48,9 +48,9 @@ impl<'a> Backend<'a> {
         let Some(keys) = self.database().bucket("key")? else {
             return Ok(None);
         };
-        let (revision, (_, leaf)) = (self.revision()?, keys.last_leaf()?);
-        let last = leaf.entries().last();
-        let last = last.and_then(|(key, value)| Record::decode(key, value));
+        let revision = self.revision()?;
+        let (_, leaf) = keys.last_leaf()?;
+        let last = leaf.entries().last().and_then(|(key, value)| Record::decode(key, value));
         let put =
             last.filter(|it| it.revision.main == revision && !it.is_deletion && !it.key.is_empty());
         Ok(put.map(|put| {

@@ -74,9 +74,15 @@ impl DataDir {
         let snap_dir = member.join("snap");
         let default = member.join("wal");
         let check = || Self::compare(&snap_dir, wal_dir.unwrap_or(&default));
-        let mut earlier = (1..ATTEMPTS).filter_map(|_| check().ok());
-        let sound = earlier.find(|it| it.mismatch.is_none() && it.log.early_end.is_none());
-        sound.map_or_else(check, Ok)
+        for _ in 1..ATTEMPTS {
+            if let Ok(checked) = check()
+                && checked.mismatch.is_none()
+                && checked.log.early_end.is_none()
+            {
+                return Ok(checked);
+            }
+        }
+        check()
     }
 
     fn compare(snap_dir: &Path, wal_dir: &Path) -> Result<Self, FileError> {

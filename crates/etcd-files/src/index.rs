@@ -255,7 +255,9 @@ impl<'a> Builder<'a> {
             Ok(run) => {
                 self.runs.extend(run);
                 self.locations.clear();
-                (self.is_sorted, self.last, self.outdated) = (true, &[], 0);
+                self.is_sorted = true;
+                self.last = &[];
+                self.outdated = 0;
             }
             // The scratch file can't be written, so keep everything in memory.
             Err(_) => self.limit *= 2,

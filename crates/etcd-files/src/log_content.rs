@@ -178,7 +178,8 @@ impl LogContent {
         }
         self.end_with(index);
         self.terms.clear();
-        (self.start_index, self.last_index) = (index, index);
+        self.start_index = index;
+        self.last_index = index;
         Ok(())
     }
 

@@ -90,7 +90,10 @@ impl Members {
         let is_taken =
             self.listed.iter().any(|(other, it)| *other != id && has_common_url(it, &new));
         if kind == 2 {
-            let member = self.listed.get_mut(&id).filter(|_| !is_taken)?;
+            if is_taken {
+                return None;
+            }
+            let member = self.listed.get_mut(&id)?;
             member.insert("peerURLs".to_owned(), urls.clone());
         } else if is_taken || (is_learner(&new) && self.listed.values().any(is_learner)) {
             self.refused.insert(id, new);

@@ -117,7 +117,9 @@ impl Outline {
         if page.kind() == PageKind::Branch {
             return Self::of_branch(page, budget).map(Some);
         }
-        if let Some(leaf) = page.leaf(EntryKind::Bucket).ok().filter(|_| !page.is_empty()) {
+        if let Ok(leaf) = page.leaf(EntryKind::Bucket)
+            && !page.is_empty()
+        {
             return Ok(Some(Self::Buckets(Buckets::of(&leaf, budget, see)?.into())));
         }
         Ok(Values::of(&page.leaf(EntryKind::Value)?, budget, see)?.map(Self::Values))

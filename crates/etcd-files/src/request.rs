@@ -129,7 +129,8 @@ impl<'a> Request<'a> {
             };
             if field == 100 {
                 let header = Fields::of(content)?;
-                (request.user, request.auth_revision) = (header.bytes(2), header.number(3));
+                request.user = header.bytes(2);
+                request.auth_revision = header.number(3);
             } else {
                 request.action = Action::decode(field, content)?;
             }

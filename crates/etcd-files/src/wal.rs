@@ -168,7 +168,7 @@ impl Frame<'_> {
     /// can't be verified.
     fn is_record(&self) -> bool {
         let mut record = self.bytes.get(..self.size).unwrap_or_default();
-        let fields = [(); 3].map(|()| take_field(&mut record));
+        let fields = [take_field(&mut record), take_field(&mut record), take_field(&mut record)];
         record.is_empty()
             && matches!(
                 fields,

@@ -132,10 +132,9 @@ impl Candidate {
     /// Evaluates a condition on this state. An undecidable condition counts as likely, because the
     /// client expected it to hold.
     pub(super) fn meets(&self, condition: &Condition<'_>) -> Truth {
-        match [true, false].map(|holds| self.assume(condition, holds).is_some()) {
-            [true, true] => Truth::Likely,
-            [holds, _] => holds.into(),
-        }
+        let can_hold = self.assume(condition, true).is_some();
+        let can_fail = self.assume(condition, false).is_some();
+        if can_hold && can_fail { Truth::Likely } else { can_hold.into() }
     }
 
     /// Narrows this state by assuming that the key was once put at `revision`. Returns `None` if

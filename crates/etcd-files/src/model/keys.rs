@@ -85,12 +85,14 @@ impl Keys {
             return candidates.into();
         }
         let stored = self.base.as_ref().and_then(|base| base.get(key));
-        let mut candidates = Vec::from_iter(stored.as_ref().map(Candidate::stored));
+        let mut candidates: Vec<_> = stored.iter().map(Candidate::stored).collect();
         let is_unknown = self.may_lack(key, &[]);
         if is_unknown || candidates.is_empty() {
             candidates.push(Candidate::absent(self.latest));
         }
-        candidates.extend(is_unknown.then(|| Candidate::unknown(self.latest)));
+        if is_unknown {
+            candidates.push(Candidate::unknown(self.latest));
+        }
         candidates.into()
     }
 
@@ -102,7 +104,8 @@ impl Keys {
 
     /// Like [`named`](Self::named), but omits most keys that are certainly absent.
     pub(super) fn live(&self, start: &[u8], end: &[u8]) -> Vec<&[u8]> {
-        let base = self.base.as_deref().filter(|_| !self.is_cleared(start, end));
+        let uses_base = self.base.is_some() && !self.is_cleared(start, end);
+        let base = if uses_base { self.base.as_deref() } else { None };
         within((start, end), self.live.range::<[u8], _>(from(start)), base)
     }
 
@@ -122,10 +125,14 @@ impl Keys {
         if end.is_empty() || !contains(start, end, start) || self.is_cleared(start, end) {
             return;
         }
-        let later = self.cleared.range::<[u8], _>(from(start));
-        let inner = later.take_while(|it| includes((start, end), (it.0, it.1)));
-        for inner in Vec::from_iter(inner.map(|(start, _)| start.clone())) {
-            self.cleared.remove(&inner);
+        let inner_starts: Vec<_> = self
+            .cleared
+            .range::<[u8], _>(from(start))
+            .take_while(|it| includes((start, end), (it.0, it.1)))
+            .map(|(inner_start, _)| inner_start.clone())
+            .collect();
+        for inner_start in inner_starts {
+            self.cleared.remove(&inner_start);
         }
         self.cleared.insert(start.to_vec(), end.to_vec());
     }

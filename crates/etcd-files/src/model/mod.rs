@@ -240,8 +240,8 @@ impl Model {
     /// Narrows the origin's revision, given the revision of a member's database after the last
     /// request.
     pub fn learn_revision(&mut self, revision: i64) {
-        let Span { min, max } = self.made;
-        let (min, max) = (revision.saturating_sub(max), revision.saturating_sub(min));
+        let min = revision.saturating_sub(self.made.max);
+        let max = revision.saturating_sub(self.made.min);
         match self.origin.revision.within(min, max) {
             Some(revision) => self.origin.revision = revision,
             None => self.origin.trusts_clients = false,
@@ -345,7 +345,8 @@ impl Model {
         let auth = &mut self.auth;
         let revision = request.auth_revision;
         if revision > 1 && !auth.was_set && !self.keys.is_complete {
-            (auth.may_be_enabled, self.origin.has_auth) = (true, true);
+            auth.may_be_enabled = true;
+            self.origin.has_auth = true;
         }
         auth.revision = auth.revision.max(revision);
         if !auth.may_be_enabled {
@@ -362,8 +363,7 @@ impl Model {
 
     /// The revision that a request makes, if it certainly makes one and that is known.
     fn next_revision(&self, changes: Truth) -> Option<i64> {
-        let next = self.revision.count(changes).exact();
-        next.filter(|_| changes == Truth::Yes)
+        if changes == Truth::Yes { self.revision.count(changes).exact() } else { None }
     }
 
     fn count_revision(&mut self, changes: Truth) {

@@ -118,11 +118,11 @@ impl Span {
             Some((operand, operand)),
             operand.checked_add(1).map(|above| (above, i64::MAX)),
         ];
-        let parts = parts
+        parts
             .into_iter()
             .zip(accepts)
-            .filter_map(|(part, is_accepted)| part.filter(|_| is_accepted))
-            .filter_map(|(min, max)| self.within(min, max));
-        parts.reduce(Self::union)
+            .filter_map(|(part, is_accepted)| if is_accepted { part } else { None })
+            .filter_map(|(min, max)| self.within(min, max))
+            .reduce(Self::union)
     }
 }

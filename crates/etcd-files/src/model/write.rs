@@ -82,7 +82,10 @@ impl Model {
             for step in &branch.steps {
                 let verdict = branch.verdict(step);
                 self.report(step, verdict, report);
-                for key in step.keys.iter().filter(|_| verdict.applied != Truth::No) {
+                if verdict.applied == Truth::No {
+                    continue;
+                }
+                for key in &step.keys {
                     writes.entry(key).or_default().push((is_success, step));
                 }
                 if let (Operation::Delete { key, end }, Truth::Yes) =
@@ -121,8 +124,16 @@ impl Model {
     fn observe(&mut self, conditions: &[Condition<'_>], success: &[Operation<'_>]) {
         for condition in conditions.iter().filter(|it| it.end.is_empty()) {
             let key = condition.key;
-            let is_written = |operation: &Operation<'_>| matches!(operation, Operation::Put { key: it, .. } | Operation::Delete { key: it, .. } if *it == key);
-            let read = expected_revision(condition).filter(|_| success.iter().any(is_written));
+            let writes_key = |operation: &Operation<'_>| match operation {
+                Operation::Put { key: written, .. } | Operation::Delete { key: written, .. } => {
+                    *written == key
+                }
+                _ => false,
+            };
+            let mut read = expected_revision(condition);
+            if read.is_some() && !success.iter().any(writes_key) {
+                read = None;
+            }
             // A request that creates a key does not override an older backup as evidence, but a
             // request that updates the key does.
             let is_update = Candidate::absent(0).meets(condition) == Truth::No;
@@ -165,7 +176,8 @@ impl Model {
         if revision <= *highest {
             return;
         }
-        (*highest, *rises) = (revision, *rises + 1);
+        *highest = revision;
+        *rises += 1;
         if *rises >= RISING_REVISIONS {
             let origin = self.origin.revision.within(1, revision - 1);
             match origin.zip(self.revision.within(revision, i64::MAX)) {
@@ -246,7 +258,9 @@ impl Model {
         for key in named {
             let exists = self.keys.exists(key);
             has_keys = has_keys.max(exists);
-            keys.extend((exists != Truth::No).then(|| key.to_vec()));
+            if exists != Truth::No {
+                keys.push(key.to_vec());
+            }
         }
         (keys, has_keys)
     }

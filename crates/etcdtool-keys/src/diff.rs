@@ -139,7 +139,8 @@ pub async fn align_members(
     }
     if old.revision == 0 {
         let common = one.revision.min(other.revision);
-        (old.revision, new.revision) = (common, common);
+        old.revision = common;
+        new.revision = common;
     }
     Ok(true)
 }
@@ -162,7 +163,8 @@ pub async fn is_same_behind_tunnel(
 
 impl KeyDiff {
     pub async fn start(old: &DiffSource, new: &DiffSource, options: &DiffOptions) -> Result<Self> {
-        let [old, new] = [old, new].map(|source| DiffSide::Stored(source.clone()));
+        let old = DiffSide::Stored(old.clone());
+        let new = DiffSide::Stored(new.clone());
         Self::between(old, new, options).await
     }
 

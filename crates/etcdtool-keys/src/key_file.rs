@@ -252,10 +252,12 @@ impl Found {
         };
         let is_filtered = request.mod_revision != (0, 0) || request.create_revision != (0, 0);
         let is_descending = request.sort.order == SortOrder::Descend;
-        let mut selected = (is_filtered || is_descending || target != SortTarget::Key).then(|| {
-            let wanted = numbers.clone();
-            Vec::from_iter(wanted.filter(|number| opened.is_wanted(*number, request)))
-        });
+        let needs_list = is_filtered || is_descending || target != SortTarget::Key;
+        let mut selected: Option<Vec<_>> = if needs_list {
+            Some(numbers.clone().filter(|number| opened.is_wanted(*number, request)).collect())
+        } else {
+            None
+        };
         match &mut selected {
             Some(selected) if is_descending => {
                 selected.sort_by_cached_key(|number| Reverse(sort_key(number)));
@@ -268,7 +270,9 @@ impl Found {
         let more = limit > 0 && found > limit;
         if more {
             numbers.end = numbers.start + limit;
-            selected.iter_mut().for_each(|it| it.truncate(limit));
+            if let Some(selected) = &mut selected {
+                selected.truncate(limit);
+            }
         }
         Self { opened, numbers, selected, keys_only: request.keys_only, more, count }
     }

@@ -93,8 +93,10 @@ impl Prefixes {
         }
         let mut directories: HashMap<_, KeySizes, RandomState> = HashMap::default();
         for (name, sizes) in &self.sums {
-            let ends = directory_ends(name).chain(name.is_empty().then_some(0));
-            for directory in ends.filter_map(|end| name.get(..end)) {
+            if name.is_empty() {
+                *directories.entry(&name[..]).or_default() += *sizes;
+            }
+            for directory in directory_ends(name).filter_map(|end| name.get(..end)) {
                 *directories.entry(directory).or_default() += *sizes;
             }
         }

@@ -81,9 +81,12 @@ async fn part_starts(
                 let position = up_to.saturating_sub(rest);
                 positions.extend(next.map(|key| (key, position)));
                 if position <= target {
-                    (from, reached) = (middle + 1, position);
+                    from = middle + 1;
+                    reached = position;
                 } else {
-                    (to, high, up_to) = (middle, separator, position);
+                    to = middle;
+                    high = separator;
+                    up_to = position;
                 }
             }
             if reached == before || is_close(reached) || counts == MAX_COUNTS {
@@ -101,9 +104,10 @@ async fn part_starts(
 
 /// The last known key that is not after the target, and its position.
 fn closest(positions: &BTreeMap<Vec<u8>, u64>, target: u64) -> (Vec<u8>, u64) {
-    let mut before = positions.iter().rev();
-    let closest = before.find(|(_, before)| **before <= target);
-    closest.map_or_else(Default::default, |(key, before)| (key.clone(), *before))
+    match positions.iter().rfind(|(_, position)| **position <= target) {
+        Some((key, position)) => (key.clone(), *position),
+        None => (Vec::new(), 0),
+    }
 }
 
 /// A split point between two keys: the first `length` bytes of the lower key, followed by a larger
@@ -125,8 +129,11 @@ impl Separator {
 /// so a few candidates split any keys well.
 fn separators(low: &[u8], high: &[u8]) -> Vec<Separator> {
     let is_unlimited = high == b"\0";
-    let common = low.iter().zip(high).take_while(|(low, high)| low == high);
-    let common = if is_unlimited { 0 } else { common.count() };
+    let common = if is_unlimited {
+        0
+    } else {
+        low.iter().zip(high).take_while(|(low, high)| low == high).count()
+    };
     let longest = low.len().min(common + MAX_EXAMINED);
     let separators = (common..=longest).rev().flat_map(|length| {
         let bytes = match low.get(length) {
@@ -137,16 +144,17 @@ fn separators(low: &[u8], high: &[u8]) -> Vec<Separator> {
         };
         bytes.map(move |byte| Separator { length, byte })
     });
-    let is_between = |it: &Separator| {
-        let separator = it.after(low);
+    let is_between = |candidate: &Separator| {
+        let separator = candidate.after(low);
         *separator > *low && (is_unlimited || *separator < *high)
     };
     separators.filter(is_between).collect()
 }
 
 fn ranges(whole: &KeyRange, starts: Vec<Vec<u8>>) -> Vec<KeyRange> {
-    let Some(end) = whole.end().filter(|_| !starts.is_empty()) else {
-        return vec![whole.clone()];
+    let end = match whole.end() {
+        Some(end) if !starts.is_empty() => end,
+        _ => return vec![whole.clone()],
     };
     let ends = starts.clone().into_iter().chain([end.to_vec()]);
     std::iter::once(whole.key().to_vec())

@@ -138,7 +138,10 @@ impl Delivery {
             if is_late || is_stopped || !self.is_transient(&error, &shown) {
                 // If the retry could not be sent, the outcome is still unknown, so return the
                 // earlier error.
-                return Err(lost.filter(|_| is_unreachable).unwrap_or(error));
+                return match lost {
+                    Some(earlier) if is_unreachable => Err(earlier),
+                    _ => Err(error),
+                };
             }
             if shown.kind() == Kind::OutcomeUnknown {
                 lost = Some(error);

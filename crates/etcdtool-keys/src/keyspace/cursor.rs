@@ -182,7 +182,8 @@ impl Store {
     #[must_use]
     pub fn filtered(mut self, filter: &KeyFilter, reporter: &Reporter) -> Self {
         self.scan = self.scan.filtered(filter, 0).with_progress(reporter);
-        (self.filter, self.reporter) = (filter.clone(), reporter.clone());
+        self.filter = filter.clone();
+        self.reporter = reporter.clone();
         self
     }
 

@@ -105,9 +105,9 @@ pub async fn compare(
             (None, Some(_)) => Ordering::Greater,
             (None, None) => return Ok(()),
         };
-        let old = order.is_le().then(|| old.ready.pop_front()).flatten();
-        let new = order.is_ge().then(|| new.ready.pop_front()).flatten();
-        let growth = Growth::between(old.as_ref(), new.as_ref());
+        let before = if order.is_le() { old.ready.pop_front() } else { None };
+        let after = if order.is_ge() { new.ready.pop_front() } else { None };
+        let growth = Growth::between(before.as_ref(), after.as_ref());
         if let Some(growth) = growth.filter(Growth::is_change) {
             show(growth)?;
         }

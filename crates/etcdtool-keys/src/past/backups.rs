@@ -116,7 +116,8 @@ impl AllBackups {
         }
         if let Some(file) = backups.file {
             let named = all.listing.cluster_of(file);
-            if named.is_none() || all.named.is_some() && all.named != named {
+            let contradicts_flags = all.named.is_some() && all.named != named;
+            if named.is_none() || contradicts_flags {
                 return Err(all.lacks(&format!("file of changes {file:016x} of this cluster")));
             }
             all.named = named;
@@ -132,12 +133,13 @@ impl AllBackups {
         selection: Selection,
         reporter: &Reporter,
     ) {
-        let (catalog, listing) = self
-            .whole
-            .as_ref()
-            .map_or((&self.catalog, &self.listing), |(catalog, listing)| (catalog, listing));
-        let lines = catalog.describe_timelines(listing, read.map(|it| it.name), selection);
-        lines.iter().for_each(|line| reporter.status(line));
+        let (catalog, listing) = match &self.whole {
+            Some((catalog, listing)) => (catalog, listing),
+            None => (&self.catalog, &self.listing),
+        };
+        for line in catalog.describe_timelines(listing, read.map(|it| it.name), selection) {
+            reporter.status(&line);
+        }
     }
 
     /// Adds the clusters that have change files but no good backup. If another cluster has a good
@@ -147,7 +149,7 @@ impl AllBackups {
         let mut others = self.listing.spans();
         others.retain(|other| {
             let is_known = self.spans.iter().any(|it| it.cluster == other.cluster);
-            self.spans.is_empty() || !is_known && self.named == Some(other.cluster)
+            self.spans.is_empty() || (!is_known && self.named == Some(other.cluster))
         });
         self.spans.extend(others);
         self.spans.sort_by_key(|it| it.first);
@@ -163,13 +165,11 @@ impl AllBackups {
     /// The cluster that the flags select, or the only one in the location. `None` if the choice
     /// depends on the connected cluster.
     pub(crate) fn obvious_cluster(&self) -> Result<Option<u64>> {
-        let mut clusters = self.spans.iter().map(|it| it.cluster);
-        match (self.named, clusters.len()) {
-            (None, 2..) => Ok(None),
-            (named, _) => match clusters.find(|it| named.is_none_or(|named| named == *it)) {
-                None => Err(self.undecided(None)),
-                cluster => Ok(cluster),
-            },
+        match (self.named, self.spans.as_slice()) {
+            (Some(named), spans) if spans.iter().any(|it| it.cluster == named) => Ok(Some(named)),
+            (None, [only]) => Ok(Some(only.cluster)),
+            (None, [_, _, ..]) => Ok(None),
+            (Some(_), _) | (None, []) => Err(self.undecided(None)),
         }
     }
 
@@ -189,9 +189,10 @@ impl AllBackups {
         let spans = self.spans.iter().rev().filter(|it| is_offered(it.cluster));
         let choices: Vec<_> = spans
             .take(MAX_NAMED)
-            .map(|it| {
-                let [first, last] = [it.first, it.last].map(time::date_and_time);
-                let cluster = it.cluster;
+            .map(|span| {
+                let first = time::date_and_time(span.first);
+                let last = time::date_and_time(span.last);
+                let cluster = span.cluster;
                 format!("--cluster-id {cluster:x} selects the backups from {first} to {last}")
             })
             .collect();
@@ -254,27 +255,27 @@ impl OwnBackups {
 
     /// Returns the last known time before `at`, and reports that time and the next one on stderr.
     pub fn before(&self, at: i64, reporter: &Reporter) -> Result<&KnownTime> {
-        let describe = |time: &KnownTime| {
-            let (time, revision) = (time.name.timestamp(), time.revision);
-            format!("{time} (revision {revision})")
-        };
+        let describe =
+            |known: &KnownTime| format!("{} (revision {})", known.name.timestamp(), known.revision);
         let choice = self.known_times.last_before(Some(at));
-        let chosen = choice.as_ref().map(|it| it.chosen.name);
         let own = self.own();
-        own.check_newer(chosen, Some(at))?;
+        own.check_newer(choice.as_ref().map(|it| it.chosen.name), Some(at))?;
         let Some(choice) = choice else {
             let time = time::date_and_time(at);
-            let oldest = self.known_times.times().first();
-            let oldest = oldest
-                .map(|it| format!(": the oldest one is of {}", describe(it)))
-                .unwrap_or_default();
+            let oldest = match self.known_times.times().first() {
+                Some(oldest) => format!(": the oldest one is of {}", describe(oldest)),
+                None => String::new(),
+            };
             let message = format!("no backup of this cluster is from before {time}{oldest}");
             return Err(self.mention_last(Error::new(Kind::NotFound, message), at));
         };
         for warning in own.skipped(choice.chosen.name, Some(at)) {
             reporter.warn_always(&warning);
         }
-        let next = choice.next.map_or_else(|| "now".to_owned(), describe);
+        let next = match choice.next {
+            Some(next) => describe(next),
+            None => "now".to_owned(),
+        };
         let chosen = describe(choice.chosen);
         let at = time::date_and_time(at);
         reporter.status(&format!(

@@ -40,18 +40,22 @@ pub async fn changes_since(
     let (mut old, mut new) =
         tokio::try_join!(read(source, revision), read(KeySource::Cluster(cluster.clone()), 0))?;
     let mut differences = Vec::new();
-    let mut keys = (0, 0);
+    let mut keys_then = 0;
+    let mut keys_now = 0;
     loop {
         old.peek().await?;
         new.peek().await?;
-        let (old, new) = old.take_first(&mut new);
-        if old.is_none() && new.is_none() {
-            return Ok(Changes { differences, keys });
+        let (then, now) = old.take_first(&mut new);
+        if then.is_none() && now.is_none() {
+            return Ok(Changes { differences, keys: (keys_then, keys_now) });
         }
-        keys.0 += usize::from(old.is_some());
-        keys.1 += usize::from(new.is_some());
+        keys_then += usize::from(then.is_some());
+        keys_now += usize::from(now.is_some());
         progress.advance(1);
-        differences.extend(Some(KeyDifference { old, new }).filter(differs));
+        let difference = KeyDifference { old: then, new: now };
+        if differs(&difference) {
+            differences.push(difference);
+        }
     }
 }
 
@@ -76,8 +80,7 @@ pub(crate) async fn ended_leases(
         let found = lease::time_to_live(&cluster.with_command_timeout(), lease, false).await?;
         Ok::<_, Error>((found.ttl < 0).then_some(lease))
     });
-    let lookups = lookups.buffer_unordered(CONCURRENT_LOOKUPS);
-    let ended: Vec<_> = lookups.try_collect().await?;
+    let ended: Vec<_> = lookups.buffer_unordered(CONCURRENT_LOOKUPS).try_collect().await?;
     Ok(ended.into_iter().flatten().collect())
 }
 

@@ -121,9 +121,7 @@ impl When {
 
     /// The state after an entry of a log.
     pub fn entry(log: &Arc<LoggedHistory>, index: u64) -> Self {
-        let log = Arc::clone(log);
-        let rules = None;
-        Self::Wal { log, index, rules }
+        Self::Wal { log: Arc::clone(log), index, rules: None }
     }
 
     /// Resolves this state to a key source, which may lack keys outside `range`. A plain snapshot

@@ -134,8 +134,8 @@ impl Request<'_> {
             Err(_) => None,
         };
         let id = current.as_ref().ok().map(|it| it.id);
-        let clusters = all.spans.iter().map(|it| all.of(it.cluster));
-        let candidates: Vec<_> = clusters.filter(|it| self.may_have(it)).collect();
+        let candidates: Vec<_> =
+            all.spans.iter().map(|it| all.of(it.cluster)).filter(|it| self.may_have(it)).collect();
         // Prefer clusters whose change files have the revision, because their names prove it. A
         // later snapshot only might have it.
         let with_changes: Vec<_> = candidates
@@ -144,17 +144,26 @@ impl Request<'_> {
             .map(|it| it.cluster)
             .collect();
         let clusters: Vec<_> = candidates.iter().map(|it| it.cluster).collect();
-        let is_shown = self.purpose != Purpose::Restore;
-        let cluster = match (all.obvious_cluster()?, &*with_changes, &*clusters) {
-            (Some(cluster), ..) => Some(cluster),
-            (None, [only], _) | (None, [], [only])
-                if is_shown && !id.is_some_and(|it| clusters.contains(&it)) =>
-            {
-                Some(*only)
-            }
-            (None, ..) => id.filter(|id| all.spans.iter().any(|it| it.cluster == *id)),
+        let only_candidate = match (with_changes.as_slice(), clusters.as_slice()) {
+            ([only], _) | ([], [only]) => Some(*only),
+            _ => None,
         };
-        let cluster = cluster.ok_or_else(|| all.undecided(current.clone().err()))?;
+        let is_shown = self.purpose != Purpose::Restore;
+        let is_connected_candidate = id.is_some_and(|id| clusters.contains(&id));
+        let cluster = if let Some(obvious) = all.obvious_cluster()? {
+            obvious
+        } else if let Some(only) = only_candidate
+            && is_shown
+            && !is_connected_candidate
+        {
+            only
+        } else if let Some(id) = id
+            && all.spans.iter().any(|it| it.cluster == id)
+        {
+            id
+        } else {
+            return Err(all.undecided(current.err()));
+        };
         let others =
             all.choices(|it| all.named.is_none() && it != cluster && clusters.contains(&it));
         let own = all.of(cluster);
@@ -214,13 +223,12 @@ impl Request<'_> {
         // newest first, because an older one may predate a restore that the revision numbers do not
         // reveal.
         let after = ended.map(|it| it.until / 1000);
-        let mut snapshots: Vec<_> = own
+        let later_backups = own
             .known_times
             .times()
             .iter()
-            .filter(|it| it.revision >= revision && Some(it.name.time.as_second()) > after)
-            .collect();
-        while let Some(known) = snapshots.pop() {
+            .filter(|it| it.revision >= revision && Some(it.name.time.as_second()) > after);
+        for known in later_backups.rev() {
             let Some(address) = &known.snapshot else {
                 continue;
             };

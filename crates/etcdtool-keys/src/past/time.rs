@@ -40,12 +40,14 @@ async fn choose_cluster(
     // a new ID, and later switched back to its old data.
     let own = all.catalog.known_times(chosen);
     let last = own.last_before(Some(at)).map_or(i64::MAX, |it| it.chosen.name.time.as_second());
-    let is_later = |cluster| {
-        all.spans
-            .iter()
-            .any(|it| it.cluster == cluster && cluster != chosen && (last..=at).contains(&it.first))
+    let starts_in_between = |cluster| {
+        cluster != chosen
+            && all
+                .spans
+                .iter()
+                .any(|span| span.cluster == cluster && (last..=at).contains(&span.first))
     };
-    if let Some(choices) = all.choices(is_later) {
+    if let Some(choices) = all.choices(starts_in_between) {
         access.warn(
             &format!("another cluster can have run in place of this one at that time: {choices}"),
             purpose,
@@ -69,24 +71,27 @@ pub(super) async fn resolve(
         backup: backups.backup,
         ..RouteTarget::default()
     };
-    let backups = all.of(choose_cluster(&all, at, purpose, access).await?);
+    let own = all.of(choose_cluster(&all, at, purpose, access).await?);
     let connector = access.connector;
     let reporter = access.storage.reporter();
-    let route = backups.changes.route(target)?;
-    let mut times = backups.known_times.times().iter();
-    let base = route.as_ref().and_then(|route| times.rfind(|it| it.name <= route.base.name));
-    let known = match base {
-        Some(base) => base,
-        None => backups.before(at, reporter)?,
+    let route = own.changes.route(target)?;
+    let known = if let Some(route) = &route
+        && let Some(base) = own.known_times.times().iter().rfind(|it| it.name <= route.base.name)
+    {
+        base
+    } else {
+        own.before(at, reporter)?
     };
     all.name_timelines(Some(known), Selection::Time, reporter);
-    let changed = route.map(|route| When::Changes(Arc::new(route)));
-    let Some(when) = changed.or_else(|| known.snapshot.clone().map(When::snapshot)) else {
+    let when = if let Some(route) = route {
+        When::Changes(Arc::new(route))
+    } else if let Some(address) = &known.snapshot {
+        When::snapshot(address.clone())
+    } else {
         let current = access.current_cluster().await?;
-        let checked = backups.check_timeline(known, &current);
-        checked.map_err(|error| error.hint("fetch its snapshot, and read that with --from"))?;
-        let revision = known.revision;
-        return Ok(When::Cluster { revision });
+        own.check_timeline(known, &current)
+            .map_err(|error| error.hint("fetch its snapshot, and read that with --from"))?;
+        return Ok(When::Cluster { revision: known.revision });
     };
     // Only warn about a different timeline, because the snapshot is correct for its time and may be
     // all that is left of a cluster.
@@ -97,7 +102,7 @@ pub(super) async fn resolve(
         }
     };
     if let Ok(current) = CurrentCluster::ask(&connection).await
-        && let Err(other) = backups.check_timeline(known, &current)
+        && let Err(other) = own.check_timeline(known, &current)
     {
         access.warn(other.message(), purpose);
     }

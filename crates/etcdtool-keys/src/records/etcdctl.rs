@@ -27,14 +27,16 @@ impl<R: BufRead> Pairs<R> {
     }
 
     fn pair(&mut self) -> Result<Option<Record>, RecordError> {
-        let Some(key) = self.lines.next()? else {
+        let Some(key_line) = self.lines.next()? else {
             return Ok(None);
         };
-        let (mut key, line) = (key.bytes.to_vec(), key.number);
-        let Some(value) = self.lines.next()? else {
+        let mut key = key_line.bytes.to_vec();
+        let line = key_line.number;
+        let Some(value_line) = self.lines.next()? else {
             return Err(RecordError::record(line, "the line with its value is missing"));
         };
-        let (mut value, is_ended) = (value.bytes.to_vec(), value.is_ended);
+        let mut value = value_line.bytes.to_vec();
+        let is_ended = value_line.is_ended;
         if !self.is_binary {
             self.remove_cr(&mut key, &mut value, is_ended)
                 .and_then(|()| check_encoding("key", &key))
@@ -58,8 +60,13 @@ impl<R: BufRead> Pairs<R> {
         is_ended: bool,
     ) -> Result<(), String> {
         match (key.ends_with(b"\r"), value.ends_with(b"\r")) {
-            (true, true) => drop((key.pop(), value.pop())),
-            (true, false) if !is_ended => drop(key.pop()),
+            (true, true) => {
+                key.pop();
+                value.pop();
+            }
+            (true, false) if !is_ended => {
+                key.pop();
+            }
             (false, false) => return Ok(()),
             (false, true) if !self.has_crlf => return Ok(()),
             _ => {
@@ -120,22 +127,20 @@ pub(super) struct Fields<R> {
     is_complete: bool,
 }
 
+/// A field's value cannot be parsed.
+struct InvalidValue;
+
 impl<R: BufRead> Fields<R> {
     pub(super) fn new(input: R) -> Self {
         Self { lines: LineReader::new(input), record: None, is_complete: true }
     }
 
-    /// Sets a field. Returns the previous record if this field starts a new one, and the outer
-    /// `None` if the value is invalid.
-    fn set(&mut self, name: &str, value: &str, line: u64) -> Option<Option<Record>> {
+    /// Sets a field. Returns the previous record if this field starts a new one.
+    fn set(&mut self, name: &str, value: &str, line: u64) -> Result<Option<Record>, InvalidValue> {
         match name {
             "Key" => {
-                let record = Record {
-                    key: unquoted(value).filter(|key| !key.is_empty())?,
-                    line,
-                    ..Record::default()
-                };
-                return Some(self.record.replace(record));
+                let key = unquoted(value).filter(|key| !key.is_empty()).ok_or(InvalidValue)?;
+                return Ok(self.record.replace(Record { key, line, ..Record::default() }));
             }
             "ClusterID" => self.is_complete = false,
             "Count" => self.is_complete = true,
@@ -143,15 +148,17 @@ impl<R: BufRead> Fields<R> {
         }
         if let Some(record) = &mut self.record {
             match name {
-                "Value" => record.value = unquoted(value)?,
-                "Lease" => record.lease = value.parse().ok()?,
-                "CreateRevision" => record.create_revision = value.parse().ok()?,
-                "ModRevision" => record.mod_revision = value.parse().ok()?,
-                "Version" => record.version = value.parse().ok()?,
+                "Value" => record.value = unquoted(value).ok_or(InvalidValue)?,
+                "Lease" => record.lease = value.parse().map_err(|_| InvalidValue)?,
+                "CreateRevision" => {
+                    record.create_revision = value.parse().map_err(|_| InvalidValue)?
+                }
+                "ModRevision" => record.mod_revision = value.parse().map_err(|_| InvalidValue)?,
+                "Version" => record.version = value.parse().map_err(|_| InvalidValue)?,
                 _ => {}
             }
         }
-        Some(None)
+        Ok(None)
     }
 }
 
@@ -167,12 +174,12 @@ impl<R: BufRead + Send> Reader for Fields<R> {
                 return Err(RecordError::file(number, "expected a field, as \"Key\" : \"…\""));
             };
             match self.set(name.trim_matches('"'), value, number) {
-                None => {
+                Err(InvalidValue) => {
                     let reason = format!("the value of {name} is invalid");
                     return Err(RecordError::file(number, reason));
                 }
-                Some(None) => {}
-                Some(complete) => return Ok(complete),
+                Ok(None) => {}
+                Ok(Some(complete)) => return Ok(Some(complete)),
             }
         }
         if self.is_complete {

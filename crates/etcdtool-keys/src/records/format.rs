@@ -39,8 +39,7 @@ pub enum RecordFormat {
 impl RecordFormat {
     /// The value of `--format`.
     pub fn name(self) -> String {
-        let value = self.to_possible_value();
-        value.map_or_else(String::new, |value| value.get_name().to_owned())
+        self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 }
 

@@ -48,7 +48,7 @@ pub struct Range {
 
 impl From<&KeyRange> for Range {
     fn from(range: &KeyRange) -> Self {
-        let end = range.end().filter(|_| !range.is_single());
+        let end = if range.is_single() { None } else { range.end() };
         Self { key: range.key().to_vec(), end: end.map(<[u8]>::to_vec) }
     }
 }
@@ -122,7 +122,10 @@ impl Header {
             );
         }
         if format != FORMAT || version != Some(FORMAT_VERSION) {
-            let version = version.map_or_else(|| "none".to_owned(), |version| version.to_string());
+            let version = match version {
+                Some(version) => version.to_string(),
+                None => "none".to_owned(),
+            };
             return Err(format!(
                 "unsupported format {format:?}, version {version}: expected {FORMAT:?}, version {FORMAT_VERSION}"
             ));

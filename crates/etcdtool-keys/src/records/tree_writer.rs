@@ -72,15 +72,21 @@ impl TreeWriter {
             TreeSyntax::Yaml => yaml_scalar::inline(bytes),
             TreeSyntax::Json => serde_json::json!(String::from_utf8_lossy(bytes)).to_string(),
         };
-        out.extend(is_json.then_some('{'));
+        if is_json {
+            out.push('{');
+        }
         let mut rest = entries;
         while let Some((key, value)) = rest.first() {
-            out.extend((is_json && rest.len() < entries.len()).then_some(','));
-            let end = directory_end(entries, key, start).filter(|_| depth < MAX_DEPTH);
+            if is_json && rest.len() < entries.len() {
+                out.push(',');
+            }
+            let end = if depth < MAX_DEPTH { directory_end(entries, key, start) } else { None };
             let name = key.get(start..end.unwrap_or(key.len())).unwrap_or_default();
             let indent = if is_json { &inner } else { &outer };
             out.extend(["\n", indent, &quoted(name), ":"]);
-            out.extend((is_json || end.is_none()).then_some(' '));
+            if is_json || end.is_none() {
+                out.push(' ');
+            }
             let count = match end.and_then(|end| key.get(..=end)) {
                 Some(directory) => {
                     let count = rest.partition_point(|(key, _)| key.starts_with(directory));

@@ -107,7 +107,8 @@ impl Reader {
         if self.total.is_none() {
             // The count comes after the keys, and the first response broke off before it, so count
             // separately.
-            (self.rest.range, self.keys) = (whole.range.clone(), 0);
+            self.rest.range = whole.range.clone();
+            self.keys = 0;
             self.count().await?;
         }
         Ok(self.total.map(|total| total.min(limit)))
@@ -128,9 +129,9 @@ impl Reader {
         let mut page = FIRST_PAGE.min(max_page);
         let mut first = None;
         loop {
-            let keys = self.keys;
-            let bytes = self.bytes;
-            self.rest.limit = left(keys).min(i64::try_from(page).unwrap_or(i64::MAX));
+            let keys_before = self.keys;
+            let bytes_before = self.bytes;
+            self.rest.limit = left(keys_before).min(i64::try_from(page).unwrap_or(i64::MAX));
             let summary = match self.read(RangeCall::Whole).await {
                 Err(error) if error.is_response_too_large() && self.rest.limit > 1 => {
                     // No key of this page was returned, so retry it at half the size.
@@ -141,7 +142,7 @@ impl Reader {
                 summary => summary?,
             };
             // Stop after an empty page, because the same request would otherwise repeat forever.
-            let has_more = summary.more && self.keys > keys;
+            let has_more = summary.more && self.keys > keys_before;
             let is_first = first.is_none();
             let first = first.get_or_insert(summary).clone();
             if !has_more || left(self.keys) == 0 {
@@ -160,8 +161,8 @@ impl Reader {
                     return Ok(self.summary(first, limit));
                 }
             }
-            let keys = usize::try_from(self.keys - keys).unwrap_or(usize::MAX);
-            page = next_page(keys, self.bytes - bytes).min(max_page);
+            let page_keys = usize::try_from(self.keys - keys_before).unwrap_or(usize::MAX);
+            page = next_page(page_keys, self.bytes - bytes_before).min(max_page);
         }
     }
 
@@ -176,9 +177,11 @@ impl Reader {
     async fn count(&mut self) -> Result<RangeSummary> {
         let limit = self.rest.limit;
         let count_only = self.rest.count_only;
-        (self.rest.limit, self.rest.count_only) = (0, true);
+        self.rest.limit = 0;
+        self.rest.count_only = true;
         let counted = Box::pin(self.read(RangeCall::Whole)).await;
-        (self.rest.limit, self.rest.count_only) = (limit, count_only);
+        self.rest.limit = limit;
+        self.rest.count_only = count_only;
         counted
     }
 
@@ -231,7 +234,10 @@ impl Reader {
 
     /// Sends the first header. The rest is read as of its revision.
     fn send_header(&mut self, summary: &RangeSummary) {
-        let Some(header) = summary.header.as_ref().filter(|_| !self.has_header) else {
+        if self.has_header {
+            return;
+        }
+        let Some(header) = &summary.header else {
             return;
         };
         self.has_header = true;

@@ -54,20 +54,21 @@ impl Estimate {
         let overhead = FIXED_OVERHEAD + RECORD_OVERHEAD * (self.total.keys + revisions);
         let unexplained = in_use.saturating_sub(explained.saturating_add(overhead));
         let is_too_high = in_use > 0 && self.stored > in_use.saturating_add(FIXED_OVERHEAD);
-        // Keep the estimate unless it is too high, or the writes that it missed could outweigh all
-        // the writes that it counted.
-        if revisions == 0 || !is_too_high && unexplained <= self.total.written {
+        // Whether the writes that the estimate missed could outweigh all the writes that it counted.
+        let may_be_too_low = unexplained > self.total.written;
+        if revisions == 0 || !(is_too_high || may_be_too_low) {
             return Fit::default();
         }
-        Fit {
-            reads_history: in_use <= MAX_HISTORY_BYTES && revisions <= MAX_HISTORY_REVISIONS,
-            misfit: if is_too_high {
-                Some(Misfit::TooHigh)
-            } else {
-                // Warn only if the gap is too large to be explained by half-empty pages.
-                (unexplained > explained).then_some(Misfit::TooLow)
-            },
-        }
+        let misfit = if is_too_high {
+            Some(Misfit::TooHigh)
+        } else if unexplained > explained {
+            Some(Misfit::TooLow)
+        } else {
+            // Half-empty pages can explain a gap of this size, so do not warn.
+            None
+        };
+        let reads_history = in_use <= MAX_HISTORY_BYTES && revisions <= MAX_HISTORY_REVISIONS;
+        Fit { reads_history, misfit }
     }
 }
 

@@ -38,9 +38,8 @@ impl KeySpace {
         timeout: Duration,
         reporter: &Reporter,
     ) -> Result<Self> {
-        let all = GetOptions::new().with_from_key().with_limit(1);
-        let all = Some(all.with_keys_only());
-        let answer = connection.with_command_timeout().kv().await?.get("\0", all).await?;
+        let all = GetOptions::new().with_from_key().with_limit(1).with_keys_only();
+        let answer = connection.with_command_timeout().kv().await?.get("\0", Some(all)).await?;
         let revision = answer.header().map_or(0, |header| header.revision());
         let count = u64::try_from(answer.count()).unwrap_or(0);
         let progress = reporter.progress("reading keys", Some(count), Unit::Items);

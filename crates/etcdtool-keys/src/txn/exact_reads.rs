@@ -21,7 +21,9 @@ pub fn widened(request: &TxnRequest, needs_leases: bool) -> TxnRequest {
         get.sort = get.sort.explicit();
         get.keys_only &= !needs_leases;
         if is_counted_here(get) {
-            (get.count_only, get.keys_only, get.limit) = (false, true, 0);
+            get.count_only = false;
+            get.keys_only = true;
+            get.limit = 0;
         }
     }
     // A member answers a transaction without requests from its own data, which may be stale. So add

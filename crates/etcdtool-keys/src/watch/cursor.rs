@@ -86,6 +86,13 @@ impl Cursor {
     }
 }
 
+/// The position at which a watch starts.
+pub(super) struct Resumption {
+    pub(super) position: Cursor,
+    /// Whether the cluster was restored to an earlier state since the position was saved.
+    pub(super) is_restored: bool,
+}
+
 /// The locked file.
 #[derive(Debug)]
 pub struct CursorFile {
@@ -140,15 +147,14 @@ impl CursorFile {
         Ok(write.is_missing_in(connection).await?.then_some(write))
     }
 
-    /// Returns the saved position, and whether the cluster was restored to an earlier state since
-    /// then. Fails if the position belongs to another cluster, or if the cluster was restored and
-    /// `resync` is not set.
+    /// Returns the saved position. Fails if the position belongs to another cluster, or if the
+    /// cluster was restored and `resync` is not set.
     pub(super) fn resume(
         &mut self,
         now: &Position,
         missing: Option<Witness>,
         resync: bool,
-    ) -> Result<Option<(Cursor, bool)>> {
+    ) -> Result<Option<Resumption>> {
         let Some(mut position) = self.saved.take() else {
             return Ok(None);
         };
@@ -164,7 +170,7 @@ impl CursorFile {
         let reason = match now.continues(&position.position()) {
             Continuity::Yes | Continuity::Unknown => match missing {
                 Some(write) => write.reason(),
-                None => return Ok(Some((position, false))),
+                None => return Ok(Some(Resumption { position, is_restored: false })),
             },
             Continuity::No(Break::Revision) => {
                 format!("it is at revision {next}, the cluster at {}", now.revision)
@@ -180,7 +186,7 @@ impl CursorFile {
                 .hint("use --resync to report all keys and continue, or use another file"));
         }
         position.last_writes = None;
-        Ok(Some((position, true)))
+        Ok(Some(Resumption { position, is_restored: true }))
     }
 
     pub(super) fn beside(&self, suffix: &str) -> PathBuf {

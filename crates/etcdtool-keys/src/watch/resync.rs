@@ -144,7 +144,10 @@ enum Listed<T> {
 fn take_deleted(keys: &mut Keys, end: Option<&[u8]>, revision: i64) -> impl Iterator<Item = Event> {
     std::iter::from_fn(move || {
         let is_deleted = keys.first().is_some_and(|key| end.is_none_or(|end| **key < *end));
-        let key = is_deleted.then(|| keys.pop_first()).flatten()?;
+        if !is_deleted {
+            return None;
+        }
+        let key = keys.pop_first()?;
         Some(Event {
             r#type: DELETE,
             kv: Some(KeyValue {

@@ -7,7 +7,7 @@ use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::{WatchRequest, WatchResponse, Watcher};
 use etcdtool_client::{Connection, Error, Result};
 
-use super::cursor::{Cursor, CursorFile};
+use super::cursor::{Cursor, CursorFile, Resumption};
 use super::known_keys::{self, Keys, KeysFile};
 use crate::{Scan, ScanOptions};
 
@@ -50,7 +50,7 @@ impl Tracker {
             }
             None => None,
         };
-        let (mut position, is_restored) = match saved {
+        let Resumption { mut position, is_restored } = match saved {
             Some(saved) => saved,
             None => {
                 let next = start.revision + 1;
@@ -65,7 +65,10 @@ impl Tracker {
                     1.. => request.revision,
                     _ => next,
                 };
-                (Cursor::new(start.cluster, &range, first), false)
+                Resumption {
+                    position: Cursor::new(start.cluster, &range, first),
+                    is_restored: false,
+                }
             }
         };
         let known_term = if is_restored { 0 } else { position.raft_term };
@@ -136,9 +139,12 @@ impl Tracker {
             return;
         }
         if watcher.min_surplus() > self.position.min_surplus {
-            (self.position.min_surplus, self.is_saved) = (watcher.min_surplus(), false);
+            self.position.min_surplus = watcher.min_surplus();
+            self.is_saved = false;
         }
-        self.is_saved &= !Witness::note(&mut self.position.last_writes, watcher.witness());
+        if Witness::note(&mut self.position.last_writes, watcher.witness()) {
+            self.is_saved = false;
+        }
     }
 
     pub fn last_writes(&self) -> Option<&Witness> {
@@ -153,7 +159,7 @@ impl Tracker {
         newest: Option<&Witness>,
     ) -> Result<()> {
         // Remember the newest write only if the server has a raft log, as the watcher does.
-        let newest = newest.filter(|_| self.start.min_surplus.is_some());
+        let newest = if self.start.min_surplus.is_some() { newest } else { None };
         Witness::note(&mut self.position.last_writes, newest);
         self.keys = Some(keys);
         self.is_restored = false;
@@ -178,7 +184,10 @@ impl Tracker {
     }
 
     pub fn save(&mut self) -> Result<()> {
-        let Some(cursor) = self.cursor.as_ref().filter(|_| !self.is_saved) else {
+        if self.is_saved {
+            return Ok(());
+        }
+        let Some(cursor) = &self.cursor else {
             return Ok(());
         };
         let revision = self.position.next_revision - 1;

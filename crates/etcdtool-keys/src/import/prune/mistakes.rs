@@ -30,12 +30,12 @@ pub(super) fn find(
 
 /// The longest common prefix of the imported keys that ends with a slash.
 fn common_directory(files: &[Inspected]) -> &[u8] {
-    let common =
-        files.iter().flat_map(|file| &file.names).map(Vec::as_slice).reduce(|common, name| {
-            let length = common.iter().zip(name).take_while(|(a, b)| a == b).count();
-            common.get(..length).unwrap_or_default()
-        });
-    let common = common.unwrap_or_default();
+    let mut names = files.iter().flat_map(|file| &file.names).map(Vec::as_slice);
+    let mut common = names.next().unwrap_or_default();
+    for name in names {
+        let length = common.iter().zip(name).take_while(|(a, b)| a == b).count();
+        common = common.get(..length).unwrap_or_default();
+    }
     let end = memchr::memrchr(b'/', common).map_or(0, |slash| slash + 1);
     common.get(..end).unwrap_or_default()
 }
@@ -79,13 +79,19 @@ fn wrong_added_prefix(
 }
 
 fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<String> {
-    let meant = Some([prefix, b"/"].concat()).filter(|meant| directory.starts_with(meant))?;
+    let meant = [prefix, b"/"].concat();
+    if !directory.starts_with(&meant) {
+        return None;
+    }
     let keys = unexpected(stale, |key| key.starts_with(&meant))?;
     let prefix = printable(prefix);
+    if prefix.ends_with('/') {
+        return None;
+    }
     let meant = printable(&meant);
-    (!prefix.ends_with('/')).then(|| {
-        format!("--prune deletes {keys} outside of '{meant}': the slash at the end of '{prefix}' is probably missing")
-    })
+    Some(format!(
+        "--prune deletes {keys} outside of '{meant}': the slash at the end of '{prefix}' is probably missing"
+    ))
 }
 
 fn outside_of_export(
@@ -93,14 +99,15 @@ fn outside_of_export(
     files: &[Inspected],
     stale: &StaleKeys,
 ) -> Option<String> {
-    let ranges = files.iter().map(|file| {
+    let mut ranges = Vec::new();
+    for file in files {
+        // A file without a header is not an export, so its range is unknown.
         let Range { key, end } = file.header.as_ref()?.range.clone();
-        Some(match end {
+        ranges.push(match end {
             Some(end) => KeyRange::between(key, end),
             None => KeyRange::single(key),
-        })
-    });
-    let ranges = ranges.collect::<Option<Vec<_>>>()?;
+        });
+    }
     let original = rewrite.reversed();
     let keys = unexpected(stale, |key| {
         let key = original.apply(key);
@@ -121,9 +128,12 @@ fn outside_of_directory(directory: &[u8], stale: &StaleKeys) -> Option<String> {
 }
 
 fn no_key_left(prefix: &[u8], stale: &StaleKeys) -> Option<String> {
+    if stale.imported > 0 {
+        return None;
+    }
     let prefix = printable(prefix);
     let keys = counted(stale.keys.len(), "key", "keys");
-    (stale.imported == 0).then(|| {
-        format!("no existing key below '{prefix}' is imported, and --prune deletes {keys}: check the file and the prefix")
-    })
+    Some(format!(
+        "no existing key below '{prefix}' is imported, and --prune deletes {keys}: check the file and the prefix"
+    ))
 }

@@ -66,16 +66,21 @@ pub fn plan(
             Notice::Risk(message)
         });
     }
-    notices.extend(mistakes::find(prefix, rewrite, files, &stale).map(Notice::Risk));
+    if let Some(mistake) = mistakes::find(prefix, rewrite, files, &stale) {
+        notices.push(Notice::Risk(mistake));
+    }
     PrunePlan { deletions: stale.keys, notices }
 }
 
 /// Fails if there are more deletions than `--max-deletes` allows. Separate from `plan`, so that
 /// `--dry-run` can list them first.
 pub fn check_limit(deletions: &[KeyDifference], limit: Option<usize>) -> Result<()> {
-    let Some(limit) = limit.filter(|limit| deletions.len() > *limit) else {
+    let Some(limit) = limit else {
         return Ok(());
     };
+    if deletions.len() <= limit {
+        return Ok(());
+    }
     let keys = counted(deletions.len(), "key", "keys");
     let message =
         format!("nothing was written: --prune would delete {keys}, and --max-deletes is {limit}");

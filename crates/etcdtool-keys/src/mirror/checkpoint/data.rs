@@ -138,8 +138,10 @@ impl CheckpointData {
     }
 
     pub(super) fn resume_from(&mut self, other: &Self) {
-        (self.revision, self.within) = (other.revision, other.within);
-        (self.source_term, self.source_surplus) = (other.source_term, other.source_surplus);
+        self.revision = other.revision;
+        self.within = other.within;
+        self.source_term = other.source_term;
+        self.source_surplus = other.source_surplus;
         self.last_writes.clone_from(&other.last_writes);
     }
 
@@ -159,11 +161,13 @@ impl CheckpointData {
     }
 
     pub(super) fn mark_source_restored(&mut self) {
-        (self.source_term, self.source_surplus) = (RESTORED, None);
+        self.source_term = RESTORED;
+        self.source_surplus = None;
     }
 
     pub(super) fn set_source(&mut self, source: &Position) {
-        (self.source_term, self.source_surplus) = (source.term.unwrap_or(0), source.min_surplus);
+        self.source_term = source.term.unwrap_or(0);
+        self.source_surplus = source.min_surplus;
     }
 }
 

@@ -338,7 +338,8 @@ impl Checkpoint {
     /// The content of a checkpoint at this position.
     pub(super) fn at(&self, revision: i64, within: usize) -> CheckpointData {
         let mut data = self.data.clone();
-        (data.revision, data.within) = (revision, within);
+        data.revision = revision;
+        data.within = within;
         data
     }
 
@@ -439,7 +440,8 @@ impl Checkpoint {
         };
         let mut now = Position { revision: written.unwrap_or_default(), ..Position::default() };
         if must_ask || checked.elapsed() >= CHECK_INTERVAL {
-            (now, *checked) = (self.destination.position(keys).await?, Instant::now());
+            now = self.destination.position(keys).await?;
+            *checked = Instant::now();
         }
         now.revision = written.unwrap_or(now.revision);
         if now.has_left(destination) {

@@ -445,9 +445,10 @@ impl ContinuousMirror {
             }
             Err(error) => return Err(error),
         };
-        // Remember the newest write only if the source has a raft log, as the watcher does.
         let newest = comparison.newest_write().map(|write| write.read_at(differences.revision));
-        checkpoint.note_write(newest.as_ref().filter(|_| source.min_surplus.is_some()));
+        // Remember the newest write only if the source has a raft log, as the watcher does.
+        let has_raft_log = source.min_surplus.is_some();
+        checkpoint.note_write(if has_raft_log { newest.as_ref() } else { None });
         checkpoint.save(differences.revision).await?;
         let message = format!("all keys as of revision {} are copied", differences.revision);
         self.reporter.status(&message);

@@ -38,12 +38,22 @@ pub(super) struct Deleted {
 }
 
 impl Deleted {
+    /// Whether the keys have the order of a filtered `del`'s first transaction.
     fn is_beginning(&self) -> bool {
-        matches!(&*self.keys, [first, rest @ ..] if is_descending(rest) && rest.first() > Some(first))
+        let [first, rest @ ..] = self.keys.as_slice() else {
+            return false;
+        };
+        is_descending(rest) && rest.first() > Some(first)
     }
 
+    /// Whether the keys have the order of a filtered `del`'s later transactions.
     fn is_continuation(&self) -> bool {
         is_descending(&self.keys)
+    }
+
+    /// Whether the key order marks this transaction as part of a filtered `del`.
+    fn is_marked(&self) -> bool {
+        self.is_beginning() || self.is_continuation()
     }
 
     /// Whether the transaction may have been cut off by etcd's default limits. Half the operation
@@ -96,42 +106,45 @@ pub struct Deletion {
 /// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision
 /// that could change the result.
 pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
-    let last_with_lease = deletions.last().map(|it| it.revision);
-    while deletions.pop_if(|it| !it.is_deliberate).is_some() {}
-    deletions.retain(|it| it.is_deliberate || it.is_beginning() || it.is_continuation());
+    let last_with_lease = deletions.last().map(|deleted| deleted.revision);
+    while deletions.last().is_some_and(|deleted| !deleted.is_deliberate) {
+        deletions.pop();
+    }
+    deletions.retain(|deleted| deleted.is_deliberate || deleted.is_marked());
     let may_be_one_command = |one: &Deleted, next: &Deleted| {
         next.revision - one.revision <= MAX_GAP && one.keys.len().max(next.keys.len()) <= OPERATIONS
     };
-    let recent = deletions.chunk_by(may_be_one_command).next_back();
-    let recent = recent.unwrap_or_default();
+    let recent = deletions.chunk_by(may_be_one_command).next_back().unwrap_or_default();
     let (parts, is_clear) = parts_of_last(recent);
     let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
         let found = last_with_lease.map_or(LastDeletion::None, LastDeletion::OnlyWithLease);
         return (found, 0);
     };
     let earliest = first.revision;
-    let last = last.revision;
-    let is_cut = compacted > 0
+    let latest = last.revision;
+    let is_start_compacted = compacted > 0
         && earliest - compacted <= MAX_GAP
         && first.is_continuation()
         && (first.is_full() || !is_clear);
     // If the start is uncertain, the result also depends on the earlier transactions.
     let is_certain = is_clear && !first.is_continuation();
-    let relevant = recent.first().filter(|_| !is_certain).unwrap_or(first);
-    let depends_on = relevant.revision - MAX_GAP;
-    let found = if is_cut {
+    let oldest_relevant = if is_certain { first } else { recent.first().unwrap_or(first) };
+    let depends_on = oldest_relevant.revision - MAX_GAP;
+    let found = if is_start_compacted {
         LastDeletion::Compacted(earliest)
     } else if is_clear {
-        let parts = deletions.split_off(deletions.len() - parts.len());
-        let mut earlier = deletions.chunk_by(|one, next| one.revision + 1 == next.revision);
-        let previous = earlier.next_back();
+        let own_parts = deletions.split_off(deletions.len() - parts.len());
+        let previous = deletions
+            .chunk_by(|one, next| one.revision + 1 == next.revision)
+            .next_back()
+            .and_then(|run| Some((run.first()?.revision, run.last()?.revision)));
         LastDeletion::Found(Deletion {
-            revisions: (earliest, last),
-            keys: parts.into_iter().flat_map(|it| it.keys).collect(),
-            previous: previous.and_then(|it| Some((it.first()?.revision, it.last()?.revision))),
+            revisions: (earliest, latest),
+            keys: own_parts.into_iter().flat_map(|part| part.keys).collect(),
+            previous,
         })
     } else {
-        LastDeletion::Unclear { earliest, last }
+        LastDeletion::Unclear { earliest, last: latest }
     };
     (found, depends_on)
 }
@@ -143,58 +156,70 @@ fn parts_of_last(recent: &[Deleted]) -> (&[Deleted], bool) {
         return (recent, true);
     };
     // A single key cannot show the descending order, so judge it by the previous transaction.
-    let is_rest = last.keys.len() == 1
+    let is_single_rest = last.keys.len() == 1
         && last.is_below(previous)
-        && (previous.is_continuation() || previous.is_beginning() && previous.is_full());
-    let (start, is_marked) = if last.is_beginning() {
-        (recent.len() - 1, true)
-    } else if last.is_continuation() || is_rest {
+        && (previous.is_continuation() || (previous.is_beginning() && previous.is_full()));
+    let start = if last.is_beginning() {
+        CommandStart { index: recent.len() - 1, is_proven: true }
+    } else if last.is_continuation() || is_single_rest {
         start_of_marked(recent)
     } else {
-        (start_of_unmarked(recent), false)
+        CommandStart { index: start_of_unmarked(recent), is_proven: false }
     };
-    let parts = recent.get(start..).unwrap_or_default();
-    (parts, is_marked || parts.len() == 1)
+    let parts = recent.get(start.index..).unwrap_or_default();
+    (parts, start.is_proven || parts.len() == 1)
 }
 
-/// Finds the first transaction of a filtered `del`. Returns its index, and whether it and all later
-/// transactions have the key order of a single command.
-fn start_of_marked(recent: &[Deleted]) -> (usize, bool) {
-    let Some(start) = recent.iter().rposition(Deleted::is_beginning) else {
+/// A command's first transaction.
+struct CommandStart {
+    index: usize,
+    /// Whether this transaction and all later ones have the key order of a single command.
+    is_proven: bool,
+}
+
+/// Finds the first transaction of a filtered `del`.
+fn start_of_marked(recent: &[Deleted]) -> CommandStart {
+    let Some(beginning) = recent.iter().rposition(Deleted::is_beginning) else {
         // The first transaction is outside the range, or was split after a conflict, so the start
         // is only a guess.
-        let first = recent.iter().position(Deleted::is_continuation);
-        let (before, parts) = recent.split_at(first.unwrap_or(0));
-        let is_above = |it: &&Deleted| it.keys.len() < 3 && parts.iter().all(|p| p.is_below(it));
-        return (before.len() - before.iter().rev().take_while(is_above).count(), false);
+        let first_marked = recent.iter().position(Deleted::is_continuation).unwrap_or(0);
+        let (before, parts) = recent.split_at(first_marked);
+        let may_be_fragment = |earlier: &&Deleted| {
+            earlier.keys.len() < 3 && parts.iter().all(|part| part.is_below(earlier))
+        };
+        let fragments = before.iter().rev().take_while(may_be_fragment).count();
+        return CommandStart { index: first_marked - fragments, is_proven: false };
     };
-    let mut parts: Vec<_> = recent.iter().skip(start).collect();
-    let has_marks = parts.iter().skip(1).all(|it| it.is_continuation());
-    parts.retain(|it| it.is_beginning() || it.is_continuation());
+    let mut parts: Vec<_> = recent.iter().skip(beginning).collect();
+    let are_all_marked = parts.iter().skip(1).all(|part| part.is_continuation());
+    parts.retain(|part| part.is_marked());
     // Transactions after the first can be applied in any order, so sort them before comparing.
     if let Some(later) = parts.get_mut(1..) {
         later.sort_by(|one, other| other.keys.cmp(&one.keys));
     }
     if parts.is_sorted_by(|one, next| next.is_below(one)) {
-        return (start, has_marks);
+        return CommandStart { index: beginning, is_proven: are_all_marked };
     }
     // The key ranges overlap, so several commands ran at the same time.
-    let is_marked = |it: &Deleted| it.is_beginning() || it.is_continuation();
-    (recent.iter().position(is_marked).unwrap_or(0), false)
+    let first_marked = recent.iter().position(Deleted::is_marked).unwrap_or(0);
+    CommandStart { index: first_marked, is_proven: false }
 }
 
 /// Finds the first transaction of a command that has no special key order, by looking for full or
 /// equally sized transactions.
 fn start_of_unmarked(recent: &[Deleted]) -> usize {
-    let is_part = |it: &&Deleted| it.keys.len() > 1 && !it.is_beginning() && !it.is_continuation();
-    let earlier: Vec<_> = recent.iter().rev().skip(1).take_while(is_part).collect();
-    let is_divided = match &*earlier {
-        [previous, ..] if recent.last().is_some_and(|last| last.repeats(previous)) => false,
-        [previous, ..] if previous.is_full() || recent.last().is_some_and(Deleted::is_full) => true,
+    let [before @ .., last] = recent else {
+        return 0;
+    };
+    let may_be_part = |deleted: &&Deleted| deleted.keys.len() > 1 && !deleted.is_marked();
+    let earlier: Vec<_> = before.iter().rev().take_while(may_be_part).collect();
+    let is_divided = match earlier.as_slice() {
+        [previous, ..] if last.repeats(previous) => false,
+        [previous, ..] if previous.is_full() || last.is_full() => true,
         [one, other, ..] => one.keys.len().abs_diff(other.keys.len()) <= 1,
         _ => false,
     };
-    recent.len() - 1 - if is_divided { earlier.len() } else { 0 }
+    if is_divided { before.len() - earlier.len() } else { before.len() }
 }
 
 #[cfg(test)]

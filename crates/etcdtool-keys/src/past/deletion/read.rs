@@ -43,10 +43,13 @@ async fn read_deletions(
     while let Some(events) = history.next().await? {
         progress.advance(events.len() as u64);
         for event in events {
-            let Some(kv) = event.kv.filter(|_| event.r#type == DELETE) else {
+            if event.r#type != DELETE {
+                continue;
+            }
+            let Some(kv) = event.kv else {
                 continue;
             };
-            let is_deliberate = range.is_single() || event.prev_kv.is_none_or(|it| it.lease == 0);
+            let is_deliberate = range.is_single() || event.prev_kv.is_none_or(|old| old.lease == 0);
             match deletions.last_mut() {
                 Some(last) if last.revision == kv.mod_revision => {
                     last.keys.push(kv.key.to_vec());

@@ -88,7 +88,7 @@ impl SavedHistory {
 
     /// Whether these events, saved by `backup follow`, are consistent with the known changes.
     pub fn agrees_with(&self, events: &[Event]) -> bool {
-        let written = |event: &Event| event.kv.clone().filter(|_| event.r#type == PUT);
+        let written = |event: &Event| if event.r#type == PUT { event.kv.clone() } else { None };
         by_revision(events.iter().cloned()).all(|(change_id, event)| {
             match self.changes.get(&change_id) {
                 Some(known) => written(known) == written(&event),
@@ -100,21 +100,24 @@ impl SavedHistory {
     /// Adds events saved by `backup follow`. Returns false and adds nothing if they contradict the
     /// known changes.
     pub fn add_events(&mut self, events: Vec<Event>) -> bool {
-        let is_same_timeline = self.agrees_with(&events);
-        self.changes.extend(by_revision(events.into_iter()).filter(|_| is_same_timeline));
-        is_same_timeline
+        if !self.agrees_with(&events) {
+            return false;
+        }
+        self.changes.extend(by_revision(events.into_iter()));
+        true
     }
 
     /// The changes from a revision on, each with the previous value.
     pub fn since(self, first: i64) -> impl Iterator<Item = Event> {
         let mut previous = BTreeMap::new();
         let mut deleted = BTreeSet::new();
-        let changes = self.changes.into_iter();
-        changes.filter_map(move |((revision, key), mut event)| {
+        self.changes.into_iter().filter_map(move |((revision, key), mut event)| {
             event.prev_kv = previous.remove(&key);
             if event.r#type == PUT {
                 deleted.remove(&key);
-                previous.extend(event.kv.clone().map(|kv| (key, kv)));
+                if let Some(kv) = &event.kv {
+                    previous.insert(key, kv.clone());
+                }
             } else if !deleted.insert(key) {
                 // Skip the duplicate: this deletion was inferred from a snapshot, and the saved
                 // events have the real one.
@@ -203,7 +206,6 @@ impl Period {
             }),
             prev_kv: None,
         };
-        let missing = keys.filter(|key| !known.contains_key(key));
-        missing.map(deletion).collect()
+        keys.filter(|key| !known.contains_key(key)).map(deletion).collect()
     }
 }

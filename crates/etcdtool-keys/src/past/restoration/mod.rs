@@ -42,20 +42,22 @@ pub(crate) fn take_unleased(
 ) -> Vec<KeyDifference> {
     let mut unleased = Vec::new();
     differences.retain_mut(|difference| {
-        let old = difference.old.as_mut();
-        let Some(old) = old.filter(|old| ended.contains(&old.lease)) else {
+        let Some(old) = &mut difference.old else {
             return true;
         };
+        if !ended.contains(&old.lease) {
+            return true;
+        }
         let current = difference.new.as_ref();
-        let lease = current.map_or(0, |new| new.lease);
+        let current_lease = current.map_or(0, |new| new.lease);
         if current.is_some_and(|new| new.value == old.value) {
             return false;
         }
-        if lease == 0 {
+        if current_lease == 0 {
             unleased.push(difference.clone());
             return false;
         }
-        old.lease = lease;
+        old.lease = current_lease;
         true
     });
     unleased
@@ -91,12 +93,15 @@ pub fn plan(
             let ttl = |key: &KeyDifference| ttls.get_key_value(&key.old.as_ref()?.lease);
             unleased.retain(|key| ttl(key).is_some());
             renewals.extend(unleased.iter().filter_map(ttl));
-            (unleased.len() < total).then(|| {
-                let keys = counted(total - unleased.len(), "key", "keys");
-                Notice::Risk(format!(
-                    "leaving out {keys} whose lease has ended: only a snapshot or a write-ahead log from that time has the TTL"
-                ))
-            })
+            let without_ttl = total - unleased.len();
+            if without_ttl == 0 {
+                None
+            } else {
+                let left_out = counted(without_ttl, "key", "keys");
+                Some(Notice::Risk(format!(
+                    "leaving out {left_out} whose lease has ended: only a snapshot or a write-ahead log from that time has the TTL"
+                )))
+            }
         }
     };
     differences.extend(unleased);

@@ -33,9 +33,14 @@ pub struct Undo {
 struct Written {
     /// From the state before the revisions to the state after them.
     change: KeyDifference,
-    /// The latest state, if another revision wrote the key afterwards. `Some(None)` if the key was
-    /// deleted.
-    later: Option<Option<PbKeyValue>>,
+    later: Later,
+}
+
+/// What other revisions did to a key after the revisions to undo wrote it.
+enum Later {
+    Untouched,
+    /// Holds the latest state, which is `None` if the key was deleted.
+    Changed(Option<PbKeyValue>),
 }
 
 /// Collects the keys written by the revisions to undo.
@@ -61,21 +66,23 @@ impl<'a> WrittenKeys<'a> {
         let known = self.keys.get_mut(&*kv.key);
         if !self.revisions.contains(kv.mod_revision) {
             if let Some(known) = known {
-                known.later = Some(new);
+                known.later = Later::Changed(new);
             }
             return Ok(());
         }
         let value = is_put.then_some(&*kv.value);
         self.checksum.add(kv.mod_revision, &kv.key, value);
-        if let Some(known) = known.filter(|known| known.later.is_none()) {
+        let is_creation = is_put && kv.create_revision == kv.mod_revision;
+        if let Some(known) = known
+            && matches!(known.later, Later::Untouched)
+        {
             known.change.new = new;
-        } else if event.prev_kv.is_some() || is_put && kv.create_revision == kv.mod_revision {
+        } else if event.prev_kv.is_some() || is_creation {
             // If another revision wrote the key in between, start over from that state, so that its
             // write is kept.
             let old = event.prev_kv.as_ref().map(|kv| Pair::from(kv).into());
             let change = KeyDifference { old, new };
-            let later = None;
-            self.keys.insert(kv.key.to_vec(), Written { change, later });
+            self.keys.insert(kv.key.to_vec(), Written { change, later: Later::Untouched });
         } else {
             return Err(self.compacted());
         }
@@ -85,7 +92,7 @@ impl<'a> WrittenKeys<'a> {
     /// Overrides a key's current state, for when it differs from the state after the last event.
     pub fn set_current(&mut self, key: &[u8], current: Option<PbKeyValue>) {
         if let Some(known) = self.keys.get_mut(key) {
-            known.later = Some(current);
+            known.later = Later::Changed(current);
         }
     }
 
@@ -125,14 +132,23 @@ impl<'a> WrittenKeys<'a> {
             if !differs(&change) {
                 continue;
             }
-            let expired = change.old.take_if(|old| ended.contains(&old.lease));
-            undo.expired += usize::from(expired.is_some() && later.is_none());
+            if change.old.as_ref().is_some_and(|old| ended.contains(&old.lease)) {
+                change.old = None;
+                if matches!(later, Later::Untouched) {
+                    undo.expired += 1;
+                }
+                // The revisions deleted a key that would have expired anyway, so skip it.
+                if change.new.is_none() {
+                    continue;
+                }
+            }
             match later {
-                _ if !differs(&change) => {}
-                None => undo.differences.push(change),
-                Some(current) => {
+                Later::Untouched => undo.differences.push(change),
+                Later::Changed(current) => {
                     change.new = current;
-                    undo.conflicts.extend(Some(change).filter(differs));
+                    if differs(&change) {
+                        undo.conflicts.push(change);
+                    }
                 }
             }
         }

@@ -130,9 +130,10 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
 /// Fails if the earlier state must not be written. `last` is the change to undo, or `None` if the
 /// user chose a state.
 pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChange>) -> Result<()> {
+    let (keys_then, keys_now) = changes.keys;
     // Refuse to delete the whole store, because the earlier state may be empty only due to a wrong
     // revision or prefix.
-    if range.is_whole_keyspace() && matches!(changes.keys, (0, 1..)) {
+    if range.is_whole_keyspace() && keys_then == 0 && keys_now > 0 {
         let error =
             Error::usage("no keys existed at that point: this would delete every key in the store");
         let del = Suggestion::on_cluster("del").arg("").words("--prefix --all");
@@ -143,8 +144,11 @@ pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChang
     };
     // Refuse if the key was written after the search, because that write would be undone too.
     let differences = &changes.differences;
-    let mut current = differences.iter().filter_map(|key| key.new.as_ref());
-    if differences.is_empty() || current.any(|kv| kv.mod_revision > last.last_writes) {
+    let has_later_write = differences
+        .iter()
+        .filter_map(|key| key.new.as_ref())
+        .any(|current| current.mod_revision > last.last_writes);
+    if differences.is_empty() || has_later_write {
         return Err(refusal("another client has just changed the key"));
     }
     Ok(())

@@ -43,11 +43,11 @@ pub fn check_is_last(
 ) -> Result<Option<Notice>> {
     let is_undecided = |key: &KeyDifference| doubts.undecided.contains_key(key.key());
     // Ignore leased keys, because they may simply have expired.
-    let Some(lost) = differences
-        .iter()
-        .filter(|key| key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0))
-        .min_by_key(|key| is_undecided(key))
-    else {
+    let is_lost = |key: &&KeyDifference| {
+        key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0)
+    };
+    // Prefer a decided key, because only that proves a later deletion.
+    let Some(lost) = differences.iter().filter(is_lost).min_by_key(|key| is_undecided(key)) else {
         return Ok(None);
     };
     let key = printable(lost.key());
@@ -94,7 +94,8 @@ pub fn plan<'a>(
     let index = state.index;
     let doubts = state.doubts;
     let deletion = state.deletion;
-    if state.changes.keys.0 == 0 {
+    let (keys_then, _) = state.changes.keys;
+    if keys_then == 0 {
         let keys = describe_keys(&selection.range);
         let message = format!("the write-ahead log does not have {keys} at entry {index}");
         return Err(Error::new(Kind::NotFound, message).hint(LOG.elsewhere));
@@ -112,34 +113,37 @@ pub fn plan<'a>(
         plan.notices.insert(0, Notice::Risk(message));
     }
 
-    let undecided = doubts.undecided.iter();
-    let undecided = undecided.filter(|(key, undecided)| match undecided.chosen {
-        // These keys are not in the state and therefore not in the plan, so check the selection
-        // here.
-        Chosen::Lacking | Chosen::Absent => {
-            is_part_of(deletion, key)
-                && existing.binary_search(key).is_err()
-                && may_be_selected(selection, key, undecided)
+    let mut selected = Vec::new();
+    for (key, undecided) in &doubts.undecided {
+        let is_selected = match undecided.chosen {
+            // These keys are not in the state and therefore not in the plan, so check the selection
+            // here.
+            Chosen::Lacking | Chosen::Absent => {
+                is_part_of(deletion, key)
+                    && existing.binary_search(key).is_err()
+                    && may_be_selected(selection, key, undecided)
+            }
+            Chosen::Likely | Chosen::Outdated | Chosen::Later => {
+                plan.differences.binary_search_by_key(&key.as_slice(), KeyDifference::key).is_ok()
+            }
+        };
+        if is_selected {
+            selected.push((key.as_slice(), undecided));
         }
-        Chosen::Likely | Chosen::Outdated | Chosen::Later => {
-            plan.differences.binary_search_by_key(&key.as_slice(), KeyDifference::key).is_ok()
-        }
-    });
-    let undecided = Vec::from_iter(undecided.map(|(key, undecided)| (key.as_slice(), undecided)));
+    }
     if only_certain {
         let is_decided = |key: &KeyDifference| !doubts.undecided.contains_key(key.key());
         plan.differences.retain(is_decided);
     }
-    plan.notices.extend(describe_undecided(&undecided, only_certain));
-    Ok((plan, undecided))
+    plan.notices.extend(describe_undecided(&selected, only_certain));
+    Ok((plan, selected))
 }
 
 /// Whether the filter accepts the key with one of its possible values.
 fn may_be_selected(selection: &Selection, key: &[u8], undecided: &Undecided) -> bool {
-    let values = undecided.candidates.iter().filter_map(|candidate| candidate.value.as_deref());
-    values
-        .chain([&[][..]])
-        .any(|value| selection.filter.accepts(&Pair { key, value, ..Pair::default() }))
+    let accepts = |value: &[u8]| selection.filter.accepts(&Pair { key, value, ..Pair::default() });
+    let mut values = undecided.candidates.iter().filter_map(|candidate| candidate.value.as_deref());
+    values.any(accepts) || accepts(b"")
 }
 
 fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> Vec<Notice> {
@@ -159,11 +163,11 @@ fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> V
         if count == 0 {
             continue;
         }
-        let listed = keys.take(MAX_LISTED_KEYS).map(|(key, _)| printable(key));
-        let listed = Vec::from_iter(listed).join(", ");
+        let names: Vec<_> = keys.take(MAX_LISTED_KEYS).map(|(key, _)| printable(key)).collect();
+        let listed = names.join(", ");
         let more = if count > MAX_LISTED_KEYS { ", …" } else { "" };
-        let count = counted(count, "key", "keys");
-        notices.push(Notice::Risk(format!("{problem} {count}: {listed}{more}")));
+        let total = counted(count, "key", "keys");
+        notices.push(Notice::Risk(format!("{problem} {total}: {listed}{more}")));
     }
     if !undecided.is_empty() {
         notices.push(Notice::Status(

@@ -97,14 +97,17 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
 
 fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
     let Terms { step, steps, flag, .. } = terms;
-    let mut message = match deletion.revisions {
-        (first, last) if first < last => format!("last deletion: {steps} {first} to {last}"),
-        (_, last) => format!("last deletion: {step} {last}"),
+    let (first, last) = deletion.revisions;
+    let mut message = if first < last {
+        format!("last deletion: {steps} {first} to {last}")
+    } else {
+        format!("last deletion: {step} {last}")
     };
-    if let Some((first, last)) = deletion.previous {
-        let before = first - 1;
-        message +=
-            &format!("; the previous one is {step} {last}: {flag} {before} also restores that");
+    if let Some((previous_first, previous_last)) = deletion.previous {
+        let before = previous_first - 1;
+        message += &format!(
+            "; the previous one is {step} {previous_last}: {flag} {before} also restores that"
+        );
     }
     Notice::Status(message)
 }

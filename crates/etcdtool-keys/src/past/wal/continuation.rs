@@ -32,11 +32,14 @@ impl Position {
     pub fn of(backup: &Backend<'_>) -> std::result::Result<Self, Damage> {
         let version = backup.cluster_version()?.and_then(|it| it.parse().ok());
         let has_term = version >= Some(Minor::new(3, 5));
+        let revision = backup.revision()?;
+        let index = backup.applied_index()?;
+        let term = backup.applied_term()?;
         Ok(Self {
-            revision: backup.revision()?,
-            index: backup.applied_index()?,
+            revision,
+            index,
             version,
-            term: backup.applied_term()?.filter(|_| has_term),
+            term: if has_term { term } else { None },
             members: backup.members()?.iter().map(|it| it.id).collect(),
             last_put: backup.last_put()?,
         })
@@ -130,7 +133,7 @@ impl WriteAheadLog {
         // A complete log starts by adding the initial members, so it must also share a member with
         // the backup.
         let is_member = backup.members.contains(&log.member)
-            || found.has_joined && (found.has_common_member || !is_whole);
+            || (found.has_joined && (found.has_common_member || !is_whole));
         let terms = log.term_of(index).zip(backup.term);
         let grown = self
             .member
@@ -143,8 +146,9 @@ impl WriteAheadLog {
         // no member database to check against.
         let needs_last_put = is_whole
             && backup.last_put.is_some()
-            && (log.restore_index().is_none() || found.has_earlier_write && self.member.is_none());
-        Some(if !is_member {
+            && (log.restore_index().is_none()
+                || (found.has_earlier_write && self.member.is_none()));
+        let reason = if !is_member {
             format!("its member {:x} is not in the snapshot", log.member)
         } else if index > log.last_index {
             self.reach(backup)
@@ -161,7 +165,8 @@ impl WriteAheadLog {
             )
         } else {
             return None;
-        })
+        };
+        Some(reason)
     }
 
     fn does_not_continue(&self, reason: String) -> Error {
@@ -182,7 +187,9 @@ impl WriteAheadLog {
     pub fn writing_entries(&self, index: u64) -> Result<Vec<u64>> {
         let mut indexes = Vec::new();
         self.each_entry(index, self.committed, |entry| {
-            indexes.extend(can_write(entry).then_some(entry.index));
+            if can_write(entry) {
+                indexes.push(entry.index);
+            }
             Ok(())
         })?;
         Ok(indexes)
@@ -204,17 +211,21 @@ impl WriteAheadLog {
         let compared = snapshot.inspect(Verify::PagesRead, |member: &Backend<'_>| {
             let replayed = Backend::parse(replayed)?;
             let index = replayed.applied_index()?;
-let revision = replayed.revision()?;
+            let revision = replayed.revision()?;
             // If one side has more revisions without having applied more entries, the extra
             // revisions count as a difference.
-            let uneven = self.member.as_ref().filter(|it| {
-                index >= it.index && revision < it.revision
-                    || index <= it.index && revision > it.revision
-            });
-            let uneven = uneven.map(|it| it.revision.min(revision).saturating_add(1));
+            let is_uneven = |other: &&Position| {
+                (index >= other.index && revision < other.revision)
+                    || (index <= other.index && revision > other.revision)
+            };
+            let first_extra = self
+                .member
+                .as_ref()
+                .filter(is_uneven)
+                .map(|other| other.revision.min(revision).saturating_add(1));
             let first = member.compact_revision()?.max(1);
-let last = member.revision()?;
-            Ok(match replayed.first_difference(member)?.or(uneven) {
+            let last = member.revision()?;
+            Ok(match replayed.first_difference(member)?.or(first_extra) {
                 Some(revision) => Comparison::Differs(revision),
                 None if revision > last => Comparison::Incomplete(format!(
                     "the member's database ends before it, at revision {last}"

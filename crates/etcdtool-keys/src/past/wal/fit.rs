@@ -114,7 +114,10 @@ impl WriteAheadLog {
         if fit < Fit::CommonValue || base.check_complete().is_err() {
             return Ok(Some(no_evidence));
         }
-        let Some(database) = self.database.as_ref().filter(|_| fit != Fit::Whole) else {
+        if fit == Fit::Whole {
+            return Ok(None);
+        }
+        let Some(database) = &self.database else {
             return Ok(None);
         };
         let read = |member: &Backend<'_>| {
@@ -132,13 +135,14 @@ impl WriteAheadLog {
             Err(error) => return Ok(Some(error.message().to_owned())),
         };
         self.remove_expected(&mut unconfirmed)?;
-        Ok(unconfirmed.keys().next().map(|key| {
-            let keys = counted(unconfirmed.len(), "key", "keys");
-let key = printable(key);
-            format!(
-                "neither the member nor the write-ahead log confirms {keys} of the snapshot, for example '{key}'"
-            )
-        }))
+        let Some(example) = unconfirmed.keys().next() else {
+            return Ok(None);
+        };
+        let keys = counted(unconfirmed.len(), "key", "keys");
+        let key = printable(example);
+        Ok(Some(format!(
+            "neither the member nor the write-ahead log confirms {keys} of the snapshot, for example '{key}'"
+        )))
     }
 
     /// Removes the keys whose revision is confirmed by a transaction's condition. Kubernetes sends

@@ -52,6 +52,15 @@ struct Survey {
     matches_member: bool,
 }
 
+/// What happens to the state when a pass over the log reaches the backup's entry.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum AtBackup {
+    /// The backup replaces the state.
+    Restart,
+    /// The backup is ignored.
+    Continue,
+}
+
 impl LoggedHistory {
     /// Determines the log's starting state. Fails if the backup belongs to a different timeline.
     pub fn open(log: WriteAheadLog, backup: Option<&Snapshot>) -> Result<Self> {
@@ -154,20 +163,21 @@ impl LoggedHistory {
         until: u64,
         mut handle: impl FnMut(&LoggedWrite<'_>) -> Result<()>,
     ) -> Result<Model> {
-        self.each_write_from(range, until, true, &mut handle)
+        self.each_write_from(range, until, AtBackup::Restart, &mut handle)
     }
 
-    /// Like `each_write`, but if `restarts` is false, the state is not replaced with the backup
-    /// when the backup's entry is reached.
+    /// Like `each_write`, but the caller decides whether the backup replaces the state.
     pub(super) fn each_write_from(
         &self,
         range: &KeyRange,
         until: u64,
-        restarts: bool,
+        at_backup: AtBackup,
         handle: &mut dyn FnMut(&LoggedWrite<'_>) -> Result<()>,
     ) -> Result<Model> {
         let after_entry = |model: &mut Model, index| {
-            if let Some(backup) = self.backup_at(index).filter(|_| restarts) {
+            if at_backup == AtBackup::Restart
+                && let Some(backup) = self.backup_at(index)
+            {
                 model.restart(backup);
             }
         };
@@ -257,7 +267,7 @@ impl WriteAheadLog {
                 index: index.min(self.content.last_index).max(first),
                 alarms: member.alarms()?,
                 has_auth: member.is_auth_enabled()?,
-                is_later: index > self.content.last_index || is_vague && has_last_writes(),
+                is_later: index > self.content.last_index || (is_vague && has_last_writes()),
             };
             Ok((Checkpoint { index, revision }, settings))
         };
@@ -287,7 +297,8 @@ impl WriteAheadLog {
         let has_gap = position.index < self.content.start_index;
         if !has_gap {
             self.check_continues(&position)?;
-        } else if position.has_member(self.content.member) || is_compared && position.revision > 1 {
+        } else if position.has_member(self.content.member) || (is_compared && position.revision > 1)
+        {
             self.reporter.warn_always(&format!(
                 "the snapshot ends with entry {}, and {}: changes between them are missing",
                 position.index,

@@ -80,9 +80,11 @@ impl WriteAheadLog {
     /// first index the caller needs.
     pub fn open(paths: LogPaths<'_>, needed: Option<u64>, reporter: &Reporter) -> Result<Self> {
         let read = || Self::read(paths, needed, reporter);
-        let mut earlier = (1..ATTEMPTS).filter_map(|_| read().ok());
-        let intact = earlier.find(|log| log.damage.is_none());
-        let log = intact.map_or_else(read, Ok)?;
+        let intact = (1..ATTEMPTS).filter_map(|_| read().ok()).find(|log| log.damage.is_none());
+        let log = match intact {
+            Some(log) => log,
+            None => read()?,
+        };
         let last = log.content.last_index;
         if log.damage.is_none() && log.member.as_ref().is_some_and(|it| it.index > last) {
             let behind = Mismatch::LogBehind(last);
@@ -100,8 +102,8 @@ impl WriteAheadLog {
             Snapshot::of_member(database, reporter).read(Verify::PagesRead, read).ok()
         });
         let content = LogContent::read_intact(&directory, needed).map_err(|it| unreadable(&it))?;
-        let damage = content.damage.as_ref().or(content.early_end.as_ref());
-        let damage = damage.map(ToString::to_string);
+        let damage =
+            content.damage.as_ref().or(content.early_end.as_ref()).map(ToString::to_string);
         // etcd records a commit only with the next entry, so the database may be the only proof
         // that an entry was committed. But the database may also be newer than the log and have
         // different entries at the same indexes, so check that first.

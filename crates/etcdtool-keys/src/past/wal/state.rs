@@ -10,7 +10,7 @@ use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 
-use super::history::may_lack;
+use super::history::{AtBackup, may_lack};
 use super::{Doubt, LoggedHistory, LoggedWrite};
 use crate::past::deletion::{self, Deleted, LastDeletion};
 use crate::{KeyFile, KeySource, Purpose};
@@ -85,18 +85,19 @@ impl LoggedHistory {
         rules: Option<&dyn KeyRules>,
     ) -> Result<(KeySource, Doubts)> {
         let index_of = |key: &[u8]| rules.map_or(Some(index), |rules| rules.index(key));
-        let later_backup = self.later_backup(index);
-        if let Some(later) = later_backup {
+        let mut at_backup = AtBackup::Restart;
+        if let Some(later) = self.later_backup(index) {
             let message =
                 format!("the snapshot is not used: its entry {later} is after entry {index}");
             self.log().reporter.warn_always(&message);
+            at_backup = AtBackup::Continue;
         }
         // Apply the whole log, because a later write's condition can reveal the earlier state of
         // its key.
         let mut frozen = HashMap::new();
         let mut lacks_keys = None;
         let end = self.log().content.last_index;
-        let model = self.each_write_from(range, end, later_backup.is_none(), &mut |write| {
+        let model = self.each_write_from(range, end, at_backup, &mut |write| {
             if write.index <= index || write.verdict.applied == Truth::No {
                 return Ok(());
             }
@@ -108,7 +109,8 @@ impl LoggedHistory {
                     later: None,
                     is_replaced: false,
                 });
-                if write.is_likely() && !std::mem::replace(&mut old.is_replaced, true) {
+                if write.is_likely() && !old.is_replaced {
+                    old.is_replaced = true;
                     old.later = write.value().map(|value| (write.index, value.into()));
                 }
             }
@@ -142,7 +144,7 @@ impl LoggedHistory {
             let is_unseen = !likely.exists && candidates.iter().all(|it| it.value.is_none());
             let is_reported = !is_decided && !is_unseen && index_of(key).is_some();
             let mut undecided = Undecided { candidates, later, chosen };
-            if let Some(rules) = rules.filter(|_| is_reported) {
+            if is_reported && let Some(rules) = rules {
                 undecided.chosen = rules.choose(key, &undecided);
             }
             let value = match undecided.chosen {
@@ -181,15 +183,21 @@ impl LoggedHistory {
             if !write.is_likely() || write.index <= start {
                 return Ok(());
             }
-            if std::mem::replace(&mut entry, write.index) != write.index {
+            if entry != write.index {
+                entry = write.index;
                 written = HashMap::new();
             }
-            entries.revisions.extend(write.revision.map(|it| (write.index, it)));
-            entries.undecided.extend(write.doubt().map(|_| write.index));
+            if let Some(revision) = write.revision {
+                entries.revisions.insert(write.index, revision);
+            }
+            if write.doubt().is_some() {
+                entries.undecided.insert(write.index);
+            }
             for key in write.keys {
                 let is_put = matches!(write.change, Change::Put { .. });
-                let existed = written.insert(key.to_vec(), is_put);
-                let existed = existed.unwrap_or_else(|| write.before.exists(key).is_likely());
+                let existed = written
+                    .insert(key.to_vec(), is_put)
+                    .unwrap_or_else(|| write.before.exists(key).is_likely());
                 let value = match write.change {
                     Change::Put { value: None, .. } => continue,
                     Change::Put { value, lease } => value.map(|value| (value, lease)),

@@ -67,7 +67,8 @@ impl Events<'_> {
         if let Some(span) = span {
             let bytes = self.text.as_bytes();
             if span.start < self.offset {
-                (self.offset, self.line) = (0, 1);
+                self.offset = 0;
+                self.line = 1;
             }
             let between = bytes.get(self.offset..span.start).unwrap_or_default();
             self.line += memchr_iter(b'\n', between).count() as u64;

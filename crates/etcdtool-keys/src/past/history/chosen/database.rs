@@ -15,9 +15,10 @@ impl ChosenTimeline {
     pub(crate) fn database(&self, first: i64, last: i64, storage: &Storage) -> Result<Snapshot> {
         let target =
             RouteTarget { revision: Some(last), since: Some(first - 1), ..RouteTarget::default() };
-        let ends =
-            self.lineage.file_with(last).map(|file| RouteTarget { file: Some(file.id), ..target });
-        if let Some(Ok(Some(route))) = ends.map(|target| self.backups.changes.route(target)) {
+        if let Some(file) = self.lineage.file_with(last)
+            && let Ok(Some(route)) =
+                self.backups.changes.route(RouteTarget { file: Some(file.id), ..target })
+        {
             return route.open(u64::MAX, Damage::Report, storage);
         }
         // Try only the first snapshot that reaches `last`, because later ones are compacted at

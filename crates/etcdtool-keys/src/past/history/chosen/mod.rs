@@ -24,6 +24,13 @@ pub struct Start {
     pub selects: bool,
 }
 
+impl Start {
+    /// The Unix time that selects the timeline, if there is one.
+    fn selecting_time(self) -> Option<i64> {
+        if self.selects { self.at } else { None }
+    }
+}
+
 pub struct ChosenTimeline {
     /// The cluster's backups, with the known times cut off at the end of this timeline.
     pub backups: OwnBackups,
@@ -54,7 +61,7 @@ struct Connected {
 
 impl Connected {
     fn position(&self) -> Option<&Position> {
-        let of_member = self.current.as_ref().and_then(|it| it.position.as_ref());
+        let of_member = self.current.as_ref().and_then(|current| current.position.as_ref());
         self.position.as_ref().or(of_member)
     }
 }
@@ -73,17 +80,18 @@ fn choose_cluster(
     start: Start,
     connected: &Connected,
 ) -> Result<(OwnBackups, bool)> {
-    let id = connected.current.map(|current| current.id);
-    let at = start.at;
-    let cluster = match id.filter(|_| !start.selects && all.named.is_none()) {
-        None => all.obvious_cluster()?,
-        connected => connected,
+    let connected_id = connected.current.map(|current| current.id);
+    let prefers_connected = !start.selects && all.named.is_none();
+    let preferred = match connected_id {
+        Some(id) if prefers_connected => Some(id),
+        _ => all.obvious_cluster()?,
     };
-    let cluster = cluster.or_else(|| cluster_at(&all.spans, id, at.filter(|_| start.selects)));
-    let cluster = cluster.ok_or_else(|| all.undecided(connected.failure.clone()))?;
+    let cluster = preferred
+        .or_else(|| cluster_at(&all.spans, connected_id, start.selecting_time()))
+        .ok_or_else(|| all.undecided(connected.failure.clone()))?;
     let own = all.of(cluster);
-    let has_start = at.is_some() && own.known_times.last_before(at).is_some();
-    let is_obvious = all.named.is_some() || has_start && id == Some(cluster);
+    let has_start = start.at.is_some() && own.known_times.last_before(start.at).is_some();
+    let is_obvious = all.named.is_some() || (has_start && connected_id == Some(cluster));
     Ok((own, !is_obvious))
 }
 
@@ -96,17 +104,24 @@ fn end_after(
     connected: &Connected,
 ) -> Option<End> {
     let known_times = &own.known_times;
-    let known = known_times.last_before(Some(at)).map(|choice| choice.chosen);
-    let ended = known.filter(|known| known_times.is_before_restore(known, connected.position()));
-    let last_backup = ended.and_then(|known| known_times.end_of(known));
-    let Some(route) = route else {
-        return Some(End {
-            second: last_backup?,
-            last_file: own.changes.last_file_after(ended?.name),
-        });
-    };
-    let file = own.changes.last_before_restore(route, connected.position.as_ref())?;
-    Some(End { second: last_backup.unwrap_or(0).max(file.until / 1000), last_file: Some(file) })
+    // The last backup before `at`, if the cluster was restored after it.
+    let abandoned = known_times
+        .last_before(Some(at))
+        .map(|choice| choice.chosen)
+        .filter(|backup| known_times.is_before_restore(backup, connected.position()));
+    let last_backup_time = abandoned.and_then(|backup| known_times.end_of(backup));
+    match route {
+        Some(route) => {
+            let file = own.changes.last_before_restore(route, connected.position.as_ref())?;
+            let second = last_backup_time.unwrap_or(0).max(file.until / 1000);
+            Some(End { second, last_file: Some(file) })
+        }
+        None => {
+            let second = last_backup_time?;
+            let last_file = own.changes.last_file_after(abandoned?.name);
+            Some(End { second, last_file })
+        }
+    }
 }
 
 impl ChosenTimeline {
@@ -118,25 +133,26 @@ impl ChosenTimeline {
         start: Start,
         mut connected: Connected,
     ) -> Result<Self> {
-        let other = connected.current.and_then(|current| own.check_cluster(&current).err());
-        if other.is_some() {
+        let wrong_cluster = connected.current.and_then(|current| own.check_cluster(&current).err());
+        if wrong_cluster.is_some() {
             connected = Connected::default();
         }
         let at = start.at;
-        let backup = own.named;
-        let target = RouteTarget { at, backup, file, ..RouteTarget::default() };
-        let route = match at.map(|_| own.changes.route(target)) {
-            Some(route) if start.selects => route?,
-            route => route.and_then(|route| route.ok()?),
+        let target = RouteTarget { at, backup: own.named, file, ..RouteTarget::default() };
+        let route = match at {
+            None => None,
+            Some(_) if start.selects => own.changes.route(target)?,
+            // This time only limits the changes, so it may be in a gap.
+            Some(_) => own.changes.route(target).ok().flatten(),
         };
-        let end = match file {
-            Some(id) => own
-                .changes
+        let end = if let Some(id) = file {
+            own.changes
                 .file(id)
-                .map(|file| End { second: file.until / 1000, last_file: Some(file) }),
-            None => at
-                .filter(|_| start.selects)
-                .and_then(|at| end_after(at, &own, route.as_ref(), &connected)),
+                .map(|last| End { second: last.until / 1000, last_file: Some(last) })
+        } else if let Some(time) = start.selecting_time() {
+            end_after(time, &own, route.as_ref(), &connected)
+        } else {
+            None
         };
         let lineage = match &end {
             Some(end) => {
@@ -153,22 +169,21 @@ impl ChosenTimeline {
                 date_and_time(end.second)
             )),
             (None, Some(failure)) => Some(format!("cluster unreachable ({})", failure.reason())),
-            (None, None) => other.map(|error| error.message().to_owned()),
+            (None, None) => wrong_cluster.map(|error| error.message().to_owned()),
         };
-        let is_restored = |newest: &&KnownTime| {
-            end.is_none() && own.known_times.is_before_restore(newest, connected.position())
-        };
-        let before_restore = own
-            .known_times
-            .times()
-            .last()
-            .filter(is_restored)
-            .map(|newest| newest.name.time.as_second());
+        let mut restored_after = lineage.restored_after();
+        if end.is_none()
+            && let Some(newest) = own.known_times.times().last()
+            && own.known_times.is_before_restore(newest, connected.position())
+        {
+            restored_after = restored_after.max(Some(newest.name.time.as_second()));
+        }
+        let is_route_covered = route.is_some() && at.is_some_and(|at| lineage.reaches(at));
         let mut chosen = Self {
             is_live: connected.current.is_some() && end.is_none(),
             after: 0,
-            route: route.filter(|_| at.is_some_and(|at| lineage.reaches(at))),
-            restored_after: before_restore.max(lineage.restored_after()),
+            route: if is_route_covered { route } else { None },
+            restored_after,
             backups: own,
             lineage,
             at,
@@ -192,31 +207,32 @@ impl ChosenTimeline {
     /// The backups that belong to this timeline, judging by their names. Oldest first.
     pub fn own_times(&self) -> impl DoubleEndedIterator<Item = &KnownTime> {
         let known_times = &self.backups.known_times;
-        known_times.times().iter().filter(move |it| {
-            !known_times.is_before_restore(it, None)
-                && Some(it.name.time.as_second()) > self.restored_after
+        known_times.times().iter().filter(move |backup| {
+            !known_times.is_before_restore(backup, None)
+                && Some(backup.name.time.as_second()) > self.restored_after
         })
     }
 
     /// The last snapshot before the start. It supplies the previous values, so earlier backups need
     /// not be read.
     pub fn base(&self) -> Option<&KnownTime> {
-        let mut snapshots = self.own_times().filter(|it| it.snapshot.is_some());
-        snapshots.rfind(|it| it.revision <= self.after && it.name.is_until(self.at))
+        self.own_times()
+            .filter(|backup| backup.snapshot.is_some())
+            .rfind(|backup| backup.revision <= self.after && backup.name.is_until(self.at))
     }
 
     /// Whether the change files cover everything from the start up to both the newest snapshot and
     /// `revision`. If so, snapshots add no further changes.
     pub fn is_complete(&self, revision: i64) -> bool {
-        let newest = self.own_times().next_back().map_or(0, |it| it.revision);
-        (self.at.is_none() || self.route.is_some())
-            && self.lineage.covers(self.after, newest.max(revision))
+        let newest = self.own_times().next_back().map_or(0, |backup| backup.revision);
+        let reaches_start = self.at.is_none() || self.route.is_some();
+        reaches_start && self.lineage.covers(self.after, newest.max(revision))
     }
 
     /// The last saved revision.
     pub fn last_revision(&self) -> i64 {
-        let newest = self.own_times().next_back().map_or(0, |it| it.revision);
-        newest.max(self.lineage.last_file().map_or(0, |it| it.last))
+        let newest = self.own_times().next_back().map_or(0, |backup| backup.revision);
+        newest.max(self.lineage.last_file().map_or(0, |file| file.last))
     }
 }
 

@@ -1,8 +1,10 @@
 //! `history --backups`: combines the changes in the backups with the cluster's history.
 
 use etcd_client::proto::PbResponseHeader;
+use etcdtool_backups::catalog::BackupName;
 use etcdtool_backups::changes::SavedEvents;
 use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_backups::{Address, Storage};
 use etcdtool_client::Result;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, time};
@@ -41,20 +43,28 @@ pub(super) async fn show(
         (SavedHistory::new(range.clone()), header, 0)
     };
 
-    let is_complete = chosen.is_complete(compacted);
-    let skipped = if is_complete && !args.diff {
+    let covers_all = chosen.is_complete(compacted);
+    let skipped = if covers_all && !args.diff {
         chosen.after
     } else {
         chosen.base().map_or(0, |it| it.revision)
     };
     let mut events = chosen.lineage.after(skipped).read(&range, &cx.storage())?;
-    let is_complete = is_complete && !events.has_damage && saved.agrees_with(&events.events);
-    add_snapshots(&mut chosen, &mut saved, is_complete, args.diff, cx)?;
+    let is_complete = covers_all && !events.has_damage && saved.agrees_with(&events.events);
+    let needed = if !is_complete {
+        NeededSnapshots::All
+    } else if args.diff {
+        NeededSnapshots::Base
+    } else {
+        NeededSnapshots::None
+    };
+    add_snapshots(&mut chosen, &mut saved, needed, &cx.storage())?;
     if !saved.add_events(std::mem::take(&mut events.events)) {
         let choice = chosen.lineage.last_file().map(|it| it.choice()).unwrap_or_default();
         reporter
             .warn(&format!("leaving out the saved changes: they are {BEFORE_RESTORE}; {choice}"));
-        (events, chosen.route) = (SavedEvents::default(), None);
+        events = SavedEvents::default();
+        chosen.route = None;
     }
 
     let first = match (at, &chosen.route) {
@@ -93,59 +103,117 @@ pub(super) async fn show(
     Ok(Outcome::DONE)
 }
 
-/// Reads the snapshots from the newest back to the start, and removes those of other timelines from
-/// the timeline. If the change files are complete, a snapshot is read only for previous values.
+/// Adds the `needed` snapshots to `saved`. Removes the backups of other timelines from this one,
+/// and warns about them.
 fn add_snapshots(
     chosen: &mut ChosenTimeline,
     saved: &mut SavedHistory,
-    is_complete: bool,
-    needs_previous: bool,
-    cx: &Context,
+    needed: NeededSnapshots,
+    storage: &Storage,
 ) -> Result<()> {
-    let base = chosen.base().map(|it| it.name);
+    let reporter = storage.reporter();
+    let has_changes = chosen.lineage.last_file().is_some();
+    let left_out = keep_own_backups(chosen, saved, needed, |saved, name, address| {
+        match saved.add_snapshot(&Snapshot::new(address, storage)) {
+            Ok(true) => Ok(Membership::Own),
+            Ok(false) => Ok(Membership::OtherTimeline),
+            // Skip a damaged snapshot, because the change files may have everything that is
+            // needed.
+            Err(error) if error.kind() == Kind::Unhealthy && has_changes => {
+                reporter.warn_always(&format!("leaving out a snapshot: {}", error.reason()));
+                Ok(Membership::Unreadable)
+            }
+            Err(_) if storage.is_gone(address) => {
+                reporter.warn(&format!("leaving out {name}: it was removed meanwhile"));
+                Ok(Membership::Unreadable)
+            }
+            Err(error) => Err(error),
+        }
+    })?;
+    let mut kind = BEFORE_RESTORE.to_owned();
+    if let Some(first) = left_out.start_of_previous {
+        kind += &format!("; --at {} selects that history", first.timestamp());
+    }
+    warn_of_left_out(left_out.count, &kind, reporter);
+    Ok(())
+}
+
+/// The snapshots that have to be read in addition to the change files.
+#[derive(Clone, Copy, Debug)]
+enum NeededSnapshots {
+    /// The change files are incomplete, so any snapshot may add changes.
+    All,
+    /// Only the last snapshot before the start, for the previous values.
+    Base,
+    /// The change files have everything.
+    None,
+}
+
+/// Whether a backup belongs to the chosen timeline.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Membership {
+    Own,
+    /// The later changes do not continue this backup, so a restore came between them.
+    OtherTimeline,
+    /// The snapshot is damaged or was removed.
+    Unreadable,
+}
+
+/// The backups of other timelines that the user should be warned about.
+struct LeftOut {
+    count: usize,
+    /// The previous timeline's first backup. Set only if this timeline has no snapshot before the
+    /// start.
+    start_of_previous: Option<BackupName>,
+}
+
+/// Goes through the backups from the newest back to the last snapshot before the start, and
+/// keeps those that the later changes continue. `add_snapshot` is called for each `needed`
+/// snapshot, to add it to `saved`.
+fn keep_own_backups(
+    chosen: &mut ChosenTimeline,
+    saved: &mut SavedHistory,
+    needed: NeededSnapshots,
+    mut add_snapshot: impl FnMut(&mut SavedHistory, BackupName, &Address) -> Result<Membership>,
+) -> Result<LeftOut> {
+    let base = chosen.base().map(|backup| backup.name);
     let known_times = &chosen.backups.known_times;
     let mut has_base = false;
-    let mut left_out = 0;
-    let mut damaged = 0;
-    let has_changes = chosen.lineage.last_file().is_some();
-    let kept = known_times.since_last_restore(|time| {
+    let mut of_other_timelines = 0;
+    let mut unreadable = 0;
+    let kept = known_times.since_last_restore(|backup| {
         if has_base {
             return Ok(false);
         }
-        let is_base = Some(time.name) <= base;
-        let is_continued = match &time.snapshot {
-            Some(_) if is_complete && !(is_base && needs_previous) => true,
-            Some(address) => match saved.add_snapshot(&Snapshot::new(address, &cx.storage())) {
-                // Skip a damaged snapshot, because the change files may have everything that is
-                // needed.
-                Err(error) if error.kind() == Kind::Unhealthy && has_changes => {
-                    cx.reporter()
-                        .warn_always(&format!("leaving out a snapshot: {}", error.reason()));
-                    damaged += 1;
-                    return Ok(false);
-                }
-                Err(_) if cx.storage().is_gone(address) => {
-                    cx.reporter()
-                        .warn(&format!("leaving out {}: it was removed meanwhile", time.name));
-                    damaged += 1;
-                    return Ok(false);
-                }
-                added => added?,
-            },
-            None => time.revision <= saved.oldest_revision(),
+        // If the base is left out, the snapshot before it becomes the base.
+        let can_be_base = Some(backup.name) <= base;
+        let is_needed = match needed {
+            NeededSnapshots::All => true,
+            NeededSnapshots::Base => can_be_base,
+            NeededSnapshots::None => false,
         };
-        has_base = is_continued && is_base && time.snapshot.is_some();
-        left_out += usize::from(!is_continued);
-        Ok(is_continued)
-    })?;
-    let mut kind = BEFORE_RESTORE.to_owned();
-    if !has_base {
-        left_out = known_times.times().len() - kept.times().len() - damaged;
-        if let Some(first) = known_times.start_of_previous() {
-            kind += &format!("; --at {} selects that history", first.timestamp());
+        let membership = match &backup.snapshot {
+            Some(address) if is_needed => add_snapshot(saved, backup.name, address)?,
+            Some(_) => Membership::Own,
+            None if backup.revision <= saved.oldest_revision() => Membership::Own,
+            None => Membership::OtherTimeline,
+        };
+        match membership {
+            Membership::Own => has_base = can_be_base && backup.snapshot.is_some(),
+            Membership::OtherTimeline => of_other_timelines += 1,
+            Membership::Unreadable => unreadable += 1,
         }
-    }
-    warn_of_left_out(left_out, &kind, cx.reporter());
+        Ok(membership == Membership::Own)
+    })?;
+    let left_out = if has_base {
+        // The backups before the base are not needed, so do not count them.
+        LeftOut { count: of_other_timelines, start_of_previous: None }
+    } else {
+        LeftOut {
+            count: known_times.times().len() - kept.times().len() - unreadable,
+            start_of_previous: known_times.start_of_previous(),
+        }
+    };
     chosen.backups.known_times = kept;
-    Ok(())
+    Ok(left_out)
 }

@@ -39,7 +39,10 @@ pub(super) fn show(
         reach += "; keys that were last written before are missing";
     }
     cx.reporter().status(&reach);
-    let after = since.map_or(Ok(0), |at| entry_before(history, at, cx.reporter()))?;
+    let after = match since {
+        Some(at) => entry_before(history, at, cx.reporter())?,
+        None => 0,
+    };
     show.begin(&list)?;
     let mut is_empty = true;
     history.each_write(range, list.last_index, |write| {
@@ -178,7 +181,10 @@ impl List for LogHistoryOutput {
             write!(out, " ({})", notes.join(", "))?;
         }
         out.write_all(b"\n")?;
-        write.value().map_or(Ok(()), |value| write_value(value, out))
+        match write.value() {
+            Some(value) => write_value(value, out),
+            None => Ok(()),
+        }
     }
 
     fn table<'i>(&self, writes: impl IntoIterator<Item = Self::Item<'i>>) -> Table {

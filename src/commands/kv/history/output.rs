@@ -147,11 +147,10 @@ impl List for HistoryOutput {
             late: receipt.is_some_and(|it| it.is_late),
             r#type: ChangeType::of(event),
             kv: KeyValue::new(pair(event), event.r#type != DELETE),
-            prev_kv: event
-                .prev_kv
-                .as_ref()
-                .filter(|_| self.with_diff)
-                .map(|kv| KeyValue::new(kv, true)),
+            prev_kv: match &event.prev_kv {
+                Some(previous) if self.with_diff => Some(KeyValue::new(previous, true)),
+                _ => None,
+            },
             after: after.map(str::to_owned),
             before: before.map(str::to_owned),
         }
@@ -173,14 +172,12 @@ impl List for HistoryOutput {
             write!(out, " ({})", self.time(kv.mod_revision))?;
         }
         out.write_all(b"\n")?;
+        if self.with_diff {
+            let old = event.prev_kv.as_ref().map(|kv| Pair::from(kv).into());
+            let new = (event.r#type != DELETE).then(|| kv.into());
+            return write_values(&KeyDifference { old, new }, out);
+        }
         match change {
-            _ if self.with_diff => write_values(
-                &KeyDifference {
-                    old: event.prev_kv.as_ref().map(|kv| Pair::from(kv).into()),
-                    new: (event.r#type != DELETE).then(|| kv.into()),
-                },
-                out,
-            ),
             ChangeType::Put => write_value(kv.value, out),
             ChangeType::Delete => Ok(()),
         }

@@ -39,7 +39,8 @@ impl Abbreviation {
         let mut matches = line;
         let mut path = Vec::new();
         while let Some((name, below)) = matches.subcommand() {
-            (command, matches) = (command.find_subcommand(name)?, below);
+            command = command.find_subcommand(name)?;
+            matches = below;
             path.push(command);
         }
         if path.iter().all(|command| is_in_full(command, words)) {

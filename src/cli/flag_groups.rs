@@ -21,14 +21,14 @@ pub(super) fn common(command: &str, mut arguments: Vec<Arg>) -> Vec<Arg> {
 
 /// All arguments with their headings, in the order of the table.
 pub(super) fn grouped(command: &str, arguments: Vec<Arg>) -> Vec<Arg> {
-    let groups = Vec::from_iter(lines(command).filter(|(name, _)| *name != COMMON));
+    let groups: Vec<_> = lines(command).filter(|(name, _)| *name != COMMON).collect();
     if groups.is_empty() {
         return arguments;
     }
     let (mut sorted, mut rest): (Vec<_>, Vec<_>) =
         arguments.into_iter().partition(Arg::is_positional);
     for (heading, flags) in groups {
-        let mut group = Vec::from_iter(rest.extract_if(.., |it| position(it, flags).is_some()));
+        let mut group: Vec<_> = rest.extract_if(.., |it| position(it, flags).is_some()).collect();
         group.sort_by_key(|it| position(it, flags));
         sorted.extend(group.into_iter().map(|it| it.help_heading(heading)));
     }

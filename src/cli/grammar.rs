@@ -74,7 +74,7 @@ fn root_with(has_flag: impl Fn(&Setting) -> bool, mode: Mode) -> Grammar {
     })
 }
 
-fn entries(mode: Mode) -> impl Iterator<Item = &'static Entry> + Clone {
+fn entries(mode: Mode) -> impl Iterator<Item = &'static Entry> {
     GROUPS
         .iter()
         .flat_map(|(_, entries)| *entries)
@@ -119,9 +119,14 @@ fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static
         return None;
     }
     let word = rest.first()?.to_str()?;
-    let mut named = entries(mode).filter(|(name, ..)| name.starts_with(word));
-    let exact = named.clone().find(|(name, ..)| *name == word);
-    exact.or_else(|| named.next().filter(|_| named.next().is_none()))
+    if let Some(exact) = entries(mode).find(|(name, ..)| *name == word) {
+        return Some(exact);
+    }
+    let mut candidates = entries(mode).filter(|(name, ..)| name.starts_with(word));
+    match (candidates.next(), candidates.next()) {
+        (Some(only), None) => Some(only),
+        _ => None,
+    }
 }
 
 #[cfg(test)]

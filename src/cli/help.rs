@@ -139,13 +139,11 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
     // Keep global flags without a heading: `endpoint` has one for its subcommands, and `options`
     // does not show it.
     let is_of_program = |flag: &Arg| flag.is_global_set() && flag.get_help_heading().is_some();
-    let mut own = Vec::from_iter(
-        command
-            .get_arguments()
-            .filter(|it| !is_of_program(it))
-            .filter(|it| it.get_id() != "help")
-            .cloned(),
-    );
+    let mut own: Vec<_> = command
+        .get_arguments()
+        .filter(|it| !is_of_program(it) && it.get_id() != "help")
+        .cloned()
+        .collect();
     if mode.is_drop_in() {
         let own = own.into_iter().filter(|it| !it.is_global_set());
         text += &arguments(own.chain([help_flag()]), styles);
@@ -160,10 +158,9 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
     }
     let program = mode.program();
     text += &format!("\n{}\n\nConnection and output options: {program} options", examples(command));
-    let details = command.get_long_about().filter(|_| is_long);
-    let about = match details.map(ToString::to_string) {
-        Some(text) => paragraphs(&text).into(),
-        None => command.get_about().cloned().unwrap_or_default(),
+    let about = match command.get_long_about() {
+        Some(details) if is_long => paragraphs(&details.to_string()).into(),
+        _ => command.get_about().cloned().unwrap_or_default(),
     };
     Some(with_text(command.clone().about(about), text).render_help())
 }
@@ -332,12 +329,10 @@ fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
 /// The help of an option, in lines that fit beside its name.
 fn explanation(option: &Arg) -> Vec<String> {
     let mut summary = option.get_help().map(ToString::to_string).unwrap_or_default();
-    let details = option
-        .get_long_help()
-        .map(ToString::to_string)
-        .filter(|_| !option.is_global_set())
-        .unwrap_or_default()
-        .replacen(&summary, "", 1);
+    let details = match option.get_long_help() {
+        Some(long) if !option.is_global_set() => long.to_string().replacen(&summary, "", 1),
+        _ => String::new(),
+    };
     let takes_value = option.get_action().takes_values();
     let defaults: Vec<_> =
         option.get_default_values().iter().map(|value| value.to_string_lossy()).collect();
@@ -361,7 +356,9 @@ pub(super) fn examples(command: &Command) -> String {
         let subcommands = command.get_subcommands().filter(|it| !it.is_hide_set());
         let texts: Vec<_> = subcommands.map(examples).collect();
         let first = texts.iter().filter_map(|text| text.lines().find(|it| is_end_of_example(it)));
-        return [&["Examples:"][..], &first.collect::<Vec<_>>()].concat().join("\n");
+        let mut lines = vec!["Examples:"];
+        lines.extend(first);
+        return lines.join("\n");
     };
     paragraphs(&text)
 }

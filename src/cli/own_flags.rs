@@ -20,15 +20,18 @@ pub(super) fn has_own_flag(root: &Command, line: &ArgMatches) -> bool {
         && let Some(found) = command.find_subcommand(name)
     {
         path.push(name);
-        (command, matches) = (found, below);
+        command = found;
+        matches = below;
     }
     let path = path.join(" ");
-    let mut flags = command.get_arguments();
-    flags.any(|flag| is_own(&path, flag) && is_given(flag, matches))
+    command.get_arguments().any(|flag| is_own(&path, flag) && is_given(flag, matches))
 }
 
 fn is_own(path: &str, flag: &Arg) -> bool {
-    let Some(name) = flag.get_long().filter(|_| !flag.is_global_set()) else {
+    if flag.is_global_set() {
+        return false;
+    }
+    let Some(name) = flag.get_long() else {
         return false;
     };
     let mut lines = ETCDCTL_FLAGS.lines().filter_map(|line| line.split_once(" | "));

@@ -1,4 +1,26 @@
 //! Parses the command line.
+//!
+//! A line goes through these stages, until one of them has a result:
+//!
+//! 1. `put --keep-alive -- COMMAND` is split at the `--`, and the first part is parsed ([`parse`]).
+//! 2. No arguments, or only `--help` or `--version`, are answered without clap.
+//! 3. After values that begin with a dash are marked ([`mark`]), clap tries a trimmed grammar with
+//!    only the flags and subcommands that the line may name ([`shortest_for`]).
+//! 4. clap tries the command's full grammar ([`grammar_for`]). After each failure, the first repair
+//!    that applies is made, and clap tries again:
+//!    - Move the command in front of the flags, and replace aliases ([`command_first`]); only once.
+//!    - In the drop-in, ignore extra arguments ([`ignoring`]); only once.
+//!    - Remove a conflicting switch that `=false` turns off ([`turned_off`]).
+//!    - In the drop-in, cut the line at an unknown subcommand, to show its parent's help
+//!      ([`unknown_subcommand`]). An error in the line's flags is reported instead.
+//! 5. In native mode, four respellings are tried, each on its own ([`readings`]):
+//!    - `export shop/ --prefix` as `export --prefix shop/`
+//!    - `--wait 2m` as `--wait=2m`
+//!    - `--wal DIR` as `--wal --from DIR`
+//!    - `--from DIR --wal` as `--wal DIR`
+//! 6. The last error of stage 4 becomes the help, the version, or a usage error ([`wrong`]).
+//!
+//! Do not add stages: each one makes it harder to predict how a line is read.
 
 use std::ffi::OsString;
 
@@ -31,10 +53,7 @@ pub enum Parsed {
 /// Parses the words, the first of which is the program name.
 pub fn parse(words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
     // In `put`, `--` starts a command only with --keep-alive, which the grammar cannot express.
-    let separator = words.iter().position(|word| word == "--");
-    let parts = separator.and_then(|index| words.split_at_checked(index));
-    let is_flag = |word: &OsString| word.as_encoded_bytes().starts_with(b"--keep-alive");
-    let Some((line, [_, command @ ..])) = parts.filter(|(line, _)| line.iter().any(is_flag)) else {
+    let Some((line, command)) = split_after_keep_alive(&words) else {
         return parse_line(words, mode, color);
     };
     let mut before = parse_line(line.to_vec(), mode, color);
@@ -50,6 +69,15 @@ pub fn parse(words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
     let mut whole = parse_line(words, mode, color);
     let is_valid = matches!(whole, Parsed::Run(_)) && put_with_keep_alive(&mut whole).is_none();
     if is_valid || matches!(before, Parsed::Run(_)) { whole } else { before }
+}
+
+/// The words before and after the first `--`, if one of those before it may be `--keep-alive`.
+fn split_after_keep_alive(words: &[OsString]) -> Option<(&[OsString], &[OsString])> {
+    let separator = words.iter().position(|word| word == "--")?;
+    let line = words.get(..separator)?;
+    let command = words.get(separator + 1..)?;
+    let has_flag = line.iter().any(|word| word.as_encoded_bytes().starts_with(b"--keep-alive"));
+    has_flag.then_some((line, command))
 }
 
 fn put_with_keep_alive(parsed: &mut Parsed) -> Option<&mut PutArgs> {
@@ -84,10 +112,10 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
     let is_plain = |word: &OsString| !matches!(word.as_encoded_bytes(), [] | [b'-', ..]);
     // Without flags and aliases, moving the command to the front changes nothing.
     let mut is_sorted = mode.is_drop_in() && words.iter().all(is_plain);
-    let mut ignores = false;
+    let mut ignores_extra_words = false;
     loop {
         let mut grammar = grammar_for(&words, mode);
-        if ignores {
+        if ignores_extra_words {
             grammar = ignoring(grammar);
         }
         let error = match read(grammar, &words, mode) {
@@ -96,15 +124,16 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
         };
         // Move the command to the front only after a failure, because most lines already begin with
         // it.
-        if !std::mem::replace(&mut is_sorted, true) {
+        if !is_sorted {
+            is_sorted = true;
             let sorted = command_first(&grammar_for(&words, mode), &words, mode);
             if sorted != words {
                 words = sorted;
                 continue;
             }
         }
-        if !ignores && is_superfluous(&error, mode) {
-            ignores = true;
+        if !ignores_extra_words && is_superfluous(&error, mode) {
+            ignores_extra_words = true;
             continue;
         }
         if let Some(index) = turned_off(&error, &words) {
@@ -141,17 +170,19 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
 fn wrong(error: &clap::Error, words: &[OsString], mode: Mode) -> Parsed {
     let explained = explain(error, words);
     // The drop-in prints no hints.
-    let hint = mode.is_native().then(|| for_wrong_line(error, words, &whole(mode)));
-    Parsed::Wrong(match hint.flatten() {
-        Some(hint) => explained.hint(hint),
-        None => explained,
-    })
+    if mode.is_native()
+        && let Some(hint) = for_wrong_line(error, words, &whole(mode))
+    {
+        return Parsed::Wrong(explained.hint(hint));
+    }
+    Parsed::Wrong(explained)
 }
 
 fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::Error> {
     let mut grammar = without_help(like_cobra(grammar, mode));
     let mut matches = grammar.try_get_matches_from_mut(words)?;
-    let abbreviation = Abbreviation::find(&grammar, &matches, words).filter(|_| mode.is_native());
+    let abbreviation =
+        if mode.is_native() { Abbreviation::find(&grammar, &matches, words) } else { None };
     let behaviour =
         if mode.is_drop_in() && has_own_flag(&grammar, &matches) { Mode::Native } else { mode };
     let yes = yes::is_given(&matches);
@@ -177,8 +208,8 @@ fn unknown_subcommand(error: &clap::Error, words: &[OsString], mode: Mode) -> Op
     let index = words.iter().position(|word| *word == *unknown)?;
     let grammar = whole(mode);
     let is_parent = |word: &OsString| {
-        let mut all = grammar.get_subcommands().filter(|command| command.has_subcommands());
-        word.to_str().is_some_and(|word| all.any(|command| command.get_name().starts_with(word)))
+        let mut parents = grammar.get_subcommands().filter(|command| command.has_subcommands());
+        word.to_str().is_some_and(|word| parents.any(|parent| parent.get_name().starts_with(word)))
     };
     words.get(1..index)?.iter().any(is_parent).then_some(index)
 }
@@ -208,8 +239,8 @@ fn checked(cli: Cli, words: &[OsString]) -> Parsed {
 /// Rejects a `watch` line that ends in `--` without a command. clap would silently drop the
 /// trailing `--`.
 fn missing_command(cli: &Cli, words: &[OsString]) -> Option<Error> {
-    let open = matches!(cli.command, Command::Watch(_)) && words.last()? == "--";
-    open.then(nothing_after_separator)
+    let lacks_command = matches!(cli.command, Command::Watch(_)) && words.last()? == "--";
+    lacks_command.then(nothing_after_separator)
 }
 
 #[cfg(test)]

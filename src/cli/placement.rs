@@ -17,15 +17,19 @@ pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Ve
     let mut sorted = vec![program.clone()];
     let mut rest = rest.to_vec();
     let mut path = vec![root];
-    while let Some(parent) = path.last().filter(|command| command.has_subcommands())
-        && let Some(index) = if mode.is_drop_in() {
+    while let Some(parent) = path.last()
+        && parent.has_subcommands()
+    {
+        let index = if mode.is_drop_in() {
             next_name_for_cobra(&path, &rest)
         } else {
             next_name(&path, &rest, subcommand).or_else(|| next_name(&path, &rest, aliased))
-        }
-    {
+        };
+        let Some(index) = index else { break };
         let mut name = rest.remove(index);
-        if let Some(command) = aliased(parent, &name).filter(|_| mode.is_native()) {
+        if mode.is_native()
+            && let Some(command) = aliased(parent, &name)
+        {
             name = command.get_name().into();
         }
         let found = subcommand(parent, &name);
@@ -63,7 +67,11 @@ fn next_name(
         let takes_next_word = |flag: &str| {
             let known = path.iter().find_map(|command| find(command, flag));
             let known = known.or_else(|| find_below(command, flag, words));
-            known.map(takes_value).or(is_help(flag).then_some(false))
+            match known {
+                Some(known) => Some(takes_value(known)),
+                None if is_help(flag) => Some(false),
+                None => None,
+            }
         };
         first_argument(words, takes_next_word) == Some(*index)
     };
@@ -131,10 +139,14 @@ pub(super) fn subcommand<'a>(parent: &'a Command, name: &OsString) -> Option<&'a
         let names = command.get_name_and_visible_aliases();
         names.iter().any(|known| known.starts_with(name))
     };
-    parent.find_subcommand(name).or_else(|| {
-        let mut all = parent.get_subcommands().filter(has_prefix);
-        all.next().filter(|_| all.next().is_none())
-    })
+    if let Some(exact) = parent.find_subcommand(name) {
+        return Some(exact);
+    }
+    let mut candidates = parent.get_subcommands().filter(has_prefix);
+    match (candidates.next(), candidates.next()) {
+        (Some(only), None) => Some(only),
+        _ => None,
+    }
 }
 
 #[cfg(test)]

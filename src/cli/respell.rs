@@ -39,7 +39,10 @@ fn wait_joined(mut words: Line) -> Option<Line> {
 
 /// Accepts `history KEY --wal DATA_DIR`, the spelling of `snapshot replay`.
 fn wal_as_switch(mut words: Line) -> Option<Line> {
-    let flag = flag_index("--wal", &words).filter(|_| flag_index("--from", &words).is_none())?;
+    let flag = flag_index("--wal", &words)?;
+    if flag_index("--from", &words).is_some() {
+        return None;
+    }
     words.insert(flag + 1, "--from".into());
     Some(words)
 }

@@ -107,20 +107,17 @@ fn resolve_and_run(
             reporter.clone().structured(style.structured).warn_always(&warning);
         }
     };
-    let resolved = settings(cli, called_as, &process.environment);
-    let resolved = resolved.map(|settings| {
-        if cli.command.needs_cluster() { settings } else { settings.without_prompt() }
-    });
-    let mut settings = match resolved {
-        Ok(settings) => settings,
+    let mut settings = match settings(cli, called_as, &process.environment) {
+        Ok(settings) if cli.command.needs_cluster() => settings,
+        Ok(settings) => settings.without_prompt(),
         Err(error) => {
             let reporter = Reporter::new(process.stderr, called_as.program(), false, 0)
                 .with_connection_flags(cli.options.settings.connection_flags(false))
                 .on_terminal(terminals.stderr);
             warn_of_line(style, &reporter);
-            let error = match for_wrong_setting(cli, &error).filter(|_| called_as.is_native()) {
-                Some(hint) => error.add_hint(hint),
-                None => error,
+            let error = match for_wrong_setting(cli, &error) {
+                Some(hint) if called_as.is_native() => error.add_hint(hint),
+                _ => error,
             };
             return finish(Err(error), called_as, style, &reporter);
         }

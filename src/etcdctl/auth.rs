@@ -39,8 +39,8 @@ async fn enable_with_root(auth: &mut AuthClient) -> Result<AuthEnableResponse> {
 
 /// `user add`. As in etcdctl, the password may be empty unless it is typed at a prompt.
 pub async fn add_user(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result {
-    let given = args.new_user_password.clone();
-    let given = given.filter(|password| !password.expose_secret().is_empty());
+    let given =
+        args.new_user_password.clone().filter(|password| !password.expose_secret().is_empty());
     let (name, password) = match args.name.expose_secret().split_once(':') {
         _ if args.no_password => (args.name.expose_secret(), None),
         _ if given.is_some() => (args.name.expose_secret(), given),
@@ -94,17 +94,15 @@ pub async fn revoke_permission(args: &RevokePermissionArgs, cx: &Context) -> Res
 /// ignored.
 fn checked(keys: &PermissionOptions) -> Result<PermissionOptions> {
     let has_end = keys.range_end.is_some() && !keys.key.is_empty();
-    let message = if keys.prefix && has_end {
-        "unexpected endkey argument with --prefix flag"
-    } else if keys.from_key && has_end {
-        "unexpected endkey argument with --from-key flag"
-    } else if keys.prefix && keys.from_key {
-        "--from-key and --prefix flags are mutually exclusive"
-    } else {
-        return Ok(PermissionOptions {
-            range_end: keys.range_end.clone().filter(|_| has_end),
-            ..keys.clone()
-        });
-    };
-    Err(Failure::usage(message))
+    if keys.prefix && has_end {
+        return Err(Failure::usage("unexpected endkey argument with --prefix flag"));
+    }
+    if keys.from_key && has_end {
+        return Err(Failure::usage("unexpected endkey argument with --from-key flag"));
+    }
+    if keys.prefix && keys.from_key {
+        return Err(Failure::usage("--from-key and --prefix flags are mutually exclusive"));
+    }
+    let range_end = if has_end { keys.range_end.clone() } else { None };
+    Ok(PermissionOptions { range_end, ..keys.clone() })
 }

@@ -29,9 +29,10 @@ use crate::settings::options::WriteOut;
 pub async fn health(args: &EndpointArgs, cx: &Context, printer: &mut Printer) -> Result {
     printer.check::<EndpointHealthOutput>()?;
     let checked = cx.connector().ask_each(&endpoints(args.cluster, cx).await?, check).await;
-    let checked =
-        checked.into_iter().map(|(endpoint, health)| EndpointHealth { endpoint, ..health });
-    let health = EndpointHealthOutput::from_iter(checked);
+    let health: EndpointHealthOutput = checked
+        .into_iter()
+        .map(|(endpoint, health)| EndpointHealth { endpoint, ..health })
+        .collect();
     printer.print(&health)?;
     if health.ok {
         return Ok(Outcome::DONE);

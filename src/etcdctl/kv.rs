@@ -76,7 +76,10 @@ pub async fn del(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result 
 
 /// Warns about a range without `--range`, and waits so that the user can interrupt.
 pub(super) async fn wait_before_range(args: &DelArgs, cx: &Context) {
-    let Some(end) = args.keys.range_end.as_ref().filter(|_| !args.range) else {
+    if args.range {
+        return;
+    }
+    let Some(end) = &args.keys.range_end else {
         return;
     };
     let key = quote(&bytes_of(&args.keys.key));

@@ -57,7 +57,7 @@ fn push(reader: &mut Reader, line: &[u8]) -> Result<()> {
     let is_compare = reader.step() == ScriptSection::Compares;
     let pushed = reader.push(line);
     pushed.map(drop).map_err(|error| {
-        let message = is_compare.then(|| compare::etcdctl_error(line)).flatten();
+        let message = if is_compare { compare::etcdctl_error(line) } else { None };
         invalid(message.unwrap_or_else(|| error.to_string()))
     })
 }

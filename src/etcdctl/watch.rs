@@ -30,7 +30,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         let show = printer.stream::<WatchOutput>()?;
         return run_lines(Watches::new(cx, show, RetryPolicy::Etcdctl), cx).await;
     }
-    let request = watch.request(range(watch, false, cx)?);
+    let request = watch.request(range(watch, ArgumentSource::CommandLine, cx)?);
     let show = printer.stream::<WatchOutput>()?;
     let mut watches = Watches::new(cx, show, RetryPolicy::Etcdctl);
     watches.add([request], &watch.command);
@@ -58,8 +58,8 @@ fn report(end: &End, watches: &mut Watches<'_>, cx: &Context) -> Result<()> {
             }
         }
         End::Command(FailedCommand { command, status }) => {
-            let words = command.iter().map(|word| quote(&bytes_of(word)));
-            let command = Vec::from_iter(words).join(" ");
+            let words: Vec<_> = command.iter().map(|word| quote(&bytes_of(word))).collect();
+            let command = words.join(" ");
             let status = ended::status(*status);
             cx.reporter().line(&format!("command [{command}] error ({status})"));
         }
@@ -153,7 +153,7 @@ fn read(line: &[u8], cx: &Context) -> std::result::Result<Line, Mistake> {
     }
     let words = words.iter().map(|word| os_string(word).unwrap_or_default());
     let args = parse(words.collect())?;
-    match range(&args, true, cx) {
+    match range(&args, ArgumentSource::InteractiveLine, cx) {
         Ok(range) => Ok(Line::Watch(args.request(range), args.command)),
         // etcdctl checks the argument count first unless there is a command, and that error is
         // fatal.
@@ -165,7 +165,8 @@ fn read(line: &[u8], cx: &Context) -> std::result::Result<Line, Mistake> {
 }
 
 fn parse(mut words: Vec<OsString>) -> Result<OneWatchArgs> {
-    if words.iter().position(|word| word == "--") == words.len().checked_sub(1) && !words.is_empty()
+    if let Some(separator) = words.iter().position(|word| word == "--")
+        && separator + 1 == words.len()
     {
         return Err(line::nothing_after_separator().into());
     }
@@ -177,16 +178,23 @@ fn parse(mut words: Vec<OsString>) -> Result<OneWatchArgs> {
     Ok(line.args)
 }
 
-/// The range, from the arguments and the environment. `is_line`: these are the arguments of a line
-/// of `watch -i`.
+/// Where the arguments of a watch come from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ArgumentSource {
+    CommandLine,
+    /// A line of `watch -i`.
+    InteractiveLine,
+}
+
+/// The range, from the arguments and the environment.
 ///
 /// etcdctl finds the start of the command by searching for its first word from the end of the line.
 /// So if that word occurs again in the command, the words before it also count as range arguments.
 /// With more than two, the first one is the key.
-fn range(args: &OneWatchArgs, is_line: bool, cx: &Context) -> Result<KeyRange> {
+fn range(args: &OneWatchArgs, source: ArgumentSource, cx: &Context) -> Result<KeyRange> {
     let variables = range::variables(cx);
     let command = &args.command;
-    let may_be_both = is_line && !command.is_empty();
+    let may_be_both = source == ArgumentSource::InteractiveLine && !command.is_empty();
     if args.key.is_some() && !variables.is_empty() && !may_be_both {
         let message = "bad number of arguments (found conflicting environment key)";
         return Err(Failure::usage(message));

@@ -32,11 +32,15 @@ impl MigrateArgs {
     /// Parses `--target-version`. A malformed version, or one below 3.5, is a usage error.
     pub(super) fn target(&self) -> Result<StorageVersion> {
         let text = &self.target_version;
-        let version = StorageVersion::parse(text).filter(|_| text.matches('.').count() == 1);
-        let version = version.ok_or_else(|| {
-            let message = format!("wrong target version format, expected \"X.Y\", got \"{text}\"");
-            Error::usage(message)
-        })?;
+        let is_major_and_minor = text.matches('.').count() == 1;
+        let version = match StorageVersion::parse(text) {
+            Some(version) if is_major_and_minor => version,
+            _ => {
+                let message =
+                    format!("wrong target version format, expected \"X.Y\", got \"{text}\"");
+                return Err(Error::usage(message));
+            }
+        };
         if version < StorageVersion::FIRST {
             Err(Error::usage(format!(
                 "target version \"{version}\" not supported. Minimal \"3.5\""
@@ -58,7 +62,9 @@ impl MigrateArgs {
             Err(error) => error,
         };
         let refusal = refusal(&refused, target);
-        if let Some(reason) = refusal.clone().filter(|_| self.force) {
+        if self.force
+            && let Some(reason) = &refusal
+        {
             let message = "normal migrate failed, trying with force";
             log.info(message, &[("error", json!(reason))]);
             migrate(true).map_err(|error| explain(error, &self.data_dir, target))?;
@@ -80,8 +86,7 @@ impl MigrateArgs {
                 log.error("Failed to finalize config", &[error]);
             }
             MigrateError::Unsupported(from, to) if from.major != to.major => {
-                let [from, to] = [from, to].map(|version| json!(format!("{version}.0")));
-                let versions = [("storage-version", from), ("target-storage-version", to)];
+                let versions = [("storage-version", json!(format!("{from}.0"))), ("target-storage-version", json!(format!("{to}.0")))];
                 log.error("Changing major storage version is not supported", &versions);
             }
             _ => {}

@@ -52,7 +52,9 @@ impl Output for DoneOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_TABLE;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if let Some(sentence) = self.sentence.as_ref().filter(|_| out.is_human_readable()) {
+        if let Some(sentence) = &self.sentence
+            && out.is_human_readable()
+        {
             return out.sentence(sentence);
         }
         out.write_all(&self.message)?;

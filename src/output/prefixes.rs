@@ -56,22 +56,28 @@ pub(crate) fn write_table(
     total: Option<&KeySizes>,
     with_written: bool,
 ) -> io::Result<()> {
-    let headings = ["PREFIX", "KEYS", "SIZE", "WRITTEN"].into_iter();
-    let count = 3 + usize::from(with_written);
-    let mut table = Table::new(&headings.take(count).collect::<Vec<_>>());
-    let rows = prefixes.iter().map(|Prefix { name, sizes }| {
+    let mut headings = vec!["PREFIX", "KEYS", "SIZE"];
+    if with_written {
+        headings.push("WRITTEN");
+    }
+    let mut rows = Vec::new();
+    for Prefix { name, sizes } in prefixes {
         let note = if name.is_empty() { "keys without /" } else { "" };
-        (*sizes, note, name.as_slice())
-    });
-    let rest = total.map(|total| rest(prefixes, *total));
-    let rest = rest.filter(|rest| !prefixes.is_empty() && *rest != KeySizes::default());
-    let last = [(rest, OTHER_KEYS), (total.copied(), TOTAL)]
-        .into_iter()
-        .filter_map(|(sizes, note)| Some((sizes?, note, b"".as_slice())));
-    for (sizes, note, name) in rows.chain(last) {
-        let [bytes, written] = [sizes.bytes, sizes.written].map(readable_size);
+        rows.push((*sizes, note, name.as_slice()));
+    }
+    if let Some(&total) = total {
+        let rest = rest(prefixes, total);
+        if !prefixes.is_empty() && rest != KeySizes::default() {
+            rows.push((rest, OTHER_KEYS, b""));
+        }
+        rows.push((total, TOTAL, b""));
+    }
+    let mut table = Table::new(&headings);
+    for (sizes, note, name) in rows {
+        let bytes = readable_size(sizes.bytes);
+        let written = readable_size(sizes.written);
         let cells = [label(out, name, note), sizes.keys.into(), bytes.into(), written.into()];
-        table.row(cells.into_iter().take(count));
+        table.row(cells.into_iter().take(headings.len()));
     }
     out.table(table)
 }

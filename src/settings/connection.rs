@@ -39,7 +39,9 @@ pub(super) fn connection(
         is_lenient: values.mode.is_drop_in(),
     });
     let mut tls = tls(values)?;
-    if let Some(discovery) = discovery.as_ref().filter(|discovery| !discovery.insecure) {
+    if let Some(discovery) = &discovery
+        && !discovery.insecure
+    {
         // Check the certificate against the domain, because forged DNS responses could otherwise
         // point to other servers.
         let domain = || discovery.domain.trim_end_matches('.').to_owned();
@@ -63,8 +65,8 @@ pub(super) fn connection(
     });
     let dial_timeout = if dial_timeout.is_zero() { A_YEAR } else { dial_timeout };
     let keepalive_time = values.duration("keepalive-time").max(MIN_KEEPALIVE_TIME);
-    let given_keepalive =
-        Some(keepalive_time).filter(|_| values.rank("keepalive-time") > Rank::Default);
+    let is_keepalive_given = values.rank("keepalive-time") > Rank::Default;
+    let given_keepalive = is_keepalive_given.then_some(keepalive_time);
     let record = kube_record(values, confirmed);
     let tunnel = |via| Arc::new(Tunnel::new(via, record, dial_timeout, given_keepalive));
     Ok(ConnectionSettings {
@@ -98,17 +100,18 @@ fn kube_record(values: &Values, confirmed: Option<String>) -> KubeRecord {
     let text = |name| values.text(name).map(str::to_owned);
     let has_tunnel =
         text("kube-context").is_some() || matches!(values.origin("via"), Origin::Context { .. });
-    let context =
-        values.context.filter(|context| values.via().is_some_and(|via| context.covers(&via)));
-    match context.filter(|_| has_tunnel && !values.is_on("follow-kubectl")) {
-        Some(context) => KubeRecord {
+    if !has_tunnel || values.is_on("follow-kubectl") {
+        return KubeRecord::default();
+    }
+    match (values.context, values.via()) {
+        (Some(context), Some(via)) if context.covers(&via) => KubeRecord {
             owner: Some(context.name().to_owned()),
             context: text("kube-context"),
             server: text("kube-server"),
             is_implied: context.withholds_credentials(),
             confirmed,
         },
-        None => KubeRecord::default(),
+        _ => KubeRecord::default(),
     }
 }
 
@@ -125,7 +128,8 @@ fn token_cache(values: &Values, environment: &Environment) -> Result<Option<Toke
 }
 
 fn tls(values: &Values) -> Result<TlsSettings> {
-    let [cert, key] = ["cert", "key"].map(|name| values.text(name));
+    let cert = values.text("cert");
+    let key = values.text("key");
     if cert.is_some() != key.is_some() {
         let key = key.unwrap_or_default();
         let cert = cert.unwrap_or_default();
@@ -168,18 +172,20 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
 /// Chooses the output format. If both variables are set, `ETCDTOOL_OUTPUT` wins. A context can set
 /// only one of the two.
 pub(super) fn format(values: &Values) -> Result<Format> {
-    let [ours, etcdctls] = ["output", "write-out"].map(|name| values.rank(name));
+    let ours = values.rank("output");
+    let etcdctls = values.rank("write-out");
     if ours == Rank::Flag && etcdctls == Rank::Flag {
         return Err(Error::usage("-o and -w cannot be used together: choose one"));
     }
     let is_variable = |name| matches!(values.origin(name), Origin::Variable(_));
     let is_etcdctls = etcdctls > ours && !(is_variable("output") && is_variable("write-out"));
-    let write_out = choice::<WriteOut>(values, "write-out").filter(|_| is_etcdctls);
-    Ok(match (write_out, choice(values, "output")) {
-        (Some(format), _) => Format::Etcdctl(format),
-        (None, Some(format)) => Format::Ours(format),
-        (None, None) if values.mode.is_drop_in() => Format::Etcdctl(WriteOut::Simple),
-        (None, None) => Format::Ours(OutputChoice::Auto),
+    if is_etcdctls && let Some(format) = choice(values, "write-out") {
+        return Ok(Format::Etcdctl(format));
+    }
+    Ok(match choice(values, "output") {
+        Some(format) => Format::Ours(format),
+        None if values.mode.is_drop_in() => Format::Etcdctl(WriteOut::Simple),
+        None => Format::Ours(OutputChoice::Auto),
     })
 }
 

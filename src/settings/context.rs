@@ -141,7 +141,7 @@ impl Context {
             && self.terminals.stderr
             && self.settings.mode.is_native()
             && !self.environment.is_ci();
-        may_be_typed.then(Pipeline::of_process)?
+        if may_be_typed { Pipeline::of_process() } else { None }
     }
 
     /// Waits for the first data on standard input if a prompt may follow, because until then the
@@ -266,8 +266,7 @@ impl Context {
     }
 
     fn etcdctls_prompt(&self, text: &str) {
-        let out = self.etcdctls_prompts.lock();
-        let mut out = out.unwrap_or_else(PoisonError::into_inner);
+        let mut out = self.etcdctls_prompts.lock().unwrap_or_else(PoisonError::into_inner);
         // etcdctl ignores write errors here.
         let _ = out.write_all(text.as_bytes()).and_then(|()| out.flush());
     }
@@ -281,8 +280,9 @@ impl Context {
     /// Stops the tunnel from prompting. Call this before starting a user's program that reads the
     /// terminal.
     pub fn lend_terminal(&self) {
-        let tunnel = self.settings.connection.tunnel.iter();
-        tunnel.for_each(|tunnel| tunnel.end_prompts());
+        if let Some(tunnel) = &self.settings.connection.tunnel {
+            tunnel.end_prompts();
+        }
     }
 
     /// Waits until a server listens.
@@ -372,7 +372,7 @@ impl Context {
         }
         // If the command does not read the pipe, assume a script, as in `while read` or `yes |`.
         let reads_stdin = self.reads_stdin.load(Ordering::Relaxed);
-        let pipeline = self.pipeline().filter(|_| reads_stdin);
+        let pipeline = if reads_stdin { self.pipeline() } else { None };
         if pipeline == Some(Pipeline::Unclear) && !guard.dry_run {
             let warning = "no confirmation is requested, because a script may run this pipeline; --yes hides this warning";
             self.unasked.call_once(|| self.reporter.warn(warning));
@@ -413,13 +413,15 @@ impl Context {
         }
         let reporter = self.reporter.clone();
         let prompt = format!("{question} [y/N] ");
-        let (sender, answer) = std::sync::mpsc::channel();
+        let (sender, receiver) = std::sync::mpsc::channel();
         // Reading cannot be cancelled: the thread ends with the process.
         let ask = move || prompt::line_from_terminal(|| reporter.prompt(&prompt));
         std::thread::spawn(move || sender.send(ask()));
-        let answer = answer.recv_timeout(OFFER_TIMEOUT);
-        let answer = answer.inspect_err(|_| self.reporter.text("\n"));
-        matches!(answer, Ok(Ok(answer)) if is_yes(&answer))
+        let Ok(answer) = receiver.recv_timeout(OFFER_TIMEOUT) else {
+            self.reporter.text("\n");
+            return false;
+        };
+        answer.is_ok_and(|answer| is_yes(&answer))
     }
 
     fn lock_input(&self) -> std::sync::MutexGuard<'_, Stdin> {

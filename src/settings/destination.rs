@@ -172,7 +172,7 @@ fn options(flags: &DestinationOptions, environment: &Environment) -> GlobalOptio
     let user = secret(&flags.dest_user);
     // A password in `--dest-user` wins over the password variable.
     let has_password = user.as_ref().is_some_and(|user| user.contains(':'));
-    let password = variable(DEST_PASSWORD).filter(|_| !has_password);
+    let password = if has_password { None } else { variable(DEST_PASSWORD) };
     let given = [
         ("cert", path(&flags.dest_cert)),
         ("key", path(&flags.dest_key)),

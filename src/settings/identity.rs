@@ -25,8 +25,8 @@ pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<
     let user_rank =
         user.as_ref().map(|_| values.rank("user").max(rank(password).unwrap_or_default()));
     // With the same rank the token wins, as in etcdctl.
-    let is_user = values.mode.is_native() && user_rank > rank(token);
-    if let Some(token) = token.filter(|_| !is_user) {
+    let user_wins = values.mode.is_native() && user_rank > rank(token);
+    if !user_wins && let Some(token) = token {
         return Ok((Some(Identity::Token(self::token(values, token)?)), None));
     }
     let Some(user) = user else {

@@ -53,13 +53,13 @@ impl<'a> Values<'a> {
             else {
                 continue;
             };
+            // In drop-in mode, ignore an invalid variable (except for `write-out`), because etcdctl
+            // falls back to the default.
+            let ignores_invalid =
+                mode.is_drop_in() && is_variable(&origin) && setting.name != "write-out";
             match setting.check(&value, mode.is_native()) {
                 Ok(()) => values.set(setting.name, value, origin),
-                // In drop-in mode, ignore an invalid variable (except for `write-out`), because
-                // etcdctl falls back to the default.
-                Err(_)
-                    if mode.is_drop_in() && is_variable(&origin) && setting.name != "write-out" => {
-                }
+                Err(_) if ignores_invalid => {}
                 Err(wrong) => return Err(invalid(setting, &value, &origin, wrong, mode)),
             }
         }
@@ -190,8 +190,10 @@ pub(super) fn given(
     if let Some(value) = options.settings.get(setting.name) {
         return Some((value.to_owned(), Origin::Flag(setting.name)));
     }
-    let found = environment.get(setting.variable());
-    let found = found.filter(|_| setting.sources.has_variable())?;
+    if !setting.sources.has_variable() {
+        return None;
+    }
+    let found = environment.get(setting.variable())?;
     Some((found.value, Origin::Variable(found.name)))
 }
 

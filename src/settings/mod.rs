@@ -145,11 +145,10 @@ impl Settings {
             Some(own) => {
                 let is_given =
                     contexts.named.is_none() && values.rank("endpoints") > Rank::CurrentContext;
-                let given = connection
-                    .endpoints
-                    .first()
-                    .filter(|_| is_given)
-                    .map(|endpoint| endpoint.as_str().to_owned());
+                let given = match connection.endpoints.first() {
+                    Some(endpoint) if is_given => Some(endpoint.as_str().to_owned()),
+                    _ => None,
+                };
                 let protection = Protection::new(own.name().to_owned(), given, confirmed.clone());
                 Some(Arc::new(ProtectedContexts::in_use(protection)))
             }
@@ -208,20 +207,22 @@ fn explain_proxy(settings: &ConnectionSettings, environment: &Environment) -> Ve
         return Vec::new();
     };
     let shown = proxy.address().map(str::to_owned);
-    let problem = "it is not the address of a supported proxy".to_owned();
-    let proxy = Explained {
+    let problem = shown.is_none().then(|| "it is not the address of a supported proxy".to_owned());
+    let mut explained = vec![Explained {
         setting: "https-proxy",
-        problem: Some(problem).filter(|_| shown.is_none()),
         value: shown,
         origin: Origin::Variable(found.name),
-    };
-    let except = environment.no_proxy().map(|found| Explained {
-        setting: "no-proxy",
-        value: Some(found.value),
-        origin: Origin::Variable(found.name),
-        problem: None,
-    });
-    [Some(proxy), except].into_iter().flatten().collect()
+        problem,
+    }];
+    if let Some(except) = environment.no_proxy() {
+        explained.push(Explained {
+            setting: "no-proxy",
+            value: Some(except.value),
+            origin: Origin::Variable(except.name),
+            problem: None,
+        });
+    }
+    explained
 }
 
 /// One-line warnings about insecure or unexpected settings.
@@ -237,18 +238,23 @@ fn warnings(
                 .to_owned(),
         );
     }
-    let files = ["password-file", "key-passphrase-file", "auth-jwt-token-file"];
-    let files = files.iter().filter_map(|name| values.text(name));
-    warnings.extend(files.filter_map(|path| prompt::exposure(Path::new(path))));
-    if let Some(chosen) =
-        chosen.filter(|chosen| chosen.leaves_out_tunnel() && settings.tunnel.is_none())
+    for name in ["password-file", "key-passphrase-file", "auth-jwt-token-file"] {
+        if let Some(path) = values.text(name) {
+            warnings.extend(prompt::exposure(Path::new(path)));
+        }
+    }
+    if let Some(chosen) = chosen
+        && chosen.leaves_out_tunnel()
+        && settings.tunnel.is_none()
     {
         let name = chosen.name();
         warnings.push(format!(
             "the tunnel of the context {name} is not used for these endpoints; to use it, set both --context '{name}' and --endpoints"
         ));
     }
-    if let Some(chosen) = chosen.filter(|chosen| chosen.leaves_out()) {
+    if let Some(chosen) = chosen
+        && chosen.leaves_out()
+    {
         let name = chosen.name();
         let (reason, flag) = if chosen.is_elsewhere {
             ("the endpoints are not those", "--endpoints")
@@ -263,12 +269,15 @@ fn warnings(
 }
 
 fn visible_secrets(values: &Values) -> Vec<(&'static str, &'static str)> {
-    let has_password = |user: &str| user.contains(':');
-    let is_user = values.is_flag("user") && values.text("user").is_some_and(has_password);
-    let flags = [
-        values.is_flag("password").then_some(("password", "--password")),
-        is_user.then_some(("password", "--user NAME:PASSWORD")),
-        values.is_flag("auth-jwt-token").then_some(("token", "--auth-jwt-token")),
-    ];
-    flags.into_iter().flatten().collect()
+    let mut secrets = Vec::new();
+    if values.is_flag("password") {
+        secrets.push(("password", "--password"));
+    }
+    if values.is_flag("user") && values.text("user").is_some_and(|user| user.contains(':')) {
+        secrets.push(("password", "--user NAME:PASSWORD"));
+    }
+    if values.is_flag("auth-jwt-token") {
+        secrets.push(("token", "--auth-jwt-token"));
+    }
+    secrets
 }

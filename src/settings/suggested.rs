@@ -35,7 +35,7 @@ impl Settings {
                     "endpoints" => is_variable || is_drop_in,
                     _ => is_variable,
                 };
-                if let Some(value) = explained.value.as_ref().filter(|_| is_repeated) {
+                if is_repeated && let Some(value) = &explained.value {
                     given.set(explained.setting, value);
                 }
             }

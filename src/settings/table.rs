@@ -338,10 +338,10 @@ impl Setting {
             ),
             Endpoints => match Endpoint::parse(value, false) {
                 Ok(_) => Ok(()),
-                Err(error) => Err(error.causes().first().map_or_else(
-                    || error.message().to_owned(),
-                    |cause| format!("invalid endpoint: {}", cause.message),
-                )),
+                Err(error) => Err(match error.causes().first() {
+                    Some(cause) => format!("invalid endpoint: {}", cause.message),
+                    None => error.message().to_owned(),
+                }),
             },
             _ => self.check(value, true).map_err(|wrong| wrong.reason),
         }

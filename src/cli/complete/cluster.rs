@@ -41,8 +41,10 @@ pub(super) async fn names(
             let found = keys(&connection, &KeyRange::prefix(typed), MAX_LOCK_KEYS).await?;
             // Offer nothing if the list is truncated, because an unread lock name may share the
             // prefix.
-            let keys = found.kvs().iter().filter(|_| !found.more());
-            distinct(keys.filter_map(|kv| lock(kv.key())))
+            if found.more() {
+                return Ok(Vec::new());
+            }
+            distinct(found.kvs().iter().filter_map(|kv| lock(kv.key())))
         }
         Candidates::Leases => {
             let leases = list_leases(&connection).await?.leases;

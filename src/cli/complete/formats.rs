@@ -20,10 +20,10 @@ pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {
         OutputChoice::Name => command == "kube get",
         _ => true,
     };
-    let formats = OutputChoice::value_variants()
+    let formats: Vec<_> = OutputChoice::value_variants()
         .iter()
         .filter(is_accepted)
-        .filter_map(|format| Some(format.to_possible_value()?.hide(false)));
-    let formats = Vec::from_iter(formats);
+        .filter_map(|format| Some(format.to_possible_value()?.hide(false)))
+        .collect();
     argument.add(ArgValueCandidates::new(move || possible_value_candidates(formats.clone())))
 }

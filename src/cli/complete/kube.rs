@@ -57,8 +57,10 @@ impl ObjectLine {
 
     /// The built-in kinds, which need no cluster.
     pub(super) fn built_in_kinds(&self, typed: &str) -> Vec<CompletionCandidate> {
-        let kinds = Resource::built_in().filter(|_| self.kind(typed).is_none());
-        kinds.map(|it| CompletionCandidate::new(it.plural.as_str())).collect()
+        if self.kind(typed).is_some() {
+            return Vec::new();
+        }
+        Resource::built_in().map(|it| CompletionCandidate::new(it.plural.as_str())).collect()
     }
 
     /// The names of objects, or the kinds of custom resources.
@@ -91,9 +93,8 @@ impl ObjectLine {
 
     async fn open(&self, cx: &Context) -> Result<ObjectReader> {
         let source = cx.access().file_or_cluster(self.file.as_ref());
-        let prefix = self.prefix.as_deref();
         let timeout = cx.command_timeout();
-        let prefix = prefix.or(cx.settings().etcd_prefix.as_deref());
+        let prefix = self.prefix.as_deref().or(cx.settings().etcd_prefix.as_deref());
         ObjectReader::open(source, true, timeout, prefix, None, KeyRing::empty()).await
     }
 }

@@ -69,15 +69,19 @@ impl UnfinishedLine {
         let mut given = vec![OsString::from(self.mode.program())];
         while let Some(word) = words.next() {
             let text = word.to_string_lossy();
+            if !text.starts_with('-') {
+                continue;
+            }
             let name = text.split('=').next().unwrap_or_default();
-            let flag = find(&self.grammar, name).filter(|_| text.starts_with('-'));
-            let Some(flag) = flag else { continue };
+            let Some(flag) = find(&self.grammar, name) else { continue };
             let is_whole = name == text && (text.starts_with("--") || text.chars().count() == 2);
-            let value = (is_whole && takes_value(flag)).then(|| words.next());
-            // The value of the last flag may be missing.
-            if flag.is_global_set() && value != Some(None) {
+            let needs_value = is_whole && takes_value(flag);
+            let value = if needs_value { words.next() } else { None };
+            // The line is unfinished, so the value of the last flag may be missing.
+            let is_complete = !needs_value || value.is_some();
+            if flag.is_global_set() && is_complete {
                 given.push(word.clone());
-                given.extend(value.flatten().cloned());
+                given.extend(value.cloned());
             }
         }
         let flags = self.grammar.get_arguments().filter(|it| it.is_global_set());

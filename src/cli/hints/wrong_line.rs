@@ -54,24 +54,26 @@ pub(in crate::cli) fn for_wrong_line(
         ErrorKind::InvalidValue => {
             // In kubectl, -w means --watch, so an invalid --write-out may have been meant as a
             // watch.
-            let is_format = argument.starts_with("--write-out");
+            if argument.starts_with("--write-out")
+                && let Some(advice) = typed.advice("--watch")
+            {
+                return Some(advice);
+            }
             let flag = argument.split(' ').next().unwrap_or_default();
-            let advice = typed
-                .advice("--watch")
-                .filter(|_| is_format)
-                .or_else(|| typed.advice(&format!("{flag}={value}")));
-            advice.or_else(|| {
-                let ContextValue::Strings(known) = error.get(ContextKind::ValidValue)? else {
-                    return None;
-                };
-                nearest(&value, known).map(did_you_mean)
-            })
+            if let Some(advice) = typed.advice(&format!("{flag}={value}")) {
+                return Some(advice);
+            }
+            let ContextValue::Strings(known) = error.get(ContextKind::ValidValue)? else {
+                return None;
+            };
+            nearest(&value, known).map(did_you_mean)
         }
         ErrorKind::MissingRequiredArgument => {
+            if let Some(advice) = typed.advice(&argument) {
+                return Some(advice);
+            }
             let has_key = argument.contains("KEY") && words.iter().any(|word| word == "--key");
-            let key = "--key names the private key for TLS; KEY needs no flag";
-            let advice = typed.advice(&argument);
-            advice.or_else(|| has_key.then(|| key.to_owned()))
+            has_key.then(|| "--key names the private key for TLS; KEY needs no flag".to_owned())
         }
         ErrorKind::ArgumentConflict if argument == "[RANGE_END]" => Some(
             "a second key is the end of a range; for two prefixes, run the command for each"
@@ -93,7 +95,7 @@ impl<'a> Typed<'a> {
     fn new(program: &'a Grammar, words: &[OsString]) -> Self {
         let mut command = program;
         let mut names = Vec::new();
-        let mut flags = Vec::from_iter(program.get_arguments());
+        let mut flags: Vec<_> = program.get_arguments().collect();
         let mut words = words.iter().skip(1);
         while let Some(below) = words.next().and_then(|word| subcommand(command, word)) {
             command = below;
@@ -144,7 +146,7 @@ impl<'a> Typed<'a> {
     }
 
     fn for_subcommand(&self, name: &str) -> String {
-        let own = Vec::from_iter(visible(self.command).map(Grammar::get_name));
+        let own: Vec<_> = visible(self.command).map(Grammar::get_name).collect();
         let synonym = || synonyms(name).find(|it| own.contains(it)).map(did_you_mean);
         let similar = || self.similar_command(name).map(did_you_mean);
         let elsewhere = || {
@@ -219,8 +221,11 @@ impl<'a> Typed<'a> {
         });
         // Search unrelated commands only for long flags, because a short flag means something else
         // in each command.
-        let any = || listed(&all, "and").filter(|_| flag.starts_with("--"));
-        let names = listed(&related, "and").or_else(any)?;
+        let names = match listed(&related, "and") {
+            Some(names) => names,
+            None if flag.starts_with("--") => listed(&all, "and")?,
+            None => return None,
+        };
         Some(format!("{flag} is a flag of {names}"))
     }
 }
@@ -263,8 +268,7 @@ fn commands(program: &Grammar) -> Vec<(String, &Grammar)> {
 /// Joins the command names for a hint. Returns `None` if there are none, or more than
 /// `MAX_COMMANDS`.
 fn listed(commands: &[(String, &Grammar)], conjunction: &str) -> Option<String> {
-    let names = commands.iter().map(|(path, _)| format!("`etcdtool {path}`"));
-    let names = Vec::from_iter(names);
+    let names: Vec<_> = commands.iter().map(|(path, _)| format!("`etcdtool {path}`")).collect();
     match names.as_slice() {
         [name] => Some(name.clone()),
         [first @ .., last] if names.len() <= MAX_COMMANDS => {

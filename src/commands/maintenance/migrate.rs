@@ -41,9 +41,11 @@ pub struct MigrateArgs {
 
 fn version(text: &str) -> std::result::Result<StorageVersion, String> {
     let known = StorageVersion::FIRST..=StorageVersion::LAST;
-    let version = StorageVersion::parse(text).filter(|_| text.matches('.').count() == 1);
-    let version = version.filter(|version| known.contains(version));
-    version.ok_or_else(|| format!("expected a version from {} to {}", known.start(), known.end()))
+    let is_major_and_minor = text.matches('.').count() == 1;
+    match StorageVersion::parse(text) {
+        Some(version) if is_major_and_minor && known.contains(&version) => Ok(version),
+        _ => Err(format!("expected a version from {} to {}", known.start(), known.end())),
+    }
 }
 
 impl MigrateArgs {
@@ -53,7 +55,9 @@ impl MigrateArgs {
         }
         let target = self.target_version;
         let cluster = cluster_version(&database_path(&self.data_dir))?;
-        if let Some(cluster) = cluster.filter(|cluster| target < *cluster) {
+        if let Some(cluster) = cluster
+            && target < cluster
+        {
             let message = format!(
                 "etcd {target} would not start on {}, whose cluster has version {cluster}",
                 self.data_dir.display()

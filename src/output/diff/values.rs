@@ -47,18 +47,20 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
         };
         // Do not convert JSON to YAML, because `write_lines` indents it.
         let is_json = kv.value.starts_with(b"{");
-        let object = (!is_json).then(|| object_as_yaml(&kv.value, kv.mod_revision));
-        object.flatten().map_or_else(|| kv.value.clone(), String::into_bytes)
+        if !is_json && let Some(yaml) = object_as_yaml(&kv.value, kv.mod_revision) {
+            return yaml.into_bytes();
+        }
+        kv.value.clone()
     };
     match (String::from_utf8(value(old)), String::from_utf8(value(new))) {
         (Ok(old), Ok(new)) => write_lines(&old, &new, out),
         _ => {
-            let [old, new] = [old, new].map(|kv| match kv {
+            let size = |kv: &Option<PbKeyValue>| match kv {
                 Some(kv) => readable_size(kv.value.len() as u64),
                 None => "none".to_owned(),
-            });
+            };
             out.write_all(INDENT)?;
-            writeln!(out, "binary value: {old} -> {new}")
+            writeln!(out, "binary value: {} -> {}", size(old), size(new))
         }
     }
 }

@@ -101,11 +101,11 @@ go_structs! {
     PbAuthRoleListResponse as list { "header": list.header, "roles": list.roles }
     PbAuthRoleGetResponse as role {
         "header": role.header,
-        "perm": Vec::from_iter(role.perm.iter().map(|perm| Permission {
+        "perm": role.perm.iter().map(|perm| Permission {
             perm_type: perm.perm_type,
             key: &perm.key,
             range_end: &perm.range_end,
-        })),
+        }).collect::<Vec<_>>(),
     }
     Permission<'_> as permission {
         "permType": permission.perm_type,

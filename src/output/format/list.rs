@@ -147,10 +147,14 @@ impl<L: List> ShowList<'_, L> {
             Format::Ours(OutputChoice::Yaml) => yaml::list_item(out, &list.view(item), is_first),
             Format::Ours(OutputChoice::Jsonl) => Lines(out).list_item(&list.view(item)),
             Format::Ours(_) => {
-                let heading = list.heading().filter(|_| is_first && is_terminal);
                 let mut text = Text::new(out, hex).in_color(color).decoding(decodes);
-                let heading = heading.map_or(Ok(()), |heading| text.heading(&heading));
-                heading.and_then(|()| list.plain(item, &mut text))
+                if is_first
+                    && is_terminal
+                    && let Some(heading) = list.heading()
+                {
+                    text.heading(&heading).map_err(as_cut_off)?;
+                }
+                list.plain(item, &mut text)
             }
         };
         written.map_err(as_cut_off)

@@ -132,9 +132,9 @@ impl TimeOptions {
 
     /// Selects a revision in the cluster, with `--backups` as a fallback if given.
     pub fn revision(&self, revision: i64) -> When {
-        match self.backups().filter(|_| revision > 0) {
-            Some(backups) => When::Revision { revision, backups },
-            None => When::Cluster { revision },
+        match self.backups() {
+            Some(backups) if revision > 0 => When::Revision { revision, backups },
+            _ => When::Cluster { revision },
         }
     }
 }
@@ -163,7 +163,10 @@ impl LogOptions {
 
     /// Opens the write-ahead log. `None` without `--wal`.
     pub fn open(&self, from: Option<&Address>, storage: &Storage) -> Result<Option<LoggedHistory>> {
-        let Some(data_dir) = from.filter(|_| self.wal) else {
+        if !self.wal {
+            return Ok(None);
+        }
+        let Some(data_dir) = from else {
             return Ok(None);
         };
         let path = data_dir.as_written();

@@ -72,15 +72,19 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
         None => settings
             .extend(tls_files(access).map(|(name, path)| (name, path.display().to_string()))),
     }
-    settings.extend(access.prefix.clone().map(|prefix| ("etcd-prefix", prefix)));
+    if let Some(prefix) = &access.prefix {
+        settings.push(("etcd-prefix", prefix.clone()));
+    }
     let path = file(cx)?;
     let name = args.name.as_str();
     edit(&path, |before, editor| {
         refuse_existing(before, name)?;
-        settings.iter().try_for_each(|(setting, value)| match setting_named(setting) {
-            Some(setting) => editor.set(name, setting, value),
-            None => Ok(()),
-        })
+        for (key, value) in &settings {
+            if let Some(setting) = setting_named(key) {
+                editor.set(name, setting, value)?;
+            }
+        }
+        Ok(())
     })?;
     let overrides = access.overrides.iter().flat_map(|list| list.split(','));
     for (resource, servers) in overrides.filter_map(|it| it.split_once('#')) {
@@ -122,7 +126,9 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
     let config = settings.encryption_config.as_deref();
     let tunnel = settings.connection.tunnel.as_ref();
     let key_ring = KeyRing::open(config, tunnel, cx.reporter())?;
-    if let Some(Err(error)) = config.map(|_| key_ring.configuration(&[], "")) {
+    if config.is_some()
+        && let Err(error) = key_ring.configuration(&[], "")
+    {
         cx.reporter().warn(&format!("encrypted objects cannot be read: {error}"));
     }
     settings.connection.discover(cx.reporter()).await?;
@@ -162,8 +168,11 @@ fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)>
 /// needed because below a folder that only root can enter, every kind of installation appears to be
 /// present.
 async fn with_readable_authority(found: Vec<EtcdAccess>, tunnel: &Tunnel) -> Vec<EtcdAccess> {
+    if found.len() < 2 {
+        return found;
+    }
     let mut readable = Vec::new();
-    for access in found.iter().filter(|_| found.len() > 1) {
+    for access in &found {
         match access.cacert.as_deref().and_then(Path::to_str) {
             Some(path) if tunnel.read_on_host(path, &[]).await.is_err() => {}
             _ => readable.push(access.clone()),
@@ -204,7 +213,9 @@ async fn settings_on_host(
 }
 
 fn not_one(found: &[EtcdAccess], name: &str, tunnel: Option<&Tunnel>) -> Error {
-    if let Some(tunnel) = tunnel.filter(|_| found.is_empty()) {
+    if found.is_empty()
+        && let Some(tunnel) = tunnel
+    {
         let message = format!("{} has no API server, and no certificate for etcd", tunnel.via());
         return Error::new(Kind::NotFound, message).hint("specify a control plane node");
     }

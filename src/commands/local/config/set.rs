@@ -41,23 +41,31 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let path = file(cx)?;
     let name = args.name.as_str();
     let record = kube_record(name, &settings, cx).await?;
-    let is_new = edit(&path, |before, draft| {
-        draft.context(name)?;
-        let recorded = record
-            .iter()
-            .flat_map(|(context, server)| [("kube-context", context), ("kube-server", server)])
-            .filter_map(|(key, value)| Some((setting_named(key)?, value.as_str())));
+    let mut recorded = Vec::new();
+    if let Some((context, server)) = &record {
+        recorded.push(("kube-context", context.as_str()));
+        recorded.push(("kube-server", server.as_str()));
         // Remove follow-kubectl when recording a kubectl context, because the two settings
         // contradict each other.
-        let follow = setting_named("follow-kubectl")
-            .filter(|_| record.as_ref().is_some_and(|it| !it.0.is_empty()));
-        let recorded = recorded.chain(follow.map(|setting| (setting, "")));
-        for (key, value) in recorded.chain(settings.iter().copied()) {
+        if !context.is_empty() {
+            recorded.push(("follow-kubectl", ""));
+        }
+    }
+    let is_new = edit(&path, |before, draft| {
+        draft.context(name)?;
+        for &(key, value) in &recorded {
+            if let Some(setting) = setting_named(key) {
+                draft.set(name, setting, value)?;
+            }
+        }
+        for &(key, value) in &settings {
             draft.set(name, key, value)?;
         }
         Ok(before.context(name).is_err())
     })?;
-    if let Some((context, _)) = record.filter(|(context, _)| !context.is_empty()) {
+    if let Some((context, _)) = record
+        && !context.is_empty()
+    {
         cx.reporter().status(&format!(
             "this context will keep using kubectl's context {context}; kube-context=NAME selects another one, and follow-kubectl=true the current one"
         ));
@@ -82,18 +90,18 @@ async fn kube_record(
         |key| settings.iter().rfind(|(setting, _)| setting.name == key).map(|(_, value)| *value);
     let is_kube =
         given("via").is_some_and(|via| Via::parse(via).is_ok_and(|via| via.names_cluster()));
+    let follows_kubectl = given("follow-kubectl").and_then(boolean::parse) == Some(true);
     let context = match given("kube-context") {
         Some("") => return Ok(Some(Default::default())),
         Some(context) => context.to_owned(),
-        None if is_kube
-            && given("follow-kubectl").is_none_or(|text| boolean::parse(text) != Some(true)) =>
-        {
+        None if is_kube && !follows_kubectl => {
             let file = read(cx)?;
             let has = |key| {
                 file.context(name)
                     .is_ok_and(|context| context.text(key).is_some_and(|text| text != "false"))
             };
-            if has("kube-context") || has("follow-kubectl") && given("follow-kubectl").is_none() {
+            let keeps_following = has("follow-kubectl") && given("follow-kubectl").is_none();
+            if has("kube-context") || keeps_following {
                 return Ok(None);
             }
             let Some(context) = current_context().await else {

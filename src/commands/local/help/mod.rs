@@ -45,9 +45,11 @@ pub async fn run(
 ) -> Result<Outcome> {
     let color = printer.is_colorful();
     let width = printer.columns().unwrap_or(WIDTH);
-    let topic = topics::text(&args.command.join("-")).filter(|_| has_topics);
-    let topic = topic.map(|topic| markdown::render(&topic, width, color));
-    let parts: Vec<_> = help_of(&args.command, color).into_iter().chain(topic).collect();
+    let mut parts = Vec::new();
+    parts.extend(help_of(&args.command, color));
+    if has_topics && let Some(topic) = topics::text(&args.command.join("-")) {
+        parts.push(markdown::render(&topic, width, color));
+    }
     if parts.is_empty() {
         return Err(unknown(&args.command));
     }
@@ -64,12 +66,17 @@ pub async fn run(
 }
 
 fn unknown(command: &[String]) -> Error {
-    let (name, parents) =
-        command.split_last().map_or(("", &[][..]), |(name, parents)| (name.as_str(), parents));
-    let advice = suggestion(&parents.join(" "), name).map(str::to_owned);
-    let similar = || nearest(name, topics::names()).map(|topic| format!("did you mean {topic}?"));
-    let lists = || message!("`{}` lists the commands and topics", Suggestion::local("help"));
+    let (name, parents) = match command.split_last() {
+        Some((name, parents)) => (name.as_str(), parents.join(" ")),
+        None => ("", String::new()),
+    };
+    let hint = if let Some(advice) = suggestion(&parents, name) {
+        Message::from(advice.to_owned())
+    } else if let Some(topic) = nearest(name, topics::names()) {
+        Message::from(format!("did you mean {topic}?"))
+    } else {
+        message!("`{}` lists the commands and topics", Suggestion::local("help"))
+    };
     let command = command.join(" ");
-    Error::usage(format!("there is no command or topic '{command}'"))
-        .hint(advice.or_else(similar).map_or_else(lists, Message::from))
+    Error::usage(format!("there is no command or topic '{command}'")).hint(hint)
 }

@@ -76,12 +76,13 @@ impl AlarmCommand {
         let connection = cx.connection();
         let mut response = maintenance::list_alarms(&connection).await?;
         let selects_member = matches!(self, Self::Disarm(args) if args.member.is_some());
-        let members = match response.alarms.is_empty() {
-            _ if selects_member => cluster::list_members(&connection, false).await?.members,
-            true => Vec::new(),
-            // etcdctl's formats (-w) show no member names, so skip the lookup.
-            false if matches!(printer.format(), Format::Etcdctl(_)) => Vec::new(),
-            false => members::known(&connection).await,
+        let members = if selects_member {
+            cluster::list_members(&connection, false).await?.members
+        } else if response.alarms.is_empty() || matches!(printer.format(), Format::Etcdctl(_)) {
+            // An empty list and etcdctl's formats (-w) show no member names, so skip the lookup.
+            Vec::new()
+        } else {
+            members::known(&connection).await
         };
         if let Self::Disarm(args) = self {
             let selected = args.select(response.alarms, &members)?;

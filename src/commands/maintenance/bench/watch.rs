@@ -128,12 +128,11 @@ impl Puts<'_> {
         let count = GetOptions::new().with_count_only();
         let present = kv.get(self.keys.key(0), Some(count)).await?;
         let revision = present.header().map_or(0, |header| header.revision());
-        let connections = session.load.connections().cycle();
-        let streams = connections.take(self.args.streams()).map(|connection| {
+        let mut streams = Vec::new();
+        for connection in session.load.connections().cycle().take(self.args.streams()) {
             let reporter = session.cx.reporter().clone();
-            Watcher::new(connection.clone(), reporter, RetryPolicy::BRIEFLY)
-        });
-        let mut streams: Vec<_> = streams.collect();
+            streams.push(Watcher::new(connection.clone(), reporter, RetryPolicy::BRIEFLY));
+        }
         for number in 0..self.args.watchers as usize {
             let range = if self.args.per_key {
                 KeyRange::single(self.keys.key(number as u64 % self.keys.count))

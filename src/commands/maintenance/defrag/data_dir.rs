@@ -61,7 +61,8 @@ pub struct DefragFileOutput {
 
 impl DefragFileOutput {
     fn sizes(&self) -> String {
-        let [before, after] = [self.db_size_before, self.db_size_after].map(readable_size);
+        let before = readable_size(self.db_size_before);
+        let after = readable_size(self.db_size_after);
         format!("{before} -> {after}")
     }
 }

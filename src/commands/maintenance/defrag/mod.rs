@@ -70,11 +70,24 @@ impl DefragArgs {
     }
 }
 
+/// What happens to a member's progress line on a terminal when the member is done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::commands) enum ProgressLine {
+    /// The line is erased, and the caller prints the result in its place.
+    Temporary,
+    /// The line stays.
+    Permanent,
+}
+
 pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if let Some(data_dir) = &args.data_dir {
         return data_dir::run(data_dir, printer).await;
     }
-    let is_on_terminal = printer.is_terminal() && matches!(printer.format(), Format::Ours(_));
+    let progress = if printer.is_terminal() && matches!(printer.format(), Format::Ours(_)) {
+        ProgressLine::Temporary
+    } else {
+        ProgressLine::Permanent
+    };
     let mut show = printer.series::<DefragOutput>()?;
     // Free space comes in pages of at least 4 KiB, so the user probably forgot the unit of a
     // smaller size.
@@ -96,20 +109,19 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         let error = Error::failed("all endpoints are learners: none was defragmented");
         return Err(error.hint("promote the learner, or stop it and use --data-dir on its machine"));
     }
-    let failure = no_answer(
-        &targets,
-        if args.dry_run {
-            "not all members respond"
-        } else {
-            "not all members respond: none was defragmented"
-        },
-    );
+    let message = if args.dry_run {
+        "not all members respond"
+    } else {
+        "not all members respond: none was defragmented"
+    };
+    let failure = no_answer(&targets, message);
     let has_response = !targets.members.is_empty();
     if let Some(limit) = args.if_free {
         targets.members.retain(|member| {
             let is_worth_it = limit.is_reached(&member.status);
             if !is_worth_it {
-                let [name, space] = [member.label().to_owned(), space(&member.status)];
+                let name = member.label();
+                let space = space(&member.status);
                 cx.reporter().status(&format!("skipping {name}: {space}"));
             }
             is_worth_it
@@ -117,7 +129,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     warn_of_faults(&targets.members, cx);
     // Without --keep-going, the command stops below if one of its own members does not respond.
-    if args.keep_going || !args.cluster && failure.is_none() {
+    if args.keep_going || (!args.cluster && failure.is_none()) {
         Box::pin(quorum::warn_if_blocked(&targets.members, cx)).await;
     }
     if args.dry_run {
@@ -132,16 +144,18 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     {
         // If no member responds, --keep-going would not help, so prefer the connection error's own
         // hint.
-        let own = targets.failed.iter().find_map(|(_, it)| it.hint_message());
-        return Err(match own.filter(|_| !has_response) {
-            Some(hint) => error.hint(hint),
-            None => error.hint("a member is unavailable while it defragments, so all others must respond; --keep-going ignores this"),
-        });
+        if !has_response
+            && let Some(hint) = targets.failed.iter().find_map(|(_, it)| it.hint_message())
+        {
+            return Err(error.hint(hint));
+        }
+        let hint = "a member is unavailable while it defragments, so all others must respond; --keep-going ignores this";
+        return Err(error.hint(hint));
     }
     if !targets.members.is_empty() {
         cx.connection().confirm("defragmenting").await?;
     }
-    defragment(args, targets, cx, show, is_on_terminal).await
+    defragment(args, targets, cx, show, progress).await
 }
 
 /// Warns if a member runs an etcd version that is known to lose data when it defragments.
@@ -154,6 +168,9 @@ pub(in crate::commands) fn warn_of_faults(members: &[DefragTarget], cx: &Context
 
 /// The error for members that didn't respond, if there are any.
 pub(in crate::commands) fn no_answer(targets: &DefragTargets, message: &str) -> Option<Error> {
+    if targets.failed.is_empty() {
+        return None;
+    }
     let mut errors = targets.failed.iter().map(|(_, error)| error);
     let kind = if !targets.members.is_empty() {
         Kind::Unhealthy
@@ -162,8 +179,7 @@ pub(in crate::commands) fn no_answer(targets: &DefragTargets, message: &str) -> 
     } else {
         Kind::Unreachable
     };
-    let error = targets.failed.iter().fold(Error::new(kind, message), add);
-    (!targets.failed.is_empty()).then_some(error)
+    Some(targets.failed.iter().fold(Error::new(kind, message), add))
 }
 
 /// Adds a member's error to `error` as a cause.
@@ -179,7 +195,7 @@ async fn defragment(
     targets: DefragTargets,
     cx: &Context,
     mut show: Show<'_, DefragOutput>,
-    is_on_terminal: bool,
+    progress: ProgressLine,
 ) -> Result<Outcome> {
     let mut signals = Signals::for_command()?;
     let count = targets.members.len();
@@ -190,7 +206,7 @@ async fn defragment(
         let name = target.label().to_owned();
         let start = Instant::now();
         let position = (number, count);
-        let done = match defragment_one(&target, position, is_on_terminal, &mut signals, cx).await {
+        let done = match defragment_one(&target, position, progress, &mut signals, cx).await {
             Err(error) if error.is_signal() => return Err(error),
             done => done,
         };
@@ -231,12 +247,11 @@ async fn defragment(
 }
 
 /// Defragments member `number` of `count`, and returns its new status. A signal ends the command,
-/// but the member carries on. If `is_replaced`, the progress line on a terminal is temporary, and
-/// the caller prints the result in its place.
+/// but the member carries on.
 pub(in crate::commands) async fn defragment_one(
     target: &DefragTarget,
     (number, count): (usize, usize),
-    is_replaced: bool,
+    progress: ProgressLine,
     signals: &mut Signals,
     cx: &Context,
 ) -> Result<PbStatusResponse> {
@@ -244,8 +259,9 @@ pub(in crate::commands) async fn defragment_one(
     let space = space(&target.status);
     let line = format!("{name} ({number} of {count}): defragmenting {space}");
     let reporter = cx.reporter();
-    let is_replaced = is_replaced && reporter.is_terminal() && reporter.shows_status();
-    let live = is_replaced.then(|| reporter.live());
+    let is_temporary =
+        progress == ProgressLine::Temporary && reporter.is_terminal() && reporter.shows_status();
+    let live = is_temporary.then(|| reporter.live());
     match &live {
         Some(live) => live.say(printable(line.as_bytes())),
         None => reporter.status(&line),
@@ -265,7 +281,8 @@ pub(in crate::commands) async fn defragment_one(
 }
 
 fn space(status: &PbStatusResponse) -> String {
-    let [size, used] = [status.db_size, status.db_size_in_use].map(humanize::bytes);
+    let size = humanize::bytes(status.db_size);
+    let used = humanize::bytes(status.db_size_in_use);
     format!("{size}, of which {used} are in use")
 }
 

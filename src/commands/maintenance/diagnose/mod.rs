@@ -70,7 +70,9 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
         Some(observe(args, cx).await?)
     };
     files.set_time(seen.as_ref());
-    if let Some(seen) = seen.as_ref().filter(|_| !args.reads_file()) {
+    if !args.reads_file()
+        && let Some(seen) = &seen
+    {
         Box::pin(files.compare(seen, cx)).await;
     }
     let mut diagnosis = seen.as_ref().map(Diagnosis::of).unwrap_or_default();
@@ -95,8 +97,8 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
 /// ones.
 fn report_notes(output: &DiagnoseOutput, cx: &Context) {
     let notes = || output.log_notes.iter().enumerate();
-    let mut messages =
-        Vec::from_iter(notes().filter(|(_, it)| it.kind == NoteKind::RepeatedMessage));
+    let mut messages: Vec<_> =
+        notes().filter(|(_, it)| it.kind == NoteKind::RepeatedMessage).collect();
     messages.sort_by_key(|(_, it)| Reverse(it.count));
     let omitted: BTreeSet<_> =
         messages.iter().skip(MAX_MESSAGES).map(|(index, _)| *index).collect();

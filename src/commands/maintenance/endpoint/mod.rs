@@ -90,7 +90,8 @@ pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Er
 
 /// Prints each warning once.
 pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
-    for warning in BTreeSet::from_iter(warnings) {
+    let distinct: BTreeSet<_> = warnings.collect();
+    for warning in distinct {
         cx.reporter().warn(&warning);
     }
 }
@@ -130,6 +131,5 @@ pub(super) fn outcome<T>(answers: &[(String, Result<T>)]) -> Result<Outcome> {
 pub(super) fn common_failure<T>(answers: &[(String, Result<T>)]) -> Option<Kind> {
     let kind = |(_, answer): &(String, Result<T>)| answer.as_ref().err().map(Error::kind);
     let kinds: Vec<_> = answers.iter().map(kind).collect::<Option<_>>()?;
-    let refused = kinds.iter().find(|&&kind| kind == Kind::Refused);
-    refused.or(kinds.last()).copied()
+    if kinds.contains(&Kind::Refused) { Some(Kind::Refused) } else { kinds.last().copied() }
 }

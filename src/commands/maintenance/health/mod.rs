@@ -127,7 +127,11 @@ fn excludable_check() -> PossibleValuesParser {
 impl HealthArgs {
     /// How long --wait waits: zero without the flag, and forever without a value.
     pub fn wait_timeout(&self) -> Duration {
-        self.wait.map_or(Duration::ZERO, |limit| limit.unwrap_or(Duration::MAX))
+        match self.wait {
+            None => Duration::ZERO,
+            Some(None) => Duration::MAX,
+            Some(Some(limit)) => limit,
+        }
     }
 
     /// Whether the command reads saved measurements, and so needs no cluster.
@@ -155,10 +159,10 @@ impl HealthArgs {
     fn suggest_excluding_versions(&self, seen: &Observation, findings: &[Finding], cx: &Context) {
         const ADVICE: &str =
             "the etcd version is the only problem: add --exclude versions to ignore it";
-        let others = findings.iter().filter(|it| it.check != VERSIONS).cloned();
-        let others = Vec::from_iter(others);
-        if self.nagios_code(findings) != nagios::OK
-            && self.nagios_code(&others) == nagios::OK
+        let others: Vec<_> = findings.iter().filter(|it| it.check != VERSIONS).cloned().collect();
+        let is_only_problem =
+            self.nagios_code(findings) != nagios::OK && self.nagios_code(&others) == nagios::OK;
+        if is_only_problem
             && !health::has_different_versions(seen)
             && !cx.reporter().warnings().iter().any(|it| it == ADVICE)
         {
@@ -168,10 +172,10 @@ impl HealthArgs {
 
     /// Reports what `--wait` is waiting for.
     fn report_waiting(&self, findings: &[Finding], cx: &Context) {
-        let limit = self
-            .wait
-            .flatten()
-            .map_or_else(String::new, |it| format!(" up to {}", go_duration(it)));
+        let limit = match self.wait.flatten() {
+            Some(limit) => format!(" up to {}", go_duration(limit)),
+            None => String::new(),
+        };
         if let Some(worst) = health::not_excluded(findings).next() {
             let worst = &worst.message;
             cx.reporter().status(&format!("waiting{limit} for a healthy cluster: {worst}"));
@@ -253,14 +257,13 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         }
         // Compare checks and levels rather than messages, because messages contain measured values
         // that differ every time.
-        let problems = Some(Vec::from_iter(
-            health::not_excluded(&findings)
-                .filter(|it| it.level >= Level::Unknown)
-                .map(|it| (it.check, it.level)),
-        ));
-        if problems != reported {
+        let problems: Vec<_> = health::not_excluded(&findings)
+            .filter(|it| it.level >= Level::Unknown)
+            .map(|it| (it.check, it.level))
+            .collect();
+        if reported.as_ref() != Some(&problems) {
             args.report_waiting(&findings, cx);
-            reported = problems;
+            reported = Some(problems);
         }
         args.suggest_excluding_versions(&seen, &findings, cx);
         sleep(PAUSE).await;

@@ -89,13 +89,15 @@ impl CheckResult {
     }
 
     pub(crate) fn line(&self) -> String {
-        let since = self.since.as_ref();
-        let since = since.map_or_else(String::new, |since| format!(" since {since}"));
-        let command = self.command.as_ref();
-        let command = command.map_or_else(String::new, |command| format!("; run `{command}`"));
-        let level = &self.label.0;
-        let message = &self.message;
-        format!("{level}: {message}{since}{command}")
+        let (level, _) = &self.label;
+        let mut line = format!("{level}: {}", self.message);
+        if let Some(since) = &self.since {
+            line += &format!(" since {since}");
+        }
+        if let Some(command) = &self.command {
+            line += &format!("; run `{command}`");
+        }
+        line
     }
 }
 
@@ -144,8 +146,9 @@ impl Output for HealthOutput {
         let is_shown =
             |it: &CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
         let mut findings = self.findings.iter().filter(|it| is_shown(&it.result));
-        let worst = findings.clone().find(|it| !it.excluded);
-        if let Some(worst) = worst.filter(|_| self.is_for_plugin) {
+        if self.is_for_plugin
+            && let Some(worst) = findings.clone().find(|it| !it.excluded)
+        {
             write!(out, ": {}", worst.result.message)?;
         }
         writeln!(out)?;
@@ -168,7 +171,9 @@ impl Output for HealthOutput {
             let mut labels = vec![("check", check), ("member", member), ("level", level)];
             // Add the label only to excluded findings; otherwise users without --exclude would get
             // new time series.
-            labels.extend(is_excluded.then_some(("excluded", "true")));
+            if is_excluded {
+                labels.push(("excluded", "true"));
+            }
             text.sample(&labels, count);
         }
         text.single("health_measured_seconds", "Unix time of the measurement.", self.taken);
@@ -179,8 +184,7 @@ impl Output for HealthOutput {
     fn table(&self) -> Table {
         let mut table = finding_rows(self.findings.iter().map(|it| &it.result));
         let verdict = Cell::new(self.verdict.name(), tone_of_verdict(self.verdict));
-        let others = ["verdict", "", "", ""].map(Cell::from);
-        table.row([verdict].into_iter().chain(others));
+        table.row([verdict, "verdict".into(), "".into(), "".into(), "".into()]);
         table
     }
 }

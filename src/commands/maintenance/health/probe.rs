@@ -70,8 +70,11 @@ fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
         Some(Address::Tcp(host, 2379)) => Some(format!("{host}:2380")),
         _ => None,
     };
-    let url = url.or(default.as_deref()).map(|url| Endpoint::parse(url, false));
-    Ok(url.transpose()?.map(|it| cx.connector().connection_to([it], cx.connector().deadline())))
+    let Some(url) = url.or(default.as_deref()) else {
+        return Ok(None);
+    };
+    let peer = Endpoint::parse(url, false)?;
+    Ok(Some(cx.connector().connection_to([peer], cx.connector().deadline())))
 }
 
 /// The liveness probe. It also passes for two kinds of unresponsive member, because a restart would
@@ -118,7 +121,8 @@ async fn ready(connection: &Connection) -> Probed {
         connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
         Ok::<_, Error>(())
     };
-    Ok(match (has_status, unless_refused(read.await)?.is_some()) {
+    let serves_reads = unless_refused(read.await)?.is_some();
+    Ok(match (has_status, serves_reads) {
         (true, true) => "it has a leader and no CORRUPT alarm, and serves reads",
         (true, false) => {
             "it has a leader and no CORRUPT alarm; reads were not checked, because a probe does not log in"

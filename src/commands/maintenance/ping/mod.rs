@@ -151,19 +151,22 @@ impl Times {
     }
 
     fn add(&mut self, probed: &PingReport) {
-        let time = |of_read: bool| {
-            let steps = probed
-                .steps
-                .iter()
-                .filter(|taken| (taken.step == ConnectionStep::LinearizableRead) == of_read);
-            steps.filter_map(|taken| taken.took).sum()
-        };
+        let mut member_time = Duration::ZERO;
+        let mut read_time = Duration::ZERO;
+        for taken in &probed.steps {
+            let took = taken.took.unwrap_or_default();
+            if taken.step == ConnectionStep::LinearizableRead {
+                read_time += took;
+            } else {
+                member_time += took;
+            }
+        }
         let result = || match probed.failure() {
             Some((_, error)) => Err(error.clone()),
             None => Ok(()),
         };
-        self.member.note(time(false), result());
-        self.read.note(time(true), result());
+        self.member.note(member_time, result());
+        self.read.note(read_time, result());
     }
 
     fn summary(&self, endpoint: &Endpoint) -> String {
@@ -174,8 +177,10 @@ impl Times {
             return counts;
         }
         let times = |measured: &Measured| {
-            let times = [0.0, 50.0, 100.0].map(|percent| measured.percentile(percent) * 1e3);
-            times.map(|time| format!("{time:.1}")).join("/")
+            let min = measured.percentile(0.0) * 1e3;
+            let median = measured.percentile(50.0) * 1e3;
+            let max = measured.percentile(100.0) * 1e3;
+            format!("{min:.1}/{median:.1}/{max:.1}")
         };
         let member = times(&self.member);
         let read = times(&self.read);

@@ -82,12 +82,14 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
     let output = SpaceOutput { databases, stray_alarms: strays.collect(), keys };
     printer.print(&output)?;
     // Report errors on stderr, because the table on a terminal has no column for them.
-    for database in output.databases.iter().filter(|_| printer.is_human_readable()) {
-        if let Err(error) = &database.sizes {
-            cx.reporter().problem(&format!("{}: {}", database.name, error.reason()));
+    if printer.is_human_readable() {
+        for database in &output.databases {
+            if let Err(error) = &database.sizes {
+                cx.reporter().problem(&format!("{}: {}", database.name, error.reason()));
+            }
         }
     }
-    if !has_errors { Ok(Outcome::DONE) } else { Err(Error::already_reported(Kind::Unhealthy)) }
+    if has_errors { Err(Error::already_reported(Kind::Unhealthy)) } else { Ok(Outcome::DONE) }
 }
 
 async fn read_keys(cx: &Context) -> Result<KeySpace> {

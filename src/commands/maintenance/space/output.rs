@@ -341,6 +341,7 @@ fn write_for_scripts(keys: &KeySpace, out: &mut Text<'_>) -> io::Result<()> {
 }
 
 fn columns(sizes: &KeySizes) -> String {
-    let [bytes, written] = [sizes.bytes, sizes.written].map(readable_size);
+    let bytes = readable_size(sizes.bytes);
+    let written = readable_size(sizes.written);
     format!("{bytes:>9} {written:>9} {:>9}", sizes.keys)
 }

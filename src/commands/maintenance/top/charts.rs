@@ -48,8 +48,8 @@ impl<'a> Charts<'a> {
         let name_width = name_width.min(MAX_NAME).min(width / 7);
         // Prefer two bands for a single member, because one band would make its charts tall and
         // narrow.
-        let mut bands = if count == 1 { [2, 1] } else { [1, 2] }.into_iter();
-        bands.find_map(|bands| {
+        let band_counts = if count == 1 { [2, 1] } else { [1, 2] };
+        band_counts.into_iter().find_map(|bands| {
             let per_band = METRICS.len() as u16 / bands;
             let charts = Self {
                 members,
@@ -89,10 +89,13 @@ impl<'a> Charts<'a> {
                 frame.render_widget(Line::from(name), row);
             }
             for (column, (number, metric)) in columns.iter().zip(&mut metrics) {
-                let bars =
-                    self.members.iter().map(|it| chart_points.bars(&it.id, number, self.bars()));
+                let bars: Vec<_> = self
+                    .members
+                    .iter()
+                    .map(|it| chart_points.bars(&it.id, number, self.bars()))
+                    .collect();
                 let color = if has_colors { metric.color } else { Color::Reset };
-                self.draw_metric(frame, *column, metric, &Vec::from_iter(bars), color);
+                self.draw_metric(frame, *column, metric, &bars, color);
                 self.draw_times(frame, *column, chart_points.bar_time(self.bars()));
             }
         }

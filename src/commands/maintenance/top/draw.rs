@@ -66,21 +66,21 @@ pub(super) fn draw(
         frame.render_widget(Paragraph::new(help(styles)), area);
         return;
     }
-    let notes = notes(load, flags).into_iter().flat_map(|(level, text)| {
+    let mut note_lines = Vec::new();
+    for (level, text) in notes(load, flags) {
         let lines = wrap_words(&text, usize::from(area.width).saturating_sub(INDENT.len()));
-        lines.into_iter().enumerate().map(move |(index, line)| {
+        for (index, line) in lines.into_iter().enumerate() {
             let indent = if index == 0 { "" } else { INDENT };
             // Style a span rather than the line, because a line's highlight would extend to the
             // right edge.
-            Line::from(vec![indent.into(), Span::styled(line, styles.of(level))])
-        })
-    });
-    let notes: Vec<_> = notes.collect();
+            note_lines.push(Line::from(vec![indent.into(), Span::styled(line, styles.of(level))]));
+        }
+    }
     let height = |lines: usize| u16::try_from(lines).unwrap_or(u16::MAX);
     let [top, members, problems, rest, keys] = Layout::vertical([
         Constraint::Length(3),
         Constraint::Length(height(load.members.len() + 2)),
-        Constraint::Length(height(notes.len() + usize::from(!notes.is_empty()))),
+        Constraint::Length(height(note_lines.len() + usize::from(!note_lines.is_empty()))),
         Constraint::Fill(1),
         Constraint::Length(1),
     ])
@@ -92,12 +92,14 @@ pub(super) fn draw(
     let sort = COLUMNS.get(state.sort).unwrap_or(&COLUMNS[0]);
     let sorted = sorted(&load.members, sort);
     draw_members(frame, members, &sorted, sort, styles);
-    frame.render_widget(Paragraph::new(notes), problems);
+    frame.render_widget(Paragraph::new(note_lines), problems);
     let mut writes = rest;
     let kept = [(rest.height / 3).clamp(MIN_WRITES, MAX_WRITES), MIN_WRITES];
     let fitting = |kept| Charts::fitting(&sorted, rest.width, rest.height.saturating_sub(kept));
-    let charts = kept.into_iter().find_map(fitting);
-    if let Some(charts) = charts.filter(|_| state.shows_charts && !chart_points.is_empty()) {
+    if state.shows_charts
+        && !chart_points.is_empty()
+        && let Some(charts) = kept.into_iter().find_map(fitting)
+    {
         let space = u16::from(rest.height - charts.lines() > 4);
         let layout = Layout::vertical([Constraint::Length(charts.lines()), Constraint::Fill(1)]);
         let [above, below] = layout.spacing(space).areas(rest);
@@ -211,16 +213,12 @@ fn fitting(members: &[&MemberLoad], sort: &Column, width: usize) -> Vec<(&'stati
 }
 
 fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
-    let reason = match writes {
-        None => Some("press w to count them"),
-        Some(writes) => writes.problem.as_deref(),
+    let Some(writes) = writes else {
+        return draw_uncounted(frame, area, "press w to count them");
     };
-    let Some(writes) = writes.filter(|_| reason.is_none()) else {
-        let reason = reason.unwrap_or_default();
-        let line = format!("Writes by prefix are not counted: {reason}");
-        let lines = Text::from_iter(wrap_words(&line, area.width.into()));
-        return frame.render_widget(lines, area);
-    };
+    if let Some(problem) = &writes.problem {
+        return draw_uncounted(frame, area, problem);
+    }
     let row = |writes: f64, bytes: f64, prefix: String| {
         let right = |text: String| Line::from(text).right_aligned();
         Row::new([right(rate(writes)), right(size(bytes)), Line::from(prefix)])
@@ -240,6 +238,13 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
     frame.render_widget(table.column_spacing(1), area);
 }
 
+/// Draws the reason why there is no table of writes.
+fn draw_uncounted(frame: &mut Frame<'_>, area: Rect, reason: &str) {
+    let message = format!("Writes by prefix are not counted: {reason}");
+    let text: Text<'_> = wrap_words(&message, area.width.into()).into_iter().collect();
+    frame.render_widget(text, area);
+}
+
 fn help(styles: Styles) -> Text<'static> {
     let mut lines = vec![Line::from(vec![
         Span::styled("Columns    ", HEADING),
@@ -247,8 +252,7 @@ fn help(styles: Styles) -> Text<'static> {
         "  ".into(),
         Span::styled("critical", styles.of(Level::Critical)),
     ])];
-    let columns = COLUMNS.iter();
-    lines.extend(columns.map(|it| Line::from(format!("  {:8} {}", it.heading, it.about))));
+    lines.extend(COLUMNS.iter().map(|it| Line::from(format!("  {:8} {}", it.heading, it.about))));
     lines.extend([
         Line::from(vec![
             Span::styled("Charts     ", HEADING),

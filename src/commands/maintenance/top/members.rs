@@ -85,8 +85,8 @@ impl<'c> Members<'c> {
             .collect();
         let responses = join_all(requests).await;
         let listed = self.newest_list(&responses);
-        let answers = responses.into_iter().map(|it| (it.endpoint, it.status));
-        let (answers, connector): (Vec<_>, _) = (answers.collect(), self.cx.connector());
+        let answers: Vec<_> = responses.into_iter().map(|it| (it.endpoint, it.status)).collect();
+        let connector = self.cx.connector();
         let mut survey = Survey::new(listed, &answers, None, connector);
         Box::pin(survey.complete(connector, Deadline::soft(timeout))).await;
         // Look for copies of members only at the start, and then for as long as some exist.
@@ -134,12 +134,15 @@ impl<'c> Members<'c> {
     /// The endpoints to query: one per responding member, plus all other endpoints while any member
     /// is unresponsive or has a copy.
     fn endpoints(&self) -> Vec<Endpoint> {
-        let members = self.survey.members.iter();
+        let members = &self.survey.members;
         let mut endpoints: Vec<_> =
-            members.clone().filter_map(|it| it.endpoint().ok()).cloned().collect();
-        if endpoints.len() < members.len().max(1) || self.survey.copies().next().is_some() {
-            let mut others =
-                etcdtool_cluster::endpoints(members.map(|it| &it.member), self.cx.connector());
+            members.iter().filter_map(|it| it.endpoint().ok()).cloned().collect();
+        let do_all_respond = !members.is_empty() && endpoints.len() == members.len();
+        if !do_all_respond || self.survey.copies().next().is_some() {
+            let mut others = etcdtool_cluster::endpoints(
+                members.iter().map(|it| &it.member),
+                self.cx.connector(),
+            );
             others.retain(|other| !endpoints.iter().any(|it| it.is_same_address(other)));
             endpoints.extend(others);
         }
@@ -149,10 +152,10 @@ impl<'c> Members<'c> {
     /// The member list from the most up-to-date member, because members may have joined or left
     /// since the last interval.
     fn newest_list(&self, responses: &[Response]) -> PbMemberListResponse {
-        let lists = responses.iter().filter_map(|it| {
-            let status = it.status.as_ref().ok();
+        let lists = responses.iter().filter_map(|response| {
+            let status = response.status.as_ref().ok();
             let state = status.map(|status| (status.raft_term, status.raft_applied_index));
-            Some((state, it.listed.as_ref()?))
+            Some((state, response.listed.as_ref()?))
         });
         if let Some((_, newest)) = lists.max_by_key(|(state, _)| *state) {
             return newest.clone();
@@ -177,12 +180,12 @@ impl<'c> Members<'c> {
         let mut metrics = Metrics::new(earlier.as_ref().map(|it| &it.sample), &sample);
         let rate = |name: &str| sample.rate_since(&earlier.as_ref()?.sample, name);
         let cpu_cores = rate("process_cpu_seconds_total");
-        let writes = ["etcd_mvcc_put_total", "etcd_mvcc_delete_total"];
-        let writes_per_second: Option<f64> = writes.map(rate).into_iter().sum();
-        let mut peer_round_trip = earlier.and_then(|it| it.peer_round_trip);
-        let activity = &mut metrics.activity;
-        peer_round_trip = activity.peer_round_trip_p99.or(peer_round_trip);
-        activity.peer_round_trip_p99 = peer_round_trip;
+        let puts = rate("etcd_mvcc_put_total");
+        let deletes = rate("etcd_mvcc_delete_total");
+        let writes_per_second = puts.zip(deletes).map(|(puts, deletes)| puts + deletes);
+        let last_known = earlier.and_then(|it| it.peer_round_trip);
+        let peer_round_trip = metrics.activity.peer_round_trip_p99.or(last_known);
+        metrics.activity.peer_round_trip_p99 = peer_round_trip;
         let latest = Latest { sample, peer_round_trip, cpu_cores, writes_per_second };
         self.samples.insert(id, latest);
         metrics

@@ -141,14 +141,15 @@ impl TopOutput {
         let voters = || members.iter().filter(|member| !member.is_learner);
         let all = voters().count();
         let healthy = voters().filter(|it| has_leader(it)).count();
-        let alarms = members
+        let alarms: BTreeSet<_> = members
             .iter()
             .flat_map(|member| &member.alarms)
-            .chain(seen.stray_alarms.iter().map(|alarm| &alarm.name));
+            .chain(seen.stray_alarms.iter().map(|alarm| &alarm.name))
+            .collect();
         Self {
             time: time::date_and_time(seen.taken),
             cluster_id: seen.cluster_id.clone(),
-            alarms: Vec::from_iter(alarms.cloned().collect::<BTreeSet<_>>()),
+            alarms: alarms.into_iter().cloned().collect(),
             voters: all,
             healthy_voters: healthy,
             has_quorum: has_quorum(members),
@@ -272,8 +273,7 @@ impl Output for TopOutput {
             value.map_or_else(|| "-".to_owned(), format)
         };
         let leader = self.leader().map(MemberLoad::label);
-        let writes = self.writes.as_ref();
-        let writes = writes.filter(|writes| writes.problem.is_none());
+        let writes = self.writes.as_ref().filter(|writes| writes.problem.is_none());
         let alarms = self.alarms.join(",");
         writeln!(
             out,

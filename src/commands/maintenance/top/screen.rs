@@ -34,8 +34,11 @@ pub(super) async fn run(
         // A key that changes the options starts the interval again.
         while state.options == options {
             if let Some(load) = &load {
-                let earlier = paused.take();
-                paused = state.is_paused.then(|| earlier.unwrap_or_else(|| chart_points.clone()));
+                if !state.is_paused {
+                    paused = None;
+                } else if paused.is_none() {
+                    paused = Some(chart_points.clone());
+                }
                 let chart_points = paused.as_ref().unwrap_or(&chart_points);
                 screen.draw(|frame| {
                     draw(frame, cluster, flags, load, chart_points, &state, styles)
@@ -56,7 +59,7 @@ pub(super) async fn run(
                     if !state.is_paused || is_first {
                         load = Some(new);
                     }
-                    if let Some(left) = count.as_mut().filter(|_| !is_first) {
+                    if !is_first && let Some(left) = &mut count {
                         *left -= 1;
                         if *left == 0 {
                             return Ok(Outcome::DONE);

@@ -152,25 +152,25 @@ async fn members_to_compare(
     }
     let survey = Survey::without_leader(connector, connector.deadline()).await?;
     endpoint::warn(survey.describe_unanswered(), cx);
-    let given = members.first().and_then(Endpoint::member).map(|it| it.member);
+    let given_id = members.first().and_then(Endpoint::member).map(|it| it.member);
     let mut unreached = Vec::new();
-    for it in survey.members.iter().filter(|it| Some(it.member.id) != given) {
-        let id = MemberId::new(survey.header.unwrap_or_default().cluster_id, it.member.id);
-        let url = client_urls(&it.member, connector).next();
-        match (it.endpoint(), url) {
+    for other in survey.members.iter().filter(|it| Some(it.member.id) != given_id) {
+        let id = MemberId::new(survey.header.unwrap_or_default().cluster_id, other.member.id);
+        let url = client_urls(&other.member, connector).next();
+        match (other.endpoint(), url) {
             (Ok(endpoint), _) => members.push(endpoint.clone()),
             (Err(error), _) if survey.behind_proxy.is_some() => return Err(error),
             // Keep the unreachable member, so that its row shows the reason.
             (Err(error), Some(url)) => {
-                if it.presence != Presence::Down {
+                if other.presence != Presence::Down {
                     unreached.push((members.len(), error));
                 }
                 members.push(url.for_member(id));
             }
-            (Err(_), None) => cx.reporter().warn(&endpoint::left_out(&it.member)),
+            (Err(_), None) => cx.reporter().warn(&endpoint::left_out(&other.member)),
         }
     }
-    if given.is_none() {
+    if given_id.is_none() {
         members.extend(survey.twins.into_iter().map(|it| it.other));
     }
     Ok((members, unreached))

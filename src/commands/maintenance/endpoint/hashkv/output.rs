@@ -57,12 +57,12 @@ impl DifferentKeys {
 
     /// A hint with the command that shows all differing keys.
     pub fn hint(&self) -> Message {
-        let ([old, new], revision) = (&self.members, self.revision);
+        let [old, new] = &self.members;
         if old == new {
             return "put the members' own addresses in --endpoints to get a `diff` command that shows all differing keys".into();
         }
         let diff = Suggestion::on_cluster("diff").without_endpoints();
-        let diff = diff.arg(old).arg(new).words("--rev").arg(revision);
+        let diff = diff.arg(old).arg(new).words("--rev").arg(self.revision);
         message!("`{}` shows all differing keys", diff.words("--values"))
     }
 }
@@ -180,8 +180,7 @@ fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
 const ETCDCTL_COLUMNS: &[&str] = &["endpoint", "hash", "hash_revision"];
 
 fn etcdctl_row((endpoint, hash): (&str, &PbHashKvResponse)) -> Vec<String> {
-    let (hash, revision) = (hash.hash.to_string(), hash.hash_revision.to_string());
-    vec![endpoint.to_owned(), hash, revision]
+    vec![endpoint.to_owned(), hash.hash.to_string(), hash.hash_revision.to_string()]
 }
 
 impl View for HashkvOutput<'_> {
@@ -197,12 +196,13 @@ impl Output for HashkvOutput<'_> {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::NO_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        views(self.0).into_iter().try_for_each(
-            |HashView { endpoint, hash, error, .. }| match hash {
-                Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision),
-                None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default()),
-            },
-        )
+        for HashView { endpoint, hash, error, .. } in views(self.0) {
+            match hash {
+                Some(hash) => writeln!(out, "{endpoint}, {}, {}", hash.hash, hash.hash_revision)?,
+                None => writeln!(out, "{endpoint}, no hash, {}", error.unwrap_or_default())?,
+            }
+        }
+        Ok(())
     }
 
     fn table(&self) -> Table {
@@ -223,7 +223,7 @@ impl Output for HashkvOutput<'_> {
                 fields::bare(out, "HashRevision", hash.hash_revision)?;
                 writeln!(out)
             }),
-            WriteOut::Json => json::write(out, &Vec::from_iter(self.0.answered())),
+            WriteOut::Json => json::write(out, &self.0.answered().collect::<Vec<_>>()),
             _ => {
                 let rows = self.0.answered().map(etcdctl_row).collect();
                 etcdctl::table::write(format, out, ETCDCTL_COLUMNS, rows)

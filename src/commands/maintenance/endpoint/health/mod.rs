@@ -51,9 +51,8 @@ pub(super) async fn run(
     let answers = answers.into_iter().enumerate().map(|(index, (endpoint, health))| {
         EndpointHealth { name: names.get(index).map(str::to_owned), endpoint, ..health }
     });
-    let health = EndpointHealthOutput::from_iter(answers);
-    let endpoints = health.endpoints.iter();
-    endpoint::warn(endpoints.flat_map(|one| one.warnings.clone()), cx);
+    let health: EndpointHealthOutput = answers.collect();
+    endpoint::warn(health.endpoints.iter().flat_map(|one| one.warnings.clone()), cx);
     printer.print(&health)?;
     if health.ok {
         return Ok(Outcome::DONE);
@@ -64,8 +63,7 @@ pub(super) async fn run(
             cx.reporter().warn_always(&line);
         }
     }
-    let errors =
-        health.endpoints.iter().map(|one| one.problem.as_ref()).map(|problem| problem?.error());
+    let errors = health.endpoints.iter().map(|one| one.problem.as_ref().and_then(Problem::error));
     Err(endpoint::verdict(Kind::Unhealthy, errors))
 }
 

@@ -67,7 +67,8 @@ impl Problem {
             Self::Call(error) => error.reason(),
             Self::Alarms(alarms) => {
                 let distinct: BTreeSet<_> = alarms.iter().copied().collect();
-                format!("alarm raised: {}", Vec::from_iter(distinct).join(", "))
+                let names: Vec<_> = distinct.into_iter().collect();
+                format!("alarm raised: {}", names.join(", "))
             }
             Self::AlarmsUnknown(error) => format!("cannot list the alarms: {}", error.reason()),
         }
@@ -113,14 +114,13 @@ impl EndpointHealth {
 
     /// The problem in etcdctl's words; empty if there is none.
     pub(crate) fn etcdctl_problem(&self) -> String {
-        let problem = self.problem.as_ref();
-        problem.map_or_else(String::new, Problem::etcdctl_text)
+        self.problem.as_ref().map(Problem::etcdctl_text).unwrap_or_default()
     }
 }
 
 impl FromIterator<EndpointHealth> for EndpointHealthOutput {
     fn from_iter<I: IntoIterator<Item = EndpointHealth>>(endpoints: I) -> Self {
-        let endpoints = Vec::from_iter(endpoints);
+        let endpoints: Vec<_> = endpoints.into_iter().collect();
         let ok = endpoints.iter().all(|endpoint| endpoint.healthy);
         Self { ok, endpoints }
     }

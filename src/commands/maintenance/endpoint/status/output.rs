@@ -160,10 +160,12 @@ fn is_leader(status: &PbStatusResponse) -> bool {
 }
 
 pub(crate) fn role(status: &PbStatusResponse) -> &'static str {
-    match (is_leader(status), status.is_learner) {
-        (true, _) => "leader",
-        (_, true) => "learner",
-        _ => "follower",
+    if is_leader(status) {
+        "leader"
+    } else if status.is_learner {
+        "learner"
+    } else {
+        "follower"
     }
 }
 
@@ -324,7 +326,7 @@ impl Output for EndpointStatusOutput {
             WriteOut::Fields => {
                 answered.try_for_each(|(endpoint, status)| write_fields(out, endpoint, status))
             }
-            WriteOut::Json => json::write(out, &Vec::from_iter(answered)),
+            WriteOut::Json => json::write(out, &answered.collect::<Vec<_>>()),
             _ => {
                 let rows = answered.map(|(endpoint, status)| etcdctl_row(endpoint, status));
                 etcdctl::table::write(format, out, ETCDCTL_COLUMNS, rows.collect())

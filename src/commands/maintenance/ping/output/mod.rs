@@ -33,8 +33,7 @@ pub struct PingOutput {
 impl PingOutput {
     /// Whether all endpoints responded and belong to one cluster.
     pub fn is_well(&self) -> bool {
-        let mut endpoints = self.endpoints.iter();
-        endpoints.all(|(_, probed)| probed.failure().is_none())
+        self.endpoints.iter().all(|(_, probed)| probed.failure().is_none())
             && self.group_by(|header| header.cluster_id).len() < 2
     }
 
@@ -73,9 +72,9 @@ impl PingOutput {
         let clusters = self.group_by(|header| header.cluster_id);
         let mut remarks = Vec::new();
         if clusters.len() > 1 {
-            let clusters = clusters.iter();
             let each: Vec<_> = clusters
-                .map(|(it, endpoints)| format!("{} is {}", Id(*it), endpoints.join(", ")))
+                .iter()
+                .map(|(id, endpoints)| format!("{} is {}", Id(*id), endpoints.join(", ")))
                 .collect();
             remarks.push(format!(
                 "the endpoints belong to {} clusters: {}",
@@ -206,8 +205,10 @@ impl<'a> EndpointPing<'a> {
 
     /// The certificates that the server sent in this step.
     fn certificates(&self, step: ConnectionStep) -> &[CertificateView<'a>] {
-        let tls = self.tls.as_ref().filter(|_| step == ConnectionStep::Tls);
-        tls.map_or(&[], |tls| &tls.chain)
+        match &self.tls {
+            Some(tls) if step == ConnectionStep::Tls => &tls.chain,
+            _ => &[],
+        }
     }
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {

@@ -59,12 +59,15 @@ impl<'a> StepView<'a> {
             StepOutcome::Skipped => (StepResult::Skipped, None),
             StepOutcome::Failed(error) => (StepResult::Failed, Some(StepError::new(error, flags))),
         };
-        let member = member.filter(|_| taken.step == ConnectionStep::Status);
+        let detail = match member {
+            Some(member) if taken.step == ConnectionStep::Status => member,
+            _ => &taken.detail,
+        };
         Self {
             step: taken.step,
             result,
             took_seconds: taken.took.as_ref().map(Duration::as_secs_f64),
-            detail: member.unwrap_or(&taken.detail).to_owned(),
+            detail: detail.to_owned(),
             error,
         }
     }
@@ -74,13 +77,19 @@ impl<'a> StepView<'a> {
         let mut details = Vec::new();
         if let Some(error) = &self.error {
             // The stage is left out if it only repeats the step.
-            let stage = error.stage.map(|stage| stage.to_string());
-            let stage = stage.filter(|stage| stage.to_lowercase() != name(self.step));
-            let stage = stage.map_or_else(String::new, |stage| stage + ": ");
-            details.push(stage + error.message);
-            details.extend(error.hint.as_ref().map(|hint| format!("hint: {hint}")));
+            details.push(match error.stage.map(|stage| stage.to_string()) {
+                Some(stage) if stage.to_lowercase() != name(self.step) => {
+                    format!("{stage}: {}", error.message)
+                }
+                _ => error.message.to_owned(),
+            });
+            if let Some(hint) = &error.hint {
+                details.push(format!("hint: {hint}"));
+            }
         }
-        details.extend(Some(self.detail.clone()).filter(|detail| !detail.is_empty()));
+        if !self.detail.is_empty() {
+            details.push(self.detail.clone());
+        }
         details
     }
 }

@@ -71,7 +71,7 @@ impl<'a> TlsView<'a> {
             version: agreed.map(|agreed| agreed.version.as_str()),
             cipher: agreed.map(|agreed| agreed.cipher.as_str()),
             alpn: agreed.and_then(|agreed| agreed.alpn.as_deref()),
-            trusted: seen.accepted.filter(|_| tls.trust != Trust::Anybody),
+            trusted: if tls.trust == Trust::Anybody { None } else { seen.accepted },
             trusting,
             authorities_file: file,
             expected_name: &tls.expected_name,

@@ -18,7 +18,9 @@ use tokio::time::sleep;
 use super::output::{ReclaimedMember, SpaceReclaimOutput};
 use super::read_keys;
 use crate::commands::kv::compaction::{compact, has_history_before, revision_to_keep};
-use crate::commands::maintenance::defrag::{defragment_one, no_answer, warn_of_faults};
+use crate::commands::maintenance::defrag::{
+    ProgressLine, defragment_one, no_answer, warn_of_faults,
+};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, MetricsOptions};
@@ -106,8 +108,7 @@ pub(super) async fn run(
 /// running defragmentation.
 async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()> {
     if let Some(revision) = reclaim.revision {
-        let physical = true;
-        let request = CompactRequest { revision, physical };
+        let request = CompactRequest { revision, physical: true };
         match compact(request, cx, &cx.endless_connection()).await {
             // Another client has compacted in the meantime, which is just as good.
             Err(error) if error.is(ServerError::Compacted) => {}
@@ -119,8 +120,10 @@ async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()
     for (member, number) in reclaim.members.iter_mut().zip(1..) {
         check_members(cx, "not all members respond: the next one is not defragmented").await?;
         wait_for_compaction(&member.target, cx).await?;
+        let position = (number, count);
         let status =
-            defragment_one(&member.target, (number, count), false, &mut signals, cx).await?;
+            defragment_one(&member.target, position, ProgressLine::Permanent, &mut signals, cx)
+                .await?;
         member.after = Some(status);
     }
     Ok(())
@@ -209,24 +212,25 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
     let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
     let quotas = Quotas::read(survey.answers(), metrics, cx.connector()).await;
     let mut databases = Databases::default();
-    for it in survey.members {
+    for surveyed in survey.members {
+        let member = &surveyed.member;
         // Skip a learner that does not respond, because it gets its data from the others when it
         // starts.
-        if it.member.is_learner && it.answer.is_err() {
+        if member.is_learner && surveyed.answer.is_err() {
             continue;
         }
-        let (_, status) = it.answer.map_err(|error| {
+        let (_, status) = surveyed.answer.map_err(|error| {
             let message = "the sizes cannot be verified, so the alarms stay raised";
             Error::new(Kind::Unhealthy, message).because(&error)
         })?;
-        let name = naming::short_name(&it.member);
+        let name = naming::short_name(member);
         let quota = quotas.of(&status);
         let used = quota.used(u64::try_from(status.db_size).unwrap_or(0));
         match used {
             Some(used) if used >= MAX_USED => {
                 let full = format!("{name} uses {:.0}% of its quota", used * 100.0);
                 databases.full.push(full);
-                databases.has_full_voter |= !it.member.is_learner;
+                databases.has_full_voter |= !member.is_learner;
             }
             None if quota == Quota::Unknown => databases.unknown.push(name),
             _ => {}
@@ -242,8 +246,10 @@ async fn disarm(connection: &Connection) -> Result<Vec<String>> {
     let mut names = Vec::new();
     for alarm in alarms.iter().filter(|alarm| alarm.alarm == NOSPACE) {
         maintenance::disarm_alarm(connection, alarm).await?;
-        let member = listed.iter().find(|member| member.id == alarm.member_id);
-        names.push(member.map_or_else(|| format!("{:x}", alarm.member_id), naming::short_name));
+        names.push(match listed.iter().find(|member| member.id == alarm.member_id) {
+            Some(member) => naming::short_name(member),
+            None => format!("{:x}", alarm.member_id),
+        });
     }
     Ok(names)
 }

@@ -149,11 +149,11 @@ impl Output for SpaceReclaimOutput {
             return self.plan().iter().try_for_each(|line| out.sentence(line));
         }
         for member in &self.members {
-            let [before, after] = [member.target.status.db_size, member.size()].map(size);
-            let [before, now] = [before, after].map(readable_size);
+            let before = readable_size(size(member.target.status.db_size));
+            let after = readable_size(size(member.size()));
             let name = member.target.label();
-            let used = quota_used(member.quota, after);
-            out.sentence(&format!("{name}: {before} -> {now}, {used}"))?;
+            let used = quota_used(member.quota, size(member.size()));
+            out.sentence(&format!("{name}: {before} -> {after}, {used}"))?;
         }
         match self.disarmed.as_slice() {
             [] => Ok(()),

@@ -47,9 +47,8 @@ impl Activity {
         // failure.
         let is_request = |labels: &str| labels.contains("grpc_type=\"unary\"");
         let is_failure = |labels: &str| {
-            let mut codes = FAILURES.iter();
             is_request(labels)
-                && codes.any(|code| labels.contains(&format!("grpc_code=\"{code}\"")))
+                && FAILURES.iter().any(|code| labels.contains(&format!("grpc_code=\"{code}\"")))
         };
         Self {
             wal_fsync_p99: p99(WAL_FSYNC),

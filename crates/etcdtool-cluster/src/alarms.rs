@@ -15,15 +15,18 @@ pub struct Alarm {
 
 /// Extracts the distinct alarms from status errors, which contain them in Go's text format.
 pub fn alarms<'a>(errors: impl IntoIterator<Item = &'a String>) -> Vec<Alarm> {
-    let alarms = errors.into_iter().filter_map(|error| {
-        let id = field(error, "memberID:").and_then(|id| id.parse().ok());
-        Some(Alarm {
-            // Go omits a member ID of zero.
-            member: id.unwrap_or(0),
-            name: field(error, "alarm:")?.to_owned(),
+    let distinct: BTreeSet<_> = errors
+        .into_iter()
+        .filter_map(|error| {
+            let id = field(error, "memberID:").and_then(|id| id.parse().ok());
+            Some(Alarm {
+                // Go omits a member ID of zero.
+                member: id.unwrap_or(0),
+                name: field(error, "alarm:")?.to_owned(),
+            })
         })
-    });
-    BTreeSet::from_iter(alarms).into_iter().collect()
+        .collect();
+    distinct.into_iter().collect()
 }
 
 /// Whether the error of a status is an alarm.

@@ -84,7 +84,13 @@ pub async fn hash(connection: &Connection, rev: i64) -> Result<PbHashKvResponse,
 /// The revision up to which keys were hashed. Servers before 3.6 don't return it.
 pub fn hashed_revision(hash: &PbHashKvResponse, requested: i64) -> i64 {
     let present = hash.header.as_ref().map_or(0, |header| header.revision);
-    [hash.hash_revision, requested].into_iter().into_iter().find(|&it| it > 0).unwrap_or(present)
+    if hash.hash_revision > 0 {
+        hash.hash_revision
+    } else if requested > 0 {
+        requested
+    } else {
+        present
+    }
 }
 
 /// The revision at which the store was compacted. Without a compaction, some servers return 0 and
@@ -159,9 +165,12 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
         .answered()
         .map(|(_, hash)| (hashed_revision(hash, hashes.rev), compacted_at(hash), hash.hash))
         .collect();
-    let errors = hashes.endpoints.iter().filter_map(|(_, hash)| hash.as_ref().err());
     // Learners cannot return a hash, so ignore their errors.
-    let errors = errors.filter(|error| !error.is(ServerError::Learner));
+    let errors = hashes
+        .endpoints
+        .iter()
+        .filter_map(|(_, hash)| hash.as_ref().err())
+        .filter(|error| !error.is(ServerError::Learner));
     // These errors mean that the member has not reached the revision or has compacted it, so a
     // retry may work.
     let is_transient =
@@ -197,8 +206,10 @@ async fn lacks_revisions(hashes: &Hashes, endpoints: &[Endpoint], connector: &Co
         Ok::<_, Error>(response.0.header)
     };
     let headers = connector.ask_each_within(connector.fresh_deadline(), endpoints, read).await;
-    let mut headers = headers.into_iter().filter_map(|(_, header)| header.ok()?);
-    headers.any(|header| header.revision < highest)
+    headers
+        .into_iter()
+        .filter_map(|(_, header)| header.ok()?)
+        .any(|header| header.revision < highest)
 }
 
 #[cfg(test)]

@@ -21,6 +21,15 @@ const PAUSE: Duration = Duration::from_millis(500);
 /// treating it as down.
 const MAX_ABSENCE: Duration = Duration::from_secs(15);
 
+/// The kind of read that checks a member.
+#[derive(Clone, Copy)]
+enum Read {
+    /// Needs a quorum.
+    Linearizable,
+    /// Needs only the member itself.
+    Serializable,
+}
+
 #[derive(Clone, Debug)]
 pub struct DefragTarget {
     pub endpoint: Endpoint,
@@ -88,12 +97,12 @@ impl DefragTargets {
     pub async fn of_cluster(connector: &Connector) -> Result<Self> {
         let survey = Survey::of(connector, connector.fresh_deadline()).await?;
         let mut targets = Self::default();
-        for it in survey.members {
-            let name = naming::name(&it.member);
-            if it.member.is_learner {
+        for listed in survey.members {
+            let name = naming::name(&listed.member);
+            if listed.member.is_learner {
                 targets.learners.push(name);
             } else {
-                targets.add(name, Some(it.member.name), it.answer);
+                targets.add(name, Some(listed.member.name), listed.answer);
             }
         }
         targets.members.sort_by_key(DefragTarget::leads);
@@ -111,8 +120,10 @@ impl DefragTargets {
             connector.reporter().warn(several.message());
         }
         // The list only supplies names, so continue without it if the call fails.
-        let listed = cluster::list_members(&connector.connection_within(deadline), false).await;
-        let listed = listed.map_or_else(|_| Vec::new(), |listed| listed.members);
+        let listed = cluster::list_members(&connector.connection_within(deadline), false)
+            .await
+            .map(|list| list.members)
+            .unwrap_or_default();
         let mut targets = Self::default();
         for (endpoint, (text, answer)) in endpoints.iter().zip(answers) {
             let id = answer.as_ref().map_or(0, id);
@@ -192,7 +203,7 @@ impl DefragTarget {
     /// If the member is unhealthy before or after, or refuses; with code 8 if the response was lost
     /// and nothing was freed.
     pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
-        self.read(connector, false).await?;
+        self.read(connector, Read::Linearizable).await?;
         let connection = connector.endless_connection_to(self.endpoint.clone());
         let lost = match maintenance::defragment(&connection).await {
             Ok(()) => None,
@@ -206,7 +217,7 @@ impl DefragTarget {
             ));
             self.wait_until_readable(connector).await?;
         }
-        self.read(connector, false).await.map_err(|error| {
+        self.read(connector, Read::Linearizable).await.map_err(|error| {
             let message = "the member was defragmented, but is unhealthy now";
             Error::new(Kind::Unhealthy, message).because(&error)
         })?;
@@ -223,7 +234,7 @@ impl DefragTarget {
 
     async fn wait_until_readable(&self, connector: &Connector) -> Result<()> {
         let mut last_seen = Instant::now();
-        while let Err(error) = self.read(connector, true).await {
+        while let Err(error) = self.read(connector, Read::Serializable).await {
             let is_absent = error.causes().first().map(|cause| cause.stage) == Some(Stage::Connect);
             if !is_absent {
                 last_seen = Instant::now();
@@ -235,12 +246,15 @@ impl DefragTarget {
         Ok(())
     }
 
-    /// Checks that the member serves a read, which is serializable if `alone` is set. A rejection,
-    /// such as for an alarm or a missing permission, still counts as healthy.
-    async fn read(&self, connector: &Connector, alone: bool) -> Result<()> {
+    /// Checks that the member serves a read. A rejection, such as for an alarm or a missing
+    /// permission, still counts as healthy.
+    async fn read(&self, connector: &Connector, kind: Read) -> Result<()> {
         let connection =
             connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
-        let options = alone.then(|| GetOptions::new().with_serializable());
+        let options = match kind {
+            Read::Linearizable => None,
+            Read::Serializable => Some(GetOptions::new().with_serializable()),
+        };
         let read = connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, options).await;
         match read.map_err(Error::from) {
             Err(error) if error.kind() == Kind::Unreachable => Err(error),

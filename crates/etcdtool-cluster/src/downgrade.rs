@@ -37,11 +37,11 @@ pub struct Progress {
 
 impl Progress {
     pub fn of(survey: &Survey) -> Self {
-        let mut downgrades = survey
+        let target = survey
             .answers()
             .filter_map(|(_, it)| it.downgrade_info.as_ref())
-            .filter(|it| it.enabled);
-        let target = downgrades.find_map(|it| it.target_version.parse().ok());
+            .filter(|it| it.enabled)
+            .find_map(|it| it.target_version.parse().ok());
         let in_phase = |phase, next_step| Self { phase, target, next_member: None, next_step };
         if let Some(missing) = names(survey, |it| version(it).is_none() || !it.is_healthy()) {
             let step =

@@ -53,8 +53,11 @@ impl EnvironmentFile {
         let variables = shlex::split(&text.replace("\r\n", "\n"))?;
         let value = |name| {
             // The last assignment counts, as in a shell.
-            let mut variables = variables.iter().rev().filter_map(|it| it.split_once('='));
-            variables.find_map(|(known, value)| (known == name).then_some(value))
+            variables
+                .iter()
+                .rev()
+                .filter_map(|it| it.split_once('='))
+                .find_map(|(known, value)| (known == name).then_some(value))
         };
         let urls = |name| Some(value(name)?.split(',').map(str::to_owned).collect());
         let member = JoiningMember {
@@ -88,12 +91,13 @@ impl EnvironmentFile {
 
 /// The value of --initial-cluster for a new member with this name and these peer URLs.
 pub fn initial_cluster(others: &[PbMember], name: &str, urls: &[String]) -> String {
-    let members = others
+    others
         .iter()
         .map(|it| (it.name.as_str(), it.peer_ur_ls.as_slice()))
         .chain([(name, urls)])
-        .flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")));
-    Vec::from_iter(members).join(",")
+        .flat_map(|(name, urls)| urls.iter().map(move |url| format!("{name}={url}")))
+        .collect::<Vec<_>>()
+        .join(",")
 }
 
 impl JoiningMember {
@@ -134,20 +138,25 @@ impl JoiningMember {
         // If the member has its own loopback URL, all members share one machine, so a shared URL
         // must be a load balancer.
         let has_loopback = urls.iter().any(|url| is_loopback(url));
-        if let Some(model) = shared.first().filter(|_| urls.is_empty()) {
+        if urls.is_empty()
+            && let Some(model) = shared.first()
+        {
             urls = Self::like(model, "", &self.peer_urls).client_urls;
         }
-        urls.extend(shared.into_iter().filter(|url| !has_loopback && is_loopback(url)));
+        if !has_loopback {
+            urls.extend(shared.into_iter().filter(|url| is_loopback(url)));
+        }
         urls
     }
 
     /// The variables as lines for a shell, and for `EnvironmentFile=` of systemd. `others` are the
     /// other members.
     pub fn environment(&self, cluster_id: u64, others: &[PbMember]) -> String {
-        let peer = self.listen_peer_urls.clone();
-        let client = self.listen_client_urls.clone();
-        let peer = peer.unwrap_or_else(|| listen_urls(&self.peer_urls));
-        let client = client.unwrap_or_else(|| listen_urls(&self.own_client_urls(others)));
+        let peer = self.listen_peer_urls.clone().unwrap_or_else(|| listen_urls(&self.peer_urls));
+        let client = self
+            .listen_client_urls
+            .clone()
+            .unwrap_or_else(|| listen_urls(&self.own_client_urls(others)));
         let variables = [
             (NAME, self.name.clone()),
             (MEMBERS, initial_cluster(others, &self.name, &self.peer_urls)),

@@ -56,7 +56,7 @@ pub fn is_loopback(url: &str) -> bool {
 /// member's URL.
 fn http_endpoint(url: &str) -> Option<Endpoint> {
     let has_scheme = url.starts_with("http://") || url.starts_with("https://");
-    Endpoint::parse(url, false).ok().filter(|_| has_scheme)
+    if has_scheme { Endpoint::parse(url, false).ok() } else { None }
 }
 
 #[cfg(test)]

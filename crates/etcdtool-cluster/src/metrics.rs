@@ -50,11 +50,14 @@ impl Sample {
     /// Sums the series whose labels match, such as `{grpc_code="OK",grpc_type="unary"}`. Returns 0
     /// if the metric exists but no series matches.
     pub(crate) fn value_where(&self, name: &str, matches: impl Fn(&str) -> bool) -> Option<f64> {
-        let series = self.series(name);
-        series.fold(None, |sum, (labels, value)| {
-            let value = if matches(labels) { value } else { 0.0 };
-            Some(sum.unwrap_or(0.0) + value)
-        })
+        let mut sum = None;
+        for (labels, value) in self.series(name) {
+            let sum = sum.get_or_insert(0.0);
+            if matches(labels) {
+                *sum += value;
+            }
+        }
+        sum
     }
 
     /// The labels and the value of each series of a metric.
@@ -124,7 +127,8 @@ impl Sample {
                 let part = (rank - counted) / (count - counted);
                 return Some(if to.is_finite() { from + (to - from) * part } else { from });
             }
-            (from, counted) = (to, count);
+            from = to;
+            counted = count;
         }
         None
     }

@@ -66,8 +66,9 @@ pub fn start_command(
 /// else uses the default port on the peer's host. Each further member on the same host adds
 /// `PORT_DISTANCE` to the port.
 pub(super) fn client_urls(member: &Member, members: &[Member], old: &[Member]) -> Vec<String> {
-    let same = old.iter().find(|it| it.peer_urls == member.peer_urls);
-    if let Some(same) = same.filter(|same| !same.client_urls.is_empty()) {
+    if let Some(same) = old.iter().find(|it| it.peer_urls == member.peer_urls)
+        && !same.client_urls.is_empty()
+    {
         return same.client_urls.clone();
     }
     let host_of = |member: &Member| Some(MemberUrl::parse(member.peer_urls.first()?)?.host);

@@ -51,7 +51,7 @@ pub(crate) fn find_client_url<'a>(
     let address = |url: &str| url.trim().rsplit("://").next().map(str::to_ascii_lowercase);
     urls.iter().find_map(|url| {
         let has_address =
-            |it: &&PbMember| it.client_ur_ls.iter().any(|own| address(own) == address(url));
+            |member: &&PbMember| member.client_ur_ls.iter().any(|own| address(own) == address(url));
         Some((url.as_str(), members.iter().copied().find(has_address)?))
     })
 }
@@ -61,9 +61,9 @@ pub fn mistake(url: &str) -> Option<String> {
     let quoted = quote(url.as_bytes());
     let Some((scheme, rest)) = url.split_once("://") else {
         let first = url.split('/').next().unwrap_or_default();
-        let (before, colon) = first.split_once(':').unwrap_or(("", ""));
-        let scheme = before.starts_with(|c: char| c.is_ascii_alphabetic());
-        return Some(if !colon.is_empty() && !scheme {
+        let (before, after) = first.split_once(':').unwrap_or(("", ""));
+        let has_scheme = before.starts_with(|c: char| c.is_ascii_alphabetic());
+        return Some(if !after.is_empty() && !has_scheme {
             format!("parse {quoted}: first path segment in URL cannot contain colon")
         } else {
             scheme_mistake(url)

@@ -47,17 +47,19 @@ impl Quotas {
             .filter(|(_, status)| status.db_size_quota == 0)
             .map(|(endpoint, _)| endpoint)
             .collect();
-        let addresses = match addresses {
-            _ if endpoints.is_empty() => Vec::new(),
-            [] => endpoints,
-            addresses => addresses.iter().collect(),
-        };
+        if endpoints.is_empty() {
+            return Self(HashMap::new());
+        }
+        let addresses = if addresses.is_empty() { endpoints } else { addresses.iter().collect() };
         let samples = join_all(addresses.into_iter().map(async |address| {
             let connection = connector.connection_to([address.clone()], connector.fresh_deadline());
             Sample::take(&connection).await
-        }));
-        let samples = samples.await.into_iter().filter_map(Result::ok);
-        let quotas = samples.filter_map(|sample| Some((sample.member()?, sample.value(METRIC)?)));
+        }))
+        .await;
+        let quotas = samples
+            .into_iter()
+            .filter_map(Result::ok)
+            .filter_map(|sample| Some((sample.member()?, sample.value(METRIC)?)));
         Self(quotas.collect())
     }
 

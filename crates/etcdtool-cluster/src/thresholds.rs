@@ -18,10 +18,12 @@ pub struct Threshold {
 
 impl Threshold {
     pub fn severity(self, value: f64) -> Severity {
-        match value {
-            _ if value >= self.critical => Severity::Critical,
-            _ if value >= self.warning => Severity::Warning,
-            _ => Severity::Normal,
+        if value >= self.critical {
+            Severity::Critical
+        } else if value >= self.warning {
+            Severity::Warning
+        } else {
+            Severity::Normal
         }
     }
 }

@@ -176,9 +176,8 @@ impl Diagnosis {
                 }
                 _ => cause.summary == finding.message,
             };
-            let mut gaps = self.gaps.iter();
             self.causes.iter().any(restates)
-                || gaps.any(|it| it.subject.ends_with(&finding.message))
+                || self.gaps.iter().any(|it| it.subject.ends_with(&finding.message))
         };
         let mut found: Vec<_> = self
             .findings

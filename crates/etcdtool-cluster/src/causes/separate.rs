@@ -58,14 +58,21 @@ pub(super) fn of_logs(logs: &[LogOutput]) -> Option<Cause> {
         .iter()
         .filter(|log| log.has(LogEvent::Ready) && log.others().next().is_none())
         .filter_map(|log| Some((log, log.flags.name.as_ref()?, log.cluster_id.as_ref()?)));
-    let pair = alone.clone().flat_map(|one| alone.clone().map(move |other| [one, other])).find(
-        |[(log, name, _), (_, other_name, _)]| name != other_name && log.flags.lists(other_name),
-    )?;
-    let mut cause = cause(pair[0].1);
-    cause.evidence.extend(pair.map(|(log, name, id)| {
-        format!("{}: {name} is the only member of the cluster {id}", log.source)
-    }));
-    Some(with_remedy(cause))
+    for (log, name, id) in alone.clone() {
+        for (other_log, other_name, other_id) in alone.clone() {
+            if name != other_name && log.flags.lists(other_name) {
+                let cause = cause(name)
+                    .evidence(describe_alone(log, name, id))
+                    .evidence(describe_alone(other_log, other_name, other_id));
+                return Some(with_remedy(cause));
+            }
+        }
+    }
+    None
+}
+
+fn describe_alone(log: &LogOutput, name: &str, cluster_id: &str) -> String {
+    format!("{}: {name} is the only member of the cluster {cluster_id}", log.source)
 }
 
 fn cause(name: &str) -> Cause {

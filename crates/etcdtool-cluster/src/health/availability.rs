@@ -112,11 +112,16 @@ fn quorum(members: &[Member]) -> Finding {
             0 => respond,
             _ => format!("{respond} here, {} up", counted(seen, "other is", "others are")),
         };
-        let message = match (up + seen).checked_sub(needed) {
-            _ if untried > 0 => format!("{respond}, and {untried} could not be asked"),
-            _ if all == 2 => format!("{respond}, 0 more may fail: add a third member"),
-            Some(left) if unknown == 0 => format!("{respond}, {left} more may fail"),
-            _ => format!("{respond}, and the cluster has a quorum"),
+        let message = if untried > 0 {
+            format!("{respond}, and {untried} could not be asked")
+        } else if all == 2 {
+            format!("{respond}, 0 more may fail: add a third member")
+        } else if unknown == 0
+            && let Some(left) = (up + seen).checked_sub(needed)
+        {
+            format!("{respond}, {left} more may fail")
+        } else {
+            format!("{respond}, and the cluster has a quorum")
         };
         let level = if up + seen + unknown < all || all == 2 { Level::Warn } else { Level::Ok };
         return Finding::new(level, QUORUM, message);
@@ -168,10 +173,10 @@ fn read(member: &Member) -> Option<(f64, Finding)> {
 
 fn problem_of(member: &Member) -> Option<Finding> {
     let finding = |message: &str| Finding::of(member, Level::Warn, MEMBERS, message);
+    if member.name.is_empty() && !member.is_up() {
+        return Some(finding("has not started yet").command(Suggestion::on_cluster("member list")));
+    }
     match &member.status {
-        _ if member.name.is_empty() && !member.is_up() => {
-            Some(finding("has not started yet").command(Suggestion::on_cluster("member list")))
-        }
         Ok(status) if status.leader.is_none() => {
             Some(finding("has no leader").command(Suggestion::on_cluster("diagnose")))
         }
@@ -202,25 +207,22 @@ fn problem_of(member: &Member) -> Option<Finding> {
 
 /// The finding if there is no leader, or none is known.
 fn leader(members: &[Member]) -> Option<Finding> {
-    let mut statuses = members.iter().filter_map(|it| it.status.as_ref().ok());
-    match statuses.clone().next() {
-        None => {
-            let message = "the leader is unknown, since no member has returned its status";
-            Some(Finding::new(Level::Unknown, LEADER, message))
-        }
-        Some(_) if statuses.all(|status| status.leader.is_none()) => {
-            let finding = Finding::new(Level::Critical, LEADER, "the cluster has no leader");
-            Some(finding.command(Suggestion::on_cluster("endpoint status --cluster")))
-        }
-        Some(_) => None,
+    let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
+    if statuses().next().is_none() {
+        let message = "the leader is unknown, since no member has returned its status";
+        Some(Finding::new(Level::Unknown, LEADER, message))
+    } else if statuses().all(|status| status.leader.is_none()) {
+        let finding = Finding::new(Level::Critical, LEADER, "the cluster has no leader");
+        Some(finding.command(Suggestion::on_cluster("endpoint status --cluster")))
+    } else {
+        None
     }
 }
 
 /// How often the leader has changed, as reported by the member with the most changes.
 fn stability(members: &[Member], seen: &Observation) -> Finding {
     let metrics = || members.iter().filter_map(|it| it.metrics.as_ref().ok());
-    let changes = metrics().filter_map(|it| it.recent_leader_changes);
-    let recent = changes.fold(0.0, f64::max);
+    let recent = metrics().filter_map(|it| it.recent_leader_changes).fold(0.0, f64::max);
     if recent > 0.0 {
         let changes = counted(recent as u64, "change", "changes");
         let within = seen.sample_seconds;
@@ -234,7 +236,9 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         .filter_map(|it| Some((it.leader_changes? - 1.0, it.started?)))
         .filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
     let most = young.max_by(|one, other| one.0.total_cmp(&other.0));
-    if let Some((changes, started)) = most.filter(|(changes, _)| *changes >= ELECTIONS.warning) {
+    if let Some((changes, started)) = most
+        && changes >= ELECTIONS.warning
+    {
         let changes = counted(changes as u64, "change", "changes");
         let message = format!("{changes} of the leader");
         let finding = Finding::new(Level::Warn, LEADER, message).since(Some(started as i64));

@@ -11,8 +11,7 @@ pub(crate) const BACKUPS: &str = "backups";
 const MAX_AGE: i64 = 26 * 3600;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
-    let backups = seen.backups.iter();
-    backups.map(|backups| judge(backups, seen.taken)).collect()
+    seen.backups.iter().map(|backups| judge(backups, seen.taken)).collect()
 }
 
 fn judge(Backups { directory, newest }: &Backups, now: i64) -> Finding {

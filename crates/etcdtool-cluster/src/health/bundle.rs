@@ -34,8 +34,9 @@ struct Content {
 
 pub fn save(observation: &Observation, mut draft: Draft) -> Result<()> {
     let bundle = Bundle { format: FORMAT, format_version: FORMAT_VERSION, observation };
-    let text = serde_json::to_string_pretty(&bundle);
-    let text = text.map_err(|error| Error::failed(error.to_string()))? + "\n";
+    let text = serde_json::to_string_pretty(&bundle)
+        .map_err(|error| Error::failed(error.to_string()))?
+        + "\n";
     draft.write(text.as_bytes())?;
     draft.finish()
 }

@@ -22,12 +22,13 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         .client_certificate_end
         .into_iter()
         .map(|end| (end, judge("the client certificate", end, seen.taken)));
-    let others = seen.certificates.iter().filter_map(|it| {
-        let end = *it.end.as_ref().ok()?;
-        Some((end, judge(&it.name, end, seen.taken)))
+    let others = seen.certificates.iter().filter_map(|certificate| {
+        let end = *certificate.end.as_ref().ok()?;
+        Some((end, judge(&certificate.name, end, seen.taken)))
     });
-    let unchecked = seen.certificates.iter().filter_map(|it| {
-        let message = format!("{} was not checked: {}", it.name, it.end.as_ref().err()?.reason);
+    let unchecked = seen.certificates.iter().filter_map(|certificate| {
+        let reason = &certificate.end.as_ref().err()?.reason;
+        let message = format!("{} was not checked: {reason}", certificate.name);
         Some(Finding::new(Level::Unknown, CERTIFICATES, message))
     });
     // Negate the time, so that the certificate that expires first ranks highest.

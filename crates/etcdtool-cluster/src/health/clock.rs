@@ -26,15 +26,11 @@ fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
     if clocks.len() < 2 {
         return None;
     }
-    let highest = |end: usize| {
-        let clocks = clocks.iter().filter_map(|(member, it)| Some((member, *it.get(end)?)));
-        clocks.max_by(|one, other| one.1.total_cmp(&other.1))
-    };
-    let lowest = |end: usize| {
-        let clocks = clocks.iter().filter_map(|(member, it)| Some((member, *it.get(end)?)));
-        clocks.min_by(|one, other| one.1.total_cmp(&other.1))
-    };
-    let ((ahead, least), (behind, most)) = (highest(0)?, lowest(1)?);
+    let lower_bounds = || clocks.iter().map(|&(member, [lower, _])| (member, lower));
+    let upper_bounds = || clocks.iter().map(|&(member, [_, upper])| (member, upper));
+    let by_bound = |one: &(&Member, f64), other: &(&Member, f64)| one.1.total_cmp(&other.1);
+    let (ahead, least) = lower_bounds().max_by(by_bound)?;
+    let (behind, most) = upper_bounds().min_by(by_bound)?;
     if least - most > MAX_CLOCK_DIFFERENCE {
         let ahead = ahead.shown_name();
         let behind = behind.shown_name();
@@ -44,7 +40,9 @@ fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
         );
         return Some(Finding::new(Level::Warn, CLOCK, message));
     }
-    let limit = highest(1)?.1 - lowest(0)?.1;
+    let (_, highest) = upper_bounds().max_by(by_bound)?;
+    let (_, lowest) = lower_bounds().min_by(by_bound)?;
+    let limit = highest - lowest;
     let message = format!("the clocks of the members differ by less than {limit:.1} s");
     Some(Finding::new(Level::Ok, CLOCK, message))
 }

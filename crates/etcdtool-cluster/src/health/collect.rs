@@ -54,8 +54,10 @@ impl Observation {
     /// Replaces a failed observation with the tunnel's error if the tunnel is broken, because then
     /// nothing is known about the members.
     pub async fn unless_tunnel_is_broken(self, connector: &Connector) -> Self {
-        let works = self.members.as_deref().is_ok_and(has_quorum);
-        let Some(tunnel) = connector.settings().tunnel.as_ref().filter(|_| !works) else {
+        if self.members.as_deref().is_ok_and(has_quorum) {
+            return self;
+        }
+        let Some(tunnel) = &connector.settings().tunnel else {
             return self;
         };
         match Box::pin(tunnel.problem()).await {
@@ -98,15 +100,17 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         join_all(targets.iter().map(|it| it.measure(scope, connector))),
         scrape.of_each(survey.visible(), connector),
     );
-    let members = targets.iter().zip(&measured).zip(metrics);
-    let members = members.map(|((target, it), metrics)| Member {
-        certificate_end: it.certificate_end,
-        delay_seconds: it.timing.delay,
-        confirmation_seconds: it.timing.confirmation,
-        latency: it.timing.latency,
-        ..target.member(&survey, it.read_seconds.clone(), metrics)
-    });
-    let mut seen = Observation::of(&survey, members.collect(), scope.sample);
+    let mut members = Vec::new();
+    for ((target, measured), metrics) in targets.iter().zip(&measured).zip(metrics) {
+        members.push(Member {
+            certificate_end: measured.certificate_end,
+            delay_seconds: measured.timing.delay,
+            confirmation_seconds: measured.timing.confirmation,
+            latency: measured.timing.latency,
+            ..target.member(&survey, measured.read_seconds.clone(), metrics)
+        });
+    }
+    let mut seen = Observation::of(&survey, members, scope.sample);
     seen.backups = backups;
     seen.client_certificate_end = measured.iter().filter_map(|it| it.client_certificate_end).min();
     for certificate in measured.into_iter().flat_map(|it| it.certificates) {
@@ -126,10 +130,12 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
 /// because otherwise a load balancer without metrics would be paired with an advertised URL.
 fn undecided(survey: &Survey, connector: &Connector) -> Vec<[String; 2]> {
     let given = &connector.settings().endpoints;
-    let twins = survey.twins.iter().filter(|it| !it.are_separate);
-    twins
-        .filter(|it| given.iter().any(|given| given.is_same_address(&it.first)))
-        .map(|it| [&it.first, &it.other].map(Endpoint::to_string))
+    survey
+        .twins
+        .iter()
+        .filter(|twins| !twins.are_separate)
+        .filter(|twins| given.iter().any(|endpoint| endpoint.is_same_address(&twins.first)))
+        .map(|twins| [twins.first.to_string(), twins.other.to_string()])
         .collect()
 }
 
@@ -210,14 +216,14 @@ impl HealthTarget<'_> {
     ) -> Member {
         let listed = &self.0.member;
         let alarms = survey.alarms().into_iter().filter(|alarm| alarm.member == listed.id);
-        let leader = survey.leader().and_then(MemberStatus::status);
         let is_serving = read_seconds.is_ok() || listed.is_learner;
+        let leader = if is_serving { survey.leader().and_then(MemberStatus::status) } else { None };
         let status = self.0.answer.as_ref().map(|(_, status)| Status {
             version: status.version.clone(),
             leader: (status.leader != 0).then(|| hex(status.leader)),
             raft_term: status.raft_term,
             raft_index: status.raft_index,
-            raft_applied_index: applied_index(status, leader.filter(|_| is_serving)),
+            raft_applied_index: applied_index(status, leader),
             db_size: unsigned(status.db_size),
             db_size_in_use: unsigned(status.db_size_in_use),
             db_size_quota: unsigned(status.db_size_quota),
@@ -246,10 +252,14 @@ impl HealthTarget<'_> {
 /// member reports its old index until the next write, so the leader's index counts if both have the
 /// same log and the same revision.
 fn applied_index(status: &PbStatusResponse, leader: Option<&PbStatusResponse>) -> u64 {
-    let state = |it: &PbStatusResponse| (it.raft_index, it.header.map(|it| it.revision));
-    let leader = leader.filter(|leader| state(leader) == state(status));
-    let of_leader = leader.map_or(0, |leader| leader.raft_applied_index);
-    status.raft_applied_index.max(of_leader)
+    let state =
+        |status: &PbStatusResponse| (status.raft_index, status.header.map(|it| it.revision));
+    match leader {
+        Some(leader) if state(leader) == state(status) => {
+            status.raft_applied_index.max(leader.raft_applied_index)
+        }
+        _ => status.raft_applied_index,
+    }
 }
 
 fn hex(id: u64) -> String {
@@ -262,9 +272,8 @@ fn unsigned(size: i64) -> u64 {
 }
 
 fn downgrade_target(status: &PbStatusResponse) -> Option<String> {
-    let downgrade = status.downgrade_info.as_ref();
-    let downgrade = downgrade.filter(|downgrade| downgrade.enabled);
-    downgrade.map(|downgrade| downgrade.target_version.clone())
+    let downgrade = status.downgrade_info.as_ref()?;
+    downgrade.enabled.then(|| downgrade.target_version.clone())
 }
 
 /// The given endpoints that were too slow for the survey, but respond with the IDs of a voter.
@@ -308,13 +317,16 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
         }
     };
     let (hashes, verdict) = comparison::compare(None, hash_all, &endpoints, connector).await;
-    let unreached = voters.filter_map(|it| {
-        let name = naming::short_name(&it.member);
-        let reason = it.endpoint().err()?.reason();
+    let unreached = voters.filter_map(|voter| {
+        let name = naming::short_name(&voter.member);
+        let reason = voter.endpoint().err()?.reason();
         Some(format!("none from {name}: {reason}"))
     });
-    let errors = hashes.endpoints.iter().filter_map(|(_, it)| it.as_ref().err());
-    let is_refused = errors.into_iter().any(|it| it.kind() == Kind::Refused);
+    let is_refused = hashes
+        .endpoints
+        .iter()
+        .filter_map(|(_, hash)| hash.as_ref().err())
+        .any(|error| error.kind() == Kind::Refused);
     match (verdict, unreached.chain(hashes.missing()).next()) {
         (Verdict::Differ, _) => Data::Differs,
         (Verdict::Equal, None) => Data::Equal,

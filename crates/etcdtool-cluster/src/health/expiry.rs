@@ -44,14 +44,16 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
     let presented = connection.presented_certificates().await;
     let (end, authorities) = match presented.as_ref().map(|chain| chain.split_first()) {
         Ok(Some((own, _))) if is_automatic(own) => return Vec::new(),
-        Ok(Some((own, authorities))) => {
-            (end_of(own).map_or_else(|| unchecked("it cannot be read"), Ok), authorities)
-        }
+        Ok(Some((own, authorities))) => match end_of(own) {
+            Some(end) => (Ok(end), authorities),
+            None => (unchecked("it cannot be read"), authorities),
+        },
         Ok(None) => (unchecked("no certificate is presented"), [].as_slice()),
         Err(error) => (unchecked(&error.reason()), [].as_slice()),
     };
-    let own = CertificateEnd { name, end };
-    [own].into_iter().chain(of_authorities(authorities)).collect()
+    let mut ends = vec![CertificateEnd { name, end }];
+    ends.extend(of_authorities(authorities));
+    ends
 }
 
 fn is_automatic(certificate: &Certificate) -> bool {

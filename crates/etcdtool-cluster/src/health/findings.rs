@@ -190,20 +190,24 @@ impl Verdict {
 
 pub fn verdict(findings: &[Finding]) -> Verdict {
     let has = |level| not_excluded(findings).any(|finding| finding.level == level);
-    match () {
-        () if has(Level::Critical) => Verdict::Unhealthy,
-        () if !is_working(findings) => Verdict::Unknown,
-        () if has(Level::Warn) => Verdict::Degraded,
-        () if is_unknown(findings, MEMBERS) => Verdict::Unknown,
-        () => Verdict::Healthy,
+    if has(Level::Critical) {
+        Verdict::Unhealthy
+    } else if !is_working(findings) {
+        Verdict::Unknown
+    } else if has(Level::Warn) {
+        Verdict::Degraded
+    } else if is_unknown(findings, MEMBERS) {
+        Verdict::Unknown
+    } else {
+        Verdict::Healthy
     }
 }
 
 /// Whether the cluster was shown to work. Single members may be down, or not reached from here.
 pub fn is_working(findings: &[Finding]) -> bool {
     let is_open = |check| is_unknown(findings, check);
-    let mut levels = not_excluded(findings).map(|finding| finding.level);
-    levels.all(|it| it < Level::Critical) && ![QUORUM, LEADER, DATA].into_iter().any(is_open)
+    not_excluded(findings).all(|it| it.level < Level::Critical)
+        && ![QUORUM, LEADER, DATA].into_iter().any(is_open)
 }
 
 fn is_unknown(findings: &[Finding], check: &str) -> bool {

@@ -47,8 +47,8 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
 }
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
-    let members = seen.members.as_deref().unwrap_or_default().iter();
-    let reads = members.map(|kine| match &kine.read_seconds {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let reads = members.iter().map(|kine| match &kine.read_seconds {
         Ok(seconds) => {
             let message = format!("needs {} for a read of its database", readable(*seconds));
             Finding::of(kine, READ.severity(*seconds).into(), "reads", message)
@@ -58,7 +58,11 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             Finding::of(kine, Level::Critical, "reads", message)
         }
     });
-    let message = format!("the data was not compared: {MISSING}");
-    let data = seen.data.as_ref().map(|_| Finding::new(Level::Unknown, DATA, message));
-    data.into_iter().chain(reads).collect()
+    let mut findings = Vec::new();
+    if seen.data.is_some() {
+        let message = format!("the data was not compared: {MISSING}");
+        findings.push(Finding::new(Level::Unknown, DATA, message));
+    }
+    findings.extend(reads);
+    findings
 }

@@ -75,7 +75,7 @@ pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> 
     for finding in &mut findings {
         let is_critical = finding.level == Level::Critical;
         let is_essential =
-            finding.check == QUORUM || is_critical && (seen.is_kine || finding.check == MEMBERS);
+            finding.check == QUORUM || (is_critical && (seen.is_kine || finding.check == MEMBERS));
         finding.is_excluded = !is_essential && excluded.iter().any(|it| it == finding.check);
     }
     findings
@@ -99,7 +99,7 @@ pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {
     if seen.is_kine {
         return format!("kine: {checks}");
     }
-    let members = seen.members.as_deref().unwrap_or_default().iter();
-    let count = members.filter(|it| it.status.is_ok()).count();
+    let members = seen.members.as_deref().unwrap_or_default();
+    let count = members.iter().filter(|it| it.status.is_ok()).count();
     format!("{}: {checks}", counted(count, "member", "members"))
 }

@@ -147,7 +147,7 @@ impl Observation {
             cluster_id: survey.header.map(|it| format!("{:x}", it.cluster_id)),
             proxy: proxy.map(|it| it.map_or("the endpoint", Endpoint::as_str).to_owned()),
             other_clusters: survey.other_clusters.iter().map(Endpoint::to_string).collect(),
-            copies: copies.map(|it| [&it.first, &it.other].map(Endpoint::to_string)).collect(),
+            copies: copies.map(|it| [it.first.to_string(), it.other.to_string()]).collect(),
             unanswered: survey.describe_unanswered().collect(),
             stray_alarms: strays.map(stray).collect(),
             ..Self::new(Ok(members), sample)

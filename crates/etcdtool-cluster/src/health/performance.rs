@@ -47,13 +47,16 @@ const MIN_FAILED: f64 = 10.0;
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
-    let unread = members.iter().filter_map(|member| {
-        let problem =
-            member.metrics.as_ref().err().filter(|_| member.is_up() && seen.proxy.is_none())?;
-        let message = format!("returns no metrics: {}", problem.reason);
-        Some(Finding::of(member, Level::Unknown, METRICS, message))
-    });
-    let mut findings: Vec<_> = unread.collect();
+    let mut findings = Vec::new();
+    for member in members {
+        if let Err(problem) = &member.metrics
+            && member.is_up()
+            && seen.proxy.is_none()
+        {
+            let message = format!("returns no metrics: {}", problem.reason);
+            findings.push(Finding::of(member, Level::Unknown, METRICS, message));
+        }
+    }
     let measured = members
         .iter()
         .filter(|it| it.is_up())

@@ -17,9 +17,11 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
 
 /// The leader of the latest term, if it has returned its status.
 pub fn leader(members: &[Member]) -> Option<(&Member, &Status)> {
-    let statuses = members.iter().filter_map(|member| Some((member, member.status.as_ref().ok()?)));
-    let leaders = statuses.filter(|(member, status)| status.leader.as_ref() == Some(&member.id));
-    leaders.max_by_key(|(_, status)| status.raft_term)
+    members
+        .iter()
+        .filter_map(|member| Some((member, member.status.as_ref().ok()?)))
+        .filter(|(member, status)| status.leader.as_ref() == Some(&member.id))
+        .max_by_key(|(_, status)| status.raft_term)
 }
 
 fn lags(members: &[Member]) -> Vec<Finding> {

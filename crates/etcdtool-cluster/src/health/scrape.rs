@@ -36,22 +36,23 @@ impl Scrape<'_> {
         } else {
             self.addresses.iter().map(|it| (it.clone(), None)).collect()
         };
-        let read = addresses.iter().map(|(at, timeout)| self.read(at, *timeout, connector));
-        let read = join_all(read).await;
+        let reads = addresses.iter().map(|(at, timeout)| self.read(at, *timeout, connector));
+        let results = join_all(reads).await;
         let of_member = |member: &MemberStatus| {
             let endpoint = member.endpoint().map_err(|error| Problem::from(&error));
-            let is_wanted = self.includes_silent || endpoint.is_ok();
-            for ((address, _), read) in addresses.iter().zip(&read).filter(|_| is_wanted) {
-                match read {
-                    Ok((id, metrics)) if *id == member.member.id => return Ok(metrics.clone()),
-                    Err(error) if endpoint == Ok(address) => return Err(Problem::from(error)),
-                    _ => {}
+            if self.includes_silent || endpoint.is_ok() {
+                for ((address, _), result) in addresses.iter().zip(&results) {
+                    match result {
+                        Ok((id, metrics)) if *id == member.member.id => return Ok(metrics.clone()),
+                        Err(error) if endpoint == Ok(address) => return Err(Problem::from(error)),
+                        _ => {}
+                    }
                 }
             }
             endpoint?;
-            let errors: String = read
+            let errors: String = results
                 .iter()
-                .filter_map(|read| read.as_ref().err())
+                .filter_map(|result| result.as_ref().err())
                 .map(|error| format!("; {}", error.reason()))
                 .collect();
             Err(Problem::failed(format!("no --metrics-url has them{errors}")))
@@ -82,7 +83,10 @@ impl Scrape<'_> {
         connector: &Connector,
     ) -> Result<(u64, Metrics)> {
         let sample = async || {
-            let deadline = timeout.map_or_else(|| connector.fresh_deadline(), Deadline::after);
+            let deadline = match timeout {
+                Some(timeout) => Deadline::after(timeout),
+                None => connector.fresh_deadline(),
+            };
             Sample::take(&connector.connection_to([address.clone()], deadline)).await
         };
         let mut first = None;
@@ -91,8 +95,9 @@ impl Scrape<'_> {
             tokio::time::sleep(self.pause).await;
         }
         let last = sample().await?;
-        let id = last.member();
-        let id = id.ok_or_else(|| Error::failed("these are not the metrics of an etcd member"))?;
+        let id = last
+            .member()
+            .ok_or_else(|| Error::failed("these are not the metrics of an etcd member"))?;
         // Drop a first sample from another member, which can happen behind a load balancer.
         let first = first.filter(|first| first.member() == Some(id));
         Ok((id, Metrics::new(first.as_ref(), &last)))

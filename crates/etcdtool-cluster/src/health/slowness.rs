@@ -25,11 +25,14 @@ const DISK: Measure = |member| member.metrics.as_ref().ok()?.activity.wal_fsync_
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let leader = replication::leader(members).map(|(leader, _)| leader);
-    let checks = members.iter().filter(|it| !it.is_learner).map(|member| {
-        let it = Compared { member, members, leader };
-        [it.cpu(), it.disk(), it.network()]
-    });
-    checks.flatten().flatten().collect()
+    let mut findings = Vec::new();
+    for member in members.iter().filter(|it| !it.is_learner) {
+        let compared = Compared { member, members, leader };
+        findings.extend(compared.cpu());
+        findings.extend(compared.disk());
+        findings.extend(compared.network());
+    }
+    findings
 }
 
 /// A member together with the members that it is compared with.
@@ -84,36 +87,39 @@ impl Compared<'_> {
     }
 
     fn cpu(&self) -> Option<Finding> {
-        let shortage = self.delay_beyond(self.slowest_other(CPU)?);
-        let Some([own, others]) = shortage.map(|it| it.map(readable)) else {
-            let own = readable(CPU(self.member).filter(|_| self.leads())?);
-            let message = format!("leads, and typically delays its responses by {own}");
-            return Some(Finding::of(self.member, Level::Ok, "cpu", message));
-        };
-        let message = format!(
-            "typically delays its responses by {own}, the others by {others} at most: it lacks CPU"
-        );
-        Some(self.outlier("cpu", &message, CPU))
+        if let Some([own, others]) = self.delay_beyond(self.slowest_other(CPU)?) {
+            let own = readable(own);
+            let others = readable(others);
+            let message = format!(
+                "typically delays its responses by {own}, the others by {others} at most: it lacks CPU"
+            );
+            return Some(self.outlier("cpu", &message, CPU));
+        }
+        if !self.leads() {
+            return None;
+        }
+        let own = readable(CPU(self.member)?);
+        let message = format!("leads, and typically delays its responses by {own}");
+        Some(Finding::of(self.member, Level::Ok, "cpu", message))
     }
 
     fn disk(&self) -> Option<Finding> {
         let (sync, stands_out) = self.slow_syncs()?;
         let message = format!("needs {} on average to sync its log to the disk", readable(sync));
-        Some(match self.slowest_sync_of_others().filter(|_| stands_out) {
-            Some(slowest) => {
-                let message = format!("{message}, the others {} at most", readable(slowest));
-                self.outlier("disk", &message, DISK)
-            }
-            None => Finding::of(self.member, Level::Note, "disk", message)
-                .command(Suggestion::on_cluster("diagnose")),
-        })
+        if stands_out && let Some(slowest) = self.slowest_sync_of_others() {
+            let message = format!("{message}, the others {} at most", readable(slowest));
+            return Some(self.outlier("disk", &message, DISK));
+        }
+        let finding = Finding::of(self.member, Level::Note, "disk", message);
+        Some(finding.command(Suggestion::on_cluster("diagnose")))
     }
 
     fn network(&self) -> Option<Finding> {
         if self.members.iter().any(is_slow_by_itself) {
             return None;
         }
-        let (own, (time, partner)) = (self.member.confirmation_seconds?, self.round_trip()?);
+        let own = self.member.confirmation_seconds?;
+        let (time, partner) = self.round_trip()?;
         let level = if self.leads() {
             Level::Warn
         } else {
@@ -137,13 +143,13 @@ impl Compared<'_> {
 
     fn outlier(&self, check: &'static str, message: &str, measure: Measure) -> Finding {
         let fastest = self.others(measure).min_by(|one, other| one.1.total_cmp(&other.1));
-        match fastest.filter(|_| self.leads()) {
-            Some((fastest, _)) => {
+        match fastest {
+            Some((fastest, _)) if self.leads() => {
                 let message = format!("leads, but {message}");
                 let finding = Finding::of(self.member, Level::Warn, check, message);
                 finding.command(Suggestion::on_cluster("move-leader").arg(fastest.shown_name()))
             }
-            None => Finding::of(self.member, Level::Note, check, message)
+            _ => Finding::of(self.member, Level::Note, check, message)
                 .command(Suggestion::on_cluster("diagnose")),
         }
     }
@@ -158,7 +164,7 @@ pub(crate) fn has_backlog(member: &Member) -> bool {
 /// Whether something other than the network may be delaying the member's reads.
 fn is_slow_by_itself(member: &Member) -> bool {
     has_backlog(member)
-        || member.status.is_ok() && member.metrics.is_err()
+        || (member.status.is_ok() && member.metrics.is_err())
         || CPU(member).is_some_and(|it| it >= DELAY.warning)
         || DISK(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning)
 }

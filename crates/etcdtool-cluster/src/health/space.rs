@@ -39,8 +39,8 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     if findings.is_empty() {
         findings.push(Finding::new(Level::Ok, ALARMS, "no alarm is raised"));
     }
-    let sizes = statuses.clone();
-    let sizes = sizes.filter_map(|(member, status)| size(member, status, seen.sample_seconds));
+    let sizes =
+        statuses.clone().filter_map(|(member, status)| size(member, status, seen.sample_seconds));
     findings.extend(notable(sizes));
     findings.extend(notable(statuses.filter_map(fragmentation)));
     findings
@@ -107,10 +107,12 @@ fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, F
     let quota = member.quota()?;
     let used = status.db_size as f64 / quota * 100.0;
     let free = (quota - status.db_size_in_use as f64).max(0.0);
-    let growth = metrics.and_then(|it| it.growth);
-    let full_in = growth.filter(|growth| *growth > 0.0).map(|it| free / it);
     let horizon = HORIZON.min(sample_seconds * EXTRAPOLATION);
-    let full_in = full_in.filter(|seconds| *seconds <= horizon);
+    let full_in = metrics
+        .and_then(|it| it.growth)
+        .filter(|growth| *growth > 0.0)
+        .map(|growth| free / growth)
+        .filter(|seconds| *seconds <= horizon);
     let level = match QUOTA_USED_PERCENT.severity(used).into() {
         Level::Ok if full_in.is_some() => Level::Warn,
         level => level,

@@ -69,12 +69,14 @@ impl Timing {
         let read = async || kv::read_from_majority(&bounded()).await;
         let write = async || maintenance::list_alarms(&bounded()).await.map(drop);
         let (checks, reads, writes) = tokio::join!(
-            times(end(true), MAX_PAUSE_MS, check),
+            times(start + sample, MAX_PAUSE_MS, check),
             times(end(probes.reads), MAX_PAUSE_MS, read),
             times(end(probes.writes), MAX_WRITE_PAUSE_MS, write),
         );
         let has_stalled = reads.as_ref().is_err_and(|it| it.kind() != Kind::Refused);
-        let [checks, reads, writes] = [checks, reads, writes].map(Result::unwrap_or_default);
+        let checks = checks.unwrap_or_default();
+        let reads = reads.unwrap_or_default();
+        let writes = writes.unwrap_or_default();
         let fastest = reads.first().copied().unwrap_or_default();
         let late: Vec<_> =
             reads.iter().map(|it| it - fastest).filter(|it| *it >= RETRANSMISSION).collect();
@@ -88,12 +90,12 @@ impl Timing {
             has_stalled,
             write: median(&writes),
         };
-        let shortest = checks.first().filter(|_| checks.len() >= MIN_RESPONSES);
+        let shortest = if checks.len() >= MIN_RESPONSES { checks.first() } else { None };
         // Require two reads, so that a single slow response cannot determine the minimum.
-        let read = reads.first().filter(|_| reads.len() > 1);
+        let read = if reads.len() > 1 { reads.first() } else { None };
         Self {
-            delay: median(&checks).zip(shortest).map(|(median, it)| median - it),
-            confirmation: read.zip(shortest).map(|(read, it)| (read - it).max(0.0)),
+            delay: median(&checks).zip(shortest).map(|(median, shortest)| median - shortest),
+            confirmation: read.zip(shortest).map(|(read, shortest)| (read - shortest).max(0.0)),
             latency,
         }
     }

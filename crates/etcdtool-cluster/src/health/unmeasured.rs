@@ -20,11 +20,14 @@ const OF_SEVERAL_MEMBERS: [&str; 2] = ["network", "clock"];
 
 /// Returns the names of the applicable checks that produced no finding.
 pub fn unmeasured(seen: &Observation, findings: &[Finding]) -> Vec<&'static str> {
+    if seen.is_kine {
+        return Vec::new();
+    }
     let members = seen.members.as_deref().unwrap_or_default();
-    let of_several = OF_SEVERAL_MEMBERS.into_iter().filter(|_| members.len() > 1);
-    OF_EACH_CLUSTER
-        .into_iter()
-        .chain(of_several)
-        .filter(|check| !seen.is_kine && findings.iter().all(|finding| finding.check != *check))
-        .collect()
+    let mut checks = OF_EACH_CLUSTER.to_vec();
+    if members.len() > 1 {
+        checks.extend(OF_SEVERAL_MEMBERS);
+    }
+    checks.retain(|check| findings.iter().all(|finding| finding.check != *check));
+    checks
 }

@@ -76,7 +76,9 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     }
     let faults = members.keys().filter_map(|version| fault(version));
     findings.extend(faults.map(|(level, fault)| Finding::new(level, VERSIONS, fault)));
-    if let (Some(version), true) = (members.keys().next(), findings.is_empty()) {
+    if findings.is_empty()
+        && let Some(version) = members.keys().next()
+    {
         let message = format!("etcd {version} has no known fault as of {KNOWN_UNTIL}");
         findings.push(Finding::new(Level::Ok, VERSIONS, message));
     }
@@ -100,8 +102,8 @@ pub fn risks_of_defragmenting<'a>(versions: impl IntoIterator<Item = &'a str>) -
         let faults = faults.map(|(.., fault)| *fault).collect::<Vec<_>>().join(", and ");
         Some(format!("etcd {version} {faults}; {fixed} has the fix"))
     };
-    let versions = BTreeSet::from_iter(versions);
-    versions.into_iter().filter_map(risk).collect()
+    let distinct: BTreeSet<_> = versions.into_iter().collect();
+    distinct.into_iter().filter_map(risk).collect()
 }
 
 /// The worst known fault of a version, and the first patch without any.

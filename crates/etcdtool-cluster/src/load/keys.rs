@@ -142,12 +142,12 @@ impl Keys {
     pub async fn delete(&self, connector: &Connector) -> Result<i64> {
         let mut kv = connector.endless_connection().kv().await?;
         let size = self.prefix.len() + self.key_size + METADATA;
-        let page = (PAGE / size).clamp(1, MAX_PAGE_KEYS) as i64;
-        let page = GetOptions::new().with_prefix().with_keys_only().with_limit(page);
+        let page_keys = (PAGE / size).clamp(1, MAX_PAGE_KEYS) as i64;
+        let page = GetOptions::new().with_prefix().with_keys_only().with_limit(page_keys);
         loop {
             let (is_last, revision) = step(connector, async {
                 let found = kv.get(&*self.prefix, Some(page.clone())).await?;
-                let last = found.kvs().last().filter(|_| found.more());
+                let last = if found.more() { found.kvs().last() } else { None };
                 let range = match last {
                     Some(last) => DeleteOptions::new().with_range([last.key(), &[0]].concat()),
                     None => DeleteOptions::new().with_prefix(),

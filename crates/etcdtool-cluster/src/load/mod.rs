@@ -252,8 +252,8 @@ async fn unreachable(connector: &Connector, last_answer: &Cell<Instant>) -> Erro
 /// clients will slow down, unless the cluster is known to be empty.
 pub async fn count_all_keys(connector: &Connector) -> Result<Option<i64>> {
     let mut kv = connector.connection().kv().await?;
-    let count = GetOptions::new().with_count_only().with_all_keys();
-    let (count, found) = match kv.get([], Some(count)).await.map_err(Error::from) {
+    let options = GetOptions::new().with_count_only().with_all_keys();
+    let (count, found) = match kv.get([], Some(options)).await.map_err(Error::from) {
         Ok(counted) if counted.count() == 0 => return Ok(Some(0)),
         Ok(answer) => {
             let count = answer.count();

@@ -45,10 +45,12 @@ impl Crash {
             || (!is_ready
                 && self.text.contains("runtime error")
                 && !self.text.contains("nil pointer"));
-        Some(match () {
-            () if is_bad_read && has_any(line, &["bolt.", "bolt/"]) => LogEvent::DatabaseCorrupt,
-            () if is_bad_read && has_any(line, &WAL_READERS) => LogEvent::WalCorrupt,
-            () => LogEvent::Fatal,
+        Some(if is_bad_read && has_any(line, &["bolt.", "bolt/"]) {
+            LogEvent::DatabaseCorrupt
+        } else if is_bad_read && has_any(line, &WAL_READERS) {
+            LogEvent::WalCorrupt
+        } else {
+            LogEvent::Fatal
         })
     }
 }

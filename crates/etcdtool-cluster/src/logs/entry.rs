@@ -112,27 +112,28 @@ pub(super) struct Entry<'a> {
 impl<'a> Entry<'a> {
     /// Parses a line. Returns `None` if it has another program's format.
     pub(super) fn parse(line: &'a [u8]) -> Option<Self> {
-        let line = match str::from_utf8(line) {
+        let mut line = match str::from_utf8(line) {
             Ok(line) => Cow::Borrowed(line),
             Err(_) => String::from_utf8_lossy(line),
         };
         // Restore straight quotes, because forums turn them into curly ones.
-        let line = if line.contains('“') {
-            Cow::Owned(line.replace(['“', '”'], "\""))
-        } else {
-            line
-        };
+        if line.contains('“') {
+            line = Cow::Owned(line.replace(['“', '”'], "\""));
+        }
+        let mut named = None;
         // Docker and `journalctl -o json` store the line in a field.
-        let inner = string(&line, "{\"log\":").or_else(|| string(&line, "\"MESSAGE\":"));
-        let named = (inner.as_ref()).and_then(|_| string(&line, "\"SYSLOG_IDENTIFIER\":"));
-        let line = inner.map_or(line, Cow::Owned);
+        if let Some(inner) = string(&line, "{\"log\":").or_else(|| string(&line, "\"MESSAGE\":")) {
+            named = string(&line, "\"SYSLOG_IDENTIFIER\":");
+            line = Cow::Owned(inner);
+        }
         // k0s quotes the line in one of its own.
-        let of_k0s = line.rsplit_once("\" component=etcd");
-        let of_k0s = of_k0s.filter(|(_, rest)| !rest.starts_with(|it: char| it.is_ascii_graphic()));
-        let (line, named) = match of_k0s.and_then(|_| string(&line, " msg=")) {
-            Some(inner) => (Cow::Owned(inner), Some("etcd".to_owned())),
-            None => (line, named),
-        };
+        let is_of_k0s = line
+            .rsplit_once("\" component=etcd")
+            .is_some_and(|(_, rest)| !rest.starts_with(|c: char| c.is_ascii_graphic()));
+        if is_of_k0s && let Some(inner) = string(&line, " msg=") {
+            named = Some("etcd".to_owned());
+            line = Cow::Owned(inner);
+        }
         if has_any(&line, &CLIENTS) && !has_any(&line, &["\"request", " request \""]) {
             return None;
         }
@@ -183,7 +184,7 @@ impl<'a> Entry<'a> {
             message: line.to_owned(),
             level,
             is_cut,
-            origin: program.map_or(Origin::Form, |_| Origin::Name),
+            origin: if program.is_some() { Origin::Name } else { Origin::Form },
             ..Self::default()
         })
     }
@@ -314,9 +315,9 @@ impl<'a> Entry<'a> {
 
     /// The ID of the other member that the line is about.
     pub(super) fn peer(&self) -> Option<String> {
-        let field = self.field_ending("peer-id");
-        let field = field.or_else(|| self.field("remote-member-id"));
-        field.or_else(|| self.ids().next())
+        self.field_ending("peer-id")
+            .or_else(|| self.field("remote-member-id"))
+            .or_else(|| self.ids().next())
     }
 }
 

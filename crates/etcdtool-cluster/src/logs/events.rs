@@ -376,7 +376,7 @@ const OTHER_MARKERS: [&str; 16] = [
 ];
 
 fn any_of<'a>(texts: impl Iterator<Item = &'a str>) -> Option<Regex> {
-    Regex::new(&Vec::from_iter(texts.map(regex::escape)).join("|")).ok()
+    Regex::new(&texts.map(regex::escape).collect::<Vec<_>>().join("|")).ok()
 }
 
 fn phrases() -> impl Iterator<Item = &'static str> {

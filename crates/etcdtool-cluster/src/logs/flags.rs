@@ -61,7 +61,8 @@ impl Flags {
         };
         self.cert_file = value("peer-cert-file").or_else(|| value("cert-file"));
         // With a configuration file, etcd ignores the other flags.
-        self.initial_cluster = value("initial-cluster").filter(|_| value("config-file").is_none());
+        self.initial_cluster =
+            if value("config-file").is_some() { None } else { value("initial-cluster") };
         self.initial_state = None;
     }
 
@@ -70,9 +71,11 @@ impl Flags {
             self.initial_state = Some(state);
             self.forces_new_cluster = entry.field("force-new-cluster") == Some(true);
             // A member that has data logs an empty list, so keep the earlier value.
-            let list = entry.field("initial-cluster");
-            let list = list.filter(|it: &String| !it.is_empty());
-            self.initial_cluster = list.or(self.initial_cluster.take());
+            if let Some(list) = entry.field::<String>("initial-cluster")
+                && !list.is_empty()
+            {
+                self.initial_cluster = Some(list);
+            }
         }
         let text = |start| entry.message.strip_prefix(start).map(str::to_owned);
         for (flag, field, start) in [

@@ -66,7 +66,7 @@ impl Incidents {
         text: &str,
     ) {
         if let Some((_, needed, _)) = INCIDENT_EVENTS.iter().find(|row| row.0 == event) {
-            self.add(Kind::Known(event), *needed, (time, amount, text));
+            self.add(Kind::Known(event), *needed, time, amount, text);
         }
     }
 
@@ -76,11 +76,11 @@ impl Incidents {
             let text = unexplained::without_secrets(&entry.message);
             let is_harmless = unexplained::is_harmless(&entry.message);
             let needed = if is_harmless { OFTEN_REPEATED } else { REPEATED };
-            self.add(Kind::Other(unexplained::kind_of(&text)), needed, (time, 0.0, &text));
+            self.add(Kind::Other(unexplained::kind_of(&text)), needed, time, 0.0, &text);
         }
     }
 
-    fn add(&mut self, kind: Kind, needed: u64, (time, amount, text): (Option<i64>, f64, &str)) {
+    fn add(&mut self, kind: Kind, needed: u64, time: Option<i64>, amount: f64, text: &str) {
         if self.all.len() >= MAX_KINDS && !self.all.contains_key(&kind) {
             // Drop rare messages to make room for repeated ones.
             self.all.retain(|_, (needed, series)| series.iter().any(|it| counts(it, *needed)));
@@ -99,7 +99,7 @@ impl Incidents {
                 let is_first_worst = series.split_first().is_some_and(|(first, rest)| {
                     rest.iter().all(|it| severity(it) < severity(first))
                 });
-                series.remove(is_first_worst.into());
+                series.remove(if is_first_worst { 1 } else { 0 });
             }
             series.push(Tally::default());
         } else if series.is_empty() {
@@ -133,16 +133,10 @@ impl LogOutput {
     /// Whether the series is still current at the end of the log, in which case the rules have
     /// already judged it.
     fn still_has(&self, event: LogEvent, series: &Tally) -> bool {
-        let of_peers = self.peers.values().filter_map(|peer| peer.events.get(&event));
-        let refusals = self
-            .refusals
-            .iter()
-            .map(|(_, tally, _)| tally)
-            .filter(|_| event == LogEvent::Handshake);
-        self.get(event)
-            .into_iter()
-            .chain(of_peers)
-            .chain(refusals)
-            .any(|it| it.time == series.time && it.largest >= series.largest)
+        let is_same = |tally: &Tally| tally.time == series.time && tally.largest >= series.largest;
+        self.get(event).is_some_and(is_same)
+            || self.peers.values().filter_map(|peer| peer.events.get(&event)).any(is_same)
+            || (event == LogEvent::Handshake
+                && self.refusals.iter().any(|(_, tally, _)| is_same(tally)))
     }
 }

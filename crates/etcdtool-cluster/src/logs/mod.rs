@@ -29,7 +29,7 @@ pub use self::flags::Flags;
 pub(crate) use self::incidents::Incident;
 use self::incidents::Incidents;
 pub use self::order::Order;
-use self::order::Parts;
+use self::order::{Parts, Sorted};
 use self::peer_requests::Transfers;
 pub(crate) use self::prefix::Precision;
 pub use self::refusals::Fault;
@@ -145,9 +145,9 @@ impl LogOutput {
         let read_error = input::read_blocks(input, &mut |lines| log.scan(lines, &mut parts)).err();
         log.end_scan();
         match parts.sorted() {
-            None => {}
-            Some(parts) if parts.is_empty() => log.order = Order::TooLong,
-            Some(parts) => {
+            Sorted::AlreadyInOrder => {}
+            Sorted::TooLong => log.order = Order::TooLong,
+            Sorted::ByTime(parts) => {
                 let mut by_time = Self {
                     lines: log.lines,
                     has_other_programs: log.has_other_programs,
@@ -160,7 +160,8 @@ impl LogOutput {
                 log = log.or_by_time(by_time);
             }
         }
-        (log.source, log.read_error) = (source.to_owned(), read_error);
+        log.source = source.to_owned();
+        log.read_error = read_error;
         if log.is_excerpt() {
             // Time gaps in an excerpt do not mean that a warning has ended, so keep warnings for
             // longer.
@@ -236,14 +237,16 @@ impl LogOutput {
         // If an info-level log shows no restart, the later lines come from another member, so the
         // failure still applies. A crash is the exception: etcd kept logging, so it was another
         // program that crashed.
-        let is_crash = (earlier.get(LogEvent::Fatal)).is_some_and(|it| entry::is_crash(&it.text));
+        let is_crash = earlier.get(LogEvent::Fatal).is_some_and(|it| entry::is_crash(&it.text));
         let is_unsolved = self.has(LogEvent::Start) || (self.has_info && !is_crash);
         if is_recent && is_unsolved && !has_result {
             earlier.expire(earlier.end, CURRENT, RETRY);
             earlier.incidents = std::mem::take(&mut self.incidents);
             earlier.source = std::mem::take(&mut self.source);
-            (earlier.read_error, earlier.order) = (self.read_error.take(), self.order);
-            (earlier.lines, earlier.is_of_earlier_start) = (self.lines, true);
+            earlier.read_error = self.read_error.take();
+            earlier.order = self.order;
+            earlier.lines = self.lines;
+            earlier.is_of_earlier_start = true;
             *self = *earlier;
         }
     }
@@ -279,10 +282,10 @@ impl LogOutput {
 
     /// Whether the start has ended with an error.
     pub fn has_failed(&self) -> bool {
-        self.events.keys().any(|it| {
-            it.is_failure()
+        self.events.keys().any(|event| {
+            event.is_failure()
                 || matches!(
-                    it,
+                    event,
                     LogEvent::Fatal
                         | LogEvent::Removed
                         | LogEvent::BadFlags

@@ -44,12 +44,26 @@ pub(super) struct Parts {
     goes_back: bool,
 }
 
+/// The result of sorting the parts of a log.
+pub(super) enum Sorted {
+    AlreadyInOrder,
+    /// The parts are out of order, but were too large to keep.
+    TooLong,
+    ByTime(Vec<Vec<u8>>),
+}
+
 impl Parts {
-    pub(super) fn add(&mut self, line: &[u8], entry: &Entry<'_>, is_start: bool) {
+    pub(super) fn add(&mut self, line: &[u8], entry: &Entry<'_>, event: Option<LogEvent>) {
+        let mut time = None;
         // Prefer the collector's time, because systemd's reports have no other.
-        let time = entry.collected.or(entry.time.map(|it| (it, entry.precision)));
-        let time = time.filter(|(_, it)| it == self.precision.get_or_insert(*it));
-        let time = time.map(|(time, _)| time);
+        let timestamp = entry.collected.or(entry.time.map(|it| (it, entry.precision)));
+        if let Some((seconds, precision)) = timestamp {
+            let first_precision = *self.precision.get_or_insert(precision);
+            if precision == first_precision {
+                time = Some(seconds);
+            }
+        }
+        let is_start = event == Some(LogEvent::Start);
         let goes_back = time.zip(self.begin).is_some_and(|(time, begin)| time + SLACK < begin);
         self.goes_back |= goes_back;
         let is_new = time.is_some() && (goes_back || is_start || self.begin.is_none());
@@ -70,12 +84,15 @@ impl Parts {
         }
     }
 
-    /// Returns the parts sorted by time, or `None` if they were already in order. The list is empty
-    /// if they were too large to keep.
-    pub(super) fn sorted(mut self) -> Option<Vec<Vec<u8>>> {
+    pub(super) fn sorted(mut self) -> Sorted {
+        if !self.goes_back {
+            return Sorted::AlreadyInOrder;
+        }
+        if self.all.is_empty() {
+            return Sorted::TooLong;
+        }
         self.all.sort_by_key(|(time, _)| *time);
-        let parts = self.all.into_iter().map(|(_, lines)| lines);
-        self.goes_back.then(|| parts.collect())
+        Sorted::ByTime(self.all.into_iter().map(|(_, lines)| lines).collect())
     }
 }
 
@@ -97,7 +114,8 @@ impl LogOutput {
             _ if has_new_loss => Order::FailedByTime,
             _ => Order::Certain,
         };
-        (by_time.lines, by_time.is_cut) = (self.lines, self.is_cut);
+        by_time.lines = self.lines;
+        by_time.is_cut = self.is_cut;
         by_time
     }
 }

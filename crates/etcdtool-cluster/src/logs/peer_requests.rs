@@ -43,14 +43,15 @@ impl LogOutput {
         }
         let is_receiver = has_any(message, &NOT_RECEIVED) || message.starts_with("received");
         let in_text = || entry.between("to: ", "]").map(str::to_owned);
-        let to = entry.field("remote-peer-id").or_else(in_text);
-        let to = to.filter(|_| !is_receiver);
+        let to: Option<String> =
+            if is_receiver { None } else { entry.field("remote-peer-id").or_else(in_text) };
         let has_failed =
-            has_any(message, &NOT_RECEIVED) || has_any(message, &NOT_SENT) && to.is_some();
+            has_any(message, &NOT_RECEIVED) || (has_any(message, &NOT_SENT) && to.is_some());
         let has_room = self.transfers.len() < MAX_PEERS || self.transfers.contains_key(&to);
         if has_room && has_any(message, &TRANSFERRED) {
             let transfers = self.transfers.entry(to).or_default();
-            (transfers.failed, transfers.succeeded) = (Tally::default(), self.end);
+            transfers.failed = Tally::default();
+            transfers.succeeded = self.end;
         } else if has_room && has_failed {
             let transfers = self.transfers.entry(to).or_default();
             transfers.failed.extend(self.end, 0.0, message);

@@ -69,12 +69,15 @@ impl Refusals {
             return None;
         }
         let (fault, _) = *FAULTS.iter().find(|(_, words)| has(words))?;
-        let side = match () {
-            () if !is_incoming => Side::Dialed,
-            () if has(&["on client endpoint"]) => Side::Client,
+        let side = if !is_incoming {
+            Side::Dialed
+        } else if has(&["on client endpoint"]) {
+            Side::Client
+        } else if has(&["on peer endpoint"]) || fault == Fault::Name {
             // etcd checks certificate names only for peers, so a name error implies a peer.
-            () if has(&["on peer endpoint"]) || fault == Fault::Name => Side::Peer,
-            () => Side::Unknown,
+            Side::Peer
+        } else {
+            Side::Unknown
         };
         let field: Option<String> = entry.field("remote-addr");
         let address = field.as_deref().or_else(|| entry.between("from \"", "\""));

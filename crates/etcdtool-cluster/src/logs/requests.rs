@@ -22,9 +22,11 @@ pub struct Requests {
     pub answered_reads: BTreeMap<String, Tally>,
     /// All slow requests, by method and host. The text is the client's address.
     pub clients: BTreeMap<(String, String), Tally>,
-    /// The latest list of each prefix, among the applied and among the answered reads. The text is
-    /// the key of its first page.
-    lists: [BTreeMap<String, Tally>; 2],
+    /// The latest list of each prefix among the applied reads. The text is the key of its first
+    /// page.
+    applied_lists: BTreeMap<String, Tally>,
+    /// Like `applied_lists`, but among the answered reads.
+    answered_lists: BTreeMap<String, Tally>,
 }
 
 impl Requests {
@@ -37,8 +39,7 @@ impl Requests {
         let request = entry.field("request").or_else(|| {
             serde_json::from_str::<String>(entry.between("request ", " with result ")?).ok()
         })?;
-        let [lists, _] = &mut self.lists;
-        if begins_list(lists, &request, entry.time) {
+        if begins_list(&mut self.applied_lists, &request, entry.time) {
             group(&mut self.applied_reads, prefix(&request)).add(entry.time, size, "");
         }
         Some(())
@@ -47,14 +48,16 @@ impl Requests {
     pub(super) fn add_answered(&mut self, entry: &Entry<'_>) -> Option<()> {
         let address: String = entry.field("remote")?;
         let path: String = entry.field("response type")?;
-        let ((host, _), (_, method)) = (address.rsplit_once(':')?, path.rsplit_once('/')?);
+        let (host, _) = address.rsplit_once(':')?;
+        let (_, method) = path.rsplit_once('/')?;
         let client = (method.to_owned(), host.to_owned());
         group(&mut self.clients, client).add(entry.time, 0.0, &address);
-        let size = entry.field("response size");
-        let size = size.filter(|size| *size >= LARGE && method == "Range")?;
+        let size: f64 = entry.field("response size")?;
+        if size < LARGE || method != "Range" {
+            return None;
+        }
         let request: String = entry.field("request content")?;
-        let [_, lists] = &mut self.lists;
-        if begins_list(lists, &request, entry.time) {
+        if begins_list(&mut self.answered_lists, &request, entry.time) {
             group(&mut self.answered_reads, prefix(&request)).add(entry.time, size, &address);
         }
         Some(())

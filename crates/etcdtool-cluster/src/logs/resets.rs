@@ -29,7 +29,7 @@ impl Resets {
         }
         let is_new = log.has(LogEvent::NoData);
         // Forget the earlier starts if the member joined with new data.
-        let earlier = Some(log.resets.clone()).filter(|_| !is_new).unwrap_or_default();
+        let earlier = if is_new { Self::default() } else { log.resets.clone() };
         let has_data =
             log.has(LogEvent::Ready) || ((log.id.is_some() || log.has(LogEvent::Stop)) && !is_new);
         let new = log.get(LogEvent::NoData).map(|line| NewStart {
@@ -50,15 +50,17 @@ impl LogOutput {
     /// Passes the earlier starts on to the next log of the same member, as after
     /// `kubectl logs --previous`.
     pub fn connect(logs: &mut [Self]) {
-        let mut logs = Vec::from_iter(logs);
+        let mut logs: Vec<_> = logs.iter_mut().collect();
         logs.sort_by_key(|log| log.end);
-        while let Some(older) = (!logs.is_empty()).then(|| logs.remove(0)) {
+        while !logs.is_empty() {
+            let older = logs.remove(0);
             let has_address = |log: &Self| {
                 !log.flags.peer_urls.is_empty() && log.flags.peer_urls == older.flags.peer_urls
             };
-            let is_same = |log: &Self| log.id.is_some() && log.id == older.id || has_address(log);
-            let next = logs.iter_mut().find(|log| is_same(log));
-            if let Some(next) = next.filter(|it| it.end > older.end) {
+            let is_same = |log: &Self| (log.id.is_some() && log.id == older.id) || has_address(log);
+            if let Some(next) = logs.iter_mut().find(|log| is_same(log))
+                && next.end > older.end
+            {
                 next.continue_after(older);
             }
         }
@@ -95,17 +97,20 @@ impl LogOutput {
     pub(crate) fn empty_start(&self) -> Option<&Tally> {
         let has_old_id = self.id.is_some() && self.id == self.earlier_id;
         let is_loss = self.resets.has_had_data && (has_old_id || self.has(LogEvent::Founded));
-        self.get(LogEvent::NoData).filter(|_| is_loss && !self.is_mixed && !self.is_of_copy())
+        if !is_loss || self.is_mixed || self.is_of_copy() {
+            return None;
+        }
+        self.get(LogEvent::NoData)
     }
 
     /// The line of a start with `--force-new-cluster`.
     pub(crate) fn forced_start(&self) -> Option<&Tally> {
-        self.get(LogEvent::Forced).filter(|_| !self.is_of_copy())
+        if self.is_of_copy() { None } else { self.get(LogEvent::Forced) }
     }
 
     /// Whether this start ran on the temporary copy of the data that k3s and RKE2 use before each
     /// real start.
     pub(super) fn is_of_copy(&self) -> bool {
-        (self.flags.data_dir.as_ref()).is_some_and(|it| it.ends_with("db/etcd-tmp"))
+        self.flags.data_dir.as_ref().is_some_and(|it| it.ends_with("db/etcd-tmp"))
     }
 }

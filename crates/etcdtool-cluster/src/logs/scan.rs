@@ -7,8 +7,7 @@ use super::crash::Crash;
 use super::entry::{Entry, Level, Origin, has_any};
 use super::order::Parts;
 use super::{
-    CURRENT, LogEvent, LogEvents, LogOutput, MAX_EXCERPT, RETRY, Resets, Side, Tally, events,
-    script,
+    CURRENT, LogEvent, LogOutput, MAX_EXCERPT, RETRY, Resets, Side, Tally, events, script,
 };
 
 /// The number of lines at the end of each block that are searched for the time.
@@ -42,11 +41,7 @@ impl LogOutput {
         // `untimed` holds the lines after the last one that supplied a timestamp.
         let mut rest = lines;
         let mut untimed = lines;
-        // Read every line during a crash; otherwise skip ahead to the next candidate line.
-        while let Some(offset) = match self.crash {
-            Some(_) => (!rest.is_empty()).then_some(0),
-            None => events::find_candidate(rest),
-        } {
+        while let Some(offset) = self.next_relevant(rest) {
             let (before, after) = rest.split_at(offset);
             let start = memrchr(b'\n', before).map_or(0, |end| end + 1);
             let end = offset + memchr(b'\n', after).unwrap_or(after.len());
@@ -66,7 +61,7 @@ impl LogOutput {
                 untimed = rest;
             }
             let event = LogEvent::of(&entry.message);
-            parts.add(line, &entry, event == Some(LogEvent::Start));
+            parts.add(line, &entry, event);
             if entry.origin != Origin::System || self.is_about_own_unit(&entry, event) {
                 self.add(&entry, event);
             }
@@ -79,6 +74,16 @@ impl LogOutput {
         }
     }
 
+    /// Returns an offset within the next line to parse. During a crash every line is parsed;
+    /// otherwise only the candidates.
+    fn next_relevant(&self, lines: &[u8]) -> Option<usize> {
+        if self.crash.is_some() {
+            (!lines.is_empty()).then_some(0)
+        } else {
+            events::find_candidate(lines)
+        }
+    }
+
     /// Whether etcd itself has logged anything. The prefix of a collector is no proof, because a
     /// start script gets the same one.
     fn has_sign_of_etcd(&self) -> bool {
@@ -87,12 +92,14 @@ impl LogOutput {
 
     /// Advances the time to the last of these lines that certainly comes from etcd.
     fn advance_past(&mut self, lines: &[u8], parts: &mut Parts) {
-        let mut tail = lines.rsplit(|byte| *byte == b'\n').take(TAIL);
-        let is_certain = |it: &Entry<'_>| !matches!(it.origin, Origin::Words | Origin::System);
-        let found = tail.find_map(|line| Some((line, self.own_entry(line).filter(is_certain)?)));
-        if let Some((line, entry)) = found {
-            parts.add(line, &entry, false);
-            self.advance(&entry);
+        for line in lines.rsplit(|byte| *byte == b'\n').take(TAIL) {
+            if let Some(entry) = self.own_entry(line)
+                && !matches!(entry.origin, Origin::Words | Origin::System)
+            {
+                parts.add(line, &entry, None);
+                self.advance(&entry);
+                return;
+            }
         }
     }
 
@@ -101,20 +108,22 @@ impl LogOutput {
         let mut entry = Entry::parse(line)?;
         if entry.origin == Origin::Package {
             self.program.clone_from(&entry.program);
-            self.service = entry.program.clone().filter(|_| entry.is_of_service);
+            self.service = if entry.is_of_service { entry.program.clone() } else { None };
         }
         let is_own = entry.origin == Origin::System
             || entry.program == self.program
-            || (entry.program.as_ref()).is_none_or(|it| has_any(it, &HOSTS));
+            || entry.program.as_ref().is_none_or(|it| has_any(it, &HOSTS));
         if !is_own {
             self.has_other_programs |= entry.program.as_deref() != Some("systemd");
             return None;
         }
         self.has_own_time |= entry.time.is_some();
-        if let Some((time, precision)) =
-            entry.collected.filter(|_| entry.origin == Origin::Name && !self.has_own_time)
+        if entry.origin == Origin::Name
+            && !self.has_own_time
+            && let Some((time, precision)) = entry.collected
         {
-            (entry.time, entry.precision) = (Some(time), precision);
+            entry.time = Some(time);
+            entry.precision = precision;
         }
         Some(entry)
     }
@@ -138,15 +147,20 @@ impl LogOutput {
         self.is_of_pod |= entry.is_of_pod;
         if entry.time.is_some() {
             self.ended_unit = None;
-            (self.end, self.precision) = (entry.time, entry.precision);
+            self.end = entry.time;
+            self.precision = entry.precision;
         }
         // Skip "0", which both IDs have in the first lines of a start.
         let id = |name| entry.field(name).filter(|id: &String| id != "0");
-        self.id = self.id.take().or_else(|| id("local-member-id"));
-        let cluster_id = || id("cluster-id").or_else(|| id("local-member-cluster-id"));
-        self.cluster_id = self.cluster_id.take().or_else(cluster_id);
+        if self.id.is_none() {
+            self.id = id("local-member-id");
+        }
+        if self.cluster_id.is_none() {
+            self.cluster_id = id("cluster-id").or_else(|| id("local-member-cluster-id"));
+        }
     }
 
+    /// Begins a new start, and keeps only the facts that outlast one.
     fn restart(&mut self) {
         let resets = Resets::after(self);
         let mut restarts = std::mem::take(&mut self.restarts);
@@ -173,14 +187,17 @@ impl LogOutput {
             ..Self::default()
         };
         let last = std::mem::replace(self, next);
-        self.earlier_failure = match () {
-            () if last.has_failed() || last.has(LogEvent::Waits) => Some(Box::new(last)),
-            () if last.has(LogEvent::Ready) => None,
+        self.earlier_failure = if last.has_failed() || last.has(LogEvent::Waits) {
+            Some(Box::new(last))
+        } else if last.has(LogEvent::Ready) {
+            None
+        } else {
             // Several lines can each mark the same start, so keep the failure from before it.
-            () => earlier_failure,
+            earlier_failure
         };
     }
 
+    /// Adds a parsed line, which may begin a new start.
     fn add(&mut self, entry: &Entry<'_>, event: Option<LogEvent>) {
         self.follow_crash(entry);
         self.is_of_pod |= entry.is_of_pod && entry.origin != Origin::Words;
@@ -238,35 +255,39 @@ impl LogOutput {
             }
             // Ignore other errors after a stop signal, because shutting down causes them.
             _ if self.has(LogEvent::Stop) => {}
-            _ => {
-                let is_damage = entry.is_crash() && event == Some(LogEvent::DatabaseCorrupt);
-                if (entry.level == Level::Fatal || is_damage) && !self.has(LogEvent::Fatal) {
-                    self.note(LogEvent::Fatal, entry);
-                }
-                let is_request =
-                    matches!(event, Some(LogEvent::SlowRequest | LogEvent::RequestStats));
-                let is_refusal = !is_request && self.refusals.add(entry, self.end).is_some();
-                let is_warning = matches!(entry.level, Level::Warning | Level::Unknown);
-                if is_warning && is_request && has_any(&entry.message, &SLOW_REQUESTS) {
-                    self.count_in_flood(LogEvent::SlowRequest);
-                } else if is_warning && !is_request && has_any(&entry.message, &REFUSED_TOKENS) {
-                    self.count_in_flood(LogEvent::RefusedToken);
-                }
-                if event.is_none() && is_warning && has_any(&entry.message, &TIMEOUTS) {
-                    self.note(LogEvent::Timeout, entry);
-                } else if matches!(event, None | Some(LogEvent::Handshake)) && !is_refusal {
-                    self.unexplained.add(entry);
-                    if entry.level != Level::Fatal {
-                        self.incidents.add_other(entry, self.end);
-                    }
-                } else if is_refusal {
-                    (self.incidents).add_event(LogEvent::Handshake, self.end, 0.0, &entry.message);
-                }
-                if !is_request {
-                    self.add_peer_request(entry);
-                }
-                event.and_then(|event| self.add_event(event, entry));
+            _ => self.add_during_run(entry, event),
+        }
+    }
+
+    /// Adds a line that neither begins a start nor follows a stop signal.
+    fn add_during_run(&mut self, entry: &Entry<'_>, event: Option<LogEvent>) {
+        let is_damage = entry.is_crash() && event == Some(LogEvent::DatabaseCorrupt);
+        if (entry.level == Level::Fatal || is_damage) && !self.has(LogEvent::Fatal) {
+            self.note(LogEvent::Fatal, entry);
+        }
+        let is_request = matches!(event, Some(LogEvent::SlowRequest | LogEvent::RequestStats));
+        let is_refusal = !is_request && self.refusals.add(entry, self.end).is_some();
+        let is_warning = matches!(entry.level, Level::Warning | Level::Unknown);
+        if is_warning && is_request && has_any(&entry.message, &SLOW_REQUESTS) {
+            self.count_in_flood(LogEvent::SlowRequest);
+        } else if is_warning && !is_request && has_any(&entry.message, &REFUSED_TOKENS) {
+            self.count_in_flood(LogEvent::RefusedToken);
+        }
+        if event.is_none() && is_warning && has_any(&entry.message, &TIMEOUTS) {
+            self.note(LogEvent::Timeout, entry);
+        } else if is_refusal {
+            self.incidents.add_event(LogEvent::Handshake, self.end, 0.0, &entry.message);
+        } else if matches!(event, None | Some(LogEvent::Handshake)) {
+            self.unexplained.add(entry);
+            if entry.level != Level::Fatal {
+                self.incidents.add_other(entry, self.end);
             }
+        }
+        if !is_request {
+            self.add_peer_request(entry);
+        }
+        if let Some(event) = event {
+            self.add_event(event, entry);
         }
     }
 
@@ -298,11 +319,15 @@ impl LogOutput {
     fn follow_crash(&mut self, entry: &Entry<'_>) {
         let is_ready = self.has(LogEvent::Ready);
         let Some(mut crash) = self.crash.take() else {
-            self.crash = Crash::of(entry).filter(|_| !self.has(LogEvent::Stop));
+            if !self.has(LogEvent::Stop) {
+                self.crash = Crash::of(entry);
+            }
             return;
         };
         let Some(event) = crash.read(entry, is_ready) else {
-            self.crash = Some(crash).filter(Crash::is_open);
+            if crash.is_open() {
+                self.crash = Some(crash);
+            }
             return;
         };
         let has_reason = self.events.keys().any(|it| it.is_failure());
@@ -316,9 +341,9 @@ impl LogOutput {
     /// Records a slow-request line as a quota rejection, a timeout, or a delay of a small request.
     fn add_request(&mut self, entry: &Entry<'_>) {
         const NO_SPACE: &str = "etcdserver: no space";
-        let response: Option<String> = entry.field("response");
-        let response = (response.as_deref()).or_else(|| entry.between("with result \"", "\""));
-        let response = response.unwrap_or_default();
+        let field: Option<String> = entry.field("response");
+        let response =
+            field.as_deref().or_else(|| entry.between("with result \"", "\"")).unwrap_or_default();
         let size = response.rsplit_once("size:").and_then(|it| it.1.parse().ok());
         let has_failed = response.starts_with("error:") || entry.field::<String>("error").is_some();
         if entry.message.ends_with(NO_SPACE) || response.ends_with(NO_SPACE) {
@@ -378,6 +403,7 @@ impl LogOutput {
         self.events.remove(&LogEvent::Unresolved);
     }
 
+    /// Records a known event, and drops the earlier events that it disproves.
     fn add_event(&mut self, event: LogEvent, entry: &Entry<'_>) -> Option<()> {
         let is_ready = self.has(LogEvent::Ready);
         match event {
@@ -393,7 +419,7 @@ impl LogOutput {
                     LogEvent::Campaign,
                     LogEvent::Timeout,
                 ];
-                (self.events).retain(|it, _| !it.is_failure() && !solved.contains(it));
+                self.events.retain(|it, _| !it.is_failure() && !solved.contains(it));
             }
             LogEvent::PeerActive => self.forget_peer_faults(),
             _ => {}
@@ -415,14 +441,21 @@ impl LogOutput {
                     self.note(LogEvent::NoData, entry);
                 }
                 let mut ids = entry.ids();
-                (self.id, self.cluster_id) = (Some(ids.next()?), ids.next());
+                self.id = Some(ids.next()?);
+                self.cluster_id = ids.next();
             }
             LogEvent::Alarm | LogEvent::Disarmed => {
-                let kinds = [("NOSPACE", LogEvent::Quota), ("CORRUPT", LogEvent::HashMismatch)];
-                let (_, kind) = kinds.into_iter().find(|it| entry.mentions(it.0))?;
-                match event {
-                    LogEvent::Alarm => self.note(kind, entry),
-                    _ => drop(self.events.remove(&kind)),
+                let alarm = if entry.mentions("NOSPACE") {
+                    LogEvent::Quota
+                } else if entry.mentions("CORRUPT") {
+                    LogEvent::HashMismatch
+                } else {
+                    return None;
+                };
+                if event == LogEvent::Alarm {
+                    self.note(alarm, entry);
+                } else {
+                    self.events.remove(&alarm);
                 }
             }
             LogEvent::Delay => self.add_delay(seconds(entry, "took", ("too long [", " "))),
@@ -434,14 +467,16 @@ impl LogOutput {
                 // Forget outgoing transfers after an election, because only the leader sends its
                 // database, so the log will not show their outcome.
                 self.transfers.retain(|to, _| to.is_none());
-                (self.events).retain(|it, _| !matches!(it, LogEvent::Campaign | LogEvent::Timeout))
+                self.events.retain(|it, _| !matches!(it, LogEvent::Campaign | LogEvent::Timeout));
             }
             // In a log without levels, take the last error-like line as the reason for the exit.
             LogEvent::Exited if !self.has_failed() && !self.has(LogEvent::Waits) => {
-                let last = self.unexplained.last_without_level.take();
-                match last.filter(|it| !it.is_older(1, self.end)) {
-                    Some(last) => drop(self.events.insert(LogEvent::Fatal, last)),
-                    None => self.note(LogEvent::Fatal, entry),
+                if let Some(last) = self.unexplained.last_without_level.take()
+                    && !last.is_older(1, self.end)
+                {
+                    self.events.insert(LogEvent::Fatal, last);
+                } else {
+                    self.note(LogEvent::Fatal, entry);
                 }
             }
             LogEvent::NoSpace if matches!(entry.level, Level::Error | Level::Warning) => {
@@ -456,7 +491,8 @@ impl LogOutput {
             LogEvent::Ready => {
                 self.events.remove(&LogEvent::Waits);
                 if let Some(own) = self.transfers.get_mut(&None) {
-                    (own.failed, own.succeeded) = (Tally::default(), self.end);
+                    own.failed = Tally::default();
+                    own.succeeded = self.end;
                 }
                 self.note(event, entry);
             }
@@ -496,7 +532,7 @@ impl LogOutput {
         // Elections during startup are no incident, because a member that starts before its peers
         // campaigns until they are up.
         let is_usual = event == LogEvent::Campaign && !self.has(LogEvent::Ready);
-        // `add` has counted the refused connections already.
+        // `add_during_run` has counted the refused connections already.
         if event != LogEvent::Handshake && !is_usual {
             self.incidents.add_event(event, time, amount, text);
         }
@@ -506,7 +542,8 @@ impl LogOutput {
         let id = entry.peer()?;
         if event == LogEvent::PeerUnlisted {
             self.transfers.remove(&Some(id.clone()));
-            return self.peers.remove(&id).map(drop);
+            self.peers.remove(&id);
+            return Some(());
         }
         if self.peers.len() >= MAX_PEERS && !self.peers.contains_key(&id) {
             return None;
@@ -519,7 +556,9 @@ impl LogOutput {
                 peer.urls = entry.field_ending("peer-urls").or_else(in_text)?;
             }
             LogEvent::PeerActive => {
-                (peer.is_active, peer.events, peer.last_dial) = (true, LogEvents::new(), None)
+                peer.is_active = true;
+                peer.events.clear();
+                peer.last_dial = None;
             }
             LogEvent::PeerInactive => {
                 peer.is_active &= !entry.message.contains("became inactive");
@@ -531,7 +570,7 @@ impl LogOutput {
                 let drift = seconds(entry, "clock-drift", ("too high [", " "));
                 let tally = peer.events.entry(event).or_default();
                 tally.add(entry.time, drift, &entry.message);
-                (self.incidents).add_event(event, entry.time, 0.0, &entry.message);
+                self.incidents.add_event(event, entry.time, 0.0, &entry.message);
             }
         }
         Some(())

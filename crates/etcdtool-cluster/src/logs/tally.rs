@@ -29,7 +29,8 @@ impl Tally {
     pub(super) fn extend(&mut self, time: Option<i64>, amount: f64, text: &str) {
         self.count += 1;
         self.largest = self.largest.max(amount);
-        (self.first, self.time) = (self.first.or(time), time);
+        self.first = self.first.or(time);
+        self.time = time;
         text.clone_into(&mut self.text);
     }
 

@@ -152,9 +152,11 @@ impl Cluster {
             },
         };
         let member = self.members.get(index).context("there is no such member")?;
-        let error = Error::failed(format!("{} {problem}", member.name));
-        let lines = log::last_lines(&member.log_file).into_iter();
-        Err(lines.fold(error, |error, line| error.local_cause(line)).into())
+        let mut error = Error::failed(format!("{} {problem}", member.name));
+        for line in log::last_lines(&member.log_file) {
+            error = error.local_cause(line);
+        }
+        Err(error.into())
     }
 
     pub fn endpoints(&self) -> Vec<String> {

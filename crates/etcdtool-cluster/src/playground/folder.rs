@@ -41,11 +41,13 @@ impl Folder {
     /// ones.
     pub(super) fn open(spec: &Spec) -> Result<(Self, Vec<Ports>)> {
         let Some(root) = &spec.data_dir else {
-            let folder = tempfile::Builder::new().prefix("etcdtool-playground-").tempdir();
-            let folder = folder.context("cannot create a temporary directory")?;
+            let temporary = tempfile::Builder::new()
+                .prefix("etcdtool-playground-")
+                .tempdir()
+                .context("cannot create a temporary directory")?;
             let folder = Self {
-                root: std::path::absolute(folder.path())?,
-                temporary: Some(folder),
+                root: std::path::absolute(temporary.path())?,
+                temporary: Some(temporary),
                 lock: None,
                 is_kept: false,
             };
@@ -144,9 +146,9 @@ impl Record {
     /// Refuses options that a cluster can't change.
     fn check(&self, spec: &Spec) -> Result<(), Error> {
         let base = self.ports.first().map_or(0, |ports| ports.client);
-        if (self.ports.len(), self.tls, self.auth) == (spec.size, spec.tls, spec.auth)
-            && spec.base_port.is_none_or(|wanted| wanted == base)
-        {
+        let has_same_options =
+            self.ports.len() == spec.size && self.tls == spec.tls && self.auth == spec.auth;
+        if has_same_options && spec.base_port.is_none_or(|wanted| wanted == base) {
             return Ok(());
         }
         let tls = if self.tls { " --tls" } else { "" };

@@ -95,20 +95,25 @@ impl MemberStatus {
         connector: &Connector,
         limit: Deadline,
     ) {
-        let id = MemberId::new(cluster, self.member.id);
-        let attempts = shared.iter().filter(|_| id.is_some()).map(async |address| {
-            let endpoint = address.for_member(id);
-            let connection = connector.connection_to([endpoint.clone()], limit);
-            (endpoint, maintenance::status(&connection).await)
-        });
-        let mut attempts: FuturesUnordered<_> = attempts.collect();
+        let Some(id) = MemberId::new(cluster, self.member.id) else {
+            return;
+        };
+        let mut attempts: FuturesUnordered<_> = shared
+            .iter()
+            .map(async |address| {
+                let endpoint = address.for_member(Some(id));
+                let connection = connector.connection_to([endpoint.clone()], limit);
+                (endpoint, maintenance::status(&connection).await)
+            })
+            .collect();
         while self.endpoint().is_err()
             && let Some((endpoint, answer)) = attempts.next().await
         {
             match answer {
                 Ok(status) => self.answer = Ok((endpoint, status)),
                 Err(error) if error.kind() == Kind::Refused => {
-                    (self.answer, self.refused_at) = (Err(error), Some(endpoint));
+                    self.answer = Err(error);
+                    self.refused_at = Some(endpoint);
                 }
                 Err(_) => {}
             }

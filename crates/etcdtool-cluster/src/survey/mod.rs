@@ -34,6 +34,15 @@ const KEEPS_LEARNERS_SINCE: [[u32; 3]; 2] = [[3, 5, 31], [3, 6, 12]];
 const ADDS_WITH_QUORUM_SINCE: [[u32; 3]; 2] = [[3, 5, 30], [3, 6, 11]];
 const MAX_PEER_DIAL: Duration = Duration::from_secs(2);
 
+/// Which list of members a survey starts from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Listing {
+    /// The list as the leader knows it, which needs a quorum.
+    Linearizable,
+    /// The connected member's own list.
+    Local,
+}
+
 #[derive(Clone, Debug)]
 pub struct Survey {
     pub header: Option<PbResponseHeader>,
@@ -60,7 +69,7 @@ impl Survey {
     /// Lists the members as the leader knows them, and queries each at its client URLs and at
     /// --endpoints: advertised URLs may be unreachable from here.
     pub async fn of(connector: &Connector, deadline: Deadline) -> Result<Self> {
-        let survey = Self::query(connector, deadline, true).await?;
+        let survey = Self::query(connector, deadline, Listing::Linearizable).await?;
         Ok(survey.warn_of_copies(connector))
     }
 
@@ -84,7 +93,7 @@ impl Survey {
     /// Like `without_leader`, but leaves it to the caller to report separate servers with the same
     /// IDs.
     pub(crate) async fn for_findings(connector: &Connector, deadline: Deadline) -> Result<Self> {
-        Self::query(connector, deadline, false).await
+        Self::query(connector, deadline, Listing::Local).await
     }
 
     /// Queries the members that `lister` has listed. Each of the three steps gives up after
@@ -97,9 +106,10 @@ impl Survey {
     ) -> Self {
         let endpoints = endpoints(&listed.members, connector);
         let ask = async |connection: Connection| maintenance::status(&connection).await;
-        let answers = connector.ask_each_within(Deadline::after(step_timeout), &endpoints, ask);
-        let answers = answers.await.into_iter().map(|(_, answer)| answer);
-        let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
+        let results =
+            connector.ask_each_within(Deadline::after(step_timeout), &endpoints, ask).await;
+        let statuses = results.into_iter().map(|(_, status)| status);
+        let answers: Vec<_> = endpoints.into_iter().zip(statuses).collect();
         let mut survey = Self::new(listed, &answers, lister, connector);
         let deadline = Deadline::after(step_timeout.saturating_mul(2));
         Box::pin(survey.complete(connector, deadline)).await;
@@ -114,9 +124,9 @@ impl Survey {
         self
     }
 
-    async fn query(connector: &Connector, deadline: Deadline, linearizable: bool) -> Result<Self> {
+    async fn query(connector: &Connector, deadline: Deadline, listing: Listing) -> Result<Self> {
         let connection = connector.connection_within(deadline);
-        let listed = cluster::list_members(&connection, linearizable).await?;
+        let listed = cluster::list_members(&connection, listing == Listing::Linearizable).await?;
         if kv::is_of_kine(&listed) {
             return Err(kv::missing_in_kine("checking the members", connection.endpoint()));
         }
@@ -125,9 +135,9 @@ impl Survey {
         let ask = async |connection: Connection| {
             maintenance::status(&connection.with_fixed_timeout(timeout)).await
         };
-        let answers = connector.ask_each_within(deadline, &endpoints, ask).await;
-        let answers = answers.into_iter().map(|(_, answer)| answer);
-        let answers: Vec<_> = endpoints.into_iter().zip(answers).collect();
+        let results = connector.ask_each_within(deadline, &endpoints, ask).await;
+        let statuses = results.into_iter().map(|(_, status)| status);
+        let answers: Vec<_> = endpoints.into_iter().zip(statuses).collect();
         let lister = connection.endpoint();
         let mut survey = Self::new(listed, &answers, lister.as_deref(), connector);
         Box::pin(survey.complete(connector, deadline)).await;
@@ -146,8 +156,12 @@ impl Survey {
                 && error.kind() != Kind::Refused
                 && !survey.covers(given, connector)
             {
-                let lister = header.filter(|_| lister.as_deref() == Some(given.as_str()));
-                let id = lister.and_then(|it| MemberId::new(it.cluster_id, it.member_id));
+                let id = match header {
+                    Some(header) if lister.as_deref() == Some(given.as_str()) => {
+                        MemberId::new(header.cluster_id, header.member_id)
+                    }
+                    _ => None,
+                };
                 let endpoint = given.for_member(id);
                 survey.unanswered.push((endpoint, error.clone()));
             }
@@ -157,9 +171,11 @@ impl Survey {
 
     /// Whether a member's result already accounts for this endpoint.
     fn covers(&self, endpoint: &Endpoint, connector: &Connector) -> bool {
-        self.visible().iter().any(|it| match it.endpoint() {
+        self.visible().iter().any(|listed| match listed.endpoint() {
             Ok(at) => at.is_same_address(endpoint),
-            Err(_) => client_urls(&it.member, connector).any(|url| url.is_same_address(endpoint)),
+            Err(_) => {
+                client_urls(&listed.member, connector).any(|url| url.is_same_address(endpoint))
+            }
         })
     }
 
@@ -225,9 +241,9 @@ impl Survey {
             let is_given = given.iter().any(|it| it.is_same_address(other));
             (is_given && !first.is_same_address(other)).then(|| (first, other.for_member(Some(id))))
         });
-        let found =
+        let comparisons =
             pairs.map(async |(first, other)| Twins::find(first, &other, connector, deadline).await);
-        let found = join_all(found).await;
+        let found = join_all(comparisons).await;
         self.twins = found.into_iter().flatten().collect();
     }
 
@@ -296,14 +312,12 @@ impl Survey {
 
     /// The version of a member that lists learners as voters after an update, if there is one.
     pub fn forgets_learners(&self) -> Option<&str> {
-        let mut versions = self.versions();
-        versions.find(|version| !cluster::has_fix(version, &KEEPS_LEARNERS_SINCE))
+        self.versions().find(|version| !cluster::has_fix(version, &KEEPS_LEARNERS_SINCE))
     }
 
     /// Whether a member adds others only while all voters are connected.
     pub(crate) fn needs_all_to_add(&self) -> bool {
-        let mut versions = self.versions();
-        versions.any(|version| !cluster::has_fix(version, &ADDS_WITH_QUORUM_SINCE))
+        self.versions().any(|version| !cluster::has_fix(version, &ADDS_WITH_QUORUM_SINCE))
     }
 
     fn versions(&self) -> impl Iterator<Item = &str> {
@@ -357,11 +371,11 @@ impl Survey {
     /// them.
     pub fn peers(&self, changed: u64) -> Vec<Peer> {
         let leader = self.leader().map(|it| it.member.id);
-        let peer = |it: &MemberStatus| Peer {
-            id: it.member.id,
-            votes: !it.member.is_learner,
-            healthy: it.is_healthy(),
-            leads: Some(it.member.id) == leader,
+        let peer = |listed: &MemberStatus| Peer {
+            id: listed.member.id,
+            votes: !listed.member.is_learner,
+            healthy: listed.is_healthy(),
+            leads: Some(listed.member.id) == leader,
         };
         let mut peers: Vec<_> = self.members.iter().map(peer).collect();
         let quorum = Quorum::of(&peers);
@@ -374,7 +388,9 @@ impl Survey {
                 .collect();
             unknown.sort_by_key(|peer| peer.id != changed);
             let unseen = quorum.needed().saturating_sub(quorum.healthy);
-            unknown.into_iter().take(unseen).for_each(|peer| peer.healthy = true);
+            for peer in unknown.into_iter().take(unseen) {
+                peer.healthy = true;
+            }
         }
         peers
     }
@@ -384,6 +400,8 @@ impl Survey {
 /// deadline is soft. This leaves time for the next step and for the change itself if a member does
 /// not respond.
 fn time_for_step(deadline: Deadline) -> Duration {
-    let left = deadline.left().filter(|_| !deadline.is_soft());
-    left.unwrap_or(deadline.allowed()) / 2
+    match deadline.left() {
+        Some(left) if !deadline.is_soft() => left / 2,
+        _ => deadline.allowed() / 2,
+    }
 }

@@ -165,11 +165,10 @@ pub async fn endpoints_of_members(
         let mut urls = client_urls(member, connector);
         !member.client_ur_ls.is_empty() && !urls.any(|url| places.is_own(&url, member))
     };
-    let survey = match () {
-        () if list.members.iter().any(has_none) => {
-            Some(Survey::without_leader(connector, connector.deadline()).await?)
-        }
-        () => None,
+    let survey = if list.members.iter().any(has_none) {
+        Some(Survey::without_leader(connector, connector.deadline()).await?)
+    } else {
+        None
     };
     let map = &connector.settings().endpoint_map;
     let mut endpoints = Vec::new();

@@ -28,44 +28,50 @@ pub(super) async fn find(
     connector: &Connector,
     limit: Deadline,
 ) -> bool {
-    let answers = members.iter().filter_map(|it| {
-        let (endpoint, status) = it.answer.as_ref().ok()?;
-        (status.leader != 0).then_some((it, endpoint, status.leader))
+    if !members.iter().any(MemberStatus::is_unreached) {
+        return false;
+    }
+    let candidates = members.iter().filter_map(|candidate| {
+        let (endpoint, status) = candidate.answer.as_ref().ok()?;
+        (status.leader != 0).then_some((&candidate.member, endpoint, status.leader))
     });
+    // Prefer the leader, because only it exchanges heartbeats with every member.
     let best =
-        answers.min_by_key(|(it, _, leader)| (it.member.id != *leader, it.member.is_learner));
-    let Some((witness, endpoint, leader)) =
-        best.filter(|_| members.iter().any(MemberStatus::is_unreached))
-    else {
+        candidates.min_by_key(|(member, _, leader)| (member.id != *leader, member.is_learner));
+    let Some((member, endpoint, leader)) = best else {
         return false;
     };
     let witness = Witness {
         connection: connector.connection_to([endpoint.clone()], limit),
         leader,
-        leads: witness.member.id == leader,
+        leads: member.id == leader,
     };
     let voters = members.iter().filter(|it| !it.member.is_learner);
     let responding = voters.clone().filter(|it| it.is_healthy()).count();
     let unseen = majority(voters.count()).saturating_sub(responding);
-    let missing = members.iter().filter(|it| it.is_unreached());
-    let ids: Vec<_> = missing.map(|it| it.member.id).collect();
-    let (has_quorum, found) = tokio::join!(
+    let ids: Vec<_> =
+        members.iter().filter(|it| it.is_unreached()).map(|it| it.member.id).collect();
+    let (has_quorum, measured) = tokio::join!(
         async { unseen > 0 && kv::read_from_majority(&witness.connection).await.is_ok() },
         witness.presence_of(&ids, limit),
     );
     let without_metrics = if has_quorum { Presence::Unknown } else { Presence::Down };
     let explains_quorum =
         |found: &Vec<_>| found.iter().filter(|it| **it != Presence::Down).count() >= unseen;
-    let found = found.ok().filter(|found| !has_quorum || explains_quorum(found));
-    let is_measured = found.is_some();
-    let found = found.unwrap_or_else(|| vec![without_metrics; ids.len()]);
+    let (found, is_measured) = match measured {
+        Ok(found) if !has_quorum || explains_quorum(&found) => (found, true),
+        _ => (vec![without_metrics; ids.len()], false),
+    };
     // Suggest a single --endpoint-map for all members, because only the last of repeated flags
     // counts.
-    let missing = members.iter().filter(|it| it.is_unreached()).zip(&found);
-    let pairs = missing
+    let map = members
+        .iter()
+        .filter(|it| it.is_unreached())
+        .zip(&found)
         .filter(|(_, presence)| **presence != Presence::Down)
-        .filter_map(|(it, _)| Some(format!("{}=HOST:PORT", it.member.client_ur_ls.first()?)));
-    let map = pairs.collect::<Vec<_>>().join(",");
+        .filter_map(|(it, _)| Some(format!("{}=HOST:PORT", it.member.client_ur_ls.first()?)))
+        .collect::<Vec<_>>()
+        .join(",");
     let remedy = format!("add an address of it to --endpoints, or use --endpoint-map {map}");
     let missing = members.iter_mut().filter(|it| it.is_unreached());
     for (member, presence) in missing.zip(found) {
@@ -122,10 +128,14 @@ impl Witness {
         limit.capped(MAX_SILENCE).limit(wait).await;
         let is_down = |id| !is_connected(id) || silent.contains(&id);
         let has_leader = !ids.contains(&self.leader) || !is_down(self.leader);
-        let presence = |id: &u64| match () {
-            () if is_down(*id) || !has_leader => Presence::Down,
-            () if sends(*id) => Presence::Up,
-            () => Presence::Unknown,
+        let presence = |id: &u64| {
+            if is_down(*id) || !has_leader {
+                Presence::Down
+            } else if sends(*id) {
+                Presence::Up
+            } else {
+                Presence::Unknown
+            }
         };
         Ok(ids.iter().map(presence).collect())
     }

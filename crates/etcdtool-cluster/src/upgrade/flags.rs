@@ -39,7 +39,7 @@ impl Setting {
         match removed.split_once('=') {
             Some((name, value)) => self.name == name && self.value == value,
             None => {
-                self.name == removed || removed.ends_with('-') && self.name.starts_with(removed)
+                self.name == removed || (removed.ends_with('-') && self.name.starts_with(removed))
             }
         }
     }
@@ -58,19 +58,23 @@ impl Setting {
 /// Returns findings for settings that version `to` no longer accepts, and for sources that could
 /// not be searched.
 pub fn removed_flags(sources: &[EtcdSettings], to: Minor) -> Vec<Finding> {
-    let removed = REMOVED.iter().filter(|(version, ..)| *version <= to);
+    let applicable = REMOVED.iter().filter(|(version, ..)| *version <= to);
     let mut findings = Vec::new();
     for settings in sources {
         let source = &settings.source;
-        let found = settings.all.iter().filter_map(|setting| {
-            let (_, removed, advice) = removed.clone().find(|(_, it, _)| setting.is(it))?;
-            Some((setting, *removed, *advice))
-        });
-        let mut found: Vec<_> = found.collect();
+        let mut found = Vec::new();
+        for setting in &settings.all {
+            if let Some(&(_, removed, advice)) =
+                applicable.clone().find(|(_, it, _)| setting.is(it))
+            {
+                found.push((setting, removed, advice));
+            }
+        }
         found.sort_by_key(|(it, ..)| (&it.name, &it.written, it.form));
         found.dedup_by_key(|(it, ..)| (it.written.clone(), it.form));
         for (setting, removed, advice) in found {
-            let ((level, effect), written) = (setting.effect(removed), &setting.written);
+            let (level, effect) = setting.effect(removed);
+            let written = &setting.written;
             let value =
                 removed.split_once('=').map(|(_, value)| format!(" {value}")).unwrap_or_default();
             let message =

@@ -32,7 +32,8 @@ impl Upgrade {
     /// goes to the highest version of a member. `None` if no member has returned its version.
     pub fn new(seen: &Observation, to: Option<Release>) -> Option<Self> {
         let versions = || members(seen).filter_map(|(_, status)| status.version.parse().ok());
-        let (from, highest): (Minor, Minor) = (versions().min()?, versions().max()?);
+        let from: Minor = versions().min()?;
+        let highest: Minor = versions().max()?;
         let next = if highest > from { highest } else { from.next() };
         let mut upgrade = Self {
             from,
@@ -81,16 +82,16 @@ pub fn gates(seen: &Observation, upgrade: Option<Upgrade>) -> Vec<Finding> {
     }
     findings.extend(members(seen).filter_map(|(member, _)| learner(member)));
     findings.extend(downgrade(seen));
-    let health = judge(seen).into_iter();
-    // Skip the version findings, because versions were checked above.
-    let health = health.filter(|it| it.level != Level::Ok && it.check != VERSIONS);
-    findings.extend(health.map(|finding| {
-        if NEEDED.contains(&finding.check) && finding.level > Level::Note {
-            Finding { level: Level::Critical, ..finding }
-        } else {
-            finding
+    for mut finding in judge(seen) {
+        // Skip the version findings, because versions were checked above.
+        if finding.level == Level::Ok || finding.check == VERSIONS {
+            continue;
         }
-    }));
+        if NEEDED.contains(&finding.check) && finding.level > Level::Note {
+            finding.level = Level::Critical;
+        }
+        findings.push(finding);
+    }
     findings
 }
 

@@ -59,14 +59,15 @@ fn settings(process: &Path) -> Option<EtcdSettings> {
         let bytes = fs::read(process.join(file)).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
     };
-    let arguments = read("cmdline");
-    let mut arguments = arguments.split_terminator('\0');
-    if Path::new(arguments.next()?).file_name()? != "etcd" {
+    let command_line = read("cmdline");
+    let mut words = command_line.split_terminator('\0');
+    if Path::new(words.next()?).file_name()? != "etcd" {
         return None;
     }
+    let arguments: Vec<_> = words.collect();
     let environment = read("environ");
-    let environment: Vec<_> = environment.split_terminator('\0').collect();
-    let mut settings = EtcdSettings::of_process(&Vec::from_iter(arguments), &environment);
+    let variables: Vec<_> = environment.split_terminator('\0').collect();
+    let mut settings = EtcdSettings::of_process(&arguments, &variables);
     if let Some(file) = settings.value("config-file")
         && let Ok(saved) = SavedFile::open(&seen_by(process, file))
     {

@@ -25,10 +25,14 @@ pub fn v2_data(seen: &Observation, local: &[LocalMember], upgrade: Upgrade) -> V
         ("data of the v2 API", "delete its v2 keys, ")
     };
     let skips_own = upgrade.patch >= Some(SKIPS_OWN_REQUESTS_SINCE);
-    let prevents_start = |data: &V2Data| match () {
-        () if !is_3_7 => data.in_snapshot || data.in_log,
-        () if skips_own => data.in_log,
-        () => data.has_requests,
+    let prevents_start = |data: &V2Data| {
+        if !is_3_7 {
+            data.in_snapshot || data.in_log
+        } else if skips_own {
+            data.in_log
+        } else {
+            data.has_requests
+        }
     };
     // etcd 3.6 writes no v2 entries, so a member that has since taken a raft snapshot no longer has
     // any.

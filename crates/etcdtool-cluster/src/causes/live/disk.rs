@@ -12,9 +12,10 @@ const MIN_CPU_RATIO: f64 = 1.5;
 /// Replaces `MIN_CPU_RATIO` for a member that is short of CPU, because throttling can pause it in
 /// the middle of a sync.
 const MIN_LIMITED_CPU_RATIO: f64 = 4.0;
-/// Sync times in seconds that load cannot explain: the first if the member is an outlier, the
-/// second otherwise.
-const VERY_SLOW: [f64; 2] = [0.05, 0.1];
+/// A sync time in seconds that load cannot explain.
+const VERY_SLOW: f64 = 0.1;
+/// Replaces `VERY_SLOW` for a member that is an outlier.
+const VERY_SLOW_OUTLIER: f64 = 0.05;
 /// Stalls count as recent or regular if there is at least one per this many seconds of uptime. The
 /// metrics have no timestamps.
 const STALL_INTERVAL: f64 = 3600.0;
@@ -23,20 +24,23 @@ const FASTER_DISK: &str = "move its data to a faster disk, or other writers away
 
 /// Detects a hung disk. The raft loop waits for each sync, so the member commits nothing and sends
 /// nothing.
-pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
-    let work = it.member.work().filter(|_| is_stalled(it.member))?;
-    let input = match it.other_leader() {
-        Some(leader) if receives(it.member, leader)? => "receives messages from the leader",
-        None if it.leads() && work.pending_proposals > 0.0 => "has writes that wait",
+pub(super) fn hangs(subject: &Subject<'_>) -> Option<Cause> {
+    let work = subject.member.work()?;
+    if !is_stalled(subject.member) {
+        return None;
+    }
+    let input = match subject.other_leader() {
+        Some(leader) if receives(subject.member, leader)? => "receives messages from the leader",
+        None if subject.leads() && work.pending_proposals > 0.0 => "has writes that wait",
         _ => return None,
     };
-    if work.committed_entries > 1.0 || sends(it.member)? {
+    if work.committed_entries > 1.0 || sends(subject.member)? {
         return None;
     }
     let evidence = format!("it {input}, but saves no log entry and sends nothing");
-    let mut cause = it.cause("the disk of", "hangs").evidence(evidence);
-    if safety::can_stop(it.members, &it.member.id) {
-        let stop = format!("stop {}, so that its clients fail over", it.name());
+    let mut cause = subject.cause("the disk of", "hangs").evidence(evidence);
+    if safety::can_stop(subject.members, &subject.member.id) {
+        let stop = format!("stop {}, so that its clients fail over", subject.name());
         cause = cause.now(RemedyAction::advice(stop));
     }
     Some(cause.then(RemedyAction::advice(
@@ -46,40 +50,43 @@ pub(super) fn hangs(it: &Subject<'_>) -> Option<Cause> {
 
 /// Detects a very slow disk. Runs before the load rules, because requests that pile up behind a
 /// slow disk look like overload.
-pub(super) fn very_slow(it: &Subject<'_>) -> Option<Cause> {
-    let (sync, stands_out) = slow_syncs(it)?;
-    let [alone, all] = VERY_SLOW;
-    slow(it).filter(|_| sync >= if stands_out { alone } else { all })
+pub(super) fn very_slow(subject: &Subject<'_>) -> Option<Cause> {
+    let (sync, stands_out) = slow_syncs(subject)?;
+    let limit = if stands_out { VERY_SLOW_OUTLIER } else { VERY_SLOW };
+    if sync >= limit { slow(subject) } else { None }
 }
 
-pub(super) fn slow(it: &Subject<'_>) -> Option<Cause> {
-    let sync = readable(slow_syncs(it)?.0);
-    let others = it.slowest_sync_of_others().map(readable);
-    let others =
-        others.map_or_else(String::new, |it| format!("the others need {it} at most, and "));
+pub(super) fn slow(subject: &Subject<'_>) -> Option<Cause> {
+    let sync = readable(slow_syncs(subject)?.0);
+    let others = match subject.slowest_sync_of_others() {
+        Some(slowest) => format!("the others need {} at most, and ", readable(slowest)),
+        None => String::new(),
+    };
     let evidence = format!("a sync of its log takes {sync}; {others}good is below 10ms");
-    let cause = it.with_effect(it.cause("the disk of", "is slow").evidence(evidence));
-    Some(it.with_bypass(cause).then(RemedyAction::advice(FASTER_DISK)))
+    let cause = subject.with_effect(subject.cause("the disk of", "is slow").evidence(evidence));
+    Some(subject.with_bypass(cause).then(RemedyAction::advice(FASTER_DISK)))
 }
 
 /// Like `slow_syncs` in `health`, but ignores a high mean that a single sync or a CPU shortage
 /// explains.
-fn slow_syncs(it: &Subject<'_>) -> Option<(f64, bool)> {
-    let work = it.member.work();
+fn slow_syncs(subject: &Subject<'_>) -> Option<(f64, bool)> {
+    let work = subject.member.work();
     // Very slow syncs are too few per sample for the usual mean, so fall back to the mean of just a
     // few.
     let few = work.filter(|it| it.slow_syncs >= 2.0 && it.sync_seconds >= 0.25);
-    let (sync, stands_out) = it.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
+    let (sync, stands_out) = subject.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
     let share = if stands_out { 0.2 } else { 0.5 };
     let is_steady = work.is_none_or(|it| it.slow_syncs >= (it.syncs * share).max(2.0));
-    let ratio = it.cpu_shortage().map_or(MIN_CPU_RATIO, |_| MIN_LIMITED_CPU_RATIO);
-    let is_own = sync > it.member.delay_seconds.unwrap_or(0.0) * ratio;
+    let ratio =
+        if subject.cpu_shortage().is_some() { MIN_LIMITED_CPU_RATIO } else { MIN_CPU_RATIO };
+    let is_own = sync > subject.member.delay_seconds.unwrap_or(0.0) * ratio;
     (is_steady && is_own).then_some((sync, stands_out))
 }
 
-pub(super) fn stalled(it: &Subject<'_>) -> Option<Cause> {
-    let (evidence, _) = stalls(it.member, it.taken).filter(|(_, is_recent)| *is_recent)?;
-    let cause = it
+pub(super) fn stalled(subject: &Subject<'_>) -> Option<Cause> {
+    let (evidence, _) =
+        stalls(subject.member, subject.taken).filter(|(_, is_recent)| *is_recent)?;
+    let cause = subject
         .cause("the disk of", "has stalled")
         .evidence(evidence)
         .now(RemedyAction::advice(

@@ -41,8 +41,8 @@ pub(in crate::causes) fn find(
         }
     };
     let mut gaps: Vec<_> = findings.iter().filter_map(unknown).collect();
-    let mut measured = members.iter().filter(|it| it.metrics.is_ok());
-    if seen.proxy.is_none() && measured.any(|it| it.work().is_none()) {
+    let lacks_work = members.iter().any(|it| it.metrics.is_ok() && it.work().is_none());
+    if seen.proxy.is_none() && lacks_work {
         let needs = "measure again with this version, and a --sample of at least 2s";
         gaps.push(essential("the load and the links of the members", needs));
     }
@@ -54,9 +54,13 @@ pub(in crate::causes) fn find(
         }
         gaps.extend(symptoms);
     }
-    let old =
-        members.iter().filter_map(|it| stalls(it, seen.taken)).filter(|(_, is_recent)| !is_recent);
-    gaps.extend(old.map(|(stalls, _)| optional(format!("when {stalls}"), LOGS)));
+    for member in members {
+        if let Some((stalls, is_recent)) = stalls(member, seen.taken)
+            && !is_recent
+        {
+            gaps.push(optional(format!("when {stalls}"), LOGS));
+        }
+    }
     gaps
 }
 
@@ -70,8 +74,10 @@ fn optional(subject: impl Into<String>, needs: &str) -> Gap {
 
 /// Returns a gap if the finding is a `health` check that could not run.
 fn unknown(finding: &Finding) -> Option<Gap> {
+    if finding.level != Level::Unknown {
+        return None;
+    }
     let needs = match finding.check {
-        _ if finding.level != Level::Unknown => return None,
         "metrics" => "name the values of --listen-metrics-urls with --metrics-url",
         "members" => "run the command where it reaches each member",
         "quorum" | "status" => LOG_IN,
@@ -116,22 +122,21 @@ fn slow_requests(member: &Member) -> Option<String> {
     if is_stalled(member) {
         return Some(format!("{name} has not answered a read"));
     }
-    let mut times = [(latency.write, "write"), (latency.read, "read")]
-        .into_iter()
-        .filter_map(|(time, kind)| Some((time?, kind)));
-    let (time, kind) = times.find(|it| it.0 >= SLOW_REQUEST)?;
-    Some(format!("{name} needs {} for a {kind}", readable(time)))
+    for (time, kind) in [(latency.write, "write"), (latency.read, "read")] {
+        if let Some(time) = time
+            && time >= SLOW_REQUEST
+        {
+            return Some(format!("{name} needs {} for a {kind}", readable(time)));
+        }
+    }
+    None
 }
 
 /// Returns a gap if there were too few writes to judge the disks, because the timed writes were
 /// rejected or had no time to run.
 fn idle_disks(members: &[Member]) -> Option<Gap> {
-    members
-        .iter()
-        .filter_map(Member::work)
-        .map(|it| it.committed_entries)
-        .reduce(f64::max)
-        .filter(|it| *it < MIN_ENTRIES)?;
+    let most_entries =
+        members.iter().filter_map(Member::work).map(|it| it.committed_entries).reduce(f64::max)?;
     let needs = "log in as a user with the role root, or measure longer with --sample 30s";
-    Some(essential("the disks: there were too few writes", needs))
+    (most_entries < MIN_ENTRIES).then(|| essential("the disks: there were too few writes", needs))
 }

@@ -26,85 +26,93 @@ const UNSENT_EVENTS: f64 = 100.0;
 
 /// Adds the effect on clients and the remedies to an overload cause. `for_good` is the permanent
 /// fix.
-fn overload(it: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
+fn overload(subject: &Subject<'_>, cause: Cause, for_good: &str) -> Cause {
     let throttle = RemedyAction::advice(THROTTLE);
-    it.with_effect(cause).now(throttle).then(RemedyAction::advice(for_good))
+    subject.with_effect(cause).now(throttle).then(RemedyAction::advice(for_good))
 }
 
-pub(super) fn logins(it: &Subject<'_>) -> Option<Cause> {
-    let work = it.member.work().filter(|it| it.login_rate >= LOGINS)?;
-    let cause = it.cause("clients log in too often at", "").evidence(format!(
+pub(super) fn logins(subject: &Subject<'_>) -> Option<Cause> {
+    let work = subject.member.work().filter(|it| it.login_rate >= LOGINS)?;
+    let cause = subject.cause("clients log in too often at", "").evidence(format!(
         "{:.0} log-ins per second, each with a password hash; the member uses {:.1} cores",
         work.login_rate, work.cpu
     ));
     Some(overload(
-        it,
+        subject,
         cause,
         "let clients reuse their connection and token, or use client certificates",
     ))
 }
 
-pub(super) fn watchers(it: &Subject<'_>) -> Option<Cause> {
-    let work = it.member.work()?;
+pub(super) fn watchers(subject: &Subject<'_>) -> Option<Cause> {
+    let work = subject.member.work()?;
     let per_put = work.event_rate / work.put_rate.max(1.0);
     if work.event_rate <= EVENTS || per_put <= EVENTS_PER_PUT {
         return None;
     }
-    let watchers = it.member.metrics.as_ref().ok()?.activity.watchers.unwrap_or(0.0);
-    let cause = it.cause("", "has too many watchers of the same keys").evidence(format!(
+    let watchers = subject.member.metrics.as_ref().ok()?.activity.watchers.unwrap_or(0.0);
+    let cause = subject.cause("", "has too many watchers of the same keys").evidence(format!(
         "{watchers:.0} watchers receive {:.0} events per second, {per_put:.0} for each put",
         work.event_rate
     ));
-    Some(overload(it, cause, "let clients share one watch, or watch through etcd's gRPC proxy"))
+    Some(overload(
+        subject,
+        cause,
+        "let clients share one watch, or watch through etcd's gRPC proxy",
+    ))
 }
 
-pub(super) fn ranges(it: &Subject<'_>) -> Option<Cause> {
-    let work = it.member.work().filter(|it| it.read_byte_rate > READ_BYTES)?;
+pub(super) fn ranges(subject: &Subject<'_>) -> Option<Cause> {
+    let work = subject.member.work().filter(|it| it.read_byte_rate > READ_BYTES)?;
     let bytes = humanize::bytes(work.read_byte_rate as i64);
-    let cause = it
+    let cause = subject
         .cause("clients read large ranges from", "")
         .evidence(format!("it sends {bytes} per second, without events and snapshots"))
         .now(RemedyAction::advice(
             "measure again, and continue only if the load lasts: a single list ends by itself",
         ));
-    Some(overload(it, cause, "let clients read in pages, or read once and then watch"))
+    Some(overload(subject, cause, "let clients read in pages, or read once and then watch"))
 }
 
-pub(super) fn leases(it: &Subject<'_>) -> Option<Cause> {
-    let work = it.member.work().filter(|it| it.lease_expiry_rate > EXPIRED_LEASES)?;
-    let cause = it.cause("", "revokes too many expired leases").evidence(format!(
+pub(super) fn leases(subject: &Subject<'_>) -> Option<Cause> {
+    let work = subject.member.work().filter(|it| it.lease_expiry_rate > EXPIRED_LEASES)?;
+    let cause = subject.cause("", "revokes too many expired leases").evidence(format!(
         "{:.0} leases expire per second, and each costs a commit of the database",
         work.lease_expiry_rate
     ));
-    let cause = overload(it, cause, "let keys share a lease, and renew it");
+    let cause = overload(subject, cause, "let keys share a lease, and renew it");
     Some(cause.now(RemedyAction::advice("wait until the remaining leases have expired")))
 }
 
 /// Detects a flood of writes, and attributes it to the member that receives the most.
-pub(super) fn writes(it: &Subject<'_>) -> Option<Cause> {
-    let all = || it.members.iter().filter_map(Member::work);
+pub(super) fn writes(subject: &Subject<'_>) -> Option<Cause> {
+    let all = || subject.members.iter().filter_map(Member::work);
     let sum = |value: fn(&Work) -> f64| all().map(value).sum::<f64>();
-    let own = it.member.work()?.write_rate;
+    let own = subject.member.work()?.write_rate;
     let rate = sum(|it| it.write_rate);
     // The number of pending proposals fluctuates, so also estimate its mean as rate times duration.
-    let duration = it.leader.and_then(|it| it.latency.write).unwrap_or(0.0);
+    let duration = subject.leader.and_then(|it| it.latency.write).unwrap_or(0.0);
     let waiting = sum(|it| it.pending_proposals).max(rate * duration);
     if rate <= WRITES || waiting <= WAITING_WRITES || all().any(|it| it.write_rate > own) {
         return None;
     }
-    let cause = it.cause("clients write too much through", "").evidence(format!(
+    let cause = subject.cause("clients write too much through", "").evidence(format!(
         "the cluster gets {rate:.0} write requests per second, {own:.0} of them here; about {waiting:.0} wait at a time"
     ));
-    Some(overload(it, cause, "let clients write less often, or several keys in one transaction"))
+    Some(overload(
+        subject,
+        cause,
+        "let clients write less often, or several keys in one transaction",
+    ))
 }
 
-pub(super) fn slow_watcher(it: &Subject<'_>) -> Option<Cause> {
-    let work = it
+pub(super) fn slow_watcher(subject: &Subject<'_>) -> Option<Cause> {
+    let work = subject
         .member
         .work()
         .filter(|it| it.slow_watchers > 0.0 && it.unsent_events >= UNSENT_EVENTS)?;
     let watchers = counted(work.slow_watchers as u64, "watcher is", "watchers are");
-    let cause = it
+    let cause = subject
         .cause("a client of", "does not read its events fast enough")
         .evidence(format!(
             "{watchers} behind at the start and at the end of the sample, and {:.0} events wait",

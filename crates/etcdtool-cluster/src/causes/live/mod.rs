@@ -63,7 +63,8 @@ pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
     let findings = judge(seen);
     let lost_quorum = outages::no_quorum(seen);
     let has_rules = lost_quorum.is_none() && seen.proxy.is_none() && !seen.is_kine;
-    let mut causes = Vec::from_iter(lost_quorum);
+    let mut causes = Vec::new();
+    causes.extend(lost_quorum);
     causes.extend(separate::of_endpoints(seen));
     causes.extend(outages::alarms(&findings));
     if has_rules {

@@ -16,38 +16,42 @@ const MIN_LATE_READS_OF_EACH: usize = 2;
 
 const REPAIR: &str = "repair the network between the members";
 
-pub(super) fn link_cut(it: &Subject<'_>) -> Option<Cause> {
-    let leader = it.other_leader().filter(|leader| !is_stalled(leader))?;
-    if !is_stalled(it.member) || receives(it.member, leader)? {
+pub(super) fn link_cut(subject: &Subject<'_>) -> Option<Cause> {
+    let leader = subject.other_leader().filter(|leader| !is_stalled(leader))?;
+    if !is_stalled(subject.member) || receives(subject.member, leader)? {
         return None;
     }
-    let cause = it
+    let cause = subject
         .cause("", &format!("is cut off from the leader {}", leader.shown_name()))
         .evidence("it runs, but receives nothing from the leader and serves no reads");
     // Accept any traffic at all, because a member without a leader sends only occasional vote
     // requests.
     let is_bridge = |other: &&Member| {
-        let rate = other.work().and_then(|work| work.received_rates.get(&it.member.id));
+        let rate = other.work().and_then(|work| work.received_rates.get(&subject.member.id));
         other.id != leader.id && !is_stalled(other) && rate.is_some_and(|rate| *rate > 0.0)
     };
-    let cause = match it.others().find(is_bridge) {
+    let cause = match subject.others().find(is_bridge) {
         Some(bridge) => cause
             .evidence(format!("{} receives messages from both", bridge.shown_name()))
             .now(move_leader(bridge)),
-        None => it.with_bypass(cause),
+        None => subject.with_bypass(cause),
     };
     Some(cause.then(RemedyAction::advice(REPAIR)))
 }
 
 /// Detects a blocked peer port. A member receives over connections that it opens itself, so the
 /// member still gets the leader's messages, but the leader gets nothing back.
-pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
-    let leader = it.other_leader().filter(|_| is_stalled(it.member))?;
-    if !receives(it.member, leader)? || !sends(it.member)? || receives(leader, it.member)? {
+pub(super) fn port_blocked(subject: &Subject<'_>) -> Option<Cause> {
+    let leader = subject.other_leader()?;
+    if !is_stalled(subject.member)
+        || !receives(subject.member, leader)?
+        || !sends(subject.member)?
+        || receives(leader, subject.member)?
+    {
         return None;
     }
-    let urls = it.member.peer_urls.join(", ");
-    let cause = it
+    let urls = subject.member.peer_urls.join(", ");
+    let cause = subject
         .cause("the leader does not reach the peer port of", "")
         .evidence(
             "it receives messages from the leader and responds, but the leader receives nothing",
@@ -58,70 +62,78 @@ pub(super) fn port_blocked(it: &Subject<'_>) -> Option<Cause> {
 }
 
 /// The members whose CPU or disk can delay a read through this member.
-fn involved<'a>(it: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
-    let is_leader = |member: &Member| it.leader.is_some_and(|it| it.id == member.id);
-    it.members
-        .iter()
-        .filter(move |member| it.leads() || member.id == it.member.id || is_leader(member))
+fn involved<'a>(subject: &'a Subject<'_>) -> impl Iterator<Item = &'a Member> {
+    let is_leader = |member: &Member| subject.leader.is_some_and(|it| it.id == member.id);
+    subject.members.iter().filter(move |member| {
+        subject.leads() || member.id == subject.member.id || is_leader(member)
+    })
 }
 
 /// How long reads typically wait for the majority: the leader's mean read time minus its fastest
 /// read time. 0 for the leader itself. A follower's reads include this wait, so a slow member in
 /// the majority delays them even over a good link.
-fn majority_pause(it: &Subject<'_>) -> f64 {
+fn majority_pause(subject: &Subject<'_>) -> f64 {
     let pause = |leader: &Member| Some(leader.latency.read? - leader.latency.fastest_read?);
-    it.other_leader().and_then(pause).unwrap_or(0.0)
+    subject.other_leader().and_then(pause).unwrap_or(0.0)
 }
 
-pub(super) fn delay(it: &Subject<'_>) -> Option<Cause> {
-    let (time, partner) = it.round_trip().filter(|it| it.0 >= GOOD_ROUND_TRIP)?;
-    let mut pauses = involved(it).map(typical_pause).chain([majority_pause(it)]);
-    if it.members.len() == 1 || pauses.any(|pause| time < pause * MIN_RATIO) {
+pub(super) fn delay(subject: &Subject<'_>) -> Option<Cause> {
+    let (time, partner) = subject.round_trip().filter(|it| it.0 >= GOOD_ROUND_TRIP)?;
+    let mut pauses = involved(subject).map(typical_pause).chain([majority_pause(subject)]);
+    if subject.members.len() == 1 || pauses.any(|pause| time < pause * MIN_RATIO) {
         return None;
     }
     let evidence = format!(
         "a round trip to {partner} takes about {}, which disks and CPUs do not explain; good is below 100ms",
         readable(time)
     );
-    let cause = it.with_effect(it.cause("the network link of", "is slow").evidence(evidence));
-    Some(it.with_bypass(cause).then(RemedyAction::advice(REPAIR)))
+    let cause =
+        subject.with_effect(subject.cause("the network link of", "is slow").evidence(evidence));
+    Some(subject.with_bypass(cause).then(RemedyAction::advice(REPAIR)))
 }
 
-pub(super) fn loss(it: &Subject<'_>) -> Option<Cause> {
+pub(super) fn loss(subject: &Subject<'_>) -> Option<Cause> {
     let late = |member: &Member| member.latency.late_reads;
-    let followers = it.others().filter(|it| it.latency.reads > 0);
+    let followers = subject.others().filter(|it| it.latency.reads > 0);
     // The leader waits only for the fastest followers, so its packet loss hardly shows in its own
     // reads. Look for late reads at all followers instead.
-    let is_common = it.leads()
+    let is_common = subject.leads()
         && followers.clone().count() > 1
         && followers.clone().all(|it| late(it) >= MIN_LATE_READS_OF_EACH);
-    let affected = followers.filter(|_| is_common).chain([it.member]);
-    let late_reads: usize = affected.clone().map(late).sum();
-    let is_blamed = is_common || !it.leads() && it.leader.is_some_and(|it| late(it) == 0);
-    let late_by = affected.clone().filter_map(|it| it.latency.late_by).reduce(f64::min)?;
+    let mut affected: Vec<&Member> = Vec::new();
+    if is_common {
+        affected.extend(followers);
+    }
+    affected.push(subject.member);
+    let late_reads: usize = affected.iter().copied().map(late).sum();
+    let is_blamed =
+        is_common || (!subject.leads() && subject.leader.is_some_and(|it| late(it) == 0));
+    let late_by = affected.iter().filter_map(|it| it.latency.late_by).reduce(f64::min)?;
     // Count the leader's pause twice, because a late read may have missed one confirmation and
     // waited for the next.
-    let is_explained = involved(it)
+    let is_explained = involved(subject)
         .map(longest_pause)
-        .chain([2.0 * majority_pause(it)])
+        .chain([2.0 * majority_pause(subject)])
         .any(|pause| late_by < pause * MIN_RATIO);
     if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
         return None;
     }
-    let reads: usize = affected.map(|it| it.latency.reads).sum();
-    let through = if is_common { "all members" } else { it.name() };
-    let cause = it.cause("the network link of", "loses or delays packets").evidence(format!(
+    let reads: usize = affected.iter().map(|it| it.latency.reads).sum();
+    let through = if is_common { "all members" } else { subject.name() };
+    let cause = subject.cause("the network link of", "loses or delays packets").evidence(format!(
         "{late_reads} of {reads} reads through {through} were about {} late, which disks and CPUs do not explain", readable(late_by)
     ));
-    Some(it.with_bypass(it.with_effect(cause)).then(RemedyAction::advice(REPAIR)))
+    Some(subject.with_bypass(subject.with_effect(cause)).then(RemedyAction::advice(REPAIR)))
 }
 
 /// The typical time that a read waits for the member itself: twice its CPU delay plus its disk
 /// delay. Infinite if unknown.
 fn typical_pause(member: &Member) -> f64 {
+    if has_backlog(member) {
+        return f64::INFINITY;
+    }
     let delay = 2.0 * member.delay_seconds.unwrap_or(0.0);
     match &member.metrics {
-        _ if has_backlog(member) => f64::INFINITY,
         Ok(metrics) => {
             let syncs = metrics.work.as_ref().map(|it| it.sync_seconds);
             let activity = metrics.activity;

@@ -11,17 +11,20 @@ fn is_down(member: &Member) -> bool {
     !member.is_up() && !member.is_unreached() && !member.is_untried() && member.metrics.is_err()
 }
 
-pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
-    let problem = it.member.status.as_ref().err().filter(|_| is_down(it.member))?;
-    // If the leader still gets its messages, the member is not down: it is too busy to respond, or
-    // only clients cannot reach it.
-    if it.leader.and_then(|leader| receives(leader, it.member)) == Some(true) {
+pub(super) fn member_down(subject: &Subject<'_>) -> Option<Cause> {
+    let problem = subject.member.status.as_ref().err()?;
+    if !is_down(subject.member) {
         return None;
     }
-    if let Some(cause) = separate::of_member(it.member) {
+    // If the leader still gets its messages, the member is not down: it is too busy to respond, or
+    // only clients cannot reach it.
+    if subject.leader.and_then(|leader| receives(leader, subject.member)) == Some(true) {
+        return None;
+    }
+    if let Some(cause) = separate::of_member(subject.member) {
         return Some(cause);
     }
-    let (state, step) = if it.member.name.is_empty() {
+    let (state, step) = if subject.member.name.is_empty() {
         (
             "has never started in this cluster",
             message!(
@@ -34,11 +37,11 @@ pub(super) fn member_down(it: &Subject<'_>) -> Option<Cause> {
             "is down",
             message!(
                 "start {} with the data that it has; if its process runs, read its log first: it can still be starting",
-                it.name()
+                subject.name()
             ),
         )
     };
-    Some(it.cause("", state).evidence(&problem.reason).now(RemedyAction::advice(step)))
+    Some(subject.cause("", state).evidence(&problem.reason).now(RemedyAction::advice(step)))
 }
 
 pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
@@ -53,8 +56,10 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         }
         Err(_) => return None,
     };
-    let mut reads = members.iter().filter_map(|it| it.read_seconds.as_ref().err());
-    let is_refused = reads.any(|it| it.kind == ProblemKind::Refused);
+    let is_refused = members
+        .iter()
+        .filter_map(|it| it.read_seconds.as_ref().err())
+        .any(|it| it.kind == ProblemKind::Refused);
     if has_quorum(members) || is_refused || seen.proxy.is_some() || seen.is_kine {
         return None;
     }
@@ -81,24 +86,23 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     } else {
         (start, RemedyAction::lost_majority())
     };
-    let mut cause = match () {
-        () if running < needed => cause
+    let mut cause = if running < needed {
+        cause
             .evidence(format!("voters that run: {running} of {all}; a quorum is {needed}"))
-            .now(start),
-        () if has_no_leader => cause
+            .now(start)
+    } else if has_no_leader {
+        cause
             .evidence(format!("voters that run: {running} of {all}, but none has a leader"))
-            .now(RemedyAction::advice(
-                "check that the members reach each other at their peer URLs",
-            )),
-        () => return None,
+            .now(RemedyAction::advice("check that the members reach each other at their peer URLs"))
+    } else {
+        return None;
     };
-    cause.evidence.extend(down.filter_map(|it| {
-        let state = match separate::of_member(it) {
-            Some(_) => "is missing",
-            None => "is down",
-        };
-        Some(format!("{} {state}: {}", it.shown_name(), it.status.as_ref().err()?.reason))
-    }));
+    for member in down {
+        let state = if separate::of_member(member).is_some() { "is missing" } else { "is down" };
+        if let Err(problem) = &member.status {
+            cause.evidence.push(format!("{} {state}: {}", member.shown_name(), problem.reason));
+        }
+    }
     Some(cause.then(last_resort))
 }
 
@@ -107,7 +111,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
 pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
     let raised = findings.iter().filter(|it| it.check == "alarms" && it.level == Level::Critical);
     raised.map(|finding| Cause {
-        now: Vec::from_iter(finding.command.clone().map(RemedyAction::Tool)),
+        now: finding.command.iter().cloned().map(RemedyAction::Tool).collect(),
         ..Cause::new("alarm", finding.member.as_deref(), &finding.message)
             .evidence("the alarm is in the status of the members")
     })

@@ -9,9 +9,11 @@ use crate::quorum::majority;
 /// usually take much less.
 const COMPACTION_SHARE: f64 = 0.33;
 
-pub(super) fn defragmentation(it: &Subject<'_>) -> Option<Cause> {
-    it.member.work().filter(|it| it.is_defragmenting)?;
-    let cause = it
+pub(super) fn defragmentation(subject: &Subject<'_>) -> Option<Cause> {
+    if !subject.member.work()?.is_defragmenting {
+        return None;
+    }
+    let cause = subject
         .cause("", "defragments its database")
         .evidence("its metrics show a defragmentation, during which it serves no requests")
         .now(RemedyAction::advice(
@@ -21,13 +23,13 @@ pub(super) fn defragmentation(it: &Subject<'_>) -> Option<Cause> {
     Some(cause)
 }
 
-pub(super) fn compaction(it: &Subject<'_>) -> Option<Cause> {
-    let work = it.member.work().filter(|it| it.compaction_share >= COMPACTION_SHARE)?;
+pub(super) fn compaction(subject: &Subject<'_>) -> Option<Cause> {
+    let work = subject.member.work().filter(|it| it.compaction_share >= COMPACTION_SHARE)?;
     // Cap the share at 100%, because a batch that began before the sample is counted in full.
     let percent = work.compaction_share.min(1.0) * 100.0;
     let evidence = format!("the compaction has locked its database for {percent:.0}% of the time");
-    let cause = it
-        .with_effect(it.cause("", "removes many old revisions").evidence(evidence))
+    let cause = subject
+        .with_effect(subject.cause("", "removes many old revisions").evidence(evidence))
         .now(RemedyAction::advice("wait until it has finished"))
         .then(RemedyAction::advice(
             "compact more often, so that each compaction removes fewer revisions",
@@ -35,36 +37,40 @@ pub(super) fn compaction(it: &Subject<'_>) -> Option<Cause> {
     Some(cause)
 }
 
-pub(super) fn cpu(it: &Subject<'_>) -> Option<Cause> {
-    let [own, others] = it.cpu_shortage()?.map(readable);
-    let mut cause = it.cause("", "lacks CPU").evidence(format!(
+pub(super) fn cpu(subject: &Subject<'_>) -> Option<Cause> {
+    let [own, others] = subject.cpu_shortage()?.map(readable);
+    let mut cause = subject.cause("", "lacks CPU").evidence(format!(
         "it typically delays its responses by {own}, most others by {others} or less"
     ));
-    let cores = it.member.work().map(|it| format!("it uses {:.2} cores", it.cpu));
-    cause.evidence.extend(cores);
+    if let Some(work) = subject.member.work() {
+        cause.evidence.push(format!("it uses {:.2} cores", work.cpu));
+    }
     let for_good =
         RemedyAction::advice("raise its CPU limit, or move other processes away from its machine");
-    Some(it.with_bypass(it.with_effect(cause)).then(for_good))
+    Some(subject.with_bypass(subject.with_effect(cause)).then(for_good))
 }
 
 /// Detects a wrong clock. A member is blamed only if its clock differs from the clocks of a
 /// majority.
-pub(super) fn clock(it: &Subject<'_>) -> Option<Cause> {
+pub(super) fn clock(subject: &Subject<'_>) -> Option<Cause> {
     let clock = |member: &Member| member.metrics.as_ref().ok()?.clock_difference;
-    let [low, high] = clock(it.member)?;
-    let others = it.others().filter_map(clock);
-    let ahead = others.clone().map(|[_, other]| low - other);
-    let behind = others.map(|[other, _]| other - high);
-    let voters = it.members.iter().filter(|it| !it.is_learner).count();
-    let directions: [(Vec<_>, _); 2] =
-        [(ahead.collect(), "ahead of"), (behind.collect(), "behind")];
-    let (seconds, direction) =
-        directions.into_iter().find_map(|(mut differences, direction)| {
-            differences.retain(|it| *it > MAX_CLOCK_DIFFERENCE);
-            let least = differences.iter().copied().reduce(f64::min)?;
-            (differences.len() >= majority(voters)).then_some((least, direction))
-        })?;
-    let cause = it
+    let [low, high] = clock(subject.member)?;
+    let others = subject.others().filter_map(clock);
+    let ahead = others.clone().map(|[_, other_high]| low - other_high).collect();
+    let behind = others.map(|[other_low, _]| other_low - high).collect();
+    let voters = subject.members.iter().filter(|it| !it.is_learner).count();
+    let distance_from_majority = |mut differences: Vec<f64>| {
+        differences.retain(|difference| *difference > MAX_CLOCK_DIFFERENCE);
+        if differences.len() < majority(voters) {
+            return None;
+        }
+        differences.into_iter().reduce(f64::min)
+    };
+    let (seconds, direction) = match distance_from_majority(ahead) {
+        Some(seconds) => (seconds, "ahead of"),
+        None => (distance_from_majority(behind)?, "behind"),
+    };
+    let cause = subject
         .cause("the clock of", "is wrong")
         .evidence(format!("it is at least {seconds:.0}s {direction} the clocks of a majority"))
         .now(RemedyAction::advice("synchronise it with NTP"));

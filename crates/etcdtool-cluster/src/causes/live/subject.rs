@@ -39,10 +39,12 @@ impl<'a> Subject<'a> {
     /// Creates a cause for this member, with the summary `before NAME after`.
     pub(super) fn cause(&self, before: &str, after: &str) -> Cause {
         let name = self.name();
-        let role = match () {
-            () if !self.leads() || self.members.len() == 1 => "",
-            () if after.is_empty() => ", the leader",
-            () => ", the leader,",
+        let role = if !self.leads() || self.members.len() == 1 {
+            ""
+        } else if after.is_empty() {
+            ", the leader"
+        } else {
+            ", the leader,"
         };
         let summary = format!("{before} {name}{role} {after}");
         Cause::new(self.id, Some(name), summary.trim())
@@ -55,7 +57,7 @@ impl<'a> Subject<'a> {
 
     /// The leader, unless it is this member.
     pub(super) fn other_leader(&self) -> Option<&Member> {
-        self.leader.filter(|_| !self.leads())
+        if self.leads() { None } else { self.leader }
     }
 
     /// Adds the effect on clients, if it was measured.
@@ -101,7 +103,7 @@ pub(super) fn is_stalled(member: &Member) -> bool {
     let read = member.read_seconds.as_ref();
     let fails = read.is_err_and(|it| it.kind != ProblemKind::Refused) || member.latency.has_stalled;
     let has_no_leader = member.status.as_ref().is_ok_and(|it| it.leader.is_none());
-    !member.is_up() || has_no_leader || fails && !member.is_learner
+    !member.is_up() || has_no_leader || (fails && !member.is_learner)
 }
 
 /// Whether `to` has received messages from `from` during the sample; `None` without its metrics.

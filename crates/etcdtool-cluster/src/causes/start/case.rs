@@ -38,17 +38,20 @@ pub(super) struct Case<'a> {
 impl<'a> Sources<'a> {
     /// A case for each member with a log or files.
     pub(super) fn cases(self) -> Vec<Case<'a>> {
-        let is_replaced = |(position, log): &(usize, &LogOutput)| {
-            self.logs.iter().enumerate().any(|(at, other)| {
-                is_same_member(log, other) && (other.end, at) > (log.end, *position)
-            })
-        };
-        let logs = self.logs.iter().enumerate().filter(|it| it.1.has_entries && !is_replaced(it));
-        let mut files = self.files;
-        let with_files = logs
-            .map(|(_, log)| Case::new(self, Some(log), files.take_if(|it| has_written(log, it))));
-        let mut cases = Vec::from_iter(with_files);
-        cases.extend(files.map(|files| Case::new(self, None, Some(files))));
+        let mut cases = Vec::new();
+        let mut unclaimed_files = self.files;
+        for (index, log) in self.logs.iter().enumerate() {
+            let has_later_log = self.logs.iter().enumerate().any(|(other_index, other)| {
+                is_same_member(log, other) && (other.end, other_index) > (log.end, index)
+            });
+            if log.has_entries && !has_later_log {
+                let files = unclaimed_files.take_if(|files| has_written(log, files));
+                cases.push(Case::new(self, Some(log), files));
+            }
+        }
+        if let Some(files) = unclaimed_files {
+            cases.push(Case::new(self, None, Some(files)));
+        }
         cases
     }
 
@@ -134,11 +137,14 @@ impl<'a> Case<'a> {
             is_inferred: false,
         };
         case.listed = by_id.or_else(|| case.find_listed());
-        let has_failed = log.map_or(case.state() != Some(&State::InUse), LogOutput::has_failed);
+        let has_failed = match log {
+            Some(log) => log.has_failed(),
+            None => case.state() != Some(&State::InUse),
+        };
         if case.name.is_none() && has_failed {
             let stored = files.map(|it| it.members.as_slice()).unwrap_or_default();
-            let is_stored = |it: &&Member| {
-                stored.is_empty() || stored.iter().any(|own| format!("{:x}", own.id) == it.id)
+            let is_stored = |listed: &&Member| {
+                stored.is_empty() || stored.iter().any(|own| format!("{:x}", own.id) == listed.id)
             };
             case.listed = only(case.members.iter().filter(|it| !it.is_up())).filter(is_stored);
             case.is_inferred = case.listed.is_some();
@@ -151,8 +157,11 @@ impl<'a> Case<'a> {
     /// Finds this member in the cluster's list by name or by peer URL.
     fn find_listed(&self) -> Option<&'a Member> {
         let urls = self.log.map(|it| it.flags.peer_urls.as_slice()).unwrap_or_default();
-        let is_at = |it: &&Member| {
-            it.peer_urls.iter().any(|url| urls.contains(url) || self.stored_urls().contains(url))
+        let is_at = |member: &&Member| {
+            member
+                .peer_urls
+                .iter()
+                .any(|url| urls.contains(url) || self.stored_urls().contains(url))
         };
         let named = self.members.iter().filter(|it| Some(&it.name) == self.name.as_ref());
         // etcd 3.4 does not log the address that it joins with, so fall back to the only member
@@ -227,8 +236,10 @@ impl<'a> Case<'a> {
     /// Returns a reason why the log may not belong to the member that has this name now. Returns
     /// `None` if the member's files show a fault too.
     pub(super) fn doubt(&self) -> Option<String> {
-        let is_shown = |it: &MemberFiles| it.ids.is_some() && it.state != State::Sound;
-        let log = self.log.filter(|_| !self.files.is_some_and(is_shown))?;
+        let log = self.log?;
+        if self.files.is_some_and(|it| it.ids.is_some() && it.state != State::Sound) {
+            return None;
+        }
         if log.is_mixed {
             return Some(format!("{} has lines of several members", log.source));
         }
@@ -249,8 +260,10 @@ impl<'a> Case<'a> {
         // A member that was not found in the list could be any listed member, unless its cluster ID
         // shows that it was removed.
         let is_known = self.listed.is_some() || self.cluster_id.is_some();
+        if !is_known || self.members.is_empty() {
+            return None;
+        }
         safety::quorum(self.sources.seen?, own, self.sources.now)
-            .filter(|_| is_known && !self.members.is_empty())
     }
 
     /// A cause about this member; `None` without evidence.
@@ -262,11 +275,12 @@ impl<'a> Case<'a> {
     ) -> Option<Cause> {
         let mut cause = Cause::new(id, self.name.as_deref(), summary);
         cause.evidence.extend(evidence.into_iter().flatten());
-        cause.evidence.first()?;
-        let inferred = self
-            .is_inferred
-            .then(|| format!("{} is the only member that does not respond", self.who()));
-        cause.evidence.extend(inferred);
+        if cause.evidence.is_empty() {
+            return None;
+        }
+        if self.is_inferred {
+            cause.evidence.push(format!("{} is the only member that does not respond", self.who()));
+        }
         Some(cause)
     }
 }
@@ -279,13 +293,14 @@ pub(super) fn works(member: &Member) -> bool {
 }
 
 fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
-    items.next().filter(|_| items.next().is_none())
+    let first = items.next()?;
+    items.next().is_none().then_some(first)
 }
 
 /// Quotes the last message of a series, together with the log's name.
 pub(super) fn quote(log: &LogOutput, tally: &Tally) -> String {
     let mut characters = tally.text.chars();
-    let start = String::from_iter(characters.by_ref().take(MAX_QUOTE));
+    let start: String = characters.by_ref().take(MAX_QUOTE).collect();
     let more = if characters.next().is_some() { "..." } else { "" };
     format!("{}: {start}{more}", log.source)
 }

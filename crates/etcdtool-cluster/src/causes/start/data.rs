@@ -16,12 +16,19 @@ const NEWER_ETCD: &str = "etcd 3.5.5 and 3.5.6 stop at a partly written last rec
 pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
     let who = case.who();
     // Require a quorum, because otherwise the member list may be stale.
-    let id = case.id.as_ref().filter(|_| case.cluster_id.is_some() && case.quorum().is_some());
-    let id = id.filter(|id| case.members.iter().all(|it| it.id != **id));
-    let evidence =
-        [case.line(LogEvent::Removed), id.map(|id| format!("the cluster has no member {id}"))];
-    let cause = match case.listed.filter(|it| Some(&it.id) != case.id.as_ref() && case.id.is_some())
+    let unlisted = if let Some(id) = &case.id
+        && case.cluster_id.is_some()
+        && case.quorum().is_some()
+        && case.members.iter().all(|member| member.id != *id)
     {
+        Some(format!("the cluster has no member {id}"))
+    } else {
+        None
+    };
+    let evidence = [case.line(LogEvent::Removed), unlisted];
+    let replacement =
+        case.listed.filter(|listed| case.id.as_ref().is_some_and(|own| *own != listed.id));
+    let cause = match replacement {
         Some(new) => {
             let summary =
                 format!("{who} was added again, but still has the data from before its removal");
@@ -37,19 +44,23 @@ pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
-    let ids = case
-        .cluster_id
-        .as_ref()
-        .zip(case.sources.seen.and_then(|it| it.cluster_id.as_ref()))
-        .filter(|(own, seen)| own != seen && case.listed.is_some())
-        .map(|(own, seen)| format!("its cluster ID is {own}, that of the others is {seen}"));
+    let ids = if let Some(own) = &case.cluster_id
+        && let Some(seen) = case.sources.seen.and_then(|it| it.cluster_id.as_ref())
+        && own != seen
+        && case.listed.is_some()
+    {
+        Some(format!("its cluster ID is {own}, that of the others is {seen}"))
+    } else {
+        None
+    };
     // Both sides log the mismatch, so blame the member that has no active peer in its own cluster.
-    let log = case.log.filter(|log| {
-        let foreign = log.others().filter(|(_, it)| it.events.contains_key(&LogEvent::PeerForeign));
-        log.others().all(|(_, it)| !it.is_active)
+    let is_blamed = case.log.is_some_and(|log| {
+        let foreign =
+            log.others().filter(|(_, peer)| peer.events.contains_key(&LogEvent::PeerForeign));
+        log.others().all(|(_, peer)| !peer.is_active)
             && (log.has(LogEvent::Start) || foreign.count() != 1)
     });
-    let line = log.and_then(|_| case.line(LogEvent::ForeignRequest));
+    let line = if is_blamed { case.line(LogEvent::ForeignRequest) } else { None };
     let summary = format!(
         "{} has the data of another cluster than the members that connect to it",
         case.who()
@@ -95,11 +106,8 @@ pub(super) fn snap_missing(case: &Case<'_>) -> Option<Cause> {
     };
     let summary =
         format!("{} lacks the .snap file at which its write-ahead log begins", case.who());
-    Some(case.replace(case.cause(
-        "snap-missing",
-        summary,
-        [missing, case.line(LogEvent::WalNotFound)],
-    )?))
+    let cause = case.cause("snap-missing", summary, [missing, case.line(LogEvent::WalNotFound)])?;
+    Some(case.replace(cause))
 }
 
 pub(super) fn database_behind(case: &Case<'_>) -> Option<Cause> {
@@ -128,9 +136,11 @@ pub(super) fn wal_missing(case: &Case<'_>) -> Option<Cause> {
     let files = case.files.filter(|it| it.applied_index > 0)?;
     let is_missing = files.state == State::NoWalFiles
         || (files.state == State::NoWalDir && case.has(LogEvent::Bootstrapped));
+    if !is_missing {
+        return None;
+    }
     let entry = files.applied_index;
-    let missing = is_missing
-        .then(|| format!("the database has applied entry {entry}, but there is no .wal file"))?;
+    let missing = format!("the database has applied entry {entry}, but there is no .wal file");
     let summary = format!("the write-ahead log of {} is missing", case.who());
     let cause =
         case.cause("wal-missing", summary, [Some(missing), case.line(LogEvent::Bootstrapped)])?;
@@ -138,22 +148,25 @@ pub(super) fn wal_missing(case: &Case<'_>) -> Option<Cause> {
 }
 
 pub(super) fn wiped(case: &Case<'_>) -> Option<Cause> {
-    let empty_log =
-        case.event(LogEvent::LogTooShort).filter(|it| it.text.contains("[lastIndex(0)]"));
-    let line = case
-        .line(LogEvent::Bootstrapped)
-        .or_else(|| empty_log.and(case.line(LogEvent::LogTooShort)));
+    let has_empty_log =
+        case.event(LogEvent::LogTooShort).is_some_and(|it| it.text.contains("[lastIndex(0)]"));
+    let mut line = case.line(LogEvent::Bootstrapped);
+    if line.is_none() && has_empty_log {
+        line = case.line(LogEvent::LogTooShort);
+    }
     // Require an earlier start, because a member that never started has no data either. The cluster
     // lists it without a name.
     let has_started =
         line.is_some() || (case.log.is_none() && case.listed.is_some_and(|it| !it.name.is_empty()));
-    let files = case.files.filter(|it| {
-        it.applied_index == 0
-            && matches!(it.state, State::NoWalDir | State::NoWalFiles)
-            && has_started
-    });
-    let empty =
-        files.map(|it| format!("{} has no write-ahead log and no keys", it.data_dir.display()));
+    let empty = if has_started
+        && let Some(files) = case.files
+        && files.applied_index == 0
+        && matches!(files.state, State::NoWalDir | State::NoWalFiles)
+    {
+        Some(format!("{} has no write-ahead log and no keys", files.data_dir.display()))
+    } else {
+        None
+    };
     let summary = format!("{} has lost its data, and the cluster still lists it", case.who());
     let cause = case.cause("data-wiped", summary, [line, empty])?;
     Some(case.replace(cause.now(RemedyAction::advice(CHECK_PATHS))))
@@ -192,10 +205,9 @@ pub(super) fn other_timeline(case: &Case<'_>) -> Option<Cause> {
 pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
     let log = case.log.filter(|it| !it.is_mixed)?;
     let owner = case.sources.listed(log.id.as_ref()?)?;
-    let mut others = case.members.iter().filter(|it| it.id != owner.id);
-    let member = others.find(|it| {
-        let is_at = it.peer_urls.iter().any(|it| log.flags.peer_urls.contains(it));
-        is_at && it.read_seconds.is_err()
+    let member = case.members.iter().find(|member| {
+        let has_logged_url = member.peer_urls.iter().any(|url| log.flags.peer_urls.contains(url));
+        member.id != owner.id && has_logged_url && member.read_seconds.is_err()
     })?;
     // If the owner is down, it may instead have been started with the other member's flags by
     // mistake.

@@ -56,14 +56,15 @@ impl Deployment {
         let has_data_in = |end: &str| logged.iter().chain(&given).any(|it| it.ends_with(end));
         // Bitnami's image also runs outside Kubernetes, so look for the chart's headless service in
         // the peer URLs.
-        let mut urls = flags.iter().flat_map(|it| &it.peer_urls);
-        if has_data_in("bitnami/etcd/data") && urls.any(|it| it.contains("-headless.")) {
+        let has_headless_url =
+            flags.iter().flat_map(|it| &it.peer_urls).any(|url| url.contains("-headless."));
+        if has_data_in("bitnami/etcd/data") && has_headless_url {
             return Self::Bitnami;
         }
         let certificate = flags.and_then(|it| it.cert_file.as_deref());
         let is_mounted = |start: &str| certificate.is_some_and(|it| it.starts_with(start));
-        let by_data = DATA_DIRS.into_iter().find(|it| has_data_in(it.0));
-        let found = by_data.or_else(|| CERTIFICATES.into_iter().find(|it| is_mounted(it.0)));
+        let by_data = DATA_DIRS.into_iter().find(|(suffix, _)| has_data_in(suffix));
+        let found = by_data.or_else(|| CERTIFICATES.into_iter().find(|(path, _)| is_mounted(path)));
         found.map_or(Self::Plain, |(_, deployment)| deployment)
     }
 

@@ -30,8 +30,9 @@ pub(super) fn port_in_use(case: &Case<'_>) -> Option<Cause> {
     let mut cause = case.cause("port-in-use", summary, [case.line(LogEvent::PortInUse)])?;
     let (before, _) =
         case.event(LogEvent::PortInUse)?.text.split_once(": bind").unwrap_or_default();
-    let port = before.rsplit(':').next().and_then(|port| port.parse::<u16>().ok());
-    cause.now.extend(port.map(|port| RemedyAction::Shell(format!("ss -ltnp 'sport = :{port}'"))));
+    if let Some(port) = before.rsplit(':').next().and_then(|port| port.parse::<u16>().ok()) {
+        cause.now.push(RemedyAction::Shell(format!("ss -ltnp 'sport = :{port}'")));
+    }
     Some(cause.now(RemedyAction::advice(
         "unless that process is a member that works, end it or change the port, and start etcd again",
     )))
@@ -45,41 +46,40 @@ fn disk<'a>(case: &Case<'a>) -> Option<&'a Disk> {
 pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
     // An etcd that runs as root can open any file, so a given log must confirm that access was
     // denied.
-    let disk = disk(case).filter(|_| case.has(LogEvent::Denied) || case.log.is_none());
-    let foreign = disk.and_then(|it| Some((it.owner, it.foreign_file.as_ref()?)));
-    let owners = foreign.map(|((user, _), (path, owner))| {
-        format!("{} belongs to user {owner}, and member/ to user {user}", path.display())
-    });
-    let summary = format!("{} lacks the permission to open a file", case.who());
-    let mut cause =
-        case.cause("wrong-permissions", summary, [case.line(LogEvent::Denied), owners])?;
-    cause.now.push(match foreign.zip(case.files) {
-        Some((((user, group), _), files)) => {
-            // Limit chown to `member/` and the log, because the given directories may hold other
-            // users' files. The trailing slash follows a symlink.
-            let member = files.data_dir.join("member/");
-            let wal = files.wal_dir.iter().filter(|_| files.stray_path.is_none());
-            let paths = [&member]
-                .into_iter()
-                .chain(wal)
-                .map(|it| shell_path(it))
-                .collect::<Vec<_>>()
-                .join(" ");
-            RemedyAction::Shell(format!("chown -R {user}:{group} {paths}"))
+    let can_be_denied = case.has(LogEvent::Denied) || case.log.is_none();
+    let mut owners = None;
+    let mut remedy = RemedyAction::advice("give the user of etcd access to that path");
+    if can_be_denied
+        && let Some(files) = case.files
+        && let Some(disk) = disk(case)
+        && let Some((path, owner)) = &disk.foreign_file
+    {
+        let (user, group) = disk.owner;
+        owners =
+            Some(format!("{} belongs to user {owner}, and member/ to user {user}", path.display()));
+        // Limit chown to `member/` and the log, because the given directories may hold other
+        // users' files. The trailing slash follows a symlink.
+        let mut paths = vec![shell_path(&files.data_dir.join("member/"))];
+        if files.stray_path.is_none()
+            && let Some(wal_dir) = &files.wal_dir
+        {
+            paths.push(shell_path(wal_dir));
         }
-        None => RemedyAction::advice("give the user of etcd access to that path"),
-    });
-    Some(cause.now(RemedyAction::advice("start etcd again")))
+        remedy = RemedyAction::Shell(format!("chown -R {user}:{group} {}", paths.join(" ")));
+    }
+    let summary = format!("{} lacks the permission to open a file", case.who());
+    let cause = case.cause("wrong-permissions", summary, [case.line(LogEvent::Denied), owners])?;
+    Some(cause.now(remedy).now(RemedyAction::advice("start etcd again")))
 }
 
 pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
     let free = disk(case).and_then(|it| it.free).filter(|free| *free < RESERVED);
-    let free = free.map(|free| {
+    let shortage = free.map(|free| {
         let free = humanize::bytes(free.cast_signed());
         format!("{free} are free; etcd reserves 64 MB for the next file of its write-ahead log")
     });
     let summary = format!("the disk of {} is full", case.who());
-    let cause = case.cause("disk-full", summary, [case.line(LogEvent::NoSpace), free])?;
+    let cause = case.cause("disk-full", summary, [case.line(LogEvent::NoSpace), shortage])?;
     Some(
         cause
             .now(RemedyAction::advice(
@@ -108,22 +108,23 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
     let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
     let cause = case.cause("join-wrong-list", summary, [Some(line)])?;
     let member = Regex::new(r"PeerURLs:\[([^\]]*)\][^{]*\{Name:([^ ]*) ").ok()?;
-    let members = Vec::from_iter(member.captures_iter(text).map(|it| it.extract::<2>().1));
+    let members: Vec<_> = member.captures_iter(text).map(|it| it.extract::<2>().1).collect();
     let is_listed = members.iter().any(|[_, name]| name.is_empty() || *name == case.who());
     let pairs = members.iter().flat_map(|&[urls, name]| {
         let name = if name.is_empty() { case.who() } else { name };
         urls.split(' ').map(move |url| format!("{name}={url}"))
     });
-    Some(cause.now(RemedyAction::advice(if members.is_empty() {
+    let advice = if members.is_empty() {
         message!("compare its --initial-cluster with `{}`", Suggestion::on_cluster("member list"))
     } else if is_listed {
-        message!("start it with --initial-cluster {}", Vec::from_iter(pairs).join(","))
+        message!("start it with --initial-cluster {}", pairs.collect::<Vec<_>>().join(","))
     } else {
         message!(
             "add it with `{}`, and start it with the variables that this prints",
             Suggestion::on_cluster("member add")
         )
-    })))
+    };
+    Some(cause.now(RemedyAction::advice(advice)))
 }
 
 pub(super) fn other_error(case: &Case<'_>) -> Option<Cause> {

@@ -4,62 +4,56 @@ use etcdtool_client::base::error::system_reason;
 
 use super::case::{Case, Sources, quote};
 use crate::causes::Gap;
-use crate::logs::LogEvent;
+use crate::logs::{LogEvent, LogOutput};
 use crate::member_files::State;
 
-fn gap(subject: impl Into<String>, needs: &str, is_essential: bool) -> Gap {
-    Gap { subject: subject.into(), needs: needs.into(), is_essential }
+fn essential(subject: impl Into<String>, needs: &str) -> Gap {
+    Gap { subject: subject.into(), needs: needs.into(), is_essential: true }
+}
+
+fn optional(subject: impl Into<String>, needs: &str) -> Gap {
+    Gap { is_essential: false, ..essential(subject, needs) }
 }
 
 /// Returns a gap for each source that is missing or unusable.
 pub(super) fn of_sources(sources: Sources<'_>) -> Vec<Gap> {
-    let logs = sources.logs.iter().filter_map(|log| match &log.read_error {
-        Some(error) => {
-            let subject = format!("the end of {}: {}", log.source, system_reason(error));
-            Some(gap(
-                subject,
-                "give the whole log: its last start counts",
-                true,
-            ))
-        }
-        None if log.script_error.is_some() => {
-            let error = quote(log, log.script_error.as_ref()?);
-            Some(gap(
-                format!("etcd has logged nothing, but there is an error in {error}"),
-                "if a start script has failed with it, fix that error; otherwise give etcd's standard error",
-                true,
-            ))
-        }
-        None if !log.has_entries => {
-            let subject = format!("{}: it has no line of etcd", log.source);
-            Some(gap(
-                subject,
-                "give etcd's standard error, as JSON or as the text of etcd 3.4",
-                true,
-            ))
-        }
-        None if log.is_cut => {
-            let subject = format!("the messages in {}: its lines are cut off", log.source);
-            Some(gap(
-                subject,
-                "pipe the log into this command, or save it with journalctl --no-pager",
-                true,
-            ))
-        }
-        None if log.is_mixed => {
-            let subject = format!(
-                "all but the last start in {}: it has lines of several members",
-                log.source
-            );
-            Some(gap(subject, "give a file for each member", true))
-        }
-        None => None,
-    });
-    let cluster = sources
-        .seen
-        .is_none()
-        .then(|| gap("the cluster: no endpoints are set", "add --endpoints", false));
-    logs.chain(cluster).collect()
+    let mut gaps: Vec<_> = sources.logs.iter().filter_map(of_unusable_log).collect();
+    if sources.seen.is_none() {
+        gaps.push(optional("the cluster: no endpoints are set", "add --endpoints"));
+    }
+    gaps
+}
+
+fn of_unusable_log(log: &LogOutput) -> Option<Gap> {
+    let source = &log.source;
+    if let Some(error) = &log.read_error {
+        Some(essential(
+            format!("the end of {source}: {}", system_reason(error)),
+            "give the whole log: its last start counts",
+        ))
+    } else if let Some(error) = &log.script_error {
+        Some(essential(
+            format!("etcd has logged nothing, but there is an error in {}", quote(log, error)),
+            "if a start script has failed with it, fix that error; otherwise give etcd's standard error",
+        ))
+    } else if !log.has_entries {
+        Some(essential(
+            format!("{source}: it has no line of etcd"),
+            "give etcd's standard error, as JSON or as the text of etcd 3.4",
+        ))
+    } else if log.is_cut {
+        Some(essential(
+            format!("the messages in {source}: its lines are cut off"),
+            "pipe the log into this command, or save it with journalctl --no-pager",
+        ))
+    } else if log.is_mixed {
+        Some(essential(
+            format!("all but the last start in {source}: it has lines of several members"),
+            "give a file for each member",
+        ))
+    } else {
+        None
+    }
 }
 
 /// Asks for the data directory if files were lost, because etcd logs the same message for several
@@ -69,7 +63,7 @@ pub(super) fn of_loss(case: &Case<'_>) -> Option<Gap> {
         && !case.works()
         && (case.has(LogEvent::Bootstrapped) || case.has(LogEvent::DatabaseBehind));
     let subject = format!("which files {} has lost", case.who());
-    is_open.then(|| gap(subject, "add --data-dir", false))
+    is_open.then(|| optional(subject, "add --data-dir"))
 }
 
 /// The open questions about a member whose sources show no cause.
@@ -78,7 +72,7 @@ pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
     let is_reached = case.sources.seen.is_some_and(|it| it.members.is_ok());
     if is_reached && case.members.is_empty() {
         let subject = format!("the cluster of {}: the endpoints belong to another one", case.who());
-        gaps.push(gap(subject, "set --endpoints to its cluster", true));
+        gaps.push(essential(subject, "set --endpoints to its cluster"));
     }
     gaps
 }
@@ -86,67 +80,63 @@ pub(super) fn of_case(case: &Case<'_>) -> Vec<Gap> {
 fn of_files(case: &Case<'_>) -> Option<Gap> {
     let path = case.files?.data_dir.display();
     Some(match case.state()? {
-        State::InUse => gap(
-            format!("the files in {path}: etcd runs on them"),
-            "they are checked only if the member is stopped, which must not cost the quorum",
-            !case.works() && case.log.is_none(),
-        ),
-        State::Unreadable(reason) => gap(
+        State::InUse => Gap {
+            subject: format!("the files in {path}: etcd runs on them"),
+            needs: "they are checked only if the member is stopped, which must not cost the quorum"
+                .into(),
+            is_essential: !case.works() && case.log.is_none(),
+        },
+        State::Unreadable(reason) => essential(
             format!("the data directory: {reason}"),
             "run this command as the user of etcd",
-            true,
         ),
-        State::Empty => gap(
+        State::Empty => essential(
             format!("{path}: it has no data of etcd"),
             "check the path and its mount, and add --log",
-            true,
         ),
-        State::NoWalDir | State::NoWalFiles => gap(
+        State::NoWalDir | State::NoWalFiles => essential(
             format!("{path}: it has no write-ahead log"),
             "add --wal-dir if the member has that flag, and --log if it does not start",
-            true,
         ),
-        _ if case.is_contradicted() && !case.works() => gap(
+        _ if case.is_contradicted() && !case.works() => essential(
             format!("the lost or damaged files that the log shows: those in {path} are intact"),
             "give the log of the last start, and the directory that its --data-dir names",
-            true,
         ),
         _ if case.log.is_some() || case.works() => return None,
-        _ => gap(
+        _ => optional(
             format!("the flags, ports and peers of {}: its files are intact", case.who()),
             "add --log",
-            false,
         ),
     })
 }
 
 fn of_log(case: &Case<'_>) -> Option<Gap> {
-    let source = &case.log?.source;
+    let log = case.log?;
+    let source = &log.source;
     let who = case.who();
-    if let Some(report) = case.log?.ended_unit.as_ref().filter(|_| !case.works()) {
+    if let Some(report) = &log.ended_unit
+        && !case.works()
+    {
         let subject = format!("whether {who} runs: {source} ends with {report}");
         let needs =
             "if that unit runs etcd, start it again; after a kill, look for a lack of memory";
-        Some(gap(subject, needs, true))
+        Some(essential(subject, needs))
     } else if case.has(LogEvent::Stop) && case.listed.is_none() {
-        let subject = format!("whether {who} runs: {source} ends with a shutdown by a signal");
-        Some(gap(subject, "start it if it does not", !case.has(LogEvent::Ready)))
+        Some(Gap {
+            subject: format!("whether {who} runs: {source} ends with a shutdown by a signal"),
+            needs: "start it if it does not".into(),
+            is_essential: !case.has(LogEvent::Ready),
+        })
     } else if case.works() || case.has(LogEvent::Ready) || case.is_contradicted() {
         None
     } else if case.has(LogEvent::Waits) {
-        Some(gap(
-            format!("why {who} gets no answer from a majority"),
-            "add the --log of another member",
-            true,
-        ))
+        let subject = format!("why {who} gets no answer from a majority");
+        Some(essential(subject, "add the --log of another member"))
     } else if case.has(LogEvent::Start) {
         let subject = format!("the last start of {who}: {source} ends before it succeeds or fails");
-        Some(gap(subject, "give the log again after 15 seconds, or that of the start before", true))
+        Some(essential(subject, "give the log again after 15 seconds, or that of the start before"))
     } else {
-        Some(gap(
-            format!("the start of {who}: {source} begins after it"),
-            "give a longer log",
-            false,
-        ))
+        let subject = format!("the start of {who}: {source} begins after it");
+        Some(optional(subject, "give a longer log"))
     }
 }

@@ -58,15 +58,17 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
             _ => "make OTHER use https; for a peer, correct the URL of MEMBER with",
         };
     }
-    let (id, other, flag) = match side {
+    let (id, role, flag) = match side {
         Side::Client => (of_client, "client", ""),
         Side::Unknown if !case.has(LogEvent::Waits) => (of_client, "client or peer", "[peer-]"),
         _ => (of_peer, "peer", "peer-"),
     };
-    let other = host.map_or_else(|| format!("a {other}"), |it| format!("the {other} at {it}"));
+    let other = match host {
+        Some(host) => format!("the {role} at {host}"),
+        None => format!("a {role}"),
+    };
     let fill = |text: &str| {
-        let text = text.replace("FLAG", flag).replace("OTHER", &other);
-        text.replace("MEMBER", case.who())
+        text.replace("FLAG", flag).replace("OTHER", &other).replace("MEMBER", case.who())
     };
     let count = counted(tally.count, "connection has", "connections have");
     let evidence = [quote(case.log?, tally), format!("{count} failed in this way")];
@@ -82,21 +84,19 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
 pub(super) fn of_start(case: &Case<'_>) -> Option<Cause> {
     let log = case.log?;
     let is_joining = case.has(LogEvent::JoinUnanswered);
-    let probes = log.others();
-    let closed: Vec<_> = probes
-        .filter_map(|(_, it)| it.events.get(&LogEvent::PeerUnreachable))
-        .map(|it| it.text.contains("dial tcp"))
-        .collect();
-    let are_down = !closed.is_empty() && !closed.contains(&false);
+    let failed_probes: Vec<_> =
+        log.others().filter_map(|(_, peer)| peer.events.get(&LogEvent::PeerUnreachable)).collect();
+    let are_down =
+        !failed_probes.is_empty() && failed_probes.iter().all(|it| it.text.contains("dial tcp"));
     if !is_joining && (are_down || !case.has(LogEvent::Waits)) {
         return None;
     }
     // Skip the failures that the rules in `peers.rs` handle, because those rules can name the
     // member.
-    let (refusal, tally, host) = log.refusals.iter().find(|(it, ..)| match it.side {
+    let (refusal, tally, host) = log.refusals.iter().find(|(refusal, ..)| match refusal.side {
         Side::Client => false,
-        Side::Dialed => is_joining || it.fault >= Fault::Plain,
-        _ => it.fault != Fault::Own,
+        Side::Dialed => is_joining || refusal.fault >= Fault::Plain,
+        _ => refusal.fault != Fault::Own,
     })?;
     cause(case, refusal, tally, host)
 }
@@ -115,19 +115,20 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
         is_repeated || (!serves && (!can_be_scan || is_starting || log.is_mostly(tally)))
     };
     // Scanners and probes also trigger these faults, so ignore them if there is another cause.
-    let is_noise =
-        |it: &Refusal| it.fault >= Fault::Missing && causes.iter().any(|it| it.id != UNREACHABLE);
-    let (refusal, tally, host) = log.refusals.iter().find(|(it, tally, _)| {
+    let is_noise = |refusal: &Refusal| {
+        refusal.fault >= Fault::Missing && causes.iter().any(|cause| cause.id != UNREACHABLE)
+    };
+    let (refusal, tally, host) = log.refusals.iter().find(|(refusal, tally, _)| {
         // Leave probe failures to the peer rules, because probes repeat their last error after the
         // peer is back.
-        let is_probe = it.side == Side::Dialed && log.has(LogEvent::Ready);
-        is_enough(it, tally)
+        let is_probe = refusal.side == Side::Dialed && log.has(LogEvent::Ready);
+        is_enough(refusal, tally)
             && !is_probe
-            && !is_noise(it)
-            && (it.side == Side::Client || !has_peer_cause)
+            && !is_noise(refusal)
+            && (refusal.side == Side::Client || !has_peer_cause)
     })?;
     if refusal.side != Side::Client {
-        let is_closed = |it: &Cause| it.evidence.iter().any(|it| it.contains("dial tcp"));
+        let is_closed = |cause: &Cause| cause.evidence.iter().any(|line| line.contains("dial tcp"));
         causes.retain(|it| it.id != UNREACHABLE || is_closed(it));
     }
     causes.push(cause(case, refusal, tally, host)?);

@@ -108,8 +108,10 @@ pub(super) fn remedy(event: LogEvent, text: &str) -> RemedyAction {
 pub(super) fn failure(case: &Case<'_>) -> Option<Cause> {
     let text = case.event(LogEvent::BadFlags).map_or("", |it| &it.text);
     let is_not_yaml = NOT_YAML_ERRORS.iter().any(|error| text.contains(error));
-    let first = Some(&NOT_YAML).filter(|_| is_not_yaml);
-    first.into_iter().chain(FAILURES).find_map(|row| cause(case, row))
+    if is_not_yaml && let Some(cause) = cause(case, &NOT_YAML) {
+        return Some(cause);
+    }
+    FAILURES.iter().find_map(|row| cause(case, row))
 }
 
 /// Detects a DNS failure, which would otherwise look like wrong flags or like peers that are down.
@@ -122,12 +124,14 @@ pub(super) fn unresolved(case: &Case<'_>) -> Option<Cause> {
     // A member that has opened its data is only missing peers, so leave that case to `alone`.
     let is_early = fatal.is_some() || !(case.has(LogEvent::Waits) || case.has(LogEvent::Ready));
     let is_alone = case.log?.others().all(|(_, it)| it.events.is_empty());
-    cause(case, &UNRESOLVED).filter(|_| is_reason && is_early && is_alone)
+    if is_reason && is_early && is_alone { cause(case, &UNRESOLVED) } else { None }
 }
 
 /// Detects fatal errors that a running member also logs as mere warnings.
 pub(super) fn other_failure(case: &Case<'_>) -> Option<Cause> {
-    case.event(LogEvent::Fatal).or(case.event(LogEvent::JoinUnanswered))?;
+    if !case.has(LogEvent::Fatal) && !case.has(LogEvent::JoinUnanswered) {
+        return None;
+    }
     [INCOMPATIBLE, JOIN, NO_DESCRIPTORS].into_iter().find_map(|row| cause(case, &row))
 }
 

@@ -141,7 +141,7 @@ impl Diagnosis {
         self.gaps.extend(unexplained.into_iter().flat_map(gaps::of_case));
         self.gaps.extend(gaps::of_sources(sources));
         self.drop_repetitions();
-        self.notes = Vec::from_iter(cases.iter().flat_map(|it| notes::of_case(it, self)));
+        self.notes = cases.iter().flat_map(|it| notes::of_case(it, self)).collect();
     }
 
     /// Drops the causes and gaps that a more specific cause already covers.
@@ -152,15 +152,17 @@ impl Diagnosis {
         }
         let transfers = causes.iter().filter(|it| it.id == transfers::ID);
         let lines: Vec<_> = transfers.flat_map(|it| &it.evidence).collect();
-        (self.gaps).retain(|gap| !lines.iter().any(|line| gap.subject.ends_with(*line)));
+        self.gaps.retain(|gap| !lines.iter().any(|line| gap.subject.ends_with(*line)));
     }
 
     /// Adds the causes in a running member's log, and drops the gaps that ask for that log.
     fn add_log(&mut self, case: &Case<'_>) {
         running::add(case, &mut self.causes);
         slowness::add(case, &mut self.causes);
-        let own = self.causes.iter_mut().filter(|it| case.log.is_some() && it.member == case.name);
-        for cause in own {
+        if case.log.is_none() {
+            return;
+        }
+        for cause in self.causes.iter_mut().filter(|it| it.member == case.name) {
             let request = live::gaps::details(cause);
             self.gaps.retain(|gap| Some(gap) != request.as_ref());
             if cause.id == MEMBER_DOWN {
@@ -179,11 +181,13 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
         return Some((0, cause));
     }
     if !case.works() {
-        return (0..).zip(RULES).find_map(|(rank, rule)| Some((rank, rule(case)?)));
+        return RULES.iter().enumerate().find_map(|(rank, rule)| Some((rank, rule(case)?)));
     }
     // A member that has bootstrapped its own cluster also appears to work, so still check for that.
-    let cause = data::other_cluster(case).filter(|_| case.members.len() == 1)?;
-    Some((0, cause))
+    if case.members.len() != 1 {
+        return None;
+    }
+    Some((0, data::other_cluster(case)?))
 }
 
 /// Whether `live`, a cause found in the running cluster, is only a symptom of `cause`.

@@ -21,19 +21,22 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
         let line = quote(log, tally);
         evidence.chain(subjects).any(|it| it.contains(&line))
     };
-    let incidents = log.incidents().into_iter();
     // Skip unexplained errors after a failed start, because they only repeat the fatal error.
     let is_news = |tally| !log.has_failed() && !is_quoted(tally);
-    let incidents = incidents.filter(|it| it.name.is_some() || is_news(it.tally));
-    let mut notes = Vec::from_iter(incidents.map(|it| of_incident(log, &it)));
-    let request = log
-        .failed_request
-        .as_ref()
-        .filter(|it| !log.has(LogEvent::Ready) && !case.works() && !is_quoted(it));
-    notes.extend(request.map(|tally| {
+    let mut notes: Vec<_> = log
+        .incidents()
+        .into_iter()
+        .filter(|it| it.name.is_some() || is_news(it.tally))
+        .map(|it| of_incident(log, &it))
+        .collect();
+    if let Some(request) = &log.failed_request
+        && !log.has(LogEvent::Ready)
+        && !case.works()
+        && !is_quoted(request)
+    {
         let summary = "a request to a peer failed during the last start".to_owned();
-        note(NoteKind::FailedRequest, summary, log, tally)
-    }));
+        notes.push(note(NoteKind::FailedRequest, summary, log, request));
+    }
     for (name, failed) in transfers::unresolved(case).filter(|(_, it)| !is_quoted(it)) {
         let who = name.as_deref().unwrap_or("the member");
         let summary = format!("the last transfer of a database snapshot to {who} failed");
@@ -48,14 +51,15 @@ fn of_incident(log: &LogOutput, Incident { name, tally }: &Incident<'_>) -> LogN
         None => (NoteKind::RepeatedMessage, "a message that no rule explains"),
     };
     let longest = Duration::try_from_secs_f64(tally.largest).unwrap_or_default();
-    let longest = (!longest.is_zero()).then(|| format!(", up to {:?}", rounded(longest)));
+    let up_to =
+        if longest.is_zero() { String::new() } else { format!(", up to {:?}", rounded(longest)) };
     let when = match (tally.first.map(shown_time), tally.time.map(shown_time)) {
         (Some(first), Some(last)) if first != last => format!(" from {first} to {last}"),
         (_, Some(last)) => format!(" at {last}"),
         _ => String::new(),
     };
     let count = counted(tally.count, "line", "lines");
-    let summary = format!("{name}{when} ({count}{})", longest.unwrap_or_default());
+    let summary = format!("{name}{when} ({count}{up_to})");
     note(kind, summary, log, tally)
 }
 

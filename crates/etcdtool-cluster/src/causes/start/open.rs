@@ -22,16 +22,20 @@ const SMALL_FLOOD: u64 = 20;
 const MAX_MESSAGES: usize = 5;
 const HOUR: i64 = 3600;
 
-pub(super) fn of_log(log: &LogOutput) -> impl Iterator<Item = Gap> {
-    let earlier = log.is_of_earlier_start.then(|| Gap {
-        subject: format!(
-            "the last start in {}: it has no result yet, and the cause is that of the start before",
-            log.source
-        ),
-        needs: "give the log again after 15 seconds".into(),
-        is_essential: true,
-    });
-    messages(log).chain(earlier).chain(age(log))
+pub(super) fn of_log(log: &LogOutput) -> Vec<Gap> {
+    let mut gaps: Vec<_> = messages(log).collect();
+    if log.is_of_earlier_start {
+        gaps.push(Gap {
+            subject: format!(
+                "the last start in {}: it has no result yet, and the cause is that of the start before",
+                log.source
+            ),
+            needs: "give the log again after 15 seconds".into(),
+            is_essential: true,
+        });
+    }
+    gaps.extend(age(log));
+    gaps
 }
 
 /// Returns a gap if the log's timestamps go backwards and that may affect the result.
@@ -58,41 +62,40 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     };
     let is_shown = |count| count >= MIN_WARNINGS || log.is_excerpt();
     let measure = "run this command with --endpoints while that happens";
-    let timeouts = log.get(LogEvent::Timeout).filter(|it| is_shown(it.count));
-    let timeouts = timeouts.map(|it| Gap {
-        subject: format!(
-            "the reason of {} in {}",
-            counted(it.count, "timeout", "timeouts"),
-            quote(log, it)
-        ),
-        needs: measure.into(),
-        is_essential: !case.works() && (log.is_excerpt() || log.ends_with(it)),
-    });
-    let delays = log.get(LogEvent::Delay).filter(|it| is_shown(it.count));
-    let delays = delays.map(|it| Gap {
-        subject: format!(
-            "the reason of {} in {}",
-            counted(it.count, "short delay", "short delays"),
-            log.source
-        ),
-        needs: measure.into(),
-        is_essential: false,
-    });
-    let refusals = log
-        .refusals
-        .iter()
-        .filter(|(it, tally, _)| it.side != Side::Dialed && is_shown(tally.count));
-    let refusals = refusals.map(|(_, tally, host)| Gap {
-        subject: format!(
-            "{}, the last from {}, in {}",
-            counted(tally.count, "refused connection", "refused connections"),
-            host.unwrap_or("an unknown address"),
-            quote(log, tally)
-        ),
-        needs: "unless that is a scanner, correct the TLS settings there".into(),
-        is_essential: false,
-    });
-    timeouts.into_iter().chain(floods(log)).chain(delays).chain(refusals).collect()
+    let mut gaps = Vec::new();
+    if let Some(timeouts) = log.get(LogEvent::Timeout)
+        && is_shown(timeouts.count)
+    {
+        let count = counted(timeouts.count, "timeout", "timeouts");
+        gaps.push(Gap {
+            subject: format!("the reason of {count} in {}", quote(log, timeouts)),
+            needs: measure.into(),
+            is_essential: !case.works() && (log.is_excerpt() || log.ends_with(timeouts)),
+        });
+    }
+    gaps.extend(floods(log));
+    if let Some(delays) = log.get(LogEvent::Delay)
+        && is_shown(delays.count)
+    {
+        let count = counted(delays.count, "short delay", "short delays");
+        gaps.push(Gap {
+            subject: format!("the reason of {count} in {}", log.source),
+            needs: measure.into(),
+            is_essential: false,
+        });
+    }
+    for (refusal, tally, host) in log.refusals.iter() {
+        if refusal.side != Side::Dialed && is_shown(tally.count) {
+            let count = counted(tally.count, "refused connection", "refused connections");
+            let host = host.unwrap_or("an unknown address");
+            gaps.push(Gap {
+                subject: format!("{count}, the last from {host}, in {}", quote(log, tally)),
+                needs: "unless that is a scanner, correct the TLS settings there".into(),
+                is_essential: false,
+            });
+        }
+    }
+    gaps
 }
 
 /// Returns gaps for refused tokens and slow requests, if the log is full of them.
@@ -179,8 +182,10 @@ fn age(log: &LogOutput) -> Option<Gap> {
 
 /// The failure of this program's own connection.
 pub(super) fn connection(sources: Sources<'_>) -> Option<Cause> {
-    let problem = sources.seen?.members.as_ref().err();
-    let problem = problem.filter(|it| it.kind == ProblemKind::Failed)?;
+    let problem = sources.seen?.members.as_ref().err()?;
+    if problem.kind != ProblemKind::Failed {
+        return None;
+    }
     let cause = Cause::new("connection-failed", None, "the connection to the cluster fails");
     let advice =
         "correct the endpoints or the certificates that the reason names, or start the member";

@@ -20,13 +20,14 @@ const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 /// briefly while it is busy.
 fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
     let is_excerpt = case.members.is_empty() && case.log?.is_excerpt();
-    let dial = peer.last_dial.as_ref().filter(|_| is_excerpt);
+    let dial = if is_excerpt { peer.last_dial.as_ref() } else { None };
     let probes = peer.events.get(&LogEvent::PeerUnreachable).or(dial)?;
-    let tolerated = match (peer.is_active, case.has(LogEvent::Waits)) {
-        (true, _) => 6,
-        (false, false) if is_excerpt => 0,
-        (false, false) => 2,
-        (false, true) => 0,
+    let tolerated = if peer.is_active {
+        6
+    } else if is_excerpt || case.has(LogEvent::Waits) {
+        0
+    } else {
+        2
     };
     (probes.count > tolerated).then_some(probes)
 }
@@ -114,12 +115,15 @@ pub(super) fn own_certificate(case: &Case<'_>) -> Option<Cause> {
         let probes = other.peers.get(case.id.as_ref()?)?.events.get(&LogEvent::PeerUnreachable)?;
         Some((certificate_fault(probes)?, quote(other, probes)))
     });
-    let (fault, reason) = of_peers.unzip();
-    let (id, fault) = fault.unwrap_or(if refusal.text.contains("expired certificate") {
-        (EXPIRED, "has expired, or is not valid yet")
-    } else {
-        ("peer-cert-refused", "is refused; the log of another member has the reason")
-    });
+    let ((id, fault), reason) = match of_peers {
+        Some((fault, reason)) => (fault, Some(reason)),
+        None if refusal.text.contains("expired certificate") => {
+            ((EXPIRED, "has expired, or is not valid yet"), None)
+        }
+        None => {
+            (("peer-cert-refused", "is refused; the log of another member has the reason"), None)
+        }
+    };
     let summary = format!("the peer certificate of {} {fault}", case.who());
     Some(renew(case.cause(id, summary, [reason, Some(quote(log, refusal))])?))
 }
@@ -177,9 +181,9 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     // A log without its start does not show the member count, and a single peer may be a learner,
     // so require more evidence.
     let is_certain = case.has(LogEvent::Waits) || (log.has(LogEvent::Start) && failed.len() > 1);
-    let peers = log
-        .others()
-        .filter(|(id, it)| !it.urls.is_empty() || failed.iter().any(|(failed, _)| failed == id));
+    let peers = log.others().filter(|(id, peer)| {
+        !peer.urls.is_empty() || failed.iter().any(|(failed_id, _)| failed_id == id)
+    });
     if !is_certain || failed.len() < majority(peers.count()) {
         return None;
     }

@@ -107,15 +107,19 @@ impl Case<'_> {
             .filter(|it| it.is_absolute());
         let elsewhere = |reason: String| {
             let mut sources = "--data-dir".to_owned();
-            sources.extend(logged.map(|it| format!(" {}", shell_path(it))));
-            let wal = flags.and_then(|it| it.wal_dir.as_deref());
-            sources.extend(wal.map(|it| format!(" --wal-dir {}", shell_word(it))));
+            if let Some(data_dir) = logged {
+                sources += &format!(" {}", shell_path(data_dir));
+            }
+            if let Some(wal_dir) = flags.and_then(|it| it.wal_dir.as_deref()) {
+                sources += &format!(" --wal-dir {}", shell_word(wal_dir));
+            }
             let next = format!("{AGAIN} on the machine of {}, with {sources}", self.who());
             Blocker::new(reason, next)
         };
-        let id = self.files.and_then(|it| it.ids).and(self.id.as_ref());
-        let id = id.or(self.listed.map(|it| &it.id));
-        let Some(((files, id), seen)) = self.files.zip(id).zip(self.sources.seen) else {
+        let has_stored_id = self.files.is_some_and(|files| files.ids.is_some());
+        let stored_id = if has_stored_id { self.id.as_ref() } else { None };
+        let id = stored_id.or(self.listed.map(|listed| &listed.id));
+        let (Some(files), Some(id), Some(seen)) = (self.files, id, self.sources.seen) else {
             return Err(elsewhere(
                 "its data directory was not compared with the cluster".to_owned(),
             ));
@@ -132,13 +136,12 @@ impl Case<'_> {
             return Err(elsewhere("its write-ahead log was not checked".to_owned()));
         }
         let evidence = safety::check_writes(files)?;
-        let mut command = Suggestion::on_cluster("member set-aside").arg(id);
-        for (flag, path) in
-            [("--data-dir", Some(&files.data_dir)), ("--wal-dir", files.wal_dir.as_ref())]
-        {
-            if let Some(path) = path {
-                command = command.words(flag).bytes(path.as_os_str().as_encoded_bytes());
-            }
+        let mut command = Suggestion::on_cluster("member set-aside")
+            .arg(id)
+            .words("--data-dir")
+            .bytes(files.data_dir.as_os_str().as_encoded_bytes());
+        if let Some(wal_dir) = &files.wal_dir {
+            command = command.words("--wal-dir").bytes(wal_dir.as_os_str().as_encoded_bytes());
         }
         Ok((RemedyAction::Tool(command), evidence))
     }
@@ -171,7 +174,9 @@ impl Case<'_> {
         let keep = format!("keep all files of {}: {}", self.who(), blocker.reason);
         let mut cause =
             cause.now(RemedyAction::advice(keep)).now(RemedyAction::advice(blocker.next));
-        cause.then.extend(self.quorum().is_none().then(RemedyAction::lost_majority));
+        if self.quorum().is_none() {
+            cause.then.push(RemedyAction::lost_majority());
+        }
         cause
     }
 
@@ -201,15 +206,17 @@ impl Case<'_> {
             let set_aside = message!("on {}, use `{}`", self.who(), set_aside);
             self.procedure(RemedyAction::advice(set_aside))
         };
-        let steps = steps.into_iter().map(unchecked);
-        [RemedyAction::advice(condition)].into_iter().chain(steps).collect()
+        let mut all = vec![RemedyAction::advice(condition)];
+        all.extend(steps.into_iter().map(unchecked));
+        all
     }
 
     fn join_flags(&self) -> String {
         let mut members = self.initial_cluster();
         if self.listed.is_none() {
-            let urls = self.peer_urls().iter();
-            members.extend(urls.map(|url| format!(",{}={url}", self.who())));
+            for url in self.peer_urls() {
+                members += &format!(",{}={url}", self.who());
+            }
         }
         format!(
             "in {}, set --initial-cluster-state=existing --initial-cluster={members}",
@@ -256,11 +263,14 @@ impl Case<'_> {
 
     fn add_again(&self, start: String) -> Vec<RemedyAction> {
         let urls = self.peer_urls().join(",");
-        let Some(name) = self.name.as_deref().filter(|_| !urls.is_empty()) else {
-            return vec![RemedyAction::advice(message!(
-                "unless a new member has taken its place, add it again as a learner with `{}`",
-                Suggestion::on_cluster("member add")
-            ))];
+        let name = match &self.name {
+            Some(name) if !urls.is_empty() => name.as_str(),
+            _ => {
+                return vec![RemedyAction::advice(message!(
+                    "unless a new member has taken its place, add it again as a learner with `{}`",
+                    Suggestion::on_cluster("member add")
+                ))];
+            }
         };
         let add = Suggestion::on_cluster("member add").arg(name);
         let promote = Suggestion::on_cluster("member promote").arg(name);
@@ -273,12 +283,13 @@ impl Case<'_> {
 
     /// The value of `--initial-cluster` for this member.
     pub(super) fn initial_cluster(&self) -> String {
-        let pairs = self.members.iter().flat_map(|member| {
+        let mut pairs = Vec::new();
+        for member in self.members {
             let is_own = self.listed.is_some_and(|it| it.id == member.id);
             let name = if is_own { self.who() } else { member.shown_name() };
-            member.peer_urls.iter().map(move |url| format!("{name}={url}"))
-        });
-        Vec::from_iter(pairs).join(",")
+            pairs.extend(member.peer_urls.iter().map(|url| format!("{name}={url}")));
+        }
+        pairs.join(",")
     }
 }
 

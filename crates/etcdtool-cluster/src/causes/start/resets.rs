@@ -101,8 +101,16 @@ pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
             is_essential: age.is_none_or(|age| age <= DAY),
         }
     };
-    let empty = log.resets.empty.iter().filter(|_| !log.has_failed());
-    let forced = (log.resets.forced.iter()).filter(|_| log.forced_start().is_none());
-    let empty = empty.map(|it| gap(it, "without its data"));
-    empty.chain(forced.map(|it| gap(it, "with --force-new-cluster"))).collect()
+    let mut gaps = Vec::new();
+    if let Some(start) = &log.resets.empty
+        && !log.has_failed()
+    {
+        gaps.push(gap(start, "without its data"));
+    }
+    if let Some(start) = &log.resets.forced
+        && log.forced_start().is_none()
+    {
+        gaps.push(gap(start, "with --force-new-cluster"));
+    }
+    gaps
 }

@@ -58,8 +58,8 @@ const SYMPTOMS: [(Row, u64); 7] = [
 
 /// Adds the causes that can be reported together with other causes.
 pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
-    let first = alarms(case).chain(WARNINGS.iter().filter_map(|row| messages::cause(case, row)));
-    for cause in first {
+    let warnings = WARNINGS.iter().filter_map(|row| messages::cause(case, row));
+    for cause in alarms(case).into_iter().chain(warnings) {
         if causes.iter().all(|it| it.id != cause.id) {
             causes.push(cause);
         }
@@ -71,45 +71,62 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
 
 /// Returns causes for alarms in the log or the database. Skipped if the cluster responds, because
 /// its status has the current alarms.
-fn alarms<'a>(case: &'a Case<'_>) -> impl Iterator<Item = Cause> + 'a {
-    let rows = ALARMS
-        .iter()
-        .zip(ALARM_TYPES)
-        .filter(|_| case.members.is_empty() && !case.has(LogEvent::Inconsistent));
-    rows.filter_map(|(&(event, id, summary, remedy), kind)| {
+fn alarms(case: &Case<'_>) -> Vec<Cause> {
+    if !case.members.is_empty() || case.has(LogEvent::Inconsistent) {
+        return Vec::new();
+    }
+    let mut causes = Vec::new();
+    for ((event, id, summary, remedy), kind) in ALARMS.into_iter().zip(ALARM_TYPES) {
         let files = case.files.filter(|it| it.alarms.contains(&kind));
         let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));
         let summary = summary.replace("{}", case.who());
-        let cause = case.cause(id, summary, [case.line(event), stored])?;
-        Some(cause.now(messages::remedy(event, remedy)))
-    })
+        if let Some(cause) = case.cause(id, summary, [case.line(event), stored]) {
+            causes.push(cause.now(messages::remedy(event, remedy)));
+        }
+    }
+    causes
 }
 
 /// Looks for a cause when no other rule found one for this member. `known` holds the causes found
 /// so far for all members.
 pub(super) fn last_resort(case: &Case<'_>, known: &[Cause]) -> Option<Cause> {
     let log = case.log?;
-    let symptom = || {
-        let mut rows = SYMPTOMS.iter().filter(|(row, count)| {
-            case.members.is_empty() && case.event(row.0).is_some_and(|it| it.count >= *count)
-        });
-        rows.find_map(|(row, _)| messages::cause(case, row))
-    };
     // Load or an unreachable peer can also explain slow requests. A peer cannot explain late
     // heartbeats, which do not wait for peers.
-    let explains_delays = |it: &Cause| match it.id {
+    let are_delays_explained = known.iter().any(|cause| match cause.id {
         peers::UNREACHABLE => !log.has(LogEvent::LateHeartbeat),
         "clock-drift" | "disk-slow" | "tls-mismatch" => false,
         id => !id.contains("-cert-"),
-    };
-    let is_slow = |it: &Cause| it.id == "disk-slow" && it.member == case.name;
-    let slow =
-        slow_disk(case).filter(|_| !known.iter().any(|it| explains_delays(it) || is_slow(it)));
-    let others = || symptom().or_else(|| stopped(case));
-    let has_own = known.iter().any(|it| it.member == case.name && it.id != "member-down");
-    let restarts = restart_loop(case).filter(|_| !has_own);
-    let blocked = defragmentation(case).filter(|_| !known.iter().any(explains_delays));
-    slow.or(restarts).or(blocked).or_else(|| others().filter(|_| known.is_empty()))
+    });
+    let has_slow_disk = known.iter().any(|it| it.id == "disk-slow" && it.member == case.name);
+    let has_own_cause = known.iter().any(|it| it.member == case.name && it.id != "member-down");
+    if !are_delays_explained
+        && !has_slow_disk
+        && let Some(cause) = slow_disk(case)
+    {
+        return Some(cause);
+    }
+    if !has_own_cause && let Some(cause) = restart_loop(case) {
+        return Some(cause);
+    }
+    if !are_delays_explained && let Some(cause) = defragmentation(case) {
+        return Some(cause);
+    }
+    if !known.is_empty() {
+        return None;
+    }
+    symptom(case).or_else(|| stopped(case))
+}
+
+/// Returns the first of `SYMPTOMS` that has enough lines. Skipped if the cluster responds.
+fn symptom(case: &Case<'_>) -> Option<Cause> {
+    if !case.members.is_empty() {
+        return None;
+    }
+    SYMPTOMS
+        .iter()
+        .filter(|((event, ..), lines)| case.event(*event).is_some_and(|it| it.count >= *lines))
+        .find_map(|(row, _)| messages::cause(case, row))
 }
 
 /// The evidence of delays that are many or long enough for a cause.
@@ -165,13 +182,15 @@ fn restart_loop(case: &Case<'_>) -> Option<Cause> {
         return None;
     }
     let no_memory = log.restarts.no_memory.as_ref();
-    let (how, remedy) = match () {
-        () if no_memory.is_some() => ("killed for lack of memory", "raise its memory limit"),
-        () if signals * 2 > count => ("stopped by a signal", find_sender(case)),
-        () => (
+    let (how, remedy) = if no_memory.is_some() {
+        ("killed for lack of memory", "raise its memory limit")
+    } else if signals * 2 > count {
+        ("stopped by a signal", find_sender(case))
+    } else {
+        (
             "killed",
             "look for the OOM killer in the messages of the kernel, and raise its memory limit if that is the reason",
-        ),
+        )
     };
     let starts = format!(
         "{}: {count} runs have ended within minutes of each other, {signals} of them with a logged signal",

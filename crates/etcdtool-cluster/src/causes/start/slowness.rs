@@ -108,10 +108,12 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();
     };
-    let drifts =
-        log.others().filter_map(|(id, peer)| Some((id, peer.events.get(&LogEvent::PeerClock)?)));
     let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
-    let drifts: Vec<_> = drifts.filter(|(_, it)| is_drift(it)).collect();
+    let drifts: Vec<_> = log
+        .others()
+        .filter_map(|(id, peer)| Some((id, peer.events.get(&LogEvent::PeerClock)?)))
+        .filter(|(_, drift)| is_drift(drift))
+        .collect();
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
     let causes = drifts.into_iter().map(|(id, drift)| {
         let who = case.who();
@@ -141,17 +143,18 @@ fn late_heartbeats(case: &Case<'_>) -> Option<String> {
 }
 
 fn busiest_client(case: &Case<'_>, cause: &str) -> Option<String> {
-    let (log, (_, methods)) = (case.log?, METHODS.iter().find(|(id, _)| *id == cause)?);
+    let log = case.log?;
+    let (_, methods) = METHODS.iter().find(|(id, _)| *id == cause)?;
     // The evidence for large reads already names the client.
     if cause == "large-ranges" && large_reads(case).is_some() {
         return None;
     }
     let clients =
         log.requests.clients.iter().filter(|((method, _), _)| methods.contains(&method.as_str()));
-    let ((method, host), it) = clients.max_by_key(|(_, it)| it.count)?;
+    let ((method, host), requests) = clients.max_by_key(|(_, it)| it.count)?;
     let source = &log.source;
-    let count = it.count;
-    let address = &it.text;
+    let count = requests.count;
+    let address = &requests.text;
     Some(format!(
         "{source}: most slow {method} requests came from {host}: {count}, the last from {address}"
     ))

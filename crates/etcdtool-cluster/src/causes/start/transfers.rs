@@ -16,8 +16,7 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
     let Some(log) = case.log else { return };
     for (name, failed) in unresolved(case).filter(|(_, it)| it.count >= MIN_FAILURES) {
         let cause = cause(name.as_deref(), log, failed);
-        let mut known = causes.iter_mut().filter(|it| it.member == name);
-        match known.find(|it| it.id != MEMBER_DOWN) {
+        match causes.iter_mut().find(|it| it.member == name && it.id != MEMBER_DOWN) {
             Some(known) if known.id == ID => known.evidence.extend(cause.evidence),
             Some(_) => {}
             None => {

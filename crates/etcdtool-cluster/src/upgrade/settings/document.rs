@@ -58,7 +58,9 @@ impl EtcdSettings {
                 // Scan the items together, because a flag's value can be the next item.
                 let (lines, others): (Vec<_>, Vec<_>) = list.iter().partition(|it| is_line(it));
                 self.add_script(&lines.into_iter().map(text_of).collect::<Vec<_>>().join("\n"));
-                others.into_iter().for_each(|it| self.add_value(it, below));
+                for item in others {
+                    self.add_value(item, below);
+                }
             }
             // Ignore an unknown format, because a string can hold any text.
             Value::String(text) if !is_line(value) => drop(self.add_text(text, position.depth + 1)),
@@ -76,18 +78,24 @@ impl EtcdSettings {
         for (key, value) in map {
             if PASSED.contains(&key.as_str()) {
                 for item in items(value).iter().map(text_of) {
-                    item.split([',', ' ']).for_each(|it| self.add_passed(it));
+                    for argument in item.split([',', ' ']) {
+                        self.add_passed(argument);
+                    }
                 }
             } else if EXTRA_FLAGS.contains(&key.as_str())
                 && (position.is_top || position.is_of_etcd)
             {
                 self.add_extra_flags(value);
             } else {
-                if let Some(name) = value.get("name").filter(|_| key == "configMapRef") {
+                if key == "configMapRef"
+                    && let Some(name) = value.get("name")
+                {
                     self.include(&format!("the ConfigMap {}", text_of(name)));
                 }
                 if key == "env_file" {
-                    items(value).iter().for_each(|it| self.include(&text_of(it)));
+                    for file in items(value) {
+                        self.include(&text_of(file));
+                    }
                 }
                 self.add_key(key, &text_of(value), position.is_top);
                 let below = Position {
@@ -103,12 +111,12 @@ impl EtcdSettings {
     /// Adds a map of flags, or a list of names with values, or of whole flags.
     fn add_extra_flags(&mut self, flags: &Value) {
         let list = items(flags);
-        let words = list.iter().filter_map(Value::as_str);
-        self.add_script(&Vec::from_iter(words).join("\n"));
+        let words: Vec<_> = list.iter().filter_map(Value::as_str).collect();
+        self.add_script(&words.join("\n"));
         for map in list.iter().filter_map(Value::as_object) {
-            let pairs = match named_value(map).filter(|_| flags.is_array()) {
-                Some(pair) => vec![pair],
-                None => map.iter().map(|(key, it)| (key.as_str(), text_of(it))).collect::<Vec<_>>(),
+            let pairs = match named_value(map) {
+                Some(pair) if flags.is_array() => vec![pair],
+                _ => map.iter().map(|(key, it)| (key.as_str(), text_of(it))).collect(),
             };
             for (written, value) in pairs {
                 self.add(written, written.trim_start_matches('-'), &value, Form::Flag);

@@ -107,9 +107,9 @@ impl EtcdSettings {
             return Err("it is not text".to_owned());
         }
         // Skip template directives, because they do not reveal the format.
-        let mut lines =
-            script::code(text).filter(|it| !it.starts_with("{{") && !it.starts_with("{%"));
-        let first = lines.find(|line| !line.is_empty()).unwrap_or_default();
+        let first = script::code(text)
+            .find(|line| !line.is_empty() && !line.starts_with("{{") && !line.starts_with("{%"))
+            .unwrap_or_default();
         if document::begins_with(first) && !text.starts_with("#!") {
             // If parsing fails, as for a template, scan the words instead, which still finds most
             // settings.
@@ -154,11 +154,14 @@ impl EtcdSettings {
 
     /// Adds `KEY: VALUE`. `is_config` is set where etcd itself reads the key.
     fn add_key(&mut self, key: &str, value: &str, is_config: bool) {
-        match () {
-            () if key.starts_with("ETCD_") => self.add_variable(key, value),
-            () if key.starts_with('-') => self.add_flag(key, value),
-            () if is_config => self.add(key, key, value, Form::ConfigKey),
-            () => self.add_if_distinct(key, value),
+        if key.starts_with("ETCD_") {
+            self.add_variable(key, value);
+        } else if key.starts_with('-') {
+            self.add_flag(key, value);
+        } else if is_config {
+            self.add(key, key, value, Form::ConfigKey);
+        } else {
+            self.add_if_distinct(key, value);
         }
     }
 
@@ -171,7 +174,9 @@ impl EtcdSettings {
     }
 
     fn include(&mut self, file: &str) {
-        self.environment_files.extend((!file.is_empty()).then(|| file.to_owned()));
+        if !file.is_empty() {
+            self.environment_files.push(file.to_owned());
+        }
     }
 
     /// Adds `NAME=VALUE`, with or without dashes.

@@ -48,15 +48,20 @@ pub(super) fn code(text: &str) -> impl Iterator<Item = &str> {
 /// Splits the text into words, even inside quotes, because a variable such as `DAEMON_ARGS` is
 /// split where it is used.
 fn words(text: &str) -> Vec<String> {
-    let text = Vec::from_iter(code(text)).join("\n");
-    // Normalize JSON keys, and expose the values in `${NAME:-VALUE}` and `${NAME:+VALUE}`.
-    let text = text.replace("\":", ": ").replace("${", "$");
-    let text = text.replace(":-", "=").replace(":+", "=");
-    let text = text.replace(['"', '\'', '“', '”'], "");
-    let words = text.split(|c: char| c.is_whitespace() || ",;&|<>`\\[](){}".contains(c));
-    // Drop a lone hyphen, because it only starts a list item.
-    let words = words.filter(|word| !matches!(*word, "" | "-"));
-    words.map(str::to_owned).collect()
+    let text = code(text)
+        .collect::<Vec<_>>()
+        .join("\n")
+        // Normalize JSON keys, and expose the values in `${NAME:-VALUE}` and `${NAME:+VALUE}`.
+        .replace("\":", ": ")
+        .replace("${", "$")
+        .replace(":-", "=")
+        .replace(":+", "=")
+        .replace(['"', '\'', '“', '”'], "");
+    text.split(|c: char| c.is_whitespace() || ",;&|<>`\\[](){}".contains(c))
+        // Drop a lone hyphen, because it only starts a list item.
+        .filter(|word| !matches!(*word, "" | "-"))
+        .map(str::to_owned)
+        .collect()
 }
 
 impl EtcdSettings {
@@ -86,8 +91,6 @@ impl EtcdSettings {
         let parts: Vec<_> = word.split('=').filter(|part| !part.starts_with('$')).collect();
         let values = parts.iter().skip(1).chain([&next]);
         for (&name, &value) in parts.iter().zip(values) {
-            // A patch of Talos has the name in its path.
-            let in_path = name.split_once("/etcd/extraArgs/");
             match name {
                 "--etcd-arg" => {
                     let rest = word.split_once("--etcd-arg=").map(|(_, rest)| rest);
@@ -100,7 +103,12 @@ impl EtcdSettings {
                 _ if name.starts_with('-') => self.add_flag(name, value),
                 _ if name.starts_with("ETCD_") => self.add_variable(name, value),
                 _ if word.contains('=') || next == "value:" => self.add_if_distinct(name, value),
-                _ => in_path.into_iter().for_each(|(_, it)| self.add_passed(it)),
+                _ => {
+                    // A patch of Talos has the name in its path.
+                    if let Some((_, flag)) = name.split_once("/etcd/extraArgs/") {
+                        self.add_passed(flag);
+                    }
+                }
             }
         }
     }

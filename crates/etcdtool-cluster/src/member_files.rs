@@ -116,7 +116,10 @@ impl MemberFiles {
             stray_path: None,
         };
         files.stray_path = files.find_stray_path();
-        files.state = files.read_database().err().unwrap_or_else(|| files.compare(&wal));
+        files.state = match files.read_database() {
+            Ok(()) => files.compare(&wal),
+            Err(state) => state,
+        };
         Ok(files)
     }
 
@@ -140,23 +143,27 @@ impl MemberFiles {
     fn find_stray_path(&self) -> Option<PathBuf> {
         let member = self.data_dir.join("member");
         let is_member = ["snap", "wal"].iter().any(|it| member.join(it).is_dir());
-        let in_member = paths(&member).next().filter(|_| !is_member);
-        in_member.or_else(|| {
-            let (wal, inside) = (self.wal_dir.as_ref()?, member.join("wal"));
-            let is_of_log = |path: &PathBuf| {
-                let extension = path.extension().and_then(|it| it.to_str());
-                // Allow `wal.old`, where `--in-place` keeps an earlier log.
-                let is_aside = path.is_dir() && path.file_stem().is_some_and(|it| it == "wal");
-                path.ends_with("lost+found")
-                    || is_aside
-                    || (path.is_file() && matches!(extension, Some("wal" | "tmp" | "broken")))
-            };
-            // Also report a second log in `member/wal`, because its ID and writes would go
-            // unchecked.
-            let second =
-                paths(&inside).filter(|_| !inside.canonicalize().is_ok_and(|it| it == *wal));
-            paths(wal).filter(|it| !is_of_log(it)).chain(second).next()
-        })
+        if !is_member && let Some(stray) = paths(&member).next() {
+            return Some(stray);
+        }
+        let wal = self.wal_dir.as_ref()?;
+        let is_of_log = |path: &PathBuf| {
+            let extension = path.extension().and_then(|it| it.to_str());
+            // Allow `wal.old`, where `--in-place` keeps an earlier log.
+            let is_aside = path.is_dir() && path.file_stem().is_some_and(|it| it == "wal");
+            path.ends_with("lost+found")
+                || is_aside
+                || (path.is_file() && matches!(extension, Some("wal" | "tmp" | "broken")))
+        };
+        if let Some(stray) = paths(wal).find(|path| !is_of_log(path)) {
+            return Some(stray);
+        }
+        // Also report a second log in `member/wal`, because its ID and writes would go unchecked.
+        let inside = member.join("wal");
+        if inside.canonicalize().is_ok_and(|real| real == *wal) {
+            return None;
+        }
+        paths(&inside).next()
     }
 
     /// Reads and checks the database. A missing or empty one is not an error, because etcd can
@@ -267,8 +274,8 @@ pub(super) fn read_members(
 /// Reads the member and cluster IDs. Every log file starts with them, so this also works on a
 /// damaged log.
 pub fn read_ids(wal: &Path) -> Option<Ids> {
-    let mut files =
-        paths(wal).filter(|it| it.extension().is_some_and(|it| it == "wal") && it.is_file());
+    let mut files = paths(wal)
+        .filter(|path| path.extension().is_some_and(|suffix| suffix == "wal") && path.is_file());
     files.find_map(|path| {
         let mut start = Vec::new();
         File::open(path).ok()?.take(512).read_to_end(&mut start).ok()?;
@@ -288,18 +295,20 @@ impl Disk {
         let user = member.uid();
         let group = member.gid();
         let free = [data_dir, wal].into_iter().filter_map(|path| {
-            let it = rustix::fs::statvfs(path).ok()?;
-            let blocks = if user == 0 { it.f_bfree } else { it.f_bavail };
+            let stats = rustix::fs::statvfs(path).ok()?;
+            let blocks = if user == 0 { stats.f_bfree } else { stats.f_bavail };
             // Ignore read-only media, because a copy stored there also has no free blocks.
-            let is_writable = !it.f_flag.contains(rustix::fs::StatVfsMountFlags::RDONLY);
-            (is_writable && it.f_blocks > 0).then_some(blocks.saturating_mul(it.f_frsize))
+            let is_writable = !stats.f_flag.contains(rustix::fs::StatVfsMountFlags::RDONLY);
+            (is_writable && stats.f_blocks > 0).then_some(blocks.saturating_mul(stats.f_frsize))
         });
-        let wal_files = paths(wal).filter(|it| it.extension().is_some_and(|it| it == "wal"));
+        let wal_files =
+            paths(wal).filter(|path| path.extension().is_some_and(|suffix| suffix == "wal"));
         let mut files = wal_files.chain([data_dir.join("member/snap/db")]);
         let foreign_file = files.find_map(|path| {
-            let it = fs::metadata(&path).ok()?;
-            let is_shared = it.mode() & 0o002 != 0 || (it.gid() == group && it.mode() & 0o020 != 0);
-            (user != 0 && it.uid() != user && !is_shared).then_some((path, it.uid()))
+            let file = fs::metadata(&path).ok()?;
+            let is_shared =
+                file.mode() & 0o002 != 0 || (file.gid() == group && file.mode() & 0o020 != 0);
+            (user != 0 && file.uid() != user && !is_shared).then_some((path, file.uid()))
         });
         Some(Self { free: free.min(), owner: (user, group), foreign_file })
     }

@@ -128,7 +128,7 @@ pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> 
     let before = Quorum::of(peers);
     let after = Quorum::of(&applied(peers, change));
     // A change that affects only learners cannot cost the quorum.
-    let same_voters = (before.voters, before.healthy) == (after.voters, after.healthy);
+    let same_voters = before.voters == after.voters && before.healthy == after.healthy;
     let refusal = if after.voters == 0 {
         Some(Refusal::LastVoter)
     } else if !before.holds() {
@@ -155,21 +155,24 @@ fn applied(peers: &[Peer], change: PlannedChange) -> Vec<Peer> {
         after.retain(|peer| peer.id != id);
     }
     match change {
-        PlannedChange::AddVoter | PlannedChange::AddLearner | PlannedChange::Replace(_) => after
-            .push(Peer {
-                id: 0,
-                votes: change == PlannedChange::AddVoter,
-                healthy: false,
-                leads: false,
-            }),
+        PlannedChange::AddVoter | PlannedChange::AddLearner | PlannedChange::Replace(_) => {
+            let votes = change == PlannedChange::AddVoter;
+            after.push(Peer { id: 0, votes, healthy: false, leads: false });
+        }
         PlannedChange::Remove(_) => {}
         PlannedChange::Update(id) => {
-            let moved = after.iter_mut().filter(|peer| peer.id == id && !alone);
-            moved.for_each(|peer| peer.healthy = false);
+            for peer in &mut after {
+                if peer.id == id && !alone {
+                    peer.healthy = false;
+                }
+            }
         }
         PlannedChange::Promote(id) => {
-            let promoted = after.iter_mut().filter(|peer| peer.id == id);
-            promoted.for_each(|peer| peer.votes = true);
+            for peer in &mut after {
+                if peer.id == id {
+                    peer.votes = true;
+                }
+            }
         }
     }
     after

@@ -54,12 +54,12 @@ pub fn plan(
     }
     warnings.push(EMPTY_CLUSTER);
     let member = files.data_dir.join("member");
-    let wal = files.wal_dir.clone().filter(|wal| !wal.starts_with(&member));
-    let moves = [member]
-        .into_iter()
-        .chain(wal)
-        .map(|from| Move { to: free_name(&from, &exists), from })
-        .collect();
+    let mut moves = vec![Move { from: member.clone(), to: free_name(&member, &exists) }];
+    if let Some(wal) = &files.wal_dir
+        && !wal.starts_with(&member)
+    {
+        moves.push(Move { from: wal.clone(), to: free_name(wal, &exists) });
+    }
     Ok(SetAsidePlan { moves, doubt, warnings })
 }
 
@@ -68,7 +68,7 @@ impl SetAsidePlan {
     /// is safe to repeat.
     pub fn undo(&self, database: &Path) -> String {
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
-        let aside: Vec<_> = self.moves.iter().map(|it| word(&it.to)).collect();
+        let aside: Vec<_> = self.moves.iter().map(|planned| word(&planned.to)).collect();
         let database = word(database);
         let mut commands = vec![
             format!("ls -d {} >/dev/null", aside.join(" ")),

@@ -76,29 +76,35 @@ fn choose(survey: &Survey) -> Result<&MemberStatus> {
 }
 
 /// The reason why a member can't lead.
-fn blocker(it: &MemberStatus) -> Option<String> {
-    if it.member.is_learner {
-        Some("it is a learner".to_owned())
-    } else {
-        // Try a member whose state is unknown, because the old leader stays if that member turns
-        // out to be down.
-        it.problem().filter(|_| it.presence != Presence::Unknown)
+fn blocker(candidate: &MemberStatus) -> Option<String> {
+    if candidate.member.is_learner {
+        return Some("it is a learner".to_owned());
     }
+    // Try a member whose state is unknown, because the old leader stays if that member turns out to
+    // be down.
+    if candidate.presence == Presence::Unknown {
+        return None;
+    }
+    candidate.problem()
 }
 
 fn no_leader(survey: &Survey) -> Error {
-    let hidden = survey.members.first().filter(|_| survey.behind_proxy.is_some());
-    if let Some(Err(error)) = hidden.map(MemberStatus::endpoint) {
+    if survey.behind_proxy.is_some()
+        && let Some(hidden) = survey.members.first()
+        && let Err(error) = hidden.endpoint()
+    {
         return error;
     }
-    let error =
+    let mut error =
         Error::new(Kind::Unreachable, "no reachable member has a leader").hint(majority_hint());
-    let members = survey.members.iter();
-    members.fold(error, |error, it| match &it.answer {
-        Ok((at, _)) => error.cause(Stage::Quorum, Some(at.to_string()), "it has no leader"),
-        Err(why) if why.causes().is_empty() => error.cause(Stage::Timeout, None, why.message()),
-        Err(why) => error.because(why),
-    })
+    for member in &survey.members {
+        error = match &member.answer {
+            Ok((at, _)) => error.cause(Stage::Quorum, Some(at.to_string()), "it has no leader"),
+            Err(why) if why.causes().is_empty() => error.cause(Stage::Timeout, None, why.message()),
+            Err(why) => error.because(why),
+        };
+    }
+    error
 }
 
 /// Sends the request to the leader, and polls the target (or the old leader, if the target is
@@ -171,7 +177,8 @@ impl Output for MoveLeaderOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::SIMPLE_JSON_PROTOBUF;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let [from, to] = [&self.from, &self.to].map(|it| out.member(&it.name, it.id.to_string()));
+        let from = out.member(&self.from.name, self.from.id.to_string());
+        let to = out.member(&self.to.name, self.to.id.to_string());
         if self.moved {
             writeln!(out, "Leadership transferred from {from} to {to}")
         } else {

@@ -119,13 +119,14 @@ fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
         .map(Member::shown_name)
         .filter(|name| !local.iter().any(|it| it.name == *name))
         .collect();
-    (!others.is_empty()).then(|| {
-        let message = format!(
-            "the flags of {} were not searched: run this on their machines, or use --flags-from",
-            others.join(", ")
-        );
-        Finding::new(Level::Unknown, "flags", message)
-    })
+    if others.is_empty() {
+        return None;
+    }
+    let message = format!(
+        "the flags of {} were not searched: run this on their machines, or use --flags-from",
+        others.join(", ")
+    );
+    Some(Finding::new(Level::Unknown, "flags", message))
 }
 
 /// Reads the etcd settings in the files. A file without any proves nothing, so it is left out with
@@ -138,10 +139,12 @@ fn read(files: &[PathBuf], cx: &Context) -> Result<Vec<EtcdSettings>> {
         let settings = EtcdSettings::of_file(name, &saved.lossy_text());
         // Warn of includes only for a single file: a copy can have any name, so any other file may
         // be the included one.
-        for included in settings.included_files().filter(|_| files.len() == 1) {
-            cx.reporter().warn(&format!(
-                "{name} takes settings from {included}: add that file with --flags-from"
-            ));
+        if files.len() == 1 {
+            for included in settings.included_files() {
+                cx.reporter().warn(&format!(
+                    "{name} takes settings from {included}: add that file with --flags-from"
+                ));
+            }
         }
         if settings.is_template {
             let warning =
@@ -212,19 +215,22 @@ impl UpgradeCheckOutput {
         flags: &ConnectionFlags,
     ) -> Self {
         let is_critical = |finding: &Finding| finding.level == Level::Critical;
-        let allowed = upgrade.filter(|_| !findings.iter().any(is_critical));
-        let steps = allowed.map(steps).into_iter().flatten().map(|step| UpgradeStep {
+        let allowed = upgrade.is_some() && !findings.iter().any(is_critical);
+        let remaining = match upgrade {
+            Some(upgrade) if allowed => steps(upgrade),
+            _ => Vec::new(),
+        };
+        let steps = remaining.into_iter().map(|step| UpgradeStep {
             command: step.command.render(flags),
             action: step.action,
             member: step.member,
         });
-        let findings = findings.into_iter();
         Self {
-            ok: allowed.is_some(),
-            allowed: allowed.is_some(),
+            ok: allowed,
+            allowed,
             from: upgrade.map(|upgrade| upgrade.from.to_string()),
             to: upgrade.map(|upgrade| upgrade.to.to_string()),
-            findings: findings.map(|it| CheckResult::new(it, flags)).collect(),
+            findings: findings.into_iter().map(|it| CheckResult::new(it, flags)).collect(),
             steps: steps.collect(),
             upgrade,
         }

@@ -57,7 +57,10 @@ pub fn inside_data_dir(directory: &Path) -> Option<Error> {
 /// Returns an error if `directory` has no `member`, but one of its subdirectories is a data
 /// directory.
 fn member_below(directory: &Path) -> Option<Error> {
-    let found = members_below(directory).filter(|_| !exists(&directory.join("member")))?;
+    let found = members_below(directory)?;
+    if exists(&directory.join("member")) {
+        return None;
+    }
     Some(Error::usage(format!("{} is not an etcd data directory", directory.display())).hint(format!(
         "a member's data is in {found}: specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR"
     )))

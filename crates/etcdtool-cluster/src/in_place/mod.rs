@@ -59,7 +59,10 @@ impl InPlace {
             reporter.status("an earlier run was interrupted: its changes are undone first");
         }
         let inside = real(&data_dir.join("member/wal")).map_err(fail)?;
-        let wal_dir = wal_dir.map_or(Ok(inside.clone()), real).map_err(fail)?;
+        let wal_dir = match wal_dir {
+            Some(wal_dir) => real(wal_dir).map_err(fail)?,
+            None => inside.clone(),
+        };
         let layout = Layout { data_dir, wal_dir };
         let doubt = check_layout(&layout, &inside)?;
         check_unused(&layout).map_err(|it| refusal(&layout.data_dir, &it))?;
@@ -86,8 +89,11 @@ impl InPlace {
         let data_dir = self.layout.data_dir.display();
         let wal_dir = &self.layout.wal_dir;
         let old_name = self.member.as_ref().map(|it| it.name.as_str());
-        let is_listed = |old: &&str| cluster.members().iter().any(|it| it.name == *old);
-        if let Some(old) = old_name.filter(is_listed).filter(|old| *old != name) {
+        let is_listed = |old: &str| cluster.members().iter().any(|member| member.name == old);
+        if let Some(old) = old_name
+            && is_listed(old)
+            && old != name
+        {
             let message =
                 format!("{data_dir} has the member {old}, not {name}; nothing was changed");
             let error = Error::new(Kind::ConditionNotMet, message);
@@ -123,8 +129,7 @@ impl InPlace {
         let places = [self.layout.snap_dir().join("db"), data_dir.join("member"), data_dir.clone()];
         // Prefer an owner other than root, because a manual restore may have left root's files in
         // another user's directory.
-        let owners = places.iter().filter_map(|path| path.metadata().ok());
-        let owner = owners.min_by_key(is_of_root);
+        let owner = places.iter().filter_map(|path| path.metadata().ok()).min_by_key(is_of_root);
         for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
             let missing: Vec<_> = directory.ancestors().take_while(|it| !exists(it)).collect();
             self.created.extend(missing.into_iter().rev().map(Path::to_owned));
@@ -147,10 +152,12 @@ impl InPlace {
             }
             paths.push(directory);
         }
-        let owned = paths.iter().try_for_each(|path| set_owner(path, &owner));
-        owned.map_err(|error| {
-            fail(error).hint("run the command as root, or as the user that runs etcd")
-        })
+        for path in &paths {
+            set_owner(path, &owner).map_err(|error| {
+                fail(error).hint("run the command as root, or as the user that runs etcd")
+            })?;
+        }
+        Ok(())
     }
 
     /// Puts the staged data in the place of the old data. The caller must have closed the old
@@ -205,7 +212,8 @@ fn old_members(layout: &Layout) -> Result<(Option<Member>, Vec<Member>)> {
         return Err(Error::usage(message).hint("use the same --data-dir and --wal-dir as etcd"));
     }
     let members = read_members(backend.as_ref(), data_dir, wal_dir);
-    Ok((members.iter().find(|it| is_own(it)).cloned(), members))
+    let own = members.iter().find(|member| is_own(member)).cloned();
+    Ok((own, members))
 }
 
 /// Locks the data directory against a concurrent run. Returns `None` if the directory does not

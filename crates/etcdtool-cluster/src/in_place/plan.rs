@@ -117,14 +117,13 @@ impl Plan {
             for file in &content.log_files {
                 add(file.clone(), logs.join(file.file_name().unwrap_or_default()));
             }
-            let undo = undo(layout, content, &aside, &logs);
+            let undo = undo_command(layout, content, &aside, &logs);
             old = Some(OldData { directories, undo });
         }
         let new = layout.new_data();
         add(new.snap_dir(), layout.snap_dir());
         add(new.wal_dir.join(NEW_LOG), layout.wal_dir.join(NEW_LOG));
-        let layout = layout.clone();
-        Self { layout, moves, old }
+        Self { layout: layout.clone(), moves, old }
     }
 
     /// Returns the renames that undo one move, or none if the move never happened. All later moves
@@ -146,7 +145,8 @@ impl Plan {
     }
 }
 
-fn undo(layout: &Layout, content: &Content, aside: &Path, logs: &Path) -> String {
+/// Builds [`OldData::undo`]. `aside` holds the old `snap`, and `logs` the old log files.
+fn undo_command(layout: &Layout, content: &Content, aside: &Path, logs: &Path) -> String {
     let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
     let snap = word(&layout.snap_dir());
     let wal = word(&layout.wal_dir);

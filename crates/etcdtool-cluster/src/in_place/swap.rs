@@ -44,7 +44,8 @@ pub(super) fn log_files(directory: &Path) -> io::Result<Vec<PathBuf>> {
 
 /// Creates the directories that the moves need, and saves the plan. The new data is staged already.
 pub(super) fn prepare(layout: &Layout) -> io::Result<Plan> {
-    let [old, old_log] = [layout.staging(), layout.log_staging()].map(|path| path.join("old"));
+    let old = layout.staging().join("old");
+    let old_log = layout.log_staging().join("old");
     for directory in [&old, &old_log, &layout.block().from] {
         fs::create_dir(directory)?;
     }

@@ -30,13 +30,16 @@ impl ClosedPeerPort<'_> {
         let configured = self.settings.value(FLAG);
         let is_default = self.settings.leaves_unset(FLAG) && self.has_default_listener;
         let is_only_local =
-            is_default || configured.is_some_and(|it| it.split(',').all(is_loopback));
+            is_default || configured.is_some_and(|urls| urls.split(',').all(is_loopback));
         let is_closed = |url: &String| {
             let ip = MemberUrl::parse(url).and_then(|url| url.ip());
-            is_only_local && !is_loopback(url) || ip.is_some_and(&is_own)
+            (is_only_local && !is_loopback(url)) || ip.is_some_and(&is_own)
         };
         let setting = self.settings.name_of(FLAG);
-        self.urls.iter().all(is_closed).then(|| match configured {
+        if !self.urls.iter().all(is_closed) {
+            return None;
+        }
+        Some(match configured {
             Some(value) if value == listen_urls(self.urls) => {
                 format!("etcd does not use the {setting} of its settings")
             }

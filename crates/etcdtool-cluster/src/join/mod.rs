@@ -63,56 +63,78 @@ pub struct Join {
 
 impl Facts<'_> {
     pub fn plan(&self) -> Result<Join> {
-        let is_at_urls =
-            |it: &&PbMember| BTreeSet::from_iter(&it.peer_ur_ls) == BTreeSet::from_iter(self.urls);
-        let is_own = |it: &&PbMember| it.name.is_empty() || it.name == self.name;
-        let at_urls = self.members.iter().filter(is_own).find(is_at_urls);
-        let new = at_urls.filter(|it| self.is_new(it));
-        let mut named = self.members.iter().filter(|it| it.name == self.name && Some(*it) != new);
-        let old = named.next().or(at_urls.filter(|_| new.is_none()));
-        if named.next().is_some() || old.is_some() && new.is_some() {
+        let at_urls = self.member_at_urls();
+        let new = at_urls.filter(|member| self.is_new(member));
+        let mut named =
+            self.members.iter().filter(|member| member.name == self.name && Some(*member) != new);
+        let old = match named.next() {
+            Some(member) => Some(member),
+            None if new.is_none() => at_urls,
+            None => None,
+        };
+        if named.next().is_some() || (old.is_some() && new.is_some()) {
             let message =
                 format!("the cluster has several members for {}", printable(self.name.as_bytes()));
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("remove the old members with 'member remove' first"));
         }
-        let others = self.members.iter().filter(|it| ![old, new].contains(&Some(it)));
+        let others =
+            self.members.iter().filter(|&member| Some(member) != old && Some(member) != new);
         peer_urls::check_unused(self.urls, others)?;
-        // The settings list only the members at the time of the first start, so also check the
-        // later ones in the files.
-        let stored: Vec<_> =
-            self.files.iter().flat_map(|it| &it.members).flat_map(|it| &it.peer_urls).collect();
-        let mut configured =
-            self.configured_urls.iter().filter(|url| !self.urls.contains(url)).peekable();
-        let is_current = |url: &String| self.members.iter().any(|it| it.peer_ur_ls.contains(url));
-        if at_urls.is_none()
-            && configured.peek().is_some()
-            && !configured.chain(stored).any(is_current)
-            && !self.is_forced
-        {
+        if at_urls.is_none() && self.has_settings_of_another_cluster() && !self.is_forced {
             let message =
                 "the cluster has none of the members in the settings; nothing was changed";
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("check --endpoints; if they are right, add a current member to initial-cluster in the settings"));
         }
-        let data = self.files.map(|files| self.judge(files, old, new)).transpose()?;
-        Ok(Join { old: old.cloned(), new: new.cloned(), data: data.unwrap_or(OldData::Stays) })
+        let data = match self.files {
+            Some(files) => self.judge(files, old, new)?,
+            None => OldData::Stays,
+        };
+        Ok(Join { old: old.cloned(), new: new.cloned(), data })
+    }
+
+    /// The member with exactly the given peer URLs, if it has the given name or none yet.
+    fn member_at_urls(&self) -> Option<&PbMember> {
+        let urls = BTreeSet::from_iter(self.urls);
+        self.members.iter().find(|member| {
+            let is_own = member.name.is_empty() || member.name == self.name;
+            is_own && BTreeSet::from_iter(&member.peer_ur_ls) == urls
+        })
+    }
+
+    /// Whether the settings list other members, and the cluster has none of them.
+    fn has_settings_of_another_cluster(&self) -> bool {
+        let configured: Vec<_> =
+            self.configured_urls.iter().filter(|url| !self.urls.contains(url)).collect();
+        if configured.is_empty() {
+            return false;
+        }
+        // The settings list only the members at the time of the first start, so also check the
+        // later ones in the files.
+        let stored =
+            self.files.iter().flat_map(|files| &files.members).flat_map(|member| &member.peer_urls);
+        let is_current =
+            |url: &String| self.members.iter().any(|member| member.peer_ur_ls.contains(url));
+        !configured.into_iter().chain(stored).any(is_current)
     }
 
     /// The ID of the member that wrote the files, if they belong to this cluster.
     fn owner(&self) -> Option<u64> {
-        let ids = self.files?.ids.filter(|ids| ids.cluster == self.cluster_id);
-        Some(ids?.member)
+        let ids = self.files?.ids?;
+        (ids.cluster == self.cluster_id).then_some(ids.member)
     }
 
     /// Whether `member` is the replacement that an earlier run added. A learner can resume from its
     /// own files. A voter counts only while it is running on them, because otherwise it is the dead
     /// member.
     fn is_new(&self, member: &PbMember) -> bool {
-        let state =
-            self.files.filter(|_| self.owner() == Some(member.id)).map(|files| &files.state);
-        state == Some(&State::InUse)
-            || member.is_learner && (member.name.is_empty() || state == Some(&State::Sound))
+        let owns_files = self.owner() == Some(member.id);
+        let state = self.files.map(|files| &files.state);
+        let is_running = owns_files && state == Some(&State::InUse);
+        let can_resume = owns_files && state == Some(&State::Sound);
+        let has_never_started = member.name.is_empty();
+        is_running || (member.is_learner && (has_never_started || can_resume))
     }
 
     fn judge(
@@ -131,14 +153,17 @@ impl Facts<'_> {
         if is_separate && self.is_unwritten {
             return Ok(OldData::Blank);
         }
-        let listed = files.members.iter().find(|it| Some(it.id) == id).map(|it| &it.name);
-        if let Some(other) = listed.filter(|it| !it.is_empty() && *it != self.name) {
-            let names = [other, self.name].map(|name| printable(name.as_bytes()).into_owned());
-            let reason = format!("{directory} belongs to {}, not to {}", names[0], names[1]);
+        if let Some(listed) = files.members.iter().find(|member| Some(member.id) == id)
+            && !listed.name.is_empty()
+            && listed.name != self.name
+        {
+            let other = printable(listed.name.as_bytes());
+            let name = printable(self.name.as_bytes());
+            let reason = format!("{directory} belongs to {other}, not to {name}");
             return Err(self.other_member(&reason, files));
         }
-        let mut others = self.members.iter().filter(|it| Some(*it) != old);
-        if let Some(other) = others.find(|it| Some(it.id) == self.owner()) {
+        let mut others = self.members.iter().filter(|member| Some(*member) != old);
+        if let Some(other) = others.find(|member| Some(member.id) == self.owner()) {
             let reason = format!("{directory} belongs to {}", naming::name(other));
             return Err(self.other_member(&reason, files));
         }
@@ -146,16 +171,19 @@ impl Facts<'_> {
         if has_no_log && files.applied_index == 0 && self.own_revision <= 1 {
             return Ok(OldData::Blank);
         }
-        let is_current = |id| self.members.iter().any(|it| it.id == id);
+        let is_current = |id| self.members.iter().any(|member| member.id == id);
         let is_foreign = match files.ids {
             Some(ids) => ids.cluster != self.cluster_id,
-            None => !files.members.is_empty() && !files.members.iter().any(|it| is_current(it.id)),
+            None => {
+                !files.members.is_empty()
+                    && !files.members.iter().any(|member| is_current(member.id))
+            }
         };
-        Ok(if is_foreign && self.is_successor_of(files) {
-            OldData::OfEarlierCluster
-        } else {
-            OldData::OfMember(id.or(old.map(|it| it.id)).unwrap_or_default())
-        })
+        if is_foreign && self.is_successor_of(files) {
+            return Ok(OldData::OfEarlierCluster);
+        }
+        let old_id = old.map(|member| member.id);
+        Ok(OldData::OfMember(id.or(old_id).unwrap_or_default()))
     }
 
     /// Builds the error for files that belong to another member, whether of this cluster or of
@@ -194,12 +222,16 @@ impl Facts<'_> {
         let known: BTreeSet<_> = files
             .members
             .iter()
-            .flat_map(|it| &it.peer_urls)
+            .flat_map(|member| &member.peer_urls)
             .chain(&self.configured_urls)
             .filter(|url| !self.urls.contains(url))
             .collect();
-        let mut urls =
-            self.members.iter().filter(|it| !it.is_learner).flat_map(|it| &it.peer_ur_ls);
-        self.revision >= self.own_revision && urls.any(|url| known.contains(url))
+        let has_old_voter = self
+            .members
+            .iter()
+            .filter(|member| !member.is_learner)
+            .flat_map(|voter| &voter.peer_ur_ls)
+            .any(|url| known.contains(url));
+        has_old_voter && self.revision >= self.own_revision
     }
 }

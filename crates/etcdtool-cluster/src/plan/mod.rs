@@ -21,13 +21,23 @@ pub struct MembershipPlan {
     pub assessment: Assessment,
 }
 
+/// The role with which a member is added.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NewRole {
+    Voter,
+    Learner,
+}
+
 impl MembershipPlan {
-    pub fn add(survey: Survey, name: &str, peer_urls: &[String], is_learner: bool) -> Self {
-        let change = if is_learner { PlannedChange::AddLearner } else { PlannedChange::AddVoter };
+    pub fn add(survey: Survey, name: &str, peer_urls: &[String], role: NewRole) -> Self {
+        let change = match role {
+            NewRole::Voter => PlannedChange::AddVoter,
+            NewRole::Learner => PlannedChange::AddLearner,
+        };
         let member = PbMember {
             name: name.to_owned(),
             peer_ur_ls: peer_urls.to_vec(),
-            is_learner,
+            is_learner: role == NewRole::Learner,
             ..PbMember::default()
         };
         Self::new(survey, change, member, None)
@@ -36,7 +46,7 @@ impl MembershipPlan {
     /// Plans the learner for a replacement whose old member is gone or has another name. `waits`
     /// means that the user asked to wait until etcd accepts the learner.
     pub fn add_replacement(survey: Survey, name: &str, peer_urls: &[String], waits: bool) -> Self {
-        let mut plan = Self::add(survey, name, peer_urls, true);
+        let mut plan = Self::add(survey, name, peer_urls, NewRole::Learner);
         // Do not refuse because of members in an unknown state, since they may be unreachable only
         // from this machine.
         let is_blocked = !plan.is_acceptable() && !plan.has_unknown_members();
@@ -72,8 +82,9 @@ impl MembershipPlan {
     }
 
     pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
-        let responds = survey.members.iter().any(|it| {
-            it.member.id == member.id && (it.status().is_some() || it.presence != Presence::Down)
+        let responds = survey.members.iter().any(|seen| {
+            seen.member.id == member.id
+                && (seen.status().is_some() || seen.presence != Presence::Down)
         });
         let urls = Some(peer_urls.to_vec());
         let mut plan = Self::new(survey, PlannedChange::Replace(member.id), member, urls);

@@ -63,7 +63,7 @@ impl MembershipPlan {
                 "another voter is down, and etcd could then refuse to add the new member".to_owned()
             }
             Refusal::TooFewVoters => {
-                let names = Vec::from_iter(self.voters_down().map(naming::short_name));
+                let names: Vec<_> = self.voters_down().map(naming::short_name).collect();
                 let verb = if names.len() == 1 { "is" } else { "are" };
                 let names = printable(names.join(" and ").as_bytes()).into_owned();
                 format!("etcd accepts no new member while {names} {verb} down")
@@ -245,7 +245,7 @@ impl MembershipPlan {
         }
         lines.push(format!("before: {}", counts(self.assessment.before)));
         lines.push(format!("after:  {}", counts(self.assessment.after)));
-        lines.extend(self.warnings().map(|warning| format!("note: {warning}")));
+        lines.extend(self.warnings().iter().map(|warning| format!("note: {warning}")));
         lines
     }
 
@@ -258,14 +258,15 @@ impl MembershipPlan {
         }
     }
 
-    pub fn warnings(&self) -> impl Iterator<Item = String> {
-        let is_replaced = matches!(self.change, PlannedChange::Replace(_));
-        let stopped = is_replaced.then(|| {
-            "check on its machine that etcd has stopped: a running member that cannot be reached from here is removed as well"
-                .to_owned()
-        });
-        let warnings = self.assessment.warnings.iter();
-        let warnings = warnings.map(|warning| match warning {
+    pub fn warnings(&self) -> Vec<String> {
+        let mut warnings = Vec::new();
+        if matches!(self.change, PlannedChange::Replace(_)) {
+            warnings.push(
+                "check on its machine that etcd has stopped: a running member that cannot be reached from here is removed as well"
+                    .to_owned(),
+            );
+        }
+        let risks = self.assessment.warnings.iter().map(|warning| match warning {
             Warning::LessTolerance => match self.assessment.after.fault_tolerance() {
                 0 => "one more failure would stop the cluster".to_owned(),
                 left => format!("only {} may fail", counted(left, "more voter", "more voters")),
@@ -280,7 +281,8 @@ impl MembershipPlan {
             Warning::LearnerDown => "it does not respond".to_owned(),
             Warning::VotesLater => "the new member gets a vote once it has caught up".to_owned(),
         });
-        stopped.into_iter().chain(warnings)
+        warnings.extend(risks);
+        warnings
     }
 }
 

@@ -79,8 +79,12 @@ impl SurvivorFiles {
         // the only proof of the last commit.
         let commit_index = log.commit_index.min(last_index).max(applied.index);
         let term_at = |index: u64| {
-            let stored = applied.term.filter(|_| index == applied.index);
-            stored.or(log.term_of(index.min(log.last_index))).unwrap_or(0)
+            if index == applied.index
+                && let Some(stored) = applied.term
+            {
+                return stored;
+            }
+            log.term_of(index.min(log.last_index)).unwrap_or(0)
         };
         let terms =
             (commit_index..=last_index).map(|index| TermStart { index, term: term_at(index) });
@@ -169,9 +173,11 @@ fn read_database(
         let keys = summarize(backend, reporter)?.latest.len();
         let version = backend.cluster_version()?.and_then(|it| it.parse().ok());
         let has_term = version >= Some(Minor::new(3, 5));
+        let index = backend.applied_index()?;
+        let term = backend.applied_term()?;
         Ok(Applied {
-            index: backend.applied_index()?,
-            term: backend.applied_term()?.filter(|_| has_term),
+            index,
+            term: if has_term { term } else { None },
             revision: backend.revision()?,
             keys,
             version,
@@ -220,8 +226,10 @@ fn checksums(log: &LogContent, commit_index: u64) -> std::result::Result<String,
     if commit_index <= log.last_index {
         log.entries_after(commit_index.saturating_sub(MAX_CHECKSUMS), |entry| {
             if entry.index <= commit_index {
-                let hash = Sha256::new().chain_update(entry.term.to_be_bytes());
-                let hash = hash.chain_update(entry.request).finalize();
+                let hash = Sha256::new()
+                    .chain_update(entry.term.to_be_bytes())
+                    .chain_update(entry.request)
+                    .finalize();
                 checksums.extend(to_hex(&hash).chars().take(CHECKSUM_DIGITS));
             }
         })?;
@@ -236,7 +244,10 @@ fn add_writes(
 ) -> std::result::Result<Option<u64>, FileError> {
     let mut first = None;
     log.entries_after(survivor.applied_index, |LogEntry { index, request, .. }| {
-        let Some(request) = describe(request).filter(|_| index <= survivor.last_index) else {
+        if index > survivor.last_index {
+            return;
+        }
+        let Some(request) = describe(request) else {
             return;
         };
         first.get_or_insert(index);
@@ -287,7 +298,9 @@ fn add_operation(operation: &Operation<'_>, writes: &mut Vec<String>) {
         }
         Operation::ReadRevision => {}
         Operation::Txn { success, failure, .. } => {
-            success.iter().chain(failure).for_each(|it| add_operation(it, writes));
+            for operation in success.iter().chain(failure) {
+                add_operation(operation, writes);
+            }
         }
     }
 }

@@ -31,16 +31,21 @@ pub async fn look_for_members<'a>(
     others: impl Iterator<Item = &'a Member>,
     connector: &Connector,
 ) -> Vec<Sighting> {
-    let others = Vec::from_iter(others);
-    let peers = join_all(others.iter().map(|member| ask_peer_port(member, connector)));
-    let (mut sightings, peers) = tokio::join!(ask_clients(given, &others, connector), peers);
+    let others: Vec<_> = others.collect();
+    let probes = join_all(others.iter().map(|member| ask_peer_port(member, connector)));
+    let (mut sightings, peers) = tokio::join!(ask_clients(given, &others, connector), probes);
     for (member, peer) in others.iter().zip(peers) {
         // Report each member only once, so that a single URL in --ignore-endpoints exempts it.
-        let is_seen = endpoints_of(member, connector).iter().any(|own| {
-            let is_own = |it: &Sighting| matches!(it, Sighting::Quorum(at) | Sighting::Member(at, _) if at == own.as_str());
-            sightings.iter().any(is_own)
+        let endpoints = endpoints_of(member, connector);
+        let is_seen = sightings.iter().any(|sighting| match sighting {
+            Sighting::Quorum(at) | Sighting::Member(at, _) => {
+                endpoints.iter().any(|own| own.as_str() == at)
+            }
+            Sighting::Server(..) | Sighting::Silent(..) => false,
         });
-        sightings.extend(peer.filter(|_| !is_seen));
+        if !is_seen {
+            sightings.extend(peer);
+        }
     }
     sightings
 }
@@ -87,17 +92,23 @@ async fn ask_clients(
     let read = async |connection: Connection| read_from_majority(&connection).await;
     let deadline = Deadline::after(connector.command_timeout());
     let answers = connector.ask_each_within(deadline, &endpoints, read).await;
-    let sightings = answers.into_iter().filter_map(|(endpoint, answer)| match answer {
-        // etcd checks the user only after a majority has confirmed the read, so `NoUser` also
-        // proves a quorum.
-        Err(error) if !error.is(ServerError::NoUser) => {
-            let is_member = of_members.contains(&endpoint);
-            let sighting = if is_member { Sighting::Member } else { Sighting::Server };
-            is_response(&error).then(|| sighting(endpoint, error.reason()))
+    let mut sightings = Vec::new();
+    for (endpoint, answer) in answers {
+        match answer {
+            Ok(_) => sightings.push(Sighting::Quorum(endpoint)),
+            // etcd checks the user only after a majority has confirmed the read, so `NoUser` also
+            // proves a quorum.
+            Err(error) if error.is(ServerError::NoUser) => {
+                sightings.push(Sighting::Quorum(endpoint))
+            }
+            Err(error) if !is_response(&error) => {}
+            Err(error) if of_members.contains(&endpoint) => {
+                sightings.push(Sighting::Member(endpoint, error.reason()))
+            }
+            Err(error) => sightings.push(Sighting::Server(endpoint, error.reason())),
         }
-        _ => Some(Sighting::Quorum(endpoint)),
-    });
-    sightings.collect()
+    }
+    sightings
 }
 
 fn is_response(error: &Error) -> bool {

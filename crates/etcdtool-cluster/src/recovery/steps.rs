@@ -64,17 +64,21 @@ impl RecoveryStep {
 impl Site<'_> {
     /// Builds a command for the new cluster that works from any machine.
     fn on_new(&self, words: &'static str) -> Suggestion {
-        let new = self.new.0;
-        let known = Vec::from_iter(self.old.0.cloned());
-        let mut urls: Vec<_> = client_urls(new, &[], &known)
+        let (new, _) = self.new;
+        let mut urls: Vec<_> = client_urls(new, &[], self.old_member())
             .into_iter()
             .map(|url| with_known_host(&url, &new.peer_urls))
             .collect();
         if !urls.iter().all(|url| is_loopback(url)) {
             urls.retain(|url| !is_loopback(url));
         }
-        let command = Suggestion::on_cluster(words).without_endpoints();
-        command.words("--endpoints").arg(urls.join(","))
+        Suggestion::on_cluster(words).without_endpoints().words("--endpoints").arg(urls.join(","))
+    }
+
+    /// The survivor as the old cluster lists it; empty if it is not listed.
+    fn old_member(&self) -> &[Member] {
+        let (survivor, _) = self.old;
+        survivor.map(std::slice::from_ref).unwrap_or_default()
     }
 
     fn is_in_place(&self) -> bool {
@@ -82,16 +86,18 @@ impl Site<'_> {
     }
 
     fn start_by_hand(&self, owner: Option<&Owner>) -> [RecoveryStep; 2] {
-        let ((new, directories), known) = (self.new, Vec::from_iter(self.old.0.cloned()));
-        let start = start_command(new, &[], &known, directories.data_dir, directories.wal_dir);
+        let (new, directories) = self.new;
+        let start =
+            start_command(new, &[], self.old_member(), directories.data_dir, directories.wal_dir);
         let purpose = if self.is_in_place() {
             "start it, with this command or as before"
         } else {
             "start it on the new directory"
         };
+        let owner = if self.is_in_place() { owner } else { None };
         let wait = self.on_new("member list").words("--wait-for-server 10m");
         [
-            RecoveryStep::starting(new, purpose, &start, owner.filter(|_| self.is_in_place())),
+            RecoveryStep::starting(new, purpose, &start, owner),
             RecoveryStep::new(new, "wait until it responds", wait.render(self.flags)),
         ]
     }
@@ -99,7 +105,7 @@ impl Site<'_> {
     /// Returns the other members with their directories. Learners come last, because etcd accepts
     /// only one at a time.
     fn others(&self) -> impl Iterator<Item = (&Member, PathBuf, Option<PathBuf>)> {
-        let mut others = Vec::from_iter(self.others);
+        let mut others: Vec<_> = self.others.iter().collect();
         others.sort_by_key(|member| (member.is_learner, &member.name));
         let (survivor, old) = self.old;
         others.into_iter().map(move |member| {
@@ -121,8 +127,11 @@ impl Site<'_> {
             self.start_by_hand(owner).into()
         };
         for (member, data_dir, wal_dir) in self.others() {
-            let replace = self.on_new("member replace").arg(&member.name);
-            let replace = replace.words("--peer-urls").arg(member.peer_urls.join(","));
+            let replace = self
+                .on_new("member replace")
+                .arg(&member.name)
+                .words("--peer-urls")
+                .arg(member.peer_urls.join(","));
             let mut replace = with_directories(replace, &data_dir, wal_dir.as_deref());
             if let Some(settings) = settings {
                 replace = replace
@@ -154,8 +163,12 @@ impl Site<'_> {
                 "move its old data aside, if it has any",
                 set_aside,
             ));
-            let learner = self.on_new("member add").operand(&member.name).words("--peer-urls");
-            let learner = learner.arg(member.peer_urls.join(",")).words("--learner --if-absent");
+            let learner = self
+                .on_new("member add")
+                .operand(&member.name)
+                .words("--peer-urls")
+                .arg(member.peer_urls.join(","))
+                .words("--learner --if-absent");
             steps.push(RecoveryStep::new(member, "add it as a learner", learner.render(flags)));
             urls.extend(peer_urls(member));
             let mut start = start_command(
@@ -201,12 +214,11 @@ impl Site<'_> {
 }
 
 fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>) -> Suggestion {
-    let given = [("--data-dir", Some(data_dir)), ("--wal-dir", wal_dir)]
-        .into_iter()
-        .filter_map(|(flag, path)| Some((flag, path?)));
-    given.fold(command, |command, (flag, path)| {
-        command.words(flag).bytes(path.as_os_str().as_encoded_bytes())
-    })
+    let command = command.words("--data-dir").bytes(data_dir.as_os_str().as_encoded_bytes());
+    match wal_dir {
+        Some(wal_dir) => command.words("--wal-dir").bytes(wal_dir.as_os_str().as_encoded_bytes()),
+        None => command,
+    }
 }
 
 /// Replaces an unspecified host such as `0.0.0.0`, which would lead to the client's own machine,

@@ -94,31 +94,44 @@ impl Survivor {
     pub fn is_corrupt(&self, all: &[Self]) -> bool {
         all.iter()
             .flat_map(|survivor| &survivor.alarms)
-            .any(|it| it.member_id == self.id && it.alarm == "CORRUPT")
+            .any(|known| known.member_id == self.id && known.alarm == "CORRUPT")
     }
 
     /// Whether the log has each entry that `other` has recorded as committed.
     fn has_commits_of(&self, other: &Self) -> bool {
         let index = other.commit_index;
         let term_at = |survivor: &Self| {
-            survivor.terms.iter().rev().find(|start| start.index <= index).map(|it| it.term)
+            survivor.terms.iter().rev().find(|start| start.index <= index).map(|start| start.term)
         };
-        index <= self.commit_index || index <= self.last_index && term_at(self) == term_at(other)
+        index <= self.commit_index || (index <= self.last_index && term_at(self) == term_at(other))
     }
 
     /// Whether the two members have conflicting timelines. This can happen under one cluster ID
     /// after `--force-new-cluster`, or after members without data have bootstrapped the cluster
     /// again.
     fn contradicts(&self, other: &Self) -> bool {
+        self.has_other_entries_than(other)
+            || self.has_lost_revisions_of(other)
+            || other.has_lost_revisions_of(self)
+    }
+
+    /// Whether the checksums differ for an entry that both members have committed.
+    fn has_other_entries_than(&self, other: &Self) -> bool {
         let Some(ahead) = self.commit_index.checked_sub(other.commit_index) else {
-            return other.contradicts(self);
+            return other.has_other_entries_than(self);
         };
-        let [own, others] =
-            [self, other].map(|it| it.checksums.as_bytes().rchunks(CHECKSUM_DIGITS));
-        let mut pairs = own.skip(usize::try_from(ahead).unwrap_or(usize::MAX)).zip(others);
-        let orders =
-            [self.applied_index.cmp(&other.applied_index), other.revision.cmp(&self.revision)];
-        pairs.any(|(own, other)| own != other) || orders[0] == orders[1] && orders[0].is_ne()
+        // The checksums end at `commit_index`, so align them by skipping the entries that only this
+        // member has committed.
+        let ahead = usize::try_from(ahead).unwrap_or(usize::MAX);
+        let own_checksums = self.checksums.as_bytes().rchunks(CHECKSUM_DIGITS).skip(ahead);
+        let other_checksums = other.checksums.as_bytes().rchunks(CHECKSUM_DIGITS);
+        own_checksums.zip(other_checksums).any(|(own, other)| own != other)
+    }
+
+    /// Whether this member has applied more entries than `other`, but has a lower revision. Within
+    /// one timeline, the revision never decreases.
+    fn has_lost_revisions_of(&self, other: &Self) -> bool {
+        self.applied_index > other.applied_index && self.revision < other.revision
     }
 
     /// The index of the last entry to apply. `until` is the user's choice.
@@ -144,11 +157,13 @@ impl Survivor {
 
 /// Whether several survivors need no recovery, because they can elect a leader.
 pub fn are_quorum(survivors: &[Survivor]) -> bool {
-    let count = BTreeSet::from_iter(
-        survivors.iter().filter(|it| !it.is_learner && it.damage.is_none()).map(|it| &it.id),
-    )
-    .len();
-    count > 1 && survivors.iter().all(|it| count > it.voters / 2)
+    let intact_voters: BTreeSet<_> = survivors
+        .iter()
+        .filter(|survivor| !survivor.is_learner && survivor.damage.is_none())
+        .map(|survivor| &survivor.id)
+        .collect();
+    let count = intact_voters.len();
+    count > 1 && survivors.iter().all(|survivor| count > survivor.voters / 2)
 }
 
 /// Picks the survivor with the most complete log, or the first one in a tie.
@@ -157,26 +172,8 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
 /// come from a leader whose entries were dropped, so it matters more that a survivor has every
 /// entry that any survivor recorded as committed. A member with a CORRUPT alarm comes last.
 pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
-    let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
-    if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {
-        let one = one.label();
-        let other = other.label();
-        let error = Error::usage(format!("{one} and {other} belong to different clusters"));
-        return Err(error.hint("one of them may have been recovered or restored already"));
-    }
-    let mut pairs =
-        survivors.iter().flat_map(|one| survivors.iter().map(move |other| [one, other]));
-    if let Some(pair) = pairs.find(|[one, other]| one.contradicts(other)) {
-        let [one, other] = pair.map(|it| {
-            let keys = counted(it.keys, "key", "keys");
-            format!("{} with {keys} at revision {}", it.label(), it.revision)
-        });
-        let message = format!("{one} and {other} have different timelines");
-        return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-            "one of them was started with --force-new-cluster or without its data. `{}` shows the keys of each: recover the right one, without the other as an argument",
-            Suggestion::local("ls --from")
-        )));
-    }
+    check_one_cluster(survivors)?;
+    check_one_timeline(survivors)?;
     let rank = |survivor: &&Survivor| {
         let has_commits = survivors.iter().all(|other| survivor.has_commits_of(other));
         (
@@ -187,6 +184,36 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
             survivor.damage.is_none(),
         )
     };
+    // `max_by_key` returns the last maximum, so reverse the order to get the first one.
     let best = survivors.iter().rev().max_by_key(rank);
     best.ok_or_else(|| Error::usage("the reports do not list any member"))
+}
+
+fn check_one_cluster(survivors: &[Survivor]) -> Result<()> {
+    let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
+    if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {
+        let one = one.label();
+        let other = other.label();
+        let error = Error::usage(format!("{one} and {other} belong to different clusters"));
+        return Err(error.hint("one of them may have been recovered or restored already"));
+    }
+    Ok(())
+}
+
+fn check_one_timeline(survivors: &[Survivor]) -> Result<()> {
+    let describe = |survivor: &Survivor| {
+        let keys = counted(survivor.keys, "key", "keys");
+        format!("{} with {keys} at revision {}", survivor.label(), survivor.revision)
+    };
+    for one in survivors {
+        if let Some(other) = survivors.iter().find(|other| one.contradicts(other)) {
+            let message =
+                format!("{} and {} have different timelines", describe(one), describe(other));
+            return Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+                "one of them was started with --force-new-cluster or without its data. `{}` shows the keys of each: recover the right one, without the other as an argument",
+                Suggestion::local("ls --from")
+            )));
+        }
+    }
+    Ok(())
 }

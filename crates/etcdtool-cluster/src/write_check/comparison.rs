@@ -41,9 +41,10 @@ pub(super) enum Outcome {
 /// Returns the revision to read when the key's current state is inconclusive. This is the earliest
 /// revision at which a matching state cannot come from an earlier write.
 pub(super) fn earlier_revision(write: &Write, current: Reading) -> Option<i64> {
-    let is_open = outcome(write, current) == Outcome::Hidden;
-    let earlier = write.max_revision.filter(|max| *max < current.revision);
-    earlier.filter(|_| is_open)
+    if outcome(write, current) != Outcome::Hidden {
+        return None;
+    }
+    write.max_revision.filter(|max| *max < current.revision)
 }
 
 pub(super) fn outcome(write: &Write, reading: Reading) -> Outcome {
@@ -80,12 +81,11 @@ impl Readings {
 
 impl<'a> Comparison<'a> {
     pub(super) fn new(write: &'a Write, readings: Option<Readings>) -> Self {
-        let nearest = readings.map(Readings::nearest);
-        Self {
-            write,
-            readings,
-            outcome: nearest.map_or(Outcome::Hidden, |reading| outcome(write, reading)),
-        }
+        let outcome = match readings {
+            Some(readings) => outcome(write, readings.nearest()),
+            None => Outcome::Hidden,
+        };
+        Self { write, readings, outcome }
     }
 
     pub(super) fn subject(&self) -> String {
@@ -118,6 +118,7 @@ impl<'a> Comparison<'a> {
         self.outcome == Outcome::Missing || is_absent
     }
 
+    /// Whether none of the `newer` writes changes this write's key.
     pub(crate) fn is_last(&self, newer: &[Self]) -> bool {
         let key = self.write.keys.key();
         !newer.iter().any(|other| other.write.keys.contains(key))

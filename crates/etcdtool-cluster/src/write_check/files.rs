@@ -11,8 +11,8 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     let is_damaged = matches!(files.state, State::DatabaseDamaged(_));
     let mut tail =
         Tail { applied_index: files.applied_index, is_partial: is_damaged, ..Tail::default() };
-    let has_auth = read_database(files, is_damaged, &mut tail);
-    let has_database = has_auth.is_some();
+    let database = read_database(files, is_damaged, &mut tail);
+    let has_database = database.is_some();
     if !has_database && !is_damaged && files.applied_index > 0 {
         return None;
     }
@@ -30,7 +30,7 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     // A restored member's log starts at the first entry but not at the first revision, so it is not
     // a full history.
     let is_continuous = log.start_index <= after && (after > 0 || log.restore_index().is_none());
-    let may_refuse = has_auth == Some(true) || !files.alarms.is_empty();
+    let may_refuse = database.is_some_and(|it| it.has_auth) || !files.alarms.is_empty();
     let mut writes = LoggedWrites::new(revision, is_continuous, may_refuse);
     let read = log.entries_after(after, |entry| match Request::decode(entry.request) {
         Some(request) => writes.add(&request, entry.index <= log.commit_index),
@@ -40,7 +40,10 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
         }
     });
     writes.finish(&mut tail);
-    (read.is_ok() || log.damage.is_some()).then_some(tail)
+    if read.is_err() && log.damage.is_none() {
+        return None;
+    }
+    Some(tail)
 }
 
 /// Whether the files hold data that creates no revision: v2 keys, users, roles or leases. `None` if
@@ -62,9 +65,14 @@ pub(super) fn has_other_data(files: &MemberFiles) -> Option<bool> {
     Some(v2.in_snapshot || v2.in_log || is_stored || is_logged)
 }
 
-/// Adds the database's revision and newest writes to `tail`, and returns whether authentication is
-/// enabled. Returns `None` if the database is missing or damaged.
-fn read_database(files: &MemberFiles, is_damaged: bool, tail: &mut Tail) -> Option<bool> {
+struct IntactDatabase {
+    /// Whether authentication is enabled.
+    has_auth: bool,
+}
+
+/// Adds the database's revision and newest writes to `tail`. Returns `None` if the database is
+/// missing or damaged.
+fn read_database(files: &MemberFiles, is_damaged: bool, tail: &mut Tail) -> Option<IntactDatabase> {
     let file = MappedFile::open(files.database()).ok()?;
     let backend = Backend::parse(&file).ok()?;
     tail.revision = backend.revision().ok()?;
@@ -77,5 +85,6 @@ fn read_database(files: &MemberFiles, is_damaged: bool, tail: &mut Tail) -> Opti
     }
     records.finish(tail);
     let has_auth = backend.is_auth_enabled().unwrap_or(true);
-    file.check_complete().ok().map(|()| has_auth)
+    file.check_complete().ok()?;
+    Some(IntactDatabase { has_auth })
 }

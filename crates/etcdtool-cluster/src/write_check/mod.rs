@@ -36,14 +36,16 @@ pub async fn compare(
     let Some(tail) = files::read_tail(files) else {
         return WriteVerdict::Unknown("its newest writes cannot be read from the files".to_owned());
     };
-    let own = files.ids.map(|ids| format!("{:x}", ids.cluster));
-    if let Some(verdict) = verdict::of_files(&tail, own.is_some_and(|id| id != cluster_id)) {
+    let is_foreign = files.ids.is_some_and(|ids| format!("{:x}", ids.cluster) != cluster_id);
+    if let Some(verdict) = verdict::of_files(&tail, is_foreign) {
         return verdict;
     }
-    let compared = compare_tail(&tail, cluster_id, connection).await;
-    compared.unwrap_or_else(|error| {
-        WriteVerdict::Unknown(format!("the cluster cannot be read: {}", error.reason()))
-    })
+    match compare_tail(&tail, cluster_id, connection).await {
+        Ok(verdict) => verdict,
+        Err(error) => {
+            WriteVerdict::Unknown(format!("the cluster cannot be read: {}", error.reason()))
+        }
+    }
 }
 
 /// Whether the database and the write-ahead log are both readable and contain no writes: no v2 or
@@ -77,8 +79,8 @@ async fn compare_tail(
     }
     let mut readings = Vec::new();
     for writes in tail.writes.chunks(CONCURRENT_READS) {
-        let reads = writes.iter().map(|write| read(write, connection));
-        readings.extend(try_join_all(Vec::from_iter(reads)).await?);
+        let reads: Vec<_> = writes.iter().map(|write| read(write, connection)).collect();
+        readings.extend(try_join_all(reads).await?);
     }
     Ok(verdict::of_readings(tail, position, &readings))
 }

@@ -21,9 +21,10 @@ const ENOUGH_MATCHES: usize = 16;
 pub(super) fn find(tail: &Tail, comparisons: &[Comparison<'_>]) -> Option<String> {
     let stored = stored_puts(comparisons);
     let logged = logged_puts(comparisons);
+    let may_have_puts = tail.is_partial || !stored.is_empty() || !logged.is_empty();
     match (count_matches(&stored), count_matches(&logged)) {
         (Err(reason), _) | (_, Err(reason)) => Some(reason),
-        (Ok(0), Ok(0)) if tail.is_partial || !stored.is_empty() || !logged.is_empty() => {
+        (Ok(0), Ok(0)) if may_have_puts => {
             Some("the cluster has none of its newest writes, or has overwritten them".to_owned())
         }
         _ => None,
@@ -31,8 +32,10 @@ pub(super) fn find(tail: &Tail, comparisons: &[Comparison<'_>]) -> Option<String
 }
 
 fn stored_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>> {
-    let stored = comparisons.iter().filter(|own| own.write.is_stored());
-    stored.filter(|own| own.write.is_put()).collect()
+    comparisons
+        .iter()
+        .filter(|comparison| comparison.write.is_stored() && comparison.write.is_put())
+        .collect()
 }
 
 /// Returns the committed puts in the write-ahead log whose keys are not deleted later. Assumes that
@@ -40,15 +43,22 @@ fn stored_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
 fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>> {
     let mut puts = Vec::new();
     let mut deletions = Vec::new();
-    for own in comparisons {
-        let keys = &own.write.keys;
-        let change = own.write.change;
-        match (own.write.source, change) {
-            (Source::Stored(_) | Source::Fallback | Source::Uncommitted, _)
-            | (_, Change::Put { value: None, .. }) => {}
-            (_, Change::Delete) => deletions.push(keys),
-            _ if deletions.iter().any(|range| range.contains(keys.key())) => {}
-            _ => puts.push(own),
+    for comparison in comparisons {
+        let write = comparison.write;
+        match write.source {
+            Source::Committed | Source::Conditional => {}
+            Source::Stored(_) | Source::Fallback | Source::Uncommitted => continue,
+        }
+        match write.change {
+            Change::Delete => deletions.push(&write.keys),
+            Change::Put { value: None, .. } => {}
+            Change::Put { value: Some(_), .. } => {
+                let is_deleted_later =
+                    deletions.iter().any(|range| range.contains(write.keys.key()));
+                if !is_deleted_later {
+                    puts.push(comparison);
+                }
+            }
         }
     }
     puts
@@ -70,7 +80,8 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
         let is_equal = outcome(put.write, reading) == Outcome::Present;
         let has_lease = matches!(put.write.change, Change::Put { has_lease, .. } if has_lease);
         let is_absent = reading.found.is_none() && !has_lease;
-        if matches == 0 && (is_absent || (is_equal && overwritten.contains(key))) {
+        let has_older_value = is_equal && overwritten.contains(key);
+        if matches == 0 && (is_absent || has_older_value) {
             let subject = put.subject();
             return Err(format!("{subject} was undone, or never reached the cluster"));
         }

@@ -95,9 +95,7 @@ struct Newest<T> {
 
 impl<T> Default for Newest<T> {
     fn default() -> Self {
-        let items = Vec::new();
-        let is_partial = false;
-        Self { items, is_partial }
+        Self { items: Vec::new(), is_partial: false }
     }
 }
 
@@ -232,17 +230,21 @@ impl LoggedWrites {
                     Source::Uncommitted => source,
                     _ => Source::Fallback,
                 };
-                for (branch, source) in [(failure, fallback), (success, source)] {
-                    for operation in branch {
-                        self.add_operation(operation, source);
-                    }
+                for operation in failure {
+                    self.add_operation(operation, fallback);
+                }
+                for operation in success {
+                    self.add_operation(operation, source);
                 }
                 return;
             }
             Operation::ReadRevision => return,
         };
         let id = hash(&(keys.key(), keys.end(), change, source));
-        let own_revision = i64::from(change != Change::Delete);
+        let own_revision = match change {
+            Change::Put { .. } => 1,
+            Change::Delete => 0,
+        };
         let write = Write {
             keys,
             change,

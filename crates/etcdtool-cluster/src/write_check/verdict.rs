@@ -22,34 +22,37 @@ pub(super) struct Position {
 /// Returns the verdict if the files alone decide it. `is_foreign` means that they carry another
 /// cluster's ID.
 pub(super) fn of_files(tail: &Tail, is_foreign: bool) -> Option<WriteVerdict> {
-    if tail.may_have_keys() {
-        is_foreign
-            .then(|| WriteVerdict::Differs("its files have keys of another cluster".to_owned()))
-    } else if is_foreign || tail.writes.is_empty() {
-        Some(shared(tail, "its files have no keys".to_owned()))
-    } else {
-        None
+    let may_have_keys = tail.may_have_keys();
+    if may_have_keys && is_foreign {
+        return Some(WriteVerdict::Differs("its files have keys of another cluster".to_owned()));
     }
+    if !may_have_keys && (is_foreign || tail.writes.is_empty()) {
+        return Some(shared(tail, "its files have no keys".to_owned()));
+    }
+    None
 }
 
 /// Returns `Differs` if the cluster's revision and raft index cannot be a continuation of the
 /// files.
 pub(super) fn of_position(tail: &Tail, position: Position) -> Option<WriteVerdict> {
-    let (own, Position { revision, index }) = (tail.revision, position);
-    if revision < own {
+    let Position { revision, index } = position;
+    let own_revision = tail.revision;
+    if revision < own_revision {
         return Some(WriteVerdict::Differs(format!(
-            "its files have revision {own}, and the cluster only {revision}"
+            "its files have revision {own_revision}, and the cluster only {revision}"
         )));
     }
     // Each revision needs a log entry, so too low an index reveals a restore, which keeps the
     // revision but restarts the index at 1.
-    let since = if own > 0 { revision.abs_diff(own) } else { 0 };
+    let new_revisions = if own_revision > 0 { revision.abs_diff(own_revision) } else { 0 };
     let own_index = tail.commit_index.max(tail.applied_index);
-    (index < own_index.max(tail.applied_index.saturating_add(since))).then(|| {
-        WriteVerdict::Differs(format!(
+    let min_index = own_index.max(tail.applied_index.saturating_add(new_revisions));
+    if index < min_index {
+        return Some(WriteVerdict::Differs(format!(
             "the cluster's revision {revision} at log entry {index} does not continue its entry {own_index}, as after a restore"
-        ))
-    })
+        )));
+    }
+    None
 }
 
 /// Returns the verdict from the cluster's `readings`, one per write in `tail`. A reading is `None`
@@ -65,33 +68,27 @@ pub(super) fn of_readings(
         .zip(readings)
         .map(|(write, readings)| Comparison::new(write, *readings))
         .collect();
-    if let Some(lost) = comparisons.iter().find(|own| own.is_lost()) {
+    if let Some(lost) = comparisons.iter().find(|comparison| comparison.is_lost()) {
         return WriteVerdict::Differs(format!("the cluster lacks {}", lost.subject()));
     }
-    // Pair each unverified write with the writes that are newer.
-    let open: Vec<_> = comparisons
-        .iter()
-        .enumerate()
-        .filter(|(_, comparison)| comparison.outcome != Outcome::Present)
-        .map(|(index, own)| (own, comparisons.split_at(index).0))
-        .collect();
+    let unverified: Vec<_> =
+        comparisons.iter().filter(|comparison| comparison.outcome != Outcome::Present).collect();
 
     let has_evidence = !tail.may_have_keys() || comparisons.iter().any(Comparison::is_present_put);
-    let is_complete = open.is_empty() && has_evidence && !tail.has_unread_entries;
+    let is_complete = unverified.is_empty() && has_evidence && !tail.has_unread_entries;
     if !is_complete && let Some(reason) = suspicion::find(tail, &comparisons) {
         return WriteVerdict::Unknown(reason);
     }
-    let mut missing = open.iter().filter(|(own, _)| own.seems_missing());
-    if let Some((missing, _)) = missing.find(|(own, newer)| own.is_last(newer)) {
+    if let Some(missing) = newest_missing(&comparisons) {
         return WriteVerdict::Unconfirmed(format!(
             "the cluster seems to lack {}, which may have been confirmed to a client",
             missing.subject()
         ));
     }
-    if let Some((newest, _)) = open.first() {
+    if let Some(newest) = unverified.first() {
         return WriteVerdict::Incomplete(format!(
             "{} of its {} newest writes cannot be compared with the cluster, such as that of the key {}",
-            open.len(),
+            unverified.len(),
             comparisons.len(),
             printable(newest.write.keys.key())
         ));
@@ -100,6 +97,21 @@ pub(super) fn of_readings(
     let evidence =
         format!("the cluster is at revision {revision}, and has the newest writes in its files");
     shared(tail, evidence)
+}
+
+/// Returns the newest write that the cluster seems to lack, among those whose key the files do not
+/// change again. `comparisons` must be ordered newest first.
+fn newest_missing<'a>(comparisons: &'a [Comparison<'a>]) -> Option<&'a Comparison<'a>> {
+    for (index, comparison) in comparisons.iter().enumerate() {
+        let (newer, _) = comparisons.split_at(index);
+        if comparison.outcome != Outcome::Present
+            && comparison.seems_missing()
+            && comparison.is_last(newer)
+        {
+            return Some(comparison);
+        }
+    }
+    None
 }
 
 /// The verdict if the cluster has all writes that were read.

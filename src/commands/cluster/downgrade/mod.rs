@@ -237,13 +237,13 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
 /// Prints the versions of the members on stderr.
 async fn show_versions(cx: &Context) -> Result<Survey> {
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
-    for it in &survey.members {
-        let state = match it.status() {
+    for seen in &survey.members {
+        let state = match seen.status() {
             Some(status) if status.storage_version.is_empty() => status.version.clone(),
             Some(status) => format!("{}, storage {}", status.version, status.storage_version),
-            None => it.answer.as_ref().err().map(Error::reason).unwrap_or_default(),
+            None => seen.answer.as_ref().err().map(Error::reason).unwrap_or_default(),
         };
-        let name = naming::name(&it.member);
+        let name = naming::name(&seen.member);
         let state = printable(state.as_bytes());
         cx.reporter().status(&format!("  {name}: {state}"));
     }

@@ -11,7 +11,7 @@ use etcdtool_client::base::{Outcome, Suggestion, message, printable, unix_word};
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::maintenance::status;
 use etcdtool_client::{Connection, Error, Result, check_one_cluster, headers};
-use etcdtool_cluster::plan::{MembershipPlan, name_conflict};
+use etcdtool_cluster::plan::{MembershipPlan, NewRole, name_conflict};
 use etcdtool_cluster::{Survey, naming, peer_urls};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -84,13 +84,13 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         return Err(has_other_urls(&namesake.member, args));
     }
     let before: Vec<_> = survey.members.iter().map(|it| it.member.id).collect();
-    let plan = MembershipPlan::add(survey, &args.name, &urls, args.learner);
+    let role = if args.learner { NewRole::Learner } else { NewRole::Voter };
+    let plan = MembershipPlan::add(survey, &args.name, &urls, role);
     let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
         return Ok(Outcome::DONE);
     };
     let connection = cx.connector().connection_within(deadline);
-    let add =
-        async |connection: &Connection| add(&urls, args.learner, &before, connection, cx).await;
+    let add = async |connection: &Connection| add(&urls, role, &before, connection, cx).await;
     let response = Waiting::for_change(&plan, cx).repeat(&connection, cx, is_unsettled, add).await;
     let response = match response {
         Ok(response) => response,
@@ -109,14 +109,17 @@ fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
     let name = naming::name(member);
     let urls = member.peer_ur_ls.join(",");
     let message = format!("member {name} already exists at {urls}: nothing was changed");
-    let [update, replace] = ["member update", "member replace"].map(|command| {
-        let command = Suggestion::on_cluster(command).operand(&args.name);
-        command.words("--peer-urls").arg(&args.peer_urls).words("--dry-run")
-    });
+    let dry_run = |command| {
+        Suggestion::on_cluster(command)
+            .operand(&args.name)
+            .words("--peer-urls")
+            .arg(&args.peer_urls)
+            .words("--dry-run")
+    };
     Error::new(Kind::ConditionNotMet, message).hint(message!(
         "if it has moved with its data, see `{}`; if its data is lost, see `{}`",
-        update,
-        replace
+        dry_run("member update"),
+        dry_run("member replace")
     ))
 }
 
@@ -195,11 +198,12 @@ fn show_existing(
 /// response is lost.
 pub(super) async fn add(
     urls: &[String],
-    is_learner: bool,
+    role: NewRole,
     before: &[u64],
     connection: &Connection,
     cx: &Context,
 ) -> Result<PbMemberAddResponse> {
+    let is_learner = role == NewRole::Learner;
     let mut options = MemberAddOptions::new();
     if is_learner {
         options = options.with_is_learner();
@@ -246,8 +250,7 @@ impl MemberAddOutput {
     /// the member starts.
     pub fn new(name: &str, peer_urls: &str, response: PbMemberAddResponse) -> Self {
         let new = response.member.as_ref().map(|member| member.id);
-        let members = response.members.iter();
-        let urls = members.flat_map(|member| {
+        let urls = response.members.iter().flat_map(|member| {
             let is_new = Some(member.id) == new;
             let name = if is_new { name } else { &member.name };
             member.peer_ur_ls.iter().map(move |url| format!("{name}={url}"))
@@ -269,19 +272,19 @@ impl MemberAddOutput {
 
     /// The status line that reports the new member.
     pub fn sentence(&self) -> String {
-        let (member, learner) = self.new_member(" as a learner");
+        let member = self.new_id();
+        let learner = if self.is_learner() { " as a learner" } else { "" };
         let name = printable(self.environment.etcd_name.as_bytes());
         let cluster = self.header.cluster_id;
         format!("added member {name} ({member:x}) to cluster {cluster}{learner}")
     }
 
-    /// Returns the new member's ID, and the text `learner` if it is a learner (otherwise an empty
-    /// string).
-    fn new_member(&self, learner: &'static str) -> (u64, &'static str) {
-        let member = self.member.as_ref();
-        let is_learner = member.is_some_and(|member| member.is_learner);
-        let id = member.map_or(0, |member| member.id.0);
-        (id, if is_learner { learner } else { "" })
+    fn new_id(&self) -> u64 {
+        self.member.as_ref().map_or(0, |member| member.id.0)
+    }
+
+    fn is_learner(&self) -> bool {
+        self.member.as_ref().is_some_and(|member| member.is_learner)
     }
 
     /// The names and values of the variables, in etcdctl's order.
@@ -309,16 +312,16 @@ impl Output for MemberAddOutput {
     }
 
     fn table(&self) -> Table {
-        let member = self.member.iter();
-        let member = member.map(|member| ("MEMBER ID", member.id.to_string()));
+        let member = self.member.iter().map(|member| ("MEMBER ID", member.id.to_string()));
         let variables = self.variables().into_iter().map(|(name, value)| (name, value.to_owned()));
         table!(member.chain(variables), |(name, value)| { "NAME" => name, "VALUE" => value })
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {
         if format == WriteOut::Simple {
-            let ((id, learner), cluster) =
-                (self.new_member(" as learner"), self.header.cluster_id.0);
+            let id = self.new_id();
+            let learner = if self.is_learner() { " as learner" } else { "" };
+            let cluster = self.header.cluster_id.0;
             writeln!(out, "Member {id:16x} added{learner} to cluster {cluster:16x}\n")?;
             return self
                 .variables()

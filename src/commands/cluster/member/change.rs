@@ -108,15 +108,15 @@ impl ChangeOptions {
         if self.guard.dry_run {
             plan.check_peer_urls()?;
             printer.print(&PlanOutput(plan))?;
-            return match refusal {
-                Some(_) if !self.force || plan.is_impossible() => {
-                    Err(Error::already_reported(Kind::ConditionNotMet))
-                }
-                _ => Ok(None),
-            };
+            if refusal.is_some() && (!self.force || plan.is_impossible()) {
+                return Err(Error::already_reported(Kind::ConditionNotMet));
+            }
+            return Ok(None);
         }
         let mut lines = plan.summary();
-        if let (true, Some(refusal)) = (self.force, &refusal) {
+        if self.force
+            && let Some(refusal) = &refusal
+        {
             lines.push(format!("with --force, though {refusal}"));
         }
         for line in lines {
@@ -127,7 +127,9 @@ impl ChangeOptions {
                 cx.reporter().status(&line)
             }
         }
-        if let (false, Some(refusal)) = (self.force, refusal) {
+        if !self.force
+            && let Some(refusal) = refusal
+        {
             let message = format!("refused to {}: {refusal}", plan.headline());
             return Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()));
         }

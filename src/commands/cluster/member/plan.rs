@@ -129,7 +129,7 @@ impl View for PlanOutput<'_> {
             before: plan.assessment.before.into(),
             after: plan.assessment.after.into(),
             refusal: plan.refusal(),
-            notes: plan.warnings().collect(),
+            notes: plan.warnings(),
         }
     }
 }

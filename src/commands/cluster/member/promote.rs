@@ -66,7 +66,10 @@ pub(super) async fn run_after(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let mut waiting = Waiting::new(args.wait);
+    let mut waiting = match args.wait {
+        Some(limit) => Waiting::up_to(limit),
+        None => Waiting::off(),
+    };
     args.change.check_format::<MemberChangeOutput>(printer)?;
     let survey = started(args, &mut waiting, cx).await?;
     let member = survey.member_to_change(&args.member)?;
@@ -74,8 +77,10 @@ pub(super) async fn run_after(
     if !member.is_learner {
         return already_voter(survey, &member, cx, printer);
     }
-    if survey.find(&args.member).is_ok_and(|it| it.is_healthy() || it.presence == Presence::Unknown)
-    {
+    let may_be_running = survey
+        .find(&args.member)
+        .is_ok_and(|learner| learner.is_healthy() || learner.presence == Presence::Unknown);
+    if may_be_running {
         check().await?;
     }
     let is_awaited = args.is_added && args.change.is_dry_run();
@@ -125,8 +130,8 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         let is_started = match survey.find(&args.member) {
             // Stop waiting, because the learner's state cannot be seen from here. The plan reports
             // it as unknown.
-            Ok(it) if it.presence == Presence::Unknown => true,
-            Ok(it) => it.is_healthy() || !it.member.is_learner,
+            Ok(learner) if learner.presence == Presence::Unknown => true,
+            Ok(learner) => learner.is_healthy() || !learner.member.is_learner,
             Err(error) if error.kind() == Kind::NotFound => {
                 let is_outdated = args.is_added && start.elapsed() < LAG;
                 !is_outdated && !survey.has_unstarted_learner()

@@ -58,8 +58,10 @@ pub(super) async fn remove(
     cx: &Context,
 ) -> Result<PbMemberListResponse> {
     let mut cluster = connection.cluster().await?;
-    let answer = cluster.member_remove(id).await.map_err(Error::from);
-    let answer = answer
+    let answer = cluster
+        .member_remove(id)
+        .await
+        .map_err(Error::from)
         .map(|answer| PbMemberListResponse { header: answer.0.header, members: answer.0.members });
     let is_removed = |members: &[PbMember]| members.iter().all(|member| member.id != id);
     applied(answer, is_removed, connection, cx).await

@@ -16,8 +16,11 @@ pub(super) fn unchecked(members: &[PbMember]) -> Table {
 
 pub(super) fn surveyed(survey: &Survey) -> Table {
     let leader = survey.leader().map(|it| it.member.id);
-    let members = survey.members.iter();
-    members_table(members.map(|it| (&it.member, state(it, Some(it.member.id) == leader))))
+    let rows = survey
+        .members
+        .iter()
+        .map(|seen| (&seen.member, state(seen, Some(seen.member.id) == leader)));
+    members_table(rows)
 }
 
 /// A note on the members that could not be reached, which does not mean that they are down.
@@ -29,20 +32,22 @@ pub(super) fn note(survey: &Survey) -> Option<Message> {
         .map(|it| &it.member)
         .collect();
     silent.sort_by_key(|&it| name_order(&it.name));
-    let names: Vec<_> = silent.into_iter().map(naming::short_name).collect();
-    (!names.is_empty()).then(|| {
-        let names = names.join(", ");
-        let health = Suggestion::on_cluster("health");
-        message!("{names} could not be reached from here; `{}` shows why", health)
-    })
+    if silent.is_empty() {
+        return None;
+    }
+    let names = silent.into_iter().map(naming::short_name).collect::<Vec<_>>().join(", ");
+    let health = Suggestion::on_cluster("health");
+    Some(message!("{names} could not be reached from here; `{}` shows why", health))
 }
 
 /// The STATUS cell. It never says "down", because a short wait from one machine cannot prove that.
 fn state(seen: &MemberStatus, leads: bool) -> Cell {
-    let role = match () {
-        () if seen.member.is_learner => Some("learner"),
-        () if leads => Some("leader"),
-        () => None,
+    let role = if seen.member.is_learner {
+        Some("learner")
+    } else if leads {
+        Some("leader")
+    } else {
+        None
     };
     let (state, tone) = match &seen.answer {
         Ok((_, status)) if status.leader == 0 => ("no leader", Tone::Bad),

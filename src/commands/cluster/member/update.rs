@@ -48,10 +48,10 @@ pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) 
         return Ok(Outcome::DONE);
     };
     let mut cluster = connection.cluster().await?;
-    let answer = cluster.member_update(id, urls.clone()).await;
-    let answer = answer.map_err(Error::from);
-    let answer = answer
-        .map(|answer| PbMemberListResponse { header: answer.0.header, members: answer.0.members });
+    let answer =
+        cluster.member_update(id, urls.clone()).await.map_err(Error::from).map(|answer| {
+            PbMemberListResponse { header: answer.0.header, members: answer.0.members }
+        });
     let is_updated = |members: &[PbMember]| {
         members.iter().any(|member| member.id == id && lost_response::is_at(member, &urls))
     };

@@ -28,19 +28,25 @@ pub(super) struct Waiting {
 }
 
 impl Waiting {
-    /// Takes the value of `--wait`: `None` doesn't wait at all, and `Some(None)` waits without a
-    /// deadline.
-    pub(super) fn new(wait: Option<Option<Duration>>) -> Self {
-        let end = wait.flatten().and_then(|time| Instant::now().checked_add(time));
-        Self { is_on: wait.is_some(), end, last_message: "", advice_due: None }
+    /// Waits for at most `limit`, or without a deadline if that is `None`.
+    pub(super) fn up_to(limit: Option<Duration>) -> Self {
+        let end = limit.and_then(|time| Instant::now().checked_add(time));
+        Self { is_on: true, end, ..Self::off() }
+    }
+
+    /// Does not wait at all.
+    pub(super) fn off() -> Self {
+        Self { is_on: false, end: None, last_message: "", advice_due: None }
     }
 
     /// Waits for members that have just connected, for at most `--command-timeout` if that is
     /// given. Doesn't wait if etcd would refuse the change for another reason.
     pub(super) fn for_change(plan: &MembershipPlan, cx: &Context) -> Self {
-        let limit = cx.settings().connection.long_timeout;
-        let limit = limit.unwrap_or(SETTLING_TIME);
-        Self::new(plan.is_acceptable().then_some(Some(limit)))
+        if !plan.is_acceptable() {
+            return Self::off();
+        }
+        let limit = cx.settings().connection.long_timeout.unwrap_or(SETTLING_TIME);
+        Self::up_to(Some(limit))
     }
 
     pub(super) fn is_on(&self) -> bool {
@@ -60,7 +66,8 @@ impl Waiting {
         }
         if self.last_message != message {
             cx.reporter().status(message);
-            (self.last_message, self.advice_due) = (message, Some(Instant::now() + LONG_WAIT));
+            self.last_message = message;
+            self.advice_due = Some(Instant::now() + LONG_WAIT);
         }
         if self.advice_due.take_if(|due| *due <= Instant::now()).is_some() {
             cx.reporter().warn(&message!("still {message}: {}", advice.clone()));

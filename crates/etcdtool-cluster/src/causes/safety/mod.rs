@@ -30,18 +30,21 @@ impl Blocker {
 /// Whether a majority stays up without member `id`. Does not require working reads, because they
 /// can be waiting for `id` if it is a hung leader.
 pub(super) fn can_stop(members: &[Member], id: &str) -> bool {
-    let voters = members.iter().filter(|it| !it.is_learner);
-    let others = voters.clone().filter(|it| it.id != id && it.is_up());
-    others.count() >= majority(voters.count())
+    let voters = members.iter().filter(|member| !member.is_learner);
+    let others_up = voters.clone().filter(|voter| voter.id != id && voter.is_up()).count();
+    others_up >= majority(voters.count())
 }
 
 /// The names of the members other than `id`, if they had a quorum shortly before the Unix time
 /// `now`.
 pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Vec<&'a str>> {
     let members = seen.members.as_deref().ok()?;
-    let others = members.iter().filter(|it| it.id != id && it.read_seconds.is_ok());
-    (now - seen.taken <= MAX_AGE && others_have_quorum(members, id))
-        .then(|| others.map(Member::shown_name).collect())
+    let is_recent = now - seen.taken <= MAX_AGE;
+    if !is_recent || !others_have_quorum(members, id) {
+        return None;
+    }
+    let others = members.iter().filter(|member| member.id != id && member.read_seconds.is_ok());
+    Some(others.map(Member::shown_name).collect())
 }
 
 /// Checks that the files belong to the stopped member with the hex ID `id`, and that the cluster
@@ -67,8 +70,9 @@ pub fn check_member(
             "name only the members of one cluster in --endpoints",
         );
     }
-    let mut alarms = members.iter().filter(|it| it.id != id).flat_map(|it| &it.alarms);
-    if alarms.any(|it| it == "CORRUPT") {
+    let mut alarms =
+        members.iter().filter(|member| member.id != id).flat_map(|member| &member.alarms);
+    if alarms.any(|alarm| alarm == "CORRUPT") {
         return Err(Blocker::new(
             "another member has the alarm CORRUPT",
             message!(
@@ -77,11 +81,11 @@ pub fn check_member(
             ),
         ));
     }
-    if members.iter().any(|it| it.id == id && it.is_up()) {
+    if members.iter().any(|member| member.id == id && member.is_up()) {
         let reason = format!("the member {id} responds");
         return blocker(&reason, "check that the directory is not a copy");
     }
-    if files.ids.is_none() && members.iter().any(|it| !it.is_up() && it.id != id) {
+    if files.ids.is_none() && members.iter().any(|member| !member.is_up() && member.id != id) {
         return blocker(
             &format!("the files have no member ID, and {id} is not the only member that is down"),
             "start the other members",
@@ -93,34 +97,46 @@ pub fn check_member(
 /// The part of [`check_member`] that works without contacting the cluster.
 pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
     let path = files.data_dir.display();
-    let stored = files.ids.map(|it| format!("{:x}", it.member));
-    if let Some(stored) = stored.filter(|it| it != id) {
+    let stored = files.ids.map(|ids| format!("{:x}", ids.member));
+    if let Some(stored) = stored
+        && stored != id
+    {
         return Err(Blocker::new(
             format!("{path} belongs to the member {stored}, not to {id}"),
             "run the command on the machine of that member",
         ));
     }
-    Err(match &files.state {
-        State::InUse => Blocker::new(
-            format!("etcd runs on {path}"),
-            "check that this is the right machine, and stop etcd there",
-        ),
-        State::Unreadable(reason) => Blocker::new(reason, "run the command as the user of etcd"),
-        State::Empty => {
-            Blocker::new(format!("{path} has no data of etcd"), "check the path and its mount")
+    match &files.state {
+        State::InUse => {
+            return Err(Blocker::new(
+                format!("etcd runs on {path}"),
+                "check that this is the right machine, and stop etcd there",
+            ));
         }
-        _ if files.data_dir.ends_with("db/etcd-tmp") => Blocker::new(
+        State::Unreadable(reason) => {
+            return Err(Blocker::new(reason, "run the command as the user of etcd"));
+        }
+        State::Empty => {
+            return Err(Blocker::new(
+                format!("{path} has no data of etcd"),
+                "check the path and its mount",
+            ));
+        }
+        _ => {}
+    }
+    if files.data_dir.ends_with("db/etcd-tmp") {
+        return Err(Blocker::new(
             format!("{path} is the temporary copy of k3s or RKE2"),
             "give the directory etcd beside it as --data-dir",
-        ),
-        _ => match &files.stray_path {
-            Some(stray) => Blocker::new(
-                format!("{} does not fit the given directories", stray.display()),
-                "give --data-dir and --wal-dir as the member has them, and keep other files out of its log's directory",
-            ),
-            None => return Ok(()),
-        },
-    })
+        ));
+    }
+    if let Some(stray) = &files.stray_path {
+        return Err(Blocker::new(
+            format!("{} does not fit the given directories", stray.display()),
+            "give --data-dir and --wal-dir as the member has them, and keep other files out of its log's directory",
+        ));
+    }
+    Ok(())
 }
 
 /// Returns the comparison's evidence, or a blocker if the other members may lack a write that is in

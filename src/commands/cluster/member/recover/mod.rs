@@ -118,12 +118,13 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
         ));
     }
     let data_dir = &absolute(&args.survivor).map_err(anyhow::Error::from)?;
-    let wal_dir = args.wal_dir.as_deref().map(absolute).transpose();
-    let wal_dir = wal_dir.map_err(anyhow::Error::from)?;
+    let wal_dir = args.wal_dir.as_deref().map(absolute).transpose().map_err(anyhow::Error::from)?;
     let old = Directories { data_dir, wal_dir: wal_dir.as_deref() };
-    let in_place =
-        (args.in_place && !is_dry_run).then(|| InPlace::open(data_dir, old.wal_dir, reporter));
-    let in_place = in_place.transpose()?;
+    let in_place = if args.in_place && !is_dry_run {
+        Some(InPlace::open(data_dir, old.wal_dir, reporter)?)
+    } else {
+        None
+    };
     let files = SurvivorFiles::read(data_dir, old.wal_dir, reporter)?;
     let mut output = compare([vec![files.survivor.clone()], others].concat(), reporter)?;
     check_old_cluster(args, &files, cx).await?;
@@ -239,9 +240,9 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
 /// because a recovery would create a second cluster. URLs in --ignore-endpoints, and servers whose
 /// state is unclear, only cause a warning.
 async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
-    let is_given = cx.settings().explained.iter().any(|it| {
-        ["endpoints", "discovery-srv"].contains(&it.setting)
-            && !matches!(it.origin, Origin::Default)
+    let is_given = cx.settings().explained.iter().any(|explained| {
+        ["endpoints", "discovery-srv"].contains(&explained.setting)
+            && !matches!(explained.origin, Origin::Default)
     });
     let tunnel = cx.settings().connection.tunnel.as_ref();
     let given = if is_given || tunnel.is_some_and(|tunnel| tunnel.via().names_cluster()) {
@@ -304,8 +305,8 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
 fn new_directory(args: &RecoverArgs, cluster: &NewCluster) -> Result<PathBuf> {
     let name = cluster.members().first().map_or("", |member| &member.name);
     let default = || format!("{}.etcd", name.replace(['/', '\\'], "_")).into();
-    let path = absolute(args.data_dir.clone().unwrap_or_else(default));
-    let path = path.map_err(anyhow::Error::from)?;
+    let path =
+        absolute(args.data_dir.clone().unwrap_or_else(default)).map_err(anyhow::Error::from)?;
     check_empty(&path)?;
     Ok(path)
 }

@@ -89,7 +89,8 @@ impl MemberRecoverOutput {
         if self.survivors.len() == 1 && recovered.has_other_members() {
             recovered.notes.insert(1, NOT_COMPARED.to_owned());
         }
-        (self.dry_run, self.recovered) = (false, Some(recovered));
+        self.dry_run = false;
+        self.recovered = Some(recovered);
     }
 
     /// The lines about one survivor. `end` is the last entry that is kept, if that is decided.
@@ -102,25 +103,25 @@ impl MemberRecoverOutput {
             survivor.data_dir,
             counted(*keys, "key", "keys")
         )];
-        lines.extend(
-            survivor
-                .damage
-                .iter()
-                .map(|it| format!("  the end of the write-ahead log is lost: {it}")),
-        );
+        if let Some(damage) = &survivor.damage {
+            lines.push(format!("  the end of the write-ahead log is lost: {damage}"));
+        }
         if survivor.is_corrupt(&self.survivors) {
             lines.push(
                 "  etcd has raised the alarm CORRUPT for it: its values can be wrong".to_owned(),
             );
         }
-        let others = survivor
-            .alarms
-            .iter()
-            .filter(|it| it.member_id != survivor.id || it.alarm != "CORRUPT");
-        lines.extend(others.map(|it| match (&*it.alarm, &*it.member_id) {
-            ("CORRUPT", "0") => "  alarm CORRUPT for an unknown member: compare the values of the survivors first".to_owned(),
-            (alarm, id) => format!("  alarm {alarm} for the member {id}"),
-        }));
+        for known in &survivor.alarms {
+            match (known.alarm.as_str(), known.member_id.as_str()) {
+                // The survivor's own alarm is reported above.
+                ("CORRUPT", id) if id == survivor.id => {}
+                ("CORRUPT", "0") => lines.push(
+                    "  alarm CORRUPT for an unknown member: compare the values of the survivors first"
+                        .to_owned(),
+                ),
+                (alarm, id) => lines.push(format!("  alarm {alarm} for the member {id}")),
+            }
+        }
         let writes = |count| counted(count, "write", "writes");
         if survivor.logged_writes > 0 {
             lines
@@ -132,10 +133,12 @@ impl MemberRecoverOutput {
                 "  not known to be committed, so clients may not know the outcome: {count}"
             ));
         }
-        let listed = survivor.uncommitted.iter().take(MAX_LISTED);
-        for write in listed {
-            let fate =
-                end.map_or("", |end| if write.index <= end { " (kept)" } else { " (dropped)" });
+        for write in survivor.uncommitted.iter().take(MAX_LISTED) {
+            let fate = match end {
+                Some(end) if write.index <= end => " (kept)",
+                Some(_) => " (dropped)",
+                None => "",
+            };
             lines.push(format!("    entry {}{fate}: {}", write.index, write.request));
         }
         if survivor.uncommitted.len() > MAX_LISTED {
@@ -155,7 +158,8 @@ impl Output for MemberRecoverOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let prefix = if self.dry_run { "" } else { "# " };
         for (position, survivor) in self.survivors.iter().enumerate() {
-            for line in self.describe(survivor, self.until_index.filter(|_| position == 0)) {
+            let end = if position == 0 { self.until_index } else { None };
+            for line in self.describe(survivor, end) {
                 writeln!(out, "{prefix}{}", printable(line.as_bytes()))?;
             }
         }
@@ -172,12 +176,15 @@ impl Output for MemberRecoverOutput {
             out,
             "# {data_dir} has the new cluster {cluster_id}: {keys}, revision {last_revision} raised to {revision}"
         )?;
-        let is_shown =
-            |note: &&String| !out.is_human_readable() || !recovered.manual_notes.contains(note);
-        for note in Vec::from_iter(recovered.notes.iter().filter(is_shown)) {
+        for note in &recovered.notes {
+            if out.is_human_readable() && recovered.manual_notes.contains(note) {
+                continue;
+            }
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
         }
-        recovered.old_data.iter().try_for_each(|old| old.write(out))?;
+        if let Some(old) = &recovered.old_data {
+            old.write(out)?;
+        }
         let steps =
             if out.is_human_readable() { &recovered.service_steps } else { &recovered.steps };
         for RecoveryStep { member, purpose, command, .. } in steps {

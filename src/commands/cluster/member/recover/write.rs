@@ -76,13 +76,15 @@ pub(super) async fn run(
         }
         None => None,
     };
-    let data_dir = match &target {
-        Target::InPlace(_) => old.data_dir.to_owned(),
-        Target::New(path) => path.clone(),
+    let (data_dir, wal_dir) = match &target {
+        Target::InPlace(_) => (old.data_dir.to_owned(), old.wal_dir),
+        Target::New(path) => (path.clone(), None),
     };
-    let wal_dir = old.wal_dir.filter(|_| matches!(target, Target::InPlace(_)));
-    let member = cluster.members().first().cloned();
-    let member = member.ok_or_else(|| Error::failed("the cluster has no member"))?;
+    let member = cluster
+        .members()
+        .first()
+        .cloned()
+        .ok_or_else(|| Error::failed("the cluster has no member"))?;
     let database = replayed.as_ref().map_or(&*files.database, |it| &it.file);
     let content = Content::of(database, old.data_dir, cx.reporter())?;
     let bump = Bump::rising(content.revision).revisions;
@@ -95,8 +97,15 @@ pub(super) async fn run(
     let steps = site.steps(owner.as_ref());
     let service_steps = site.service_steps(recovery::settings_file(), owner.as_ref());
     let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
-    let mut manual_notes = Vec::from_iter(owner.map(|owner| format!("the etcd commands run as {}, the owner of the old data, so that a service can open their files", owner.user)));
-    notes.extend(manual_notes.iter().cloned().map(Message::from));
+    let mut manual_notes = Vec::new();
+    if let Some(owner) = owner {
+        let note = format!(
+            "the etcd commands run as {}, the owner of the old data, so that a service can open their files",
+            owner.user
+        );
+        notes.push(Message::from(note.clone()));
+        manual_notes.push(note);
+    }
     manual_notes.push(TLS_FLAGS.to_owned());
     if service_steps.iter().any(|step| step.starts_etcd) {
         manual_notes.clear();
@@ -132,7 +141,11 @@ pub(super) async fn run(
         in_place.swap()
     })
     .await?;
-    notes.extend(owner_note(&data_dir).filter(|_| old_data.is_none()).map(Message::from));
+    if let Some(note) = owner_note(&data_dir)
+        && old_data.is_none()
+    {
+        notes.push(Message::from(note));
+    }
     Ok(Recovered {
         cluster_id,
         id: Id(member.id),

@@ -65,15 +65,18 @@ pub(super) async fn run(
     };
     let Join { old, new, data } = facts.plan()?;
     let is_running = files.as_ref().is_some_and(|it| it.state == State::InUse);
-    if let Some(new) = new.as_ref().filter(|_| is_running && data == OldData::Stays) {
+    if let Some(new) = &new
+        && is_running
+        && data == OldData::Stays
+    {
         check_running(new, &survey, data_dir)?;
         cx.reporter()
             .status(&format!("etcd is already running on {}: nothing to replace", shown(data_dir)));
         return args.promote(new, Some(&file.settings), cx, printer).await;
     }
-    let is_other = |it: &PbMember| {
-        ![&old, &new].iter().any(|own| own.as_ref().is_some_and(|own| own.id == it.id))
-    };
+    let old_id = old.as_ref().map(|old| old.id);
+    let new_id = new.as_ref().map(|new| new.id);
+    let is_other = |member: &PbMember| Some(member.id) != old_id && Some(member.id) != new_id;
     let others: Vec<_> = members.into_iter().filter(is_other).collect();
     let changes = file.settings.changes(name, &urls, &initial_cluster(&others, name, &urls));
     if old.is_none() && new.is_none() && !args.change.is_forced() {
@@ -97,16 +100,18 @@ pub(super) async fn run(
         .collect();
     steps.extend(file.describe(&changes));
 
-    let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
-    let plan = (new.is_none()).then(|| args.plan(survey, old.as_ref(), name, &urls));
-    if !confirm(args, plan.as_ref(), &steps, cx, printer)? {
+    let endpoints = endpoints_without(old_id.unwrap_or(0), &survey, cx);
+    let plan = new.is_none().then(|| args.plan(survey, old.as_ref(), name, &urls));
+    if confirm(args, plan.as_ref(), &steps, cx, printer)? == Decision::DryRun {
         return match &new {
             Some(new) => args.promote(new, Some(&file.settings), cx, printer).await,
             None => Ok(Outcome::DONE),
         };
     }
     file.apply(changes, cx)?;
-    if let Some((plan, files)) = aside.as_ref().zip(files.as_ref()) {
+    if let Some(plan) = &aside
+        && let Some(files) = &files
+    {
         move_aside(plan, files, cx)?;
     }
     let connection = cx.connector().connection_to(endpoints, cx.connector().fresh_deadline());
@@ -119,7 +124,7 @@ pub(super) async fn run(
         // List the members again, because another one may have joined meanwhile and etcd requires
         // the exact list.
         let mut others = list_members(&connection.with_command_timeout(), true).await?.members;
-        others.retain(|it| it.id != new.id && old.as_ref().is_none_or(|old| old.id != it.id));
+        others.retain(|it| it.id != new.id && Some(it.id) != old_id);
         Ok::<_, Error>((new, initial_cluster(&others, name, &urls)))
     };
     let (new, all) = joined.await.map_err(|error| error.add_hint(CONTINUE))?;
@@ -156,7 +161,7 @@ fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<
         .alarms()
         .iter()
         .any(|it| it.name == "CORRUPT" && [0, member.id].contains(&it.member));
-    if member.is_learner || is_healthy && !is_corrupt {
+    if member.is_learner || (is_healthy && !is_corrupt) {
         return Ok(());
     }
     Err(running(data_dir))
@@ -189,14 +194,15 @@ fn check_directories(
     // A manifest's paths are inside its container, so compare such a path only if it holds data
     // here and `data_dir` does not.
     let has_data = |path: &Path| exists(&path.join("member"));
-    let is_local = |path: &Path| file.is_editable() || has_data(path) && !has_data(data_dir);
+    let is_local = |path: &Path| file.is_editable() || (has_data(path) && !has_data(data_dir));
     let configured = |flag| {
         file.settings.value(flag).map(Path::new).filter(|it| it.is_absolute() && is_local(it))
     };
     let real = |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).ok();
     for (flag, given) in [("data-dir", Some(data_dir)), ("wal-dir", wal_dir)] {
-        if let Some((own, given)) =
-            configured(flag).zip(given).filter(|(own, given)| real(own) != real(given))
+        if let Some(own) = configured(flag)
+            && let Some(given) = given
+            && real(own) != real(given)
         {
             let message =
                 format!("--{flag} is {}, but the settings have {}", shown(given), shown(own));
@@ -222,8 +228,9 @@ fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFi
     }
     let is_missing = |path: &Path| matches!(path.try_exists(), Ok(false));
     let wal_dir = wal_dir.filter(|it| !is_missing(it));
-    let has_log =
-        wal_dir.is_some_and(|it| it.read_dir().map_or(true, |mut it| it.next().is_some()));
+    let has_log = wal_dir.is_some_and(|directory| {
+        directory.read_dir().map_or(true, |mut entries| entries.next().is_some())
+    });
     // A missing data directory is fine if its parent exists, because etcd creates the last path
     // component.
     let has_parent =
@@ -251,7 +258,9 @@ fn peer_urls(
     files: Option<&MemberFiles>,
 ) -> Result<Vec<String>> {
     let listed = survey.find(name).map(|it| &it.member);
-    if let Some(member) = listed.as_ref().ok().filter(|it| it.name != name) {
+    if let Ok(member) = &listed
+        && member.name != name
+    {
         let message = format!(
             "with --data-dir, specify the member's name, not the ID of {}",
             naming::name(member)
@@ -298,36 +307,48 @@ async fn plan_moves(
     }
     let mut plan = set_aside::plan(files, is_forced, exists).map_err(refusal)?;
     plan.moves.retain(|it| exists(&it.from));
-    plan.warnings.retain(|it| !is_configured || *it != set_aside::EMPTY_CLUSTER);
-    plan.doubt.iter().for_each(|doubt| cx.reporter().warn_always(doubt));
-    plan.warnings.iter().for_each(|warning| cx.reporter().warn(*warning));
+    if is_configured {
+        plan.warnings.retain(|warning| *warning != set_aside::EMPTY_CLUSTER);
+    }
+    if let Some(doubt) = &plan.doubt {
+        cx.reporter().warn_always(doubt);
+    }
+    for warning in &plan.warnings {
+        cx.reporter().warn(*warning);
+    }
     Ok(Some(plan))
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Decision {
+    Proceed,
+    DryRun,
+}
+
 /// Shows one prompt for both the local `steps` and the membership change, if that is still pending.
-/// Returns false for a dry run.
 fn confirm(
     args: &ReplaceArgs,
     plan: Option<&MembershipPlan>,
     steps: &[String],
     cx: &Context,
     printer: &mut Printer,
-) -> Result<bool> {
+) -> Result<Decision> {
     let guard = args.change.guard();
     let asks = !guard.dry_run && cx.must_ask(guard);
     let is_refused = plan.is_some_and(|plan| plan.refusal().is_some()) && !args.change.is_forced();
-    for step in steps.iter().filter(|_| !is_refused) {
-        if asks || guard.dry_run {
-            cx.reporter().line(step);
-        } else {
-            cx.reporter().status(step);
+    if !is_refused {
+        for step in steps {
+            if asks || guard.dry_run {
+                cx.reporter().line(step);
+            } else {
+                cx.reporter().status(step);
+            }
         }
     }
-    match plan {
-        Some(plan) => Ok(args.change.confirm(plan, cx, printer)?.is_some()),
-        None if asks && !steps.is_empty() => {
-            cx.agree("Continue the replacement with these steps?").map(|()| true)
-        }
-        None => Ok(!guard.dry_run),
+    if let Some(plan) = plan {
+        args.change.confirm(plan, cx, printer)?;
+    } else if asks && !steps.is_empty() {
+        cx.agree("Continue the replacement with these steps?")?;
     }
+    Ok(if guard.dry_run { Decision::DryRun } else { Decision::Proceed })
 }

@@ -22,8 +22,8 @@ use etcdtool_client::kv::read_from_majority;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::join::Settings;
 use etcdtool_cluster::joining_member::{EnvironmentFile, JoiningMember};
-use etcdtool_cluster::plan::MembershipPlan;
-use etcdtool_cluster::{Survey, naming, peer_urls};
+use etcdtool_cluster::plan::{MembershipPlan, NewRole};
+use etcdtool_cluster::{MemberStatus, Survey, naming, peer_urls};
 
 use super::add::add;
 use super::change::{ChangeOptions, endpoints_without};
@@ -115,7 +115,7 @@ impl ReplaceArgs {
     }
 
     fn waiting(&self) -> Waiting {
-        Waiting::new(Some(self.wait.flatten()))
+        Waiting::up_to(self.wait.flatten())
     }
 
     /// Plans the membership change. `old` is `None` if an earlier run has removed the member, or if
@@ -145,7 +145,7 @@ impl ReplaceArgs {
         let is_dry_run = self.change.is_dry_run();
         let promote = PromoteArgs {
             member: format!("{:x}", new.id),
-            wait: (!is_dry_run).then_some(self.wait.flatten()),
+            wait: if is_dry_run { None } else { Some(self.wait.flatten()) },
             is_added: true,
             has_unit: settings.is_some_and(Settings::is_unit),
             change: self.change.confirmed(),
@@ -192,26 +192,26 @@ pub(super) async fn run(
     let is_dry_run = args.change.is_dry_run();
     let default = || PathBuf::from(format!("{member}.env"));
     let path = args.env.clone().unwrap_or_else(default);
-    let earlier = path.exists().then(|| EnvironmentFile::read(&path));
-    let earlier = earlier.transpose()?.flatten();
-    if earlier.is_none() && path.exists() {
+    let earlier_file = if path.exists() { EnvironmentFile::read(&path)? } else { None };
+    if earlier_file.is_none() && path.exists() {
         let message = format!("{} exists, but is not a member's environment file", path.display());
         return Err(Error::usage(message).hint("use --env FILE to choose another file"));
     }
     // Open the file now, so that an unwritable path fails before any change.
-    let file = (!is_dry_run).then(|| Draft::beside(&path)).transpose()?;
+    let file = if is_dry_run { None } else { Some(Draft::beside(&path)?) };
 
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
     let cluster_id = survey.header.unwrap_or_default().cluster_id;
-    let earlier = earlier.and_then(|file| member_in(file, &path, &survey, cx));
+    let recorded = earlier_file.and_then(|file| member_in(file, &path, &survey, cx));
     let urls = match given {
         Some(urls) => urls,
-        None => default_urls(&survey, member, earlier.as_ref())?,
+        None => default_urls(&survey, member, recorded.as_ref())?,
     };
-    let other_urls = earlier.as_ref().map(|it| it.peer_urls.join(","));
-    let earlier = earlier.filter(|it| it.peer_urls == urls);
+    let recorded_urls = recorded.as_ref().map(|it| it.peer_urls.join(","));
+    // Resume the earlier run only if it used the same peer URLs.
+    let earlier = recorded.filter(|it| it.peer_urls == urls);
     let progress = Progress::find(&survey, member, &urls, earlier.as_ref());
-    let Progress { old, new, others } = progress.map_err(|error| match &other_urls {
+    let Progress { old, new, others } = progress.map_err(|error| match &recorded_urls {
         Some(urls) if error.kind() == Kind::NotFound => {
             let path = path.display();
             error.hint(format!(
@@ -226,17 +226,16 @@ pub(super) async fn run(
             path.display()
         ));
     }
-    let is_complete = |it: &JoiningMember| old.is_none() && !it.client_urls.is_empty();
-    let mut joining = earlier
-        .clone()
-        .filter(is_complete)
-        .unwrap_or_else(|| successor(old.as_ref(), &others, member, &urls));
+    let mut joining = match &earlier {
+        Some(earlier) if old.is_none() && !earlier.client_urls.is_empty() => earlier.clone(),
+        _ => successor(old.as_ref(), &others, member, &urls),
+    };
     if let Some(earlier) = earlier {
         joining.keep_listen_urls(earlier);
     }
     let is_lost = |new: &PbMember| {
-        let mut members = survey.members.iter();
-        !new.name.is_empty() && members.any(|it| it.member.id == new.id && !it.is_healthy())
+        !new.name.is_empty()
+            && survey.members.iter().any(|seen| seen.member.id == new.id && !seen.is_healthy())
     };
     if new.as_ref().is_some_and(is_lost) {
         cx.reporter().status(&format!(
@@ -302,10 +301,15 @@ fn successor(
     urls: &[String],
 ) -> JoiningMember {
     let model = old.into_iter().chain(others).flat_map(|it| &it.client_ur_ls).next();
-    let name = old.map_or("", |old| &old.name);
-    let name = if name.is_empty() { given_name } else { name };
+    let name = match old {
+        Some(old) if !old.name.is_empty() => &old.name,
+        _ => given_name,
+    };
     let mut new = JoiningMember::like(model.map_or("", String::as_str), name, urls);
-    if let Some(old) = old.filter(|old| is_at(old, urls) && !old.client_ur_ls.is_empty()) {
+    if let Some(old) = old
+        && is_at(old, urls)
+        && !old.client_ur_ls.is_empty()
+    {
         new.client_urls.clone_from(&old.client_ur_ls);
     }
     new
@@ -344,15 +348,15 @@ impl Progress {
     ) -> Result<Self> {
         let name = earlier.map_or(member, |it| &it.name);
         // A dead member at these URLs is the old one, unless an earlier run has added it.
-        let new = survey.members.iter().find(|it| {
-            let is_added = if it.member.is_learner {
-                earlier.is_some() || it.member.name.is_empty() || it.is_healthy()
+        let is_new = |seen: &&MemberStatus| {
+            let is_added = if seen.member.is_learner {
+                earlier.is_some() || seen.member.name.is_empty() || seen.is_healthy()
             } else {
-                earlier.is_some() && it.member.name == name && it.is_healthy()
+                earlier.is_some() && seen.member.name == name && seen.is_healthy()
             };
-            is_added && is_at(&it.member, urls)
-        });
-        let new = new.map(|it| it.member.clone());
+            is_added && is_at(&seen.member, urls)
+        };
+        let new = survey.members.iter().find(is_new).map(|seen| seen.member.clone());
         let mut others: Vec<_> = survey.members.iter().map(|it| it.member.clone()).collect();
         others.retain(|it| Some(it.id) != new.as_ref().map(|new| new.id));
         let old = match naming::find(&others, member) {
@@ -401,7 +405,8 @@ async fn replace(
         let _ = read_from_majority(&connection.with_command_timeout()).await;
     }
     let before: Vec<_> = others.iter().map(|it| it.id).collect();
-    let add = async |connection: &Connection| add(urls, true, &before, connection, cx).await;
+    let add =
+        async |connection: &Connection| add(urls, NewRole::Learner, &before, connection, cx).await;
     let connection = connection.with_command_timeout();
     let added = waiting.repeat(&connection, cx, is_refused_for_now, add);
     let new = added.await?.member.unwrap_or_default();

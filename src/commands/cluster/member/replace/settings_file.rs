@@ -29,11 +29,12 @@ pub(super) struct SettingsFile {
 impl SettingsFile {
     pub(super) fn read(path: &Path) -> Result<Self> {
         let file = SavedFile::open(path).map_err(or_without_settings)?;
-        let settings = Settings::new(&file.lossy_text());
+        let text = file.lossy_text();
+        let settings = Settings::new(&text);
+        let is_editable = text.as_bytes() == file.bytes() && settings.is_editable();
         Ok(Self {
             path: Some(path.to_owned()),
-            editable: Some(file.lossy_text())
-                .filter(|text| text.as_bytes() == file.bytes() && settings.is_editable()),
+            editable: is_editable.then_some(text),
             settings,
             has_copy: false,
         })
@@ -45,7 +46,10 @@ impl SettingsFile {
 
     /// A line for the plan, if the file is going to be written.
     pub(super) fn describe(&self, changes: &[Change]) -> Option<String> {
-        let path = self.path.as_ref().filter(|_| self.is_editable() && !changes.is_empty())?;
+        if !self.is_editable() || changes.is_empty() {
+            return None;
+        }
+        let path = self.path.as_ref()?;
         let names: Vec<_> = changes.iter().map(Change::variable).collect();
         Some(format!("change {} in {}", names.join(", "), shown(path)))
     }
@@ -53,8 +57,10 @@ impl SettingsFile {
     /// Writes the changes, or returns them if the user has to make them by hand. The first write
     /// saves a copy of the file and prints the command that restores it.
     pub(super) fn apply(&mut self, changes: Vec<Change>, cx: &Context) -> Result<Vec<Change>> {
-        let (Some(path), Some(old), false) = (&self.path, &self.editable, changes.is_empty())
-        else {
+        if changes.is_empty() {
+            return Ok(changes);
+        }
+        let (Some(path), Some(old)) = (&self.path, &self.editable) else {
             return Ok(changes);
         };
         if !SavedFile::open(path).is_ok_and(|now| now.bytes() == old.as_bytes()) {
@@ -69,7 +75,8 @@ impl SettingsFile {
             });
             written.map_err(or_without_settings)
         };
-        if !std::mem::replace(&mut self.has_copy, true) {
+        if !self.has_copy {
+            self.has_copy = true;
             let copy = free_name(path, exists);
             write(Draft::instead_of(&copy).map(Draft::without_replacing), old)?;
             let word = |path: &Path| {
@@ -82,15 +89,18 @@ impl SettingsFile {
         }
         let new = self.settings.edited(&changes);
         write(Draft::beside(path), &new)?;
-        (self.settings, self.editable) = (Settings::new(&new), Some(new));
+        self.settings = Settings::new(&new);
+        self.editable = Some(new);
         Ok(Vec::new())
     }
 
     /// Fails if the user has to edit the file first. Otherwise etcd could start without its old
     /// data and bootstrap an empty cluster.
     pub(super) fn check_changed(&self, changes: &[Change], cx: &Context) -> Result<()> {
-        let Some(path) = self.path.as_ref().filter(|_| !self.is_editable() && !changes.is_empty())
-        else {
+        if self.is_editable() || changes.is_empty() {
+            return Ok(());
+        }
+        let Some(path) = &self.path else {
             return Ok(());
         };
         self.instruct(changes, "", cx);
@@ -98,10 +108,9 @@ impl SettingsFile {
             "{} is not a plain environment file, and needs these changes first; nothing was changed",
             shown(path)
         );
-        Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
-            "make them, {}run the same command again",
-            Some(self.reload_step()).filter(|step| !step.is_empty()).unwrap_or("and ")
-        )))
+        let then = if self.settings.is_unit() { self.reload_step() } else { "and " };
+        Err(Error::new(Kind::ConditionNotMet, message)
+            .hint(format!("make them, {then}run the same command again")))
     }
 
     /// The instruction to reload systemd after an edit, or an empty string if the file is not a

@@ -141,8 +141,11 @@ async fn peer_port(member: &PbMember, cx: &Context) -> PeerPort {
         member.peer_ur_ls.iter().flat_map(|url| Endpoint::parse(url, false)).collect();
     let connector = cx.connector();
     let probe = async |it: Connection| it.peer_port().await;
-    let results = connector.ask_each_within(connector.fresh_deadline(), &urls, probe);
-    let results = results.await.into_iter().map(|(_, result)| result);
-    let best = results.min_by_key(|it| (*it != PeerPort::Responds, *it == PeerPort::Closed));
+    let results = connector.ask_each_within(connector.fresh_deadline(), &urls, probe).await;
+    let best = results.into_iter().map(|(_, port)| port).min_by_key(|port| match port {
+        PeerPort::Responds => 0,
+        PeerPort::Silent(_) => 1,
+        PeerPort::Closed => 2,
+    });
     best.unwrap_or_else(|| PeerPort::Silent("the URL is not supported".to_owned()))
 }

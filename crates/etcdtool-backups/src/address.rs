@@ -121,12 +121,17 @@ pub fn database_path(path: &Path) -> PathBuf {
     if path.is_dir() {
         return etcd_files::member_dir(path).join("snap/db");
     }
-    let snapshot = || {
-        let name = Address::local(path).backup_name().filter(|_| !path.exists())?;
-        let files = Form::ALL.map(|form| path.with_file_name(name.snapshot(form)));
-        files.into_iter().find(|file| file.exists())
-    };
-    snapshot().unwrap_or_else(|| path.to_owned())
+    if let Some(name) = Address::local(path).backup_name()
+        && !path.exists()
+    {
+        for form in Form::ALL {
+            let snapshot = path.with_file_name(name.snapshot(form));
+            if snapshot.exists() {
+                return snapshot;
+            }
+        }
+    }
+    path.to_owned()
 }
 
 #[cfg(test)]

@@ -115,7 +115,7 @@ impl Backup {
     /// damage. A download of another size, such as a maintenance page, then counts as a store error
     /// and not as damage.
     pub fn snapshot(&self, location: &Location, storage: &Storage) -> Snapshot {
-        let size = self.size.filter(|_| self.problem == self.damage);
+        let size = if self.problem == self.damage { self.size } else { None };
         Snapshot::new(&location.address_of(&self.file()), storage).with_size(size)
     }
 
@@ -133,7 +133,7 @@ impl Backup {
     /// Whether it has a problem, but its revision is known: it can be the last backup before a
     /// restore.
     pub(crate) fn has_revision_with_problem(&self) -> bool {
-        self.problem.is_some() && self.shows_timeline() || self.remnant == Some(Remnant::Snapshot)
+        (self.problem.is_some() && self.shows_timeline()) || self.remnant == Some(Remnant::Snapshot)
     }
 
     pub fn is_archived(&self) -> bool {
@@ -160,8 +160,11 @@ impl Backup {
 
     /// Why it cannot be restored from here.
     pub(super) fn unusable_reason(&self) -> Option<&str> {
-        let piped = self.is_piped.then_some("it was piped to a command");
-        self.problem.as_deref().or(piped)
+        match &self.problem {
+            Some(problem) => Some(problem),
+            None if self.is_piped => Some("it was piped to a command"),
+            None => None,
+        }
     }
 
     /// Reads one backup. An error is stored as the backup's problem and not returned, because the
@@ -170,8 +173,11 @@ impl Backup {
         Self::try_read(location, name, files).unwrap_or_else(|error| {
             // The metadata of an archived object is still readable, so take the timeline and the
             // revision from the label.
-            let file = is_archived(&error).then(|| name.snapshot(form_in(files, name)));
-            let label = file.and_then(|file| location.uploaded_timeline(&file));
+            let label = if is_archived(&error) {
+                location.uploaded_timeline(&name.snapshot(form_in(files, name)))
+            } else {
+                None
+            };
             let timeline = label.map_or(0, |(timeline, _)| timeline);
             Self {
                 timeline,
@@ -234,14 +240,17 @@ impl Backup {
             _ => None,
         };
         let failure = end.as_ref().err().cloned();
-        let problem = match end.unwrap_or(Found::Missing) {
-            _ if failure.is_some() => failure.as_ref().map(problem_of),
-            Found::Unreadable(reason) => Some(format!("the snapshot cannot be read: {reason}")),
-            _ if record.piped => None,
-            Found::Missing => Some("the snapshot is missing".to_owned()),
-            Found::Content(file) if record.describes(&file) => record.damage.clone(),
-            Found::Content(_) => Some("the snapshot differs from its JSON file".to_owned()),
+        let mut problem = match end {
+            Err(error) => Some(problem_of(&error)),
+            Ok(Found::Unreadable(reason)) => Some(format!("the snapshot cannot be read: {reason}")),
+            Ok(_) if record.piped => None,
+            Ok(Found::Missing) => Some("the snapshot is missing".to_owned()),
+            Ok(Found::Content(file)) if record.describes(&file) => record.damage.clone(),
+            Ok(Found::Content(_)) => Some("the snapshot differs from its JSON file".to_owned()),
         };
+        if problem.is_none() && is_in_future {
+            problem = Some("its time is in the future".to_owned());
+        }
         Self {
             name,
             remnant,
@@ -263,7 +272,7 @@ impl Backup {
             timeline: record.timeline,
             recorded_timeline: record.timeline,
             is_compared: record.compared,
-            problem: problem.or(is_in_future.then(|| "its time is in the future".to_owned())),
+            problem,
         }
     }
 
@@ -278,14 +287,14 @@ impl Backup {
         let form = form_in(files, name);
         // Use the label only if the JSON file is missing, because an unusable JSON file may come
         // from a later release.
-        let timeline = uploaded_timeline.filter(|_| problem == NO_RECORD);
+        let label = if problem == NO_RECORD { uploaded_timeline } else { None };
         Self {
             name,
             form,
             size: files.get(&name.snapshot(form)).copied().flatten(),
-            timeline: timeline.map_or(0, |(timeline, _)| timeline),
-            revision: timeline.map(|(_, revision)| revision),
-            remnant: timeline.map(|_| Remnant::Snapshot),
+            timeline: label.map_or(0, |(timeline, _)| timeline),
+            revision: label.map(|(_, revision)| revision),
+            remnant: label.map(|_| Remnant::Snapshot),
             problem: Some(problem),
             ..Self::default()
         }
@@ -352,7 +361,8 @@ impl Location {
     /// Writes the number of its timeline and its predecessor into the JSON file of a backup.
     pub fn record_timeline(&self, backup: &Backup) -> Result<()> {
         let mut record = self.read_record(backup.name)?.map_err(Error::failed)?;
-        (record.timeline, record.predecessor) = (backup.timeline, backup.known_predecessor());
+        record.timeline = backup.timeline;
+        record.predecessor = backup.known_predecessor();
         self.write_record(backup.name, &record)
     }
 
@@ -369,17 +379,21 @@ impl Location {
         let Self::Directory(directory) = self else {
             return Ok(Vec::new());
         };
-        let mut names: Vec<_> = self.files()?.into_keys().collect();
-        names.retain(|name| {
-            let target = name.strip_suffix(".part").and_then(|name| name.rsplit_once('.'));
-            let path = directory.join(name);
+        let mut removed = Vec::new();
+        for name in self.files()?.into_keys() {
+            let is_unfinished_backup = name
+                .strip_suffix(".part")
+                .and_then(|rest| rest.rsplit_once('.'))
+                .is_some_and(|(target, _)| BackupName::of_file(target).is_some());
+            let path = directory.join(&name);
             let modified = path.metadata().and_then(|metadata| metadata.modified());
             let age = modified.ok().and_then(|modified| modified.elapsed().ok());
-            target.is_some_and(|(target, _)| BackupName::of_file(target).is_some())
-                && age.is_some_and(|age| age > ABANDONED)
-                && fs::remove_file(path).is_ok()
-        });
-        Ok(names)
+            let is_abandoned = age.is_some_and(|age| age > ABANDONED);
+            if is_unfinished_backup && is_abandoned && fs::remove_file(path).is_ok() {
+                removed.push(name);
+            }
+        }
+        Ok(removed)
     }
 
     /// Reads the JSON file. The inner error says why it is missing or unusable.

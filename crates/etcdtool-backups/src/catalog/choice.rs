@@ -19,8 +19,7 @@ impl Catalog {
 
     /// A warning if [`Catalog::restorable`] has ignored the archived backups of another cluster.
     pub(crate) fn archived_cluster(&self, chosen: u64) -> Option<String> {
-        let others = self.archived().filter(|it| it.name.cluster != chosen);
-        let last = others.last()?;
+        let last = self.archived().filter(|backup| backup.name.cluster != chosen).last()?;
         let name = last.name;
         let problem = last.problem.as_ref()?;
         Some(format!("ignoring {name} of an earlier cluster: {problem}"))
@@ -44,7 +43,10 @@ impl Catalog {
         named: Option<BackupName>,
     ) -> Result<Option<u64>> {
         let named = named.filter(|name| self.clusters().contains(&name.cluster));
-        if let Some((name, flag)) = named.zip(flag).filter(|(name, flag)| name.cluster != *flag) {
+        if let Some(name) = named
+            && let Some(flag) = flag
+            && name.cluster != flag
+        {
             return Err(Error::usage(format!("{name} is not a backup of cluster {flag:x}"))
                 .hint("remove --cluster-id and --last-file"));
         }
@@ -61,23 +63,25 @@ impl Catalog {
     /// several clusters, because the newest backup might then not be from the cluster that was
     /// lost.
     pub fn restorable(&self, until: Option<i64>) -> Result<KnownTimes> {
-        let archived = self.archived().last().map(|it| it.name);
-        let backups = self.backups.iter().filter(|it| {
+        let last_archived = self.archived().last().map(|backup| backup.name);
+        let backups = self.backups.iter().filter(|backup| {
+            let is_usable = backup.unusable_reason().is_none();
+            let is_after_archive = Some(backup.name) > last_archived;
             let may_be_good =
-                it.outage().is_some() || it.failure.is_some() && Some(it.name) > archived;
-            it.name.is_until(until) && (it.unusable_reason().is_none() || may_be_good)
+                backup.outage().is_some() || (backup.failure.is_some() && is_after_archive);
+            backup.name.is_until(until) && (is_usable || may_be_good)
         });
-        let newest = BTreeMap::from_iter(backups.clone().map(|it| (it.name.cluster, it.name)));
+        // The backups are sorted, so the map ends up with each cluster's newest one.
+        let newest: BTreeMap<_, _> =
+            backups.clone().map(|backup| (backup.name.cluster, backup.name)).collect();
         if newest.len() < 2 {
             return Ok(KnownTimes::new(backups, &self.location));
         }
-        let error = Error::usage(format!("there are backups of {} clusters", newest.len()));
-        let error = newest.values().fold(error, |error, name| {
-            let cluster = name.cluster;
-            let time = name.timestamp();
-            let last = format!("the newest backup of {cluster:x} is from {time}");
-            error.cause(Stage::Settings, None, last)
-        });
+        let mut error = Error::usage(format!("there are backups of {} clusters", newest.len()));
+        for (cluster, name) in newest {
+            let cause = format!("the newest backup of {cluster:x} is from {}", name.timestamp());
+            error = error.cause(Stage::Settings, None, cause);
+        }
         Err(error.hint(
             "select a cluster with --cluster-id; a cluster gets a new ID when it is restored",
         ))
@@ -86,17 +90,19 @@ impl Catalog {
     /// Fails if the store failed to return a backup that is newer than `chosen` and not after
     /// `until`. That backup may be good, so falling back to an older one could lose data.
     pub fn check_newer(&self, chosen: Option<BackupName>, until: Option<i64>) -> Result<()> {
-        let failed =
-            self.backups.iter().rev().find(|it| {
-                it.failure.is_some() && Some(it.name) > chosen && it.name.is_until(until)
-            });
-        match (failed.and_then(|it| it.failure.clone()), chosen) {
-            (None, _) => Ok(()),
-            (Some(error), None) => Err(error),
-            (Some(error), Some(chosen)) => {
-                let time = chosen.timestamp();
-                Err(error.hint(format!("try again, or use --at {time} for an older backup")))
-            }
-        }
+        let newest_failure = self
+            .backups
+            .iter()
+            .rev()
+            .filter(|backup| Some(backup.name) > chosen && backup.name.is_until(until))
+            .find_map(|backup| backup.failure.clone());
+        let Some(error) = newest_failure else {
+            return Ok(());
+        };
+        let Some(chosen) = chosen else {
+            return Err(error);
+        };
+        let time = chosen.timestamp();
+        Err(error.hint(format!("try again, or use --at {time} for an older backup")))
     }
 }

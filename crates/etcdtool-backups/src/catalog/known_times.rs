@@ -70,29 +70,40 @@ impl ClusterSpan {
 /// then, such as the one before a restore, unless its span overlaps another cluster's. The last
 /// resort is the connected cluster, if it has any backups.
 pub fn cluster_at(spans: &[ClusterSpan], connected: Option<u64>, at: Option<i64>) -> Option<u64> {
-    let has_begun = |it: &&ClusterSpan| at.is_none_or(|at| it.first <= at);
-    let is_alone = |span: &&ClusterSpan| {
-        let mut others = spans.iter().filter(|it| it.cluster != span.cluster);
-        others.all(|it| it.last < span.first || span.last < it.first)
+    let has_begun = |span: &ClusterSpan| at.is_none_or(|at| span.first <= at);
+    let is_alone = |span: &ClusterSpan| {
+        spans
+            .iter()
+            .filter(|other| other.cluster != span.cluster)
+            .all(|other| other.last < span.first || span.last < other.first)
     };
-    let own = spans.iter().find(|it| Some(it.cluster) == connected);
-    let then = spans.iter().rfind(has_begun).filter(is_alone);
-    Some(own.filter(has_begun).or(then).or(own)?.cluster)
+    let own = spans.iter().find(|span| Some(span.cluster) == connected);
+    if let Some(own) = own
+        && has_begun(own)
+    {
+        return Some(own.cluster);
+    }
+    if let Some(last_begun) = spans.iter().rfind(|span| has_begun(span))
+        && is_alone(last_begun)
+    {
+        return Some(last_begun.cluster);
+    }
+    own.map(|span| span.cluster)
 }
 
 impl KnownTimes {
     pub(super) fn new<'a>(backups: impl Iterator<Item = &'a Backup>, location: &Location) -> Self {
-        let good = backups.filter(|backup| backup.problem.is_none());
-        let times = good.filter_map(|backup| {
-            Some(KnownTime {
+        let mut times = Vec::new();
+        for backup in backups.filter(|backup| backup.problem.is_none()) {
+            let Some(revision) = backup.revision else { continue };
+            times.push(KnownTime {
                 name: backup.name,
-                revision: backup.revision?,
+                revision,
                 timeline: backup.timeline,
                 position: backup.position(),
                 snapshot: (!backup.is_piped).then(|| location.address_of(&backup.file())),
-            })
-        });
-        let mut times = Vec::from_iter(times);
+            });
+        }
         // Drop a backup whose revision is below the previous one's: of two concurrent jobs, the
         // later name can have the older state.
         times.dedup_by(|later, earlier| {
@@ -121,18 +132,18 @@ impl KnownTimes {
     /// Whether the cluster was restored after `backup`, so that the same revision numbers now mean
     /// other changes. `now` is the cluster's current position, if known.
     pub fn is_before_restore(&self, backup: &KnownTime, now: Option<&Position>) -> bool {
-        self.0.last().is_some_and(|newest| {
-            newest.timeline != backup.timeline
-                || now.is_some_and(|now| now.has_left(&newest.position))
-        })
+        let Some(newest) = self.0.last() else {
+            return false;
+        };
+        newest.timeline != backup.timeline || now.is_some_and(|now| now.has_left(&newest.position))
     }
 
     /// The backups up to a Unix second. `timeline` also limits them, as the next timeline can
     /// begin in the same second.
     #[must_use]
     pub fn until(&self, second: i64, timeline: Option<u32>) -> Self {
-        let times = self.0.iter().filter(|it| {
-            it.name.is_until(Some(second)) && timeline.is_none_or(|last| it.timeline <= last)
+        let times = self.0.iter().filter(|time| {
+            time.name.is_until(Some(second)) && timeline.is_none_or(|last| time.timeline <= last)
         });
         Self(times.cloned().collect())
     }

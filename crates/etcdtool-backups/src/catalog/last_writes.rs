@@ -50,8 +50,10 @@ impl LastWrites {
     /// Adds a record of the snapshot. Records may come in any order.
     pub fn add(&mut self, record: &Record<'_>) {
         let Revision { main, sub } = record.revision;
-        let index = [self.revision.saturating_sub(main), sub].map(usize::try_from);
-        let [Ok(age @ ..REVISIONS), Ok(write @ ..WRITES)] = index else {
+        let Ok(age @ ..REVISIONS) = usize::try_from(self.revision.saturating_sub(main)) else {
+            return;
+        };
+        let Ok(write @ ..WRITES) = usize::try_from(sub) else {
             return;
         };
         let mut hash = Context::new(&SHA256);
@@ -74,12 +76,11 @@ impl LastWrites {
     /// The last revision at which the two samples have different writes. `other` must have been
     /// created with [`Self::emptied`].
     pub(crate) fn last_difference(&self, other: &Self) -> Option<i64> {
-        let [own, others] = [self, other].map(|it| it.short_hashes.split(' '));
-        let age = own.zip(others).position(|(own, other)| {
-            own.as_bytes()
-                .chunks(2)
-                .zip(other.as_bytes().chunks(2))
-                .any(|(own, other)| own != other && ![own, other].contains(&ABSENT.as_bytes()))
+        let absent = ABSENT.as_bytes();
+        let mut words = self.short_hashes.split(' ').zip(other.short_hashes.split(' '));
+        let age = words.position(|(own_word, other_word)| {
+            let mut hashes = own_word.as_bytes().chunks(2).zip(other_word.as_bytes().chunks(2));
+            hashes.any(|(own, other)| own != other && own != absent && other != absent)
         })?;
         Some(self.revision.saturating_sub(age as i64))
     }
@@ -87,31 +88,37 @@ impl LastWrites {
     /// Whether both samples have several identical writes after `revision`. Hashes without the
     /// value do not count, because a client can write the same keys in another timeline.
     pub(crate) fn shares_writes_after(&self, revision: i64, other: &Self) -> bool {
-        let others = Vec::from_iter(other.first_writes());
-        let shared = self.first_writes().filter(|it| it.0 > revision && others.contains(it));
+        let others: Vec<_> = other.first_writes().collect();
+        let shared =
+            self.first_writes().filter(|&(at, hash)| at > revision && others.contains(&(at, hash)));
         shared.count() >= MIN_MATCHES
     }
 
     /// Whether the two have different writes under one revision, which proves that they have
     /// different timelines.
     pub(crate) fn contradicts(&self, other: &Self) -> bool {
-        let others = Vec::from_iter(other.first_writes());
-        self.first_writes().any(|own| others.iter().any(|it| it.0 == own.0 && it.1 != own.1))
+        let others: Vec<_> = other.first_writes().collect();
+        self.first_writes().any(|(revision, own_hash)| {
+            others.iter().any(|&(at, hash)| at == revision && hash != own_hash)
+        })
     }
 
     /// The revisions whose first write is hashed with its value, each with that hash. Known updates
     /// are left out, because a heartbeat can be the same in two timelines.
     fn first_writes(&self) -> impl Iterator<Item = (i64, &str)> {
-        let words = self.short_hashes.split(' ').take(REVISIONS).enumerate();
-        words.filter(|(age, _)| self.updates & (1 << age) == 0).filter_map(|(age, word)| {
-            let digits = word.get(..2).filter(|it| *it != ABSENT && self.hashes_value(age, 0))?;
+        self.short_hashes.split(' ').take(REVISIONS).enumerate().filter_map(|(age, word)| {
+            let digits = word.get(..2)?;
+            let is_update = self.updates & (1 << age) != 0;
+            if is_update || digits == ABSENT || !self.hashes_value(age, 0) {
+                return None;
+            }
             Some((self.revision.saturating_sub(age as i64), digits))
         })
     }
 
     /// Whether the hash of a write includes its value. `age` counts revisions backwards.
     fn hashes_value(&self, age: usize, write: usize) -> bool {
-        self.with_values || age < 2 && write == 0
+        self.with_values || (age < 2 && write == 0)
     }
 }
 
@@ -131,9 +138,11 @@ impl Samples {
         if let Some(earlier) = &mut self.earlier {
             earlier.add(record);
             let age = usize::try_from(earlier.revision.saturating_sub(record.revision.main));
-            if let Ok(age @ ..REVISIONS) = age {
-                earlier.updates |=
-                    u64::from(record.revision.sub == 0 && record.version != 1) << age;
+            let is_first_write_an_update = record.revision.sub == 0 && record.version != 1;
+            if let Ok(age @ ..REVISIONS) = age
+                && is_first_write_an_update
+            {
+                earlier.updates |= 1 << age;
             }
         }
     }

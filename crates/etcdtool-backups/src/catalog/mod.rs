@@ -85,7 +85,11 @@ impl Catalog {
                 lock().1.push(backup);
             }
         };
-        thread::scope(|scope| (0..READERS).for_each(|_| drop(scope.spawn(read))));
+        thread::scope(|scope| {
+            for _ in 0..READERS {
+                scope.spawn(read);
+            }
+        });
         let backups = std::mem::take(&mut lock().1);
         Ok(Self::new(location, backups, files))
     }
@@ -129,7 +133,7 @@ impl Catalog {
             return Ok(None);
         }
         let backup = Backup::read(location, name, &files);
-        let is_named = [backup.file(), name.to_string()].iter().any(|it| it == snapshot);
+        let is_named = snapshot == backup.file() || snapshot == name.to_string();
         Ok((!backup.is_piped && is_named).then_some(backup))
     }
 
@@ -170,7 +174,10 @@ impl Catalog {
     /// and its cluster has a newer backup.
     pub fn removed_since<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Vec<BackupName> {
         let mut backups = backups.peekable();
-        let Some(Ok(now)) = backups.peek().map(|_| self.location.files()) else {
+        if backups.peek().is_none() {
+            return Vec::new();
+        }
+        let Ok(now) = self.location.files() else {
             return Vec::new();
         };
         let names = names(&self.location, &now);
@@ -186,8 +193,10 @@ impl Catalog {
 
     /// Fails if reading any backup hit a store error other than a refusal.
     pub fn check_answered(&self) -> Result<()> {
-        let outage = self.backups.iter().rev().find_map(Backup::outage);
-        outage.cloned().map_or(Ok(()), Err)
+        match self.backups.iter().rev().find_map(Backup::outage) {
+            Some(error) => Err(error.clone()),
+            None => Ok(()),
+        }
     }
 
     /// The last good snapshot of any cluster up to a time.
@@ -218,9 +227,10 @@ impl Catalog {
     fn problems_of<'a>(&self, backups: impl Iterator<Item = &'a Backup>) -> Option<String> {
         let is_unfinished =
             |it: &Backup| !self.has_file(&it.name.record()) && it.name.age().as_secs() < 3600;
-        let backups = backups.filter(|it| !is_unfinished(it) && !it.is_archived());
-        let problems: Vec<_> =
-            backups.filter_map(|it| Some((it.name, it.problem.as_ref()?))).collect();
+        let problems: Vec<_> = backups
+            .filter(|backup| !is_unfinished(backup) && !backup.is_archived())
+            .filter_map(|backup| Some((backup.name, backup.problem.as_ref()?)))
+            .collect();
         Some(match problems.as_slice() {
             [] => return None,
             [(name, problem)] => format!("{name} has a problem: {problem}"),
@@ -233,18 +243,24 @@ impl Catalog {
     /// A warning for each backup up to a time that is newer than the chosen one, and cannot be
     /// used.
     pub fn skipped(&self, chosen: BackupName, until: Option<i64>) -> Vec<String> {
-        // A good backup of the same cluster is skipped only if its revision is lower, so give that
-        // as the reason.
-        let reason = |cluster| (cluster == chosen.cluster).then_some("it has a lower revision");
-        let listed = self
-            .backups
-            .iter()
-            .filter_map(|it| Some((it.name, it.unusable_reason().or(reason(it.name.cluster))?)));
-        let unlisted = self.unlisted().into_iter().filter_map(BackupName::of_file);
-        let newer = listed
-            .chain(unlisted.map(|name| (name, NO_RECORD)))
-            .filter(|(name, _)| *name > chosen && name.is_until(until));
-        newer.map(|(name, reason)| format!("skipping the newer {name}: {reason}")).collect()
+        let mut unused = Vec::new();
+        for backup in &self.backups {
+            if let Some(reason) = backup.unusable_reason() {
+                unused.push((backup.name, reason));
+            } else if backup.name.cluster == chosen.cluster {
+                // A good backup of the same cluster is skipped only if its revision is lower, so
+                // give that as the reason.
+                unused.push((backup.name, "it has a lower revision"));
+            }
+        }
+        for name in self.unlisted().into_iter().filter_map(BackupName::of_file) {
+            unused.push((name, NO_RECORD));
+        }
+        unused
+            .into_iter()
+            .filter(|(name, _)| *name > chosen && name.is_until(until))
+            .map(|(name, reason)| format!("skipping the newer {name}: {reason}"))
+            .collect()
     }
 
     /// The files that belong to no backup and may be snapshots, such as those of other programs.
@@ -311,9 +327,10 @@ impl Catalog {
         }
         files.sort_unstable();
         for file in files {
-            let content = match file {
-                _ if file.ends_with(".db") => Ok(Content::Snapshot),
-                _ => self.location.content_of(file),
+            let content = if file.ends_with(".db") {
+                Ok(Content::Snapshot)
+            } else {
+                self.location.content_of(file)
             };
             let address = self.location.address_of(file);
             match content {

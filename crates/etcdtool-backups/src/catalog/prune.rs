@@ -41,20 +41,16 @@ impl RetentionPolicy {
         let as_checked = |backup: &Backup| Backup { checked: Some(0), ..backup.clone() };
         let if_checked = self.apply(backups.iter().map(as_checked).collect());
         let kept = self.apply(backups);
-        let mut needed: Vec<_> = successors(&if_checked).chain(successors(&kept)).collect();
+        let mut needed = successors(&if_checked);
+        needed.extend(successors(&kept));
         let plan = self.with_changes(kept, listing);
         // Once a change file is removed, its revisions exist only in the next snapshot, so verify
         // that snapshot too.
-        let files = plan.changes.iter().filter(|file| file.last > file.after);
-        needed.extend(files.filter_map(|file| {
-            let mut good = plan.kept().filter(|it| it.problem.is_none() && !it.is_piped);
-            let next = good.find(|it| {
-                // Compare the times as well, because an earlier timeline reuses the same revisions.
-                let is_later = it.name.time.as_second() + OVERLAP >= file.until / 1000;
-                it.name.cluster == file.cluster && is_later && it.revision >= Some(file.last)
-            });
-            Some(next?.name)
-        }));
+        for file in plan.changes.iter().filter(|file| file.last > file.after) {
+            if let Some(next) = plan.kept_snapshot_after(file) {
+                needed.push(next.name);
+            }
+        }
         match needed.into_iter().find(|name| !verified.contains(name)) {
             Some(name) => PruneStep::Verify(name),
             None => PruneStep::Remove(plan),
@@ -92,7 +88,8 @@ impl RetentionPolicy {
         // after a good one.
         let mut judged = backups.clone();
         for Kept { backup, .. } in judged.iter_mut().filter(|it| it.backup.is_archived()) {
-            (backup.problem, backup.failure) = (None, None);
+            backup.problem = None;
+            backup.failure = None;
         }
         let changes = Changes::retain(listing, &mut judged, self.changes);
         for (kept, judged) in backups.iter_mut().zip(judged) {
@@ -111,32 +108,34 @@ fn confirm_new_neighbours(backups: &mut [Kept]) {
     let mut last = HashMap::new();
     let mut predecessors = BTreeMap::new();
     for backup in kept.iter().filter(|it| it.shows_timeline()) {
-        let previous = last.insert((backup.name.cluster, backup.timeline), backup.name);
-        predecessors.extend(previous.map(|previous| (backup.name, previous)));
+        if let Some(previous) = last.insert((backup.name.cluster, backup.timeline), backup.name) {
+            predecessors.insert(backup.name, previous);
+        }
     }
-    let mut after: Vec<_> = kept
+    let mut renumbered: Vec<_> = kept
         .iter()
         .map(|backup| Backup { recorded_timeline: backup.timeline, ..Backup::clone(backup) })
         .collect();
-    number_timelines_with(&mut after, |name| predecessors.get(&name).copied());
-    for (backup, after) in kept.into_iter().zip(after) {
-        backup.confirmed_predecessor = after.confirmed_predecessor;
+    number_timelines_with(&mut renumbered, |name| predecessors.get(&name).copied());
+    for (backup, copy) in kept.into_iter().zip(renumbered) {
+        backup.confirmed_predecessor = copy.confirmed_predecessor;
     }
 }
 
 /// For each snapshot that the plan removes, the same cluster's next good snapshot that the plan
 /// keeps.
-fn successors(plan: &[Kept]) -> impl Iterator<Item = BackupName> {
-    let mut next = HashMap::new();
-    let stored = plan.iter().rev().filter(|kept| !kept.backup.is_piped);
-    let judged = stored.filter(|kept| kept.backup.problem.is_none() || kept.reasons.is_empty());
-    judged.filter_map(move |Kept { backup, reasons }| {
-        if reasons.is_empty() {
-            return next.get(&backup.name.cluster).copied();
+fn successors(plan: &[Kept]) -> Vec<BackupName> {
+    let mut successors = Vec::new();
+    let mut next_by_cluster = HashMap::new();
+    for Kept { backup, reasons } in plan.iter().rev().filter(|kept| !kept.backup.is_piped) {
+        let is_removed = reasons.is_empty();
+        if is_removed {
+            successors.extend(next_by_cluster.get(&backup.name.cluster).copied());
+        } else if backup.problem.is_none() {
+            next_by_cluster.insert(backup.name.cluster, backup.name);
         }
-        next.insert(backup.name.cluster, backup.name);
-        None
-    })
+    }
+    successors
 }
 
 impl PrunePlan {
@@ -146,8 +145,20 @@ impl PrunePlan {
     }
 
     fn kept(&self) -> impl Iterator<Item = &Backup> {
-        let kept = self.backups.iter().filter(|kept| !kept.reasons.is_empty());
-        kept.map(|kept| &kept.backup)
+        self.backups.iter().filter(|kept| !kept.reasons.is_empty()).map(|kept| &kept.backup)
+    }
+
+    /// The first kept good snapshot that contains the revisions of `file`.
+    fn kept_snapshot_after(&self, file: &ChangeFile) -> Option<&Backup> {
+        self.kept().find(|backup| {
+            let is_good_snapshot = backup.problem.is_none() && !backup.is_piped;
+            // Compare the times as well, because an earlier timeline reuses the same revisions.
+            let is_later = backup.name.time.as_second() + OVERLAP >= file.until / 1000;
+            is_good_snapshot
+                && backup.name.cluster == file.cluster
+                && is_later
+                && backup.revision >= Some(file.last)
+        })
     }
 
     /// A warning about kept backups that have a problem. Problems of backups that the policy
@@ -180,8 +191,10 @@ impl PrunePlan {
     }
 
     pub fn warning(&self, location: &Location) -> Option<Message> {
-        let unchecked = self.backups.iter().filter(|kept| kept.reasons == [UNCHECKED]);
-        let count = Some(unchecked.count()).filter(|count| *count > 0)?;
+        let count = self.backups.iter().filter(|kept| kept.reasons == [UNCHECKED]).count();
+        if count == 0 {
+            return None;
+        }
         let backups = counted(count, "backup", "backups");
         let check = Suggestion::local("backup check").arg(location).words("--all");
         Some(message!(

@@ -34,19 +34,26 @@ pub(crate) fn number_timelines_with(
     for backup in backups.iter_mut().filter(|it| it.has_record || it.shows_timeline()) {
         let past = clusters.entry(backup.name.cluster).or_default();
         past.number = past.number.max(backup.recorded_timeline);
-        if let Some(last) = past.last.as_ref().filter(|_| backup.shows_timeline()) {
+        if let Some(last) = &past.last
+            && backup.shows_timeline()
+        {
             let is_suspect = looks_rolled_back(backup, last, &past.ends);
             let is_in_doubt = is_suspect && !is_recorded_as_next(backup, last, &past.ends);
-            let confirmed = confirmed_predecessor(backup.name).filter(|name| *name == last.name);
+            let is_confirmed = confirmed_predecessor(backup.name) == Some(last.name);
             // Retention writes this evidence to the JSON file, so keep it only if it resolves a
             // doubt.
-            backup.confirmed_predecessor = confirmed.filter(|_| is_in_doubt);
-            let is_new = begins_timeline(backup, last) || is_in_doubt && confirmed.is_none();
+            backup.confirmed_predecessor =
+                if is_in_doubt && is_confirmed { Some(last.name) } else { None };
+            let is_new = begins_timeline(backup, last) || (is_in_doubt && !is_confirmed);
             // A client can make the same writes in two timelines, so a recorded predecessor is no
             // proof.
-            backup.may_follow_rollback = is_suspect && !is_new && confirmed.is_none();
-            past.number = past.number.max(last.timeline.saturating_add(is_new.into()));
-            past.ends.extend(is_new.then(|| last.clone()));
+            backup.may_follow_rollback = is_suspect && !is_new && !is_confirmed;
+            if is_new {
+                past.number = past.number.max(last.timeline.saturating_add(1));
+                past.ends.push(last.clone());
+            } else {
+                past.number = past.number.max(last.timeline);
+            }
         }
         backup.timeline = past.number;
         if backup.shows_timeline() {
@@ -64,7 +71,7 @@ fn begins_timeline(backup: &Backup, last: &Backup) -> bool {
     let ran_together = backup.is_compared && distance <= OVERLAP && !before.has_left(&now);
     // If the clock of `backup follow` is N minutes ahead, retention keeps each backup of the N
     // minutes after a restore, as it keeps the backups of another cluster.
-    backup.recorded_timeline > last.recorded_timeline || now.has_left(&before) && !ran_together
+    backup.recorded_timeline > last.recorded_timeline || (now.has_left(&before) && !ran_together)
 }
 
 /// Whether the cluster has overtaken the end of an earlier timeline since the `last` backup, which
@@ -76,38 +83,42 @@ fn begins_timeline(backup: &Backup, last: &Backup) -> bool {
 fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
     let now = backup.position();
     let before = last.position();
-    // After a rollback, the cluster would still have the last writes of the old timeline, so
-    // different writes rule one out.
-    let has_other_writes = |end: &Backup| {
-        let compared = backup.last_writes.as_ref().zip(end.last_writes.as_ref());
-        compared.is_some_and(|(own, old)| own.contradicts(old))
-    };
-    // Skip ends without a raft position, which builds before 1.0.0 did not record.
-    let mut ends = ends
-        .iter()
-        .filter(|end| !has_other_writes(end))
-        .map(Backup::position)
-        .filter(|end| end.term.is_some() || end.max_surplus.is_some());
-    ends.any(|end| {
-        before.has_left(&end)
-            && now.continues(&end) == Continuity::Yes
-            && now.term.zip(end.term).is_none_or(|(now, end)| now > end)
-    })
+    for end in ends {
+        // After a rollback, the cluster would still have the last writes of the old timeline, so
+        // different writes rule one out.
+        if let Some(own) = &backup.last_writes
+            && let Some(old) = &end.last_writes
+            && own.contradicts(old)
+        {
+            continue;
+        }
+        let old = end.position();
+        // Skip ends without a raft position, which builds before 1.0.0 did not record.
+        if old.term.is_none() && old.max_surplus.is_none() {
+            continue;
+        }
+        let has_overtaken = before.has_left(&old) && now.continues(&old) == Continuity::Yes;
+        let may_have_higher_term = now.term.zip(old.term).is_none_or(|(now, old)| now > old);
+        if has_overtaken && may_have_higher_term {
+            return true;
+        }
+    }
+    false
 }
 
 /// Whether a backup's JSON file shows that it continues the `last` one. The numbers alone cannot
 /// tell a rollback from a restored cluster that has overtaken the old one.
 fn is_recorded_as_next(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
-    backup.predecessor.as_ref().is_some_and(|predecessor| {
-        // Writes that a client has repeated after the restore are in the old data, too, so they
-        // prove nothing.
-        let has_same_writes = |end: &Backup| {
-            let compared = last.last_writes.as_ref().zip(end.last_writes.as_ref());
-            compared
-                .is_some_and(|(own, old)| own.shares_writes_after(predecessor.timeline_start, old))
-        };
-        predecessor.is_confirmed
-            && predecessor.name == last.name.to_string()
-            && !ends.iter().any(has_same_writes)
-    })
+    let Some(predecessor) = &backup.predecessor else {
+        return false;
+    };
+    // Writes that a client has repeated after the restore are in the old data, too, so they prove
+    // nothing.
+    let has_same_writes = |end: &Backup| match (&last.last_writes, &end.last_writes) {
+        (Some(own), Some(old)) => own.shares_writes_after(predecessor.timeline_start, old),
+        _ => false,
+    };
+    predecessor.is_confirmed
+        && predecessor.name == last.name.to_string()
+        && !ends.iter().any(has_same_writes)
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use etcdtool_client::Result;
-use etcdtool_client::base::files::{Encoder, Encoding};
+use etcdtool_client::base::files::{Encoder, Encoding, Form};
 use etcdtool_client::watch::Event;
 use prost::Message;
 use prost::encoding::{WireType, encode_key, encode_varint};
@@ -127,15 +127,17 @@ impl EncodedEvents {
         prost::encoding::message::encode(4, event, &mut self.0);
     }
 
-    /// Computes the [`ChangeFile::fingerprint`]. `hides_values` is for encrypted files: their names
-    /// are readable, so the hash must not confirm a guessed value.
-    pub fn fingerprint(&self, hides_values: bool) -> u32 {
+    /// Computes the [`ChangeFile::fingerprint`] for a file of this form. The name of an encrypted
+    /// file is readable, so its hash leaves out the values; otherwise it could confirm a guess.
+    pub fn fingerprint(&self, form: Form) -> u32 {
         let mut rest = self.0.as_slice();
         let mut hash = digest::Context::new(&SHA256);
         while rest.split_off_first().is_some()
             && let Ok(mut event) = Event::decode_length_delimited(&mut rest)
         {
-            if let Some(kv) = event.kv.as_mut().filter(|_| hides_values) {
+            if form.is_encrypted
+                && let Some(kv) = &mut event.kv
+            {
                 kv.value = vec![0; kv.value.len()].into();
             }
             hash.update(&event.encode_length_delimited_to_vec());
@@ -176,7 +178,8 @@ impl Batch {
         let mut bytes = encoder.add(head).map_err(anyhow::Error::from)?;
         bytes.extend(encoder.add(self.0).map_err(anyhow::Error::from)?);
         bytes.extend(encoder.finish().map_err(anyhow::Error::from)?);
-        (file.id, file.form) = (id_of(&bytes), encoding.form());
+        file.id = id_of(&bytes);
+        file.form = encoding.form();
         Ok(bytes)
     }
 }

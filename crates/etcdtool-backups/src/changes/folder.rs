@@ -102,27 +102,30 @@ impl ChangeFolder {
         self.changes.write(&file.to_string(), bytes)
     }
 
-    pub(super) fn record_check(&self, file: &ChangeFile, is_damaged: bool) -> Result<()> {
-        if is_damaged {
-            self.changes.write(&record_of(file), Vec::new())
-        } else {
-            self.changes.remove_file(&record_of(file))
-        }
+    pub(super) fn record_damage(&self, file: &ChangeFile) -> Result<()> {
+        self.changes.write(&record_of(file), Vec::new())
+    }
+
+    pub(super) fn clear_damage(&self, file: &ChangeFile) -> Result<()> {
+        self.changes.remove_file(&record_of(file))
     }
 
     /// Removes files, oldest first, because the store's object lock expires in that order and an
     /// interruption then leaves no hole.
     pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
-        files.chunks(AT_ONCE).try_for_each(|files| {
-            let removed = at_once(files, |file| {
+        for batch in files.chunks(AT_ONCE) {
+            let results = at_once(batch, |file| {
                 self.changes.remove_file(&file.to_string())?;
                 if file.is_damaged {
-                    self.record_check(file, false)?;
+                    self.clear_damage(file)?;
                 }
                 Ok(())
             });
-            removed.into_iter().collect()
-        })
+            for result in results {
+                result?;
+            }
+        }
+        Ok(())
     }
 
     /// Passes the content of each file to `handle` in order, until `handle` returns `Break`.
@@ -204,10 +207,13 @@ impl ChangeFolder {
             let plain = Compression::Zstd.decoder(bytes.as_slice(), |_| true).and_then(read_all);
             bytes = plain.map_err(undecodable)?;
         }
-        let content = Content::parse(file, bytes.into()).ok_or_else(|| {
-            Error::failed(format!("{address} has a later format")).hint("use a newer etcdtool")
-        });
-        content?.map_err(damaged)
+        match Content::parse(file, bytes.into()) {
+            Some(content) => content.map_err(damaged),
+            None => {
+                Err(Error::failed(format!("{address} has a later format"))
+                    .hint("use a newer etcdtool"))
+            }
+        }
     }
 }
 

@@ -38,10 +38,17 @@ pub struct Lineage {
     pub(super) snapshots: Vec<(i64, Address)>,
     /// The timeline number of the last snapshot.
     pub timeline: Option<u32>,
-    /// The last file before `files`, and whether the names show a restore after it.
-    pub(super) left_out: Option<(ChangeFile, bool)>,
+    pub(super) left_out: Option<LeftOut>,
     /// The files up to this revision are not read.
     pub(super) skipped: i64,
+}
+
+/// The files that precede a [`Lineage`], and do not belong to it.
+#[derive(Clone, Copy)]
+pub(super) struct LeftOut {
+    pub(super) last: ChangeFile,
+    /// Whether the names show a restore after `last`.
+    pub(super) is_restored: bool,
 }
 
 /// The changes of a range of keys.
@@ -76,11 +83,11 @@ impl Lineage {
     /// Warns about gaps and unverified links after revision `after`. Unless `has_start` is set,
     /// also warns about the files that were left out before this timeline.
     pub fn warn(&self, after: i64, has_start: bool, reporter: &Reporter) {
-        if let Some((file, is_restored)) = self.left_out.filter(|_| !has_start) {
+        if !has_start && let Some(LeftOut { last, is_restored }) = self.left_out {
             let verb = if is_restored { "was" } else { "may have been" };
             reporter.warn(&format!(
                 "leaving out saved changes, since the cluster {verb} restored after them: {}",
-                file.choice()
+                last.choice()
             ));
         }
         let pairs = self.files.iter().zip(self.files.iter().skip(1));
@@ -109,9 +116,9 @@ impl Lineage {
 
     /// The Unix second of the last file before a restore that precedes these files.
     pub fn restored_after(&self) -> Option<i64> {
-        let (file, _) = self.left_out.filter(|(_, is_restored)| *is_restored)?;
+        let left_out = self.left_out.filter(|it| it.is_restored)?;
         // Subtract a second, because the new timeline's first snapshot can be from the same second.
-        Some(file.until / 1000 - 1)
+        Some(left_out.last.until / 1000 - 1)
     }
 
     /// Where to start reading for `revision`: the last snapshot up to it with the files after that
@@ -193,19 +200,20 @@ impl Lineage {
                 (Err(error), Some(file)) if error.kind() == Kind::Unhealthy => {
                     let reason = format!("cannot be read: {}", error.message());
                     warn_of_gap(file.after, file.last, &reason, storage.reporter());
-                    (done, has_damage) = (done + 1, true);
+                    done += 1;
+                    has_damage = true;
                 }
                 (Err(_), Some(first)) if self.folder.is_gone(first, storage) => {
-                    let gone =
-                        files.iter().skip(done).take_while(|it| self.folder.is_gone(it, storage));
-                    let (count, last) = gone.fold((0, first), |(count, _), it| (count + 1, it));
-                    warn_of_gap(
-                        first.after,
-                        last.last,
-                        "were removed meanwhile",
-                        storage.reporter(),
-                    );
-                    (done, has_damage) = (done + count.max(1), true);
+                    let gone: Vec<_> = files
+                        .iter()
+                        .skip(done)
+                        .take_while(|it| self.folder.is_gone(it, storage))
+                        .collect();
+                    let last = gone.last().copied().unwrap_or(first);
+                    let reason = "were removed meanwhile";
+                    warn_of_gap(first.after, last.last, reason, storage.reporter());
+                    done += gone.len().max(1);
+                    has_damage = true;
                 }
                 (read, _) => return read.map(|()| has_damage),
             }
@@ -215,8 +223,9 @@ impl Lineage {
     pub fn read(&self, range: &KeyRange, storage: &Storage) -> Result<SavedEvents> {
         let mut saved = SavedEvents::default();
         saved.has_damage = self.each(range, storage, |event, receipt| {
-            let revision = event.kv.as_ref().map(|it| it.mod_revision);
-            saved.receipts.extend(revision.map(|it| (it, receipt)));
+            if let Some(kv) = &event.kv {
+                saved.receipts.insert(kv.mod_revision, receipt);
+            }
             saved.events.push(event);
             Ok(())
         })?;

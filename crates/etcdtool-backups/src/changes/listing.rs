@@ -27,25 +27,32 @@ impl ChangeListing {
     /// second per 10,000 names. Falls back to a full listing unless the location has one timeline
     /// and the nearby files form a single chain that reaches `at`.
     pub fn around(catalog: &Catalog, at: i64) -> Result<Self> {
-        let timelines = catalog.backups().iter().map(|it| (it.name.cluster, it.timeline));
-        let timelines = Vec::from_iter(BTreeSet::from_iter(timelines));
-        let (&[(cluster, _)], Some(starts)) = (&*timelines, starts_around(catalog, at)) else {
+        let timelines: BTreeSet<_> =
+            catalog.backups().iter().map(|it| (it.name.cluster, it.timeline)).collect();
+        let cluster = match timelines.first() {
+            Some(&(cluster, _)) if timelines.len() == 1 => cluster,
+            _ => return Self::of(catalog),
+        };
+        let Some(starts) = starts_around(catalog, at) else {
             return Self::of(catalog);
         };
-        let mut listing = Self::read(ChangeFolder::of(catalog.location()), false)?;
-        (listing.files, listing.is_followed) = (listing.folder.list_some(&starts)?, true);
+        let folder = ChangeFolder::of(catalog.location());
+        let time = time::now();
+        let files = folder.list_some(&starts)?;
+        let listing = Self { folder, is_followed: true, files, time };
         let mut pairs = listing.files.iter().zip(listing.files.iter().skip(1));
+        let is_one_chain = pairs.all(|(file, next)| next.parent == file.id);
         let target = RouteTarget { at: Some(at), ..RouteTarget::default() };
         let route = Changes::new(&listing, catalog.backups(), cluster).route(target);
-        if pairs.all(|(file, next)| next.parent == file.id) && matches!(route, Ok(Some(_))) {
+        if is_one_chain && matches!(route, Ok(Some(_))) {
             return Ok(listing);
         }
         Self::of(catalog)
     }
 
     pub fn read(folder: ChangeFolder, is_followed: bool) -> Result<Self> {
-        let files = is_followed.then(|| folder.list()).transpose()?;
-        Ok(Self { folder, is_followed, files: files.unwrap_or_default(), time: time::now() })
+        let files = if is_followed { folder.list()? } else { Vec::new() };
+        Ok(Self { folder, is_followed, files, time: time::now() })
     }
 }
 
@@ -63,9 +70,16 @@ fn is_followed(catalog: &Catalog) -> bool {
 /// file's name long after the snapshot began, and because a damaged snapshot requires a fallback to
 /// the previous one.
 fn starts_around(catalog: &Catalog, at: i64) -> Option<Vec<String>> {
-    let good = catalog.backups().iter().rev().filter(|it| it.problem.is_none() && !it.is_piped);
-    let first = good.filter(|it| it.name.is_until(Some(at))).take(3).last();
-    let first = first.filter(|_| is_followed(catalog) && catalog.location().is_bucket())?;
+    if !is_followed(catalog) || !catalog.location().is_bucket() {
+        return None;
+    }
+    let first = catalog
+        .backups()
+        .iter()
+        .rev()
+        .filter(|it| it.problem.is_none() && !it.is_piped && it.name.is_until(Some(at)))
+        .take(3)
+        .last()?;
     let from = first.name.time.as_second() - MAX_CLOCK_DIFFERENCE;
     let to = at.saturating_add(MAX_CLOCK_DIFFERENCE);
     let is_few = |(unit, _): &(i64, &str)| to / unit - from / unit < MAX_REQUESTS;

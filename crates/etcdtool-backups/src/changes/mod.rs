@@ -121,7 +121,7 @@ impl Changes {
             future: future.iter().map(|file| file.id).collect(),
             backups: backups.cloned().collect(),
         };
-        let ids = HashSet::<u64>::from_iter(files.iter().map(|file| file.id));
+        let ids: HashSet<u64> = files.iter().map(|file| file.id).collect();
         // After the clock was set back, a file can sort before its parent, so hold it back until
         // the parent is linked.
         let mut indexes = HashMap::new();
@@ -143,21 +143,27 @@ impl Changes {
     }
 
     fn link(&self, file: ChangeFile, parent: Option<usize>) -> Node {
-        let previous = parent
-            .filter(|it| self.node(*it).is_some_and(|it| it.file.last == file.readable_after()));
+        let previous = parent.filter(|index| {
+            self.node(*index).is_some_and(|parent| parent.file.last == file.readable_after())
+        });
         let is_continued = |backup: &Backup| {
-            let mut starts = self.back_from(previous).map(|(_, it)| it.file.readable_after());
-            backup.revision.is_some_and(|revision| {
-                revision <= file.last
-                    && (file.readable_after() <= revision || starts.any(|it| it <= revision))
-            })
+            let Some(revision) = backup.revision else {
+                return false;
+            };
+            let reaches_back = |file: &ChangeFile| file.readable_after() <= revision;
+            revision <= file.last
+                && (reaches_back(&file)
+                    || self.back_from(previous).any(|(_, node)| reaches_back(&node.file)))
         };
         let snapshot = file.snapshot.and_then(|name| {
-            self.backups
-                .iter()
-                .position(|it| it.name == name && it.problem.is_none() && is_continued(it))
+            self.backups.iter().position(|backup| {
+                backup.name == name && backup.problem.is_none() && is_continued(backup)
+            })
         });
-        let inherited = previous.and_then(|it| self.node(it)?.base);
+        let base = match snapshot {
+            Some(_) => Some(self.nodes.len()),
+            None => previous.and_then(|previous| self.node(previous)?.base),
+        };
         let earliest = parent.and_then(|parent| Some(self.node(parent)?.time + 1));
         Node {
             file,
@@ -165,7 +171,7 @@ impl Changes {
             parent,
             previous,
             snapshot,
-            base: snapshot.map(|_| self.nodes.len()).or(inherited),
+            base,
         }
     }
 
@@ -224,15 +230,19 @@ impl Changes {
     /// The times that can be restored, the oldest first. A clock that was set back begins a new
     /// period.
     pub fn periods(&self) -> Vec<Period> {
-        let jumps = self
+        let jumps: Vec<_> = self
             .nodes
             .iter()
             .enumerate()
-            .filter_map(|(index, node)| self.set_back_from(node).and(Some(index)));
-        let jumps = Vec::from_iter(jumps);
-        let spans =
-            self.spans().map(|(index, span)| (jumps.partition_point(|jump| *jump <= index), span));
-        let mut spans = Vec::from_iter(spans);
+            .filter(|(_, node)| self.set_back_from(node).is_some())
+            .map(|(index, _)| index)
+            .collect();
+        // Pair each span with the number of clock jumps up to it, because times are comparable only
+        // between two jumps.
+        let mut spans: Vec<_> = self
+            .spans()
+            .map(|(index, span)| (jumps.partition_point(|jump| *jump <= index), span))
+            .collect();
         spans.sort_by_key(|(clock, span)| (*clock, span.from));
         spans.dedup_by(|(next_clock, next), (clock, period)| {
             let is_joined = next_clock == clock
@@ -255,13 +265,13 @@ impl Changes {
 
     /// A warning if the newest changes cannot be restored.
     pub fn problem(&self) -> Option<String> {
-        let mut unusable = self
+        let newest_unusable = self
             .nodes
             .iter()
             .rev()
-            .take_while(|it| it.base.is_none())
-            .filter(|it| it.file.last > it.file.after);
-        let (last, until) = unusable.next().map(|it| (it.file.last, it.file.until))?;
+            .take_while(|node| node.base.is_none())
+            .find(|node| node.file.last > node.file.after)?;
+        let ChangeFile { last, until, .. } = newest_unusable.file;
         Some(format!(
             "the saved changes up to {} (revision {last}) cannot be restored: a file before them or their snapshot is missing or damaged",
             date_and_time(until / 1000)

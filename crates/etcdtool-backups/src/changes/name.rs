@@ -71,7 +71,7 @@ impl ChangeFile {
     /// Whether this file starts a new chain at the last revision of `before`, with no evidence of
     /// different events there.
     pub(super) fn resumes(&self, before: &Self) -> bool {
-        let are_marked = ![before.fingerprint, self.fingerprint].contains(&0);
+        let are_marked = before.fingerprint != 0 && self.fingerprint != 0;
         let has_other_events =
             self.last == self.after && are_marked && before.fingerprint != self.fingerprint;
         self.parent == 0 && self.after == before.last && !has_other_events

@@ -30,12 +30,11 @@ impl Catalog {
     /// it.
     pub fn last_writes(&self) -> Option<(BackupName, &LastWrites)> {
         let timeline = self.last_known()?.timeline;
-        let mut backups = self
-            .backups()
+        self.backups()
             .iter()
             .rev()
-            .filter(|backup| is_known(backup) && backup.timeline == timeline);
-        backups.find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
+            .filter(|backup| is_known(backup) && backup.timeline == timeline)
+            .find_map(|backup| Some((backup.name, backup.last_writes.as_ref()?)))
     }
 
     /// Decides whether a new backup continues the current timeline or starts a new one. The catalog
@@ -49,52 +48,68 @@ impl Catalog {
     ) -> NextTimeline {
         let last = self.last_known();
         let number = last.map_or(0, |it| it.timeline);
-        let revision = now.revision;
-        let mut known =
-            self.backups().iter().rev().filter(|it| is_known(it) && it.timeline == number);
-        let by_backups = known.find_map(|backup| {
+        let warning = self
+            .restore_shown_by_backups(number, now)
+            .or_else(|| self.restore_shown_by_changes(last, changes?, now))
+            .or_else(|| self.restore_shown_by_keys(writes?));
+        if warning.is_some() {
+            return NextTimeline { number: number.saturating_add(1), warning, predecessor: None };
+        }
+        let predecessor =
+            last.filter(|last| last.shows_timeline()).and_then(|last| as_predecessor(last, writes));
+        NextTimeline { number, warning: None, predecessor }
+    }
+
+    /// A warning if the position `now` does not continue one of the backups of `timeline`.
+    fn restore_shown_by_backups(&self, timeline: u32, now: &Position) -> Option<String> {
+        let newest_first = self.backups().iter().rev();
+        for backup in newest_first.filter(|backup| is_known(backup) && backup.timeline == timeline)
+        {
             let name = backup.name;
-            let continuity = now.continues(&backup.position());
-            let evidence = match continuity {
+            let evidence = match now.continues(&backup.position()) {
                 Continuity::No(Break::Revision) => {
-                    format!("the revision is {revision}, lower than in {name}")
+                    format!("the revision is {}, lower than in {name}", now.revision)
                 }
                 Continuity::No(_) => format!("the raft log has begun again since {name}"),
-                Continuity::Yes | Continuity::Unknown => return None,
+                Continuity::Yes | Continuity::Unknown => continue,
             };
-            Some(format!(
+            return Some(format!(
                 "{evidence}: {QUESTION}, or does another cluster have the same ID? {CONSEQUENCE}"
-            ))
-        });
-        // A cluster that was restored from the last snapshot is not behind that snapshot, so
-        // compare it with the later changes too.
-        let by_changes = || {
-            let since = last.or(self.backups().last())?.name;
-            let left = changes?.files_since(since).filter(|file| now.has_left(&file.position()));
-            let evidence = match left.map(|file| file.last).max()? {
-                saved if revision < saved => {
-                    format!("the revision is {revision}, and the saved changes reach {saved}")
-                }
-                saved => format!(
-                    "the raft log has begun again since revision {saved} of the saved changes"
-                ),
-            };
-            Some(format!("{evidence}: {QUESTION}? {CONSEQUENCE}"))
-        };
-        let by_keys = || {
-            let (name, saved) = self.last_writes()?;
-            let revision = saved.last_difference(writes?)?;
-            Some(format!(
-                "the cluster has other keys at revision {revision} than {name}: {QUESTION}? {CONSEQUENCE}"
-            ))
-        };
-        let warning = by_backups.or_else(by_changes).or_else(by_keys);
-        let continued = last.filter(|last| warning.is_none() && last.shows_timeline());
-        NextTimeline {
-            number: number.saturating_add(warning.is_some().into()),
-            predecessor: continued.and_then(|last| as_predecessor(last, writes)),
-            warning,
+            ));
         }
+        None
+    }
+
+    /// A warning if the position `now` does not continue the changes after the `last` known backup.
+    /// A cluster that was restored from that backup is not behind it, so the backups alone do not
+    /// show the restore.
+    fn restore_shown_by_changes(
+        &self,
+        last: Option<&Backup>,
+        changes: &Changes,
+        now: &Position,
+    ) -> Option<String> {
+        let since = last.or(self.backups().last())?.name;
+        let saved = changes
+            .files_since(since)
+            .filter(|file| now.has_left(&file.position()))
+            .map(|file| file.last)
+            .max()?;
+        let evidence = if now.revision < saved {
+            format!("the revision is {}, and the saved changes reach {saved}", now.revision)
+        } else {
+            format!("the raft log has begun again since revision {saved} of the saved changes")
+        };
+        Some(format!("{evidence}: {QUESTION}? {CONSEQUENCE}"))
+    }
+
+    /// A warning if the new snapshot's `writes` differ from the [`Catalog::last_writes`].
+    fn restore_shown_by_keys(&self, writes: &LastWrites) -> Option<String> {
+        let (name, saved) = self.last_writes()?;
+        let revision = saved.last_difference(writes)?;
+        Some(format!(
+            "the cluster has other keys at revision {revision} than {name}: {QUESTION}? {CONSEQUENCE}"
+        ))
     }
 
     /// Renumbers the timelines to include the restores that only a follower has detected.
@@ -114,13 +129,11 @@ fn is_known(backup: &Backup) -> bool {
 fn as_predecessor(last: &Backup, writes: Option<&LastWrites>) -> Option<Predecessor> {
     let recorded_start = last.predecessor.as_ref().map(|it| it.timeline_start);
     let timeline_start = recorded_start.or(last.revision)?;
-    let compared = last.last_writes.as_ref().zip(writes);
-    Some(Predecessor {
-        name: last.name.to_string(),
-        timeline_start,
-        is_confirmed: compared
-            .is_some_and(|(saved, new)| saved.shares_writes_after(timeline_start, new)),
-    })
+    let is_confirmed = match (&last.last_writes, writes) {
+        (Some(saved), Some(new)) => saved.shares_writes_after(timeline_start, new),
+        _ => false,
+    };
+    Some(Predecessor { name: last.name.to_string(), timeline_start, is_confirmed })
 }
 
 impl Changes {
@@ -149,12 +162,14 @@ impl ChangeListing {
         if !chained.is_empty() {
             number_timelines_with(backups, |name| chained.get(&name).copied());
         }
-        for cluster in BTreeSet::from_iter(backups.iter().map(|it| it.name.cluster)) {
+        let clusters: BTreeSet<_> = backups.iter().map(|backup| backup.name.cluster).collect();
+        for cluster in clusters {
             let files: Vec<_> =
                 self.files.iter().filter(|file| file.cluster == cluster).copied().collect();
-            let own =
-                backups.iter_mut().filter(|it| it.name.cluster == cluster && it.shows_timeline());
-            let mut own = Vec::from_iter(own);
+            let mut own: Vec<_> = backups
+                .iter_mut()
+                .filter(|backup| backup.name.cluster == cluster && backup.shows_timeline())
+                .collect();
             for (last, first) in breaks(&files) {
                 separate(&mut own, last, first);
             }
@@ -169,7 +184,11 @@ impl ChangeListing {
         let mut chained = BTreeMap::new();
         for file in &self.files {
             let previous = latest.get(&(file.parent, file.after)).copied();
-            chained.extend(file.snapshot.zip(previous));
+            if let Some(snapshot) = file.snapshot
+                && let Some(previous) = previous
+            {
+                chained.insert(snapshot, previous);
+            }
             if let Some(snapshot) = file.snapshot.or(previous) {
                 latest.insert((file.id, file.last), snapshot);
             }
@@ -181,7 +200,7 @@ impl ChangeListing {
 /// The last file of each timeline and the first file of the next one, among the files of one
 /// cluster.
 fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFile)> {
-    let parents = HashSet::<u64>::from_iter(files.iter().map(|file| file.parent));
+    let parents: HashSet<u64> = files.iter().map(|file| file.parent).collect();
     let pairs = files.iter().zip(files.iter().skip(1));
     // Two followers that start together also share no file. That is no break, because both chains
     // continue.
@@ -194,16 +213,22 @@ fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFil
 /// those before `last`, the old timeline's last file. Backups in between could belong to either
 /// timeline, so they get their own number.
 fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) {
-    let before = |second| backups.partition_point(|it| it.name.time.as_second() < second);
-    let new = before(first.until / 1000);
-    let unclear = before(last.until / 1000 + 1).min(new);
-    let old = unclear.checked_sub(1).and_then(|index| backups.get(index));
+    let count_before =
+        |second| backups.partition_point(|backup| backup.name.time.as_second() < second);
+    let new_start = count_before(first.until / 1000);
+    let unclear_start = count_before(last.until / 1000 + 1).min(new_start);
+    let last_old = unclear_start.checked_sub(1).and_then(|index| backups.get(index));
+    let (Some(last_old), Some(first_new)) = (last_old, backups.get(new_start)) else {
+        return;
+    };
     // Require a raft position, because followers of earlier releases also started a new chain when
     // they could not verify a revision.
-    let is_missed = old
-        .zip(backups.get(new))
-        .is_some_and(|(old, new)| old.timeline == new.timeline && new.raft.is_some());
-    for start in BTreeSet::from([unclear, new]).into_iter().filter(|_| is_missed) {
+    let is_missed = last_old.timeline == first_new.timeline && first_new.raft.is_some();
+    if !is_missed {
+        return;
+    }
+    // Without backups in between, the two starts are equal, so the set has only one.
+    for start in BTreeSet::from([unclear_start, new_start]) {
         for backup in backups.iter_mut().skip(start) {
             backup.timeline = backup.timeline.saturating_add(1);
         }

@@ -58,13 +58,15 @@ impl Catalog {
             ),
             None => format!("reading a timeline that has no backup in {location}"),
         };
+        let mut lines = vec![first];
         let unnamed = others.len().saturating_sub(MAX_NAMED);
-        let named = others.iter().skip(unnamed).map(|(span, number)| {
-            format!("timeline {number} {}", self.choice(listing, span, selection))
-        });
-        let more =
-            (unnamed > 0).then(|| "'backup list' shows the backups of the earlier ones".to_owned());
-        [first].into_iter().chain(named).chain(more).collect()
+        for (span, number) in others.iter().skip(unnamed) {
+            lines.push(format!("timeline {number} {}", self.choice(listing, span, selection)));
+        }
+        if unnamed > 0 {
+            lines.push("'backup list' shows the backups of the earlier ones".to_owned());
+        }
+        lines
     }
 
     fn choice(

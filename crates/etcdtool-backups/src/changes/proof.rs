@@ -33,7 +33,8 @@ impl Changes {
         backups: &[Backup],
         storage: &Storage,
     ) -> Result<Vec<String>> {
-        let (mut catalog, mut listing) = (catalog.clone(), ChangeListing::of(catalog)?);
+        let mut listing = ChangeListing::of(catalog)?;
+        let mut catalog = catalog.clone();
         let mut repeats = 0..MAX_REPEATS;
         loop {
             let result = Self::check_listed(&catalog, listing.clone(), cluster, backups, storage);
@@ -46,7 +47,7 @@ impl Changes {
             let Ok(names) = ChangeListing::of(&later) else {
                 return result;
             };
-            let ids = HashSet::<u64>::from_iter(names.files.iter().map(|file| file.id));
+            let ids: HashSet<u64> = names.files.iter().map(|file| file.id).collect();
             let is_removed = |backup: &Backup| {
                 catalog.has_file(&backup.file()) && !later.has_file(&backup.file())
             };
@@ -58,7 +59,8 @@ impl Changes {
             storage
                 .reporter()
                 .status("files were removed during the check: checking the changes again");
-            (catalog, listing) = (later, names);
+            catalog = later;
+            listing = names;
         }
     }
 
@@ -70,18 +72,23 @@ impl Changes {
         storage: &Storage,
     ) -> Result<Vec<String>> {
         // Ignore the recorded damage and check again, because a file may have been repaired.
-        let recorded = listing
-            .files
-            .iter_mut()
-            .filter_map(|file| std::mem::take(&mut file.is_damaged).then_some(file.id));
-        let recorded = HashSet::<u64>::from_iter(recorded);
+        let mut recorded = HashSet::new();
+        for file in listing.files.iter_mut().filter(|file| file.is_damaged) {
+            recorded.insert(file.id);
+            file.is_damaged = false;
+        }
         let found = Self::new(&listing, catalog.backups(), cluster).examine(backups, storage)?;
         let mut changed = listing.files.iter().filter(|file| {
             found.read.contains(&file.id)
                 && found.damaged.contains(&file.id) != recorded.contains(&file.id)
         });
-        let record =
-            |file: &ChangeFile| listing.folder.record_check(file, found.damaged.contains(&file.id));
+        let record = |file: &ChangeFile| {
+            if found.damaged.contains(&file.id) {
+                listing.folder.record_damage(file)
+            } else {
+                listing.folder.clear_damage(file)
+            }
+        };
         if let Err(error) = changed.try_for_each(record) {
             let message = format!("cannot record the result, so the status ignores it: {error}");
             storage.reporter().warn_always(&message);
@@ -110,13 +117,16 @@ impl Changes {
         let problems = &mut found.problems;
         for (id, error) in self.folder.damaged(&files, storage)? {
             found.damaged.insert(id);
-            problems.extend(Some(error.to_string()).filter(|problem| !problems.contains(problem)));
+            let problem = error.to_string();
+            if !problems.contains(&problem) {
+                problems.push(problem);
+            }
         }
         for node in later.iter().filter(|it| self.before_loss(it).is_some()) {
             problems.push(format!("the file before {} is missing", node.file));
         }
-        if problems.is_empty() && !later.is_empty() {
-            problems.extend(self.problem().filter(|_| !self.is_abandoned()));
+        if problems.is_empty() && !later.is_empty() && !self.is_abandoned() {
+            problems.extend(self.problem());
         }
         if problems.is_empty() && !later.is_empty() {
             let files = counted(later.len(), "file", "files");
@@ -134,14 +144,14 @@ impl Changes {
         if newest.is_none_or(|it| it.time < oldest.time.as_millisecond()) {
             return Vec::new();
         }
-        let start = self
+        let previous = self
             .nodes
             .iter()
             .filter_map(|it| self.snapshot_of(it))
             .map(|it| it.name)
             .filter(|it| *it < oldest)
             .max();
-        let start = start.unwrap_or(oldest).time.as_millisecond();
+        let start = previous.unwrap_or(oldest).time.as_millisecond();
         self.nodes.iter().filter(|it| it.time >= start).collect()
     }
 
@@ -191,13 +201,13 @@ impl Changes {
         {
             return None;
         }
-        let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
-        let is_cut_off = |(index, it): &(usize, &Node)| {
+        let parents: HashSet<usize> = self.nodes.iter().filter_map(|it| it.parent).collect();
+        let (_, cut_off) = self.nodes.iter().enumerate().rfind(|(index, earlier)| {
             !parents.contains(index)
-                && it.time < node.time
-                && it.file.last <= node.file.after
-                && self.timeline_of(it) == self.timeline_of(node)
-        };
-        Some(self.nodes.iter().enumerate().rfind(is_cut_off)?.1)
+                && earlier.time < node.time
+                && earlier.file.last <= node.file.after
+                && self.timeline_of(earlier) == self.timeline_of(node)
+        })?;
+        Some(cut_off)
     }
 }

@@ -30,14 +30,15 @@ impl<'a> ChosenBackup<'a> {
         let known_times = catalog.restorable(at)?;
         let choice = known_times.last_before(None);
         catalog.check_newer(choice.as_ref().map(|choice| choice.chosen.name), at)?;
-        Ok(choice.and_then(|choice| {
-            let mut backups = catalog.backups().iter();
-            Some(Self {
-                catalog,
-                backup: backups.find(|backup| backup.name == choice.chosen.name)?,
-                previous: choice.previous().map(|known| known.name),
-                before_restore: choice.last_before_restore().map(|known| known.name),
-            })
+        let Some(choice) = choice else {
+            return Ok(None);
+        };
+        let backup = catalog.backups().iter().find(|backup| backup.name == choice.chosen.name);
+        Ok(backup.map(|backup| Self {
+            catalog,
+            backup,
+            previous: choice.previous().map(|known| known.name),
+            before_restore: choice.last_before_restore().map(|known| known.name),
         }))
     }
 
@@ -48,18 +49,19 @@ impl<'a> ChosenBackup<'a> {
         let revision = self.backup.revision.unwrap_or_default();
         let route = changes.route(target)?;
         let is_by_time = target.revision.is_none() && target.file.is_none();
+        let is_by_revision = target.revision.is_some() && target.file.is_none();
         let is_latest = is_by_time && target.at.is_none();
         let mut warnings = self.catalog.skipped(name, target.at);
-        warnings.extend(target.backup.and_then(|name| self.catalog.unusable(name)));
+        if let Some(named) = target.backup {
+            warnings.extend(self.catalog.unusable(named));
+        }
         warnings.extend(self.catalog.archived_cluster(name.cluster));
-        warnings.extend(changes.loss().filter(|_| is_latest));
-        let earlier = self.catalog.backups().iter().rfind(|it| {
-            it.name.cluster == name.cluster
-                && it.timeline < self.backup.timeline
-                && it.has_revision_with_problem()
-        });
-        if let Some(earlier) =
-            earlier.filter(|it| is_by_time && Some(it.name) > self.before_restore)
+        if is_latest {
+            warnings.extend(changes.loss());
+        }
+        if is_by_time
+            && let Some(earlier) = self.last_unusable_backup_of_an_earlier_timeline()
+            && Some(earlier.name) > self.before_restore
         {
             warnings.push(format!(
                 "the cluster was restored or has started empty after {}: {}",
@@ -67,7 +69,7 @@ impl<'a> ChosenBackup<'a> {
                 earlier.problem.as_deref().unwrap_or_default()
             ));
         }
-        if let Some(before) = self.before_restore.filter(|_| is_by_time) {
+        if is_by_time && let Some(before) = self.before_restore {
             let flag = match changes.last_file_after(before) {
                 Some(file) => format!("--last-file {:016x}", file.id),
                 None => format!("--at {}", before.timestamp()),
@@ -76,7 +78,8 @@ impl<'a> ChosenBackup<'a> {
                 "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
             ));
         }
-        if let Some(route) = route.as_ref().filter(|_| !is_by_time && target.file.is_none())
+        if is_by_revision
+            && let Some(route) = &route
             && let Some(last) = changes.last_before_restore(route, None)
         {
             warnings.push(format!(
@@ -86,9 +89,9 @@ impl<'a> ChosenBackup<'a> {
         }
         // Only warn, because the names do not show whether the snapshot is older than the last
         // changes or comes from a restored cluster.
-        if let Some(file) = changes.last_file_after(name)
+        if is_latest
             && route.is_none()
-            && is_latest
+            && let Some(file) = changes.last_file_after(name)
             && file.last > revision
         {
             warnings.push(format!(
@@ -98,9 +101,10 @@ impl<'a> ChosenBackup<'a> {
         }
         // A follower that missed both a restore and its rollback continues its old chain, so point
         // to those files.
-        if let Some(file) = self.before_restore.and_then(|before| changes.last_file_after(before))
+        if is_latest
             && route.is_none()
-            && is_latest
+            && let Some(before) = self.before_restore
+            && let Some(file) = changes.last_file_after(before)
             && file.until / 1000 > name.time.as_second()
         {
             warnings.push(format!(
@@ -117,5 +121,13 @@ impl<'a> ChosenBackup<'a> {
             ));
         }
         Ok(RestorePlan { route, warnings })
+    }
+
+    fn last_unusable_backup_of_an_earlier_timeline(&self) -> Option<&'a Backup> {
+        self.catalog.backups().iter().rfind(|backup| {
+            backup.name.cluster == self.backup.name.cluster
+                && backup.timeline < self.backup.timeline
+                && backup.has_revision_with_problem()
+        })
     }
 }

@@ -33,9 +33,13 @@ impl Changes {
     ) -> Vec<ChangeFile> {
         // Take the backups from the plan, because it includes the verification results.
         let backups: Vec<_> = plan.iter().map(|kept| kept.backup.clone()).collect();
-        let good = backups.iter().filter(|backup| backup.may_be_good());
+        let clusters: BTreeSet<_> = backups
+            .iter()
+            .filter(|backup| backup.may_be_good())
+            .map(|backup| backup.name.cluster)
+            .collect();
         let mut old = Vec::new();
-        for cluster in BTreeSet::from_iter(good.map(|backup| backup.name.cluster)) {
+        for cluster in clusters {
             let changes = Self::new(listing, &backups, cluster);
             old.extend(changes.removable(cluster, plan, limit));
         }
@@ -50,8 +54,8 @@ impl Changes {
     ) -> Vec<ChangeFile> {
         // The limit counts from the latest state that can be restored, so that it never removes
         // that one.
-        let restorable = self.nodes.iter().rfind(|node| node.base.is_some());
-        let Some(newest) = restorable.or(self.nodes.last()) else {
+        let last_restorable = self.nodes.iter().rfind(|node| node.base.is_some());
+        let Some(newest) = last_restorable.or(self.nodes.last()) else {
             return Vec::new();
         };
         let mut plan: Vec<_> =
@@ -61,104 +65,119 @@ impl Changes {
         let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
         let starts = self.starts(&plan);
         let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
-        let limit = period.map(|period| newest.time.saturating_sub(period));
-        let parents = HashSet::<usize>::from_iter(self.nodes.iter().filter_map(|it| it.parent));
+        let cutoff = period.map(|period| newest.time.saturating_sub(period));
+        let parents: HashSet<usize> = self.nodes.iter().filter_map(|node| node.parent).collect();
         // A file covers the time since the previous file's end, so keep the previous file of each
         // recent one too.
-        let recent = self.nodes.iter().filter(|node| Some(node.time) > limit);
-        let before_recent = HashSet::<usize>::from_iter(recent.filter_map(|node| node.previous));
+        let before_recent: HashSet<usize> = self
+            .nodes
+            .iter()
+            .filter(|node| cutoff.is_some_and(|cutoff| node.time > cutoff))
+            .filter_map(|node| node.previous)
+            .collect();
         let is_wanted = |index: usize, node: &Node| {
             let grace = if parents.contains(&index) { 0 } else { GRACE };
-            let start = self
-                .timeline_of(node)
-                .and_then(|it| starts.get(&it))
-                .or(starts.values().min())
-                .copied();
-            let is_needed = limit.is_some() && before_recent.contains(&index);
-            is_unclear || is_needed || Some(node.time + grace) >= limit.or(start)
+            let own_start = self.timeline_of(node).and_then(|timeline| starts.get(&timeline));
+            let start = own_start.or(starts.values().min()).copied();
+            let is_recent = cutoff.or(start).is_none_or(|since| node.time + grace >= since);
+            is_unclear || is_recent || before_recent.contains(&index)
         };
         let mut kept = HashSet::new();
         let mut restorable = HashSet::new();
         // The reasons to keep snapshots, keyed by the index of the file that names the snapshot.
         let mut needed = HashMap::new();
-        for (index, node) in
-            self.nodes.iter().enumerate().filter(|(index, it)| is_wanted(*index, it))
-        {
+        for (index, node) in self.nodes.iter().enumerate() {
+            if !is_wanted(index, node) {
+                continue;
+            }
             kept.insert(index);
             let Some(base) = node.base else { continue };
             restorable.insert(index);
-            if let Some(previous) = node.previous.filter(|it| restorable.contains(it)) {
-                let before = self.node(previous).and_then(|it| it.base);
-                if let Some(before) = before.filter(|_| base == index) {
-                    self.keep_further_start((before, index), period, &mut needed);
+            if let Some(previous) = node.previous
+                && restorable.contains(&previous)
+            {
+                let is_own_base = base == index;
+                if is_own_base
+                    && let Some(previous_base) = self.node(previous).and_then(|it| it.base)
+                {
+                    self.keep_further_start(previous_base, index, period, &mut needed);
                 }
                 continue;
             }
             let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) else {
                 continue;
             };
-            let path = self.back_from(Some(index));
-            let path =
-                path.take_while(|(at, it)| *at >= base || Some(it.file.last) > snapshot.revision);
-            kept.extend(path.map(|(at, _)| at));
+            // Keep the files back to the one that names the snapshot, and before that all files
+            // with revisions that the snapshot lacks.
+            for (earlier_index, earlier) in self.back_from(Some(index)) {
+                if earlier_index < base && Some(earlier.file.last) <= snapshot.revision {
+                    break;
+                }
+                kept.insert(earlier_index);
+            }
             needed.insert(base, NEEDED);
         }
         for (index, reason) in needed {
-            let name = self.node(index).and_then(|it| it.file.snapshot);
-            let mut entries = plan.iter_mut().filter(|it| it.reasons.is_empty());
-            if let Some(entry) = entries.find(|it| Some(it.backup.name) == name) {
+            if let Some(name) = self.node(index).and_then(|node| node.file.snapshot)
+                && let Some(entry) = plan
+                    .iter_mut()
+                    .find(|entry| entry.reasons.is_empty() && entry.backup.name == name)
+            {
                 entry.reasons.push(reason.to_owned());
             }
         }
         // Remove only the oldest files of a timeline, because readers would report a hole as a
         // loss.
         let mut begun = HashSet::new();
-        let old = self.nodes.iter().enumerate().filter(|(index, node)| {
+        let mut old = Vec::new();
+        for (index, node) in self.nodes.iter().enumerate() {
             let timeline = self.timeline_of(node);
-            if kept.contains(index) {
+            if kept.contains(&index) {
                 begun.insert(timeline);
+            } else if !begun.contains(&timeline) {
+                old.push(node.file);
             }
-            !begun.contains(&timeline)
-        });
-        old.map(|(_, it)| it.file).collect()
+        }
+        old
     }
 
     /// Given two consecutive snapshots with kept change files between them, adds any reasons to
-    /// keep them to `needed`. `indexes` are the indexes of the change files that name the two
-    /// snapshots.
+    /// keep them to `needed`. `earlier` and `later` are the indexes of the change files that name
+    /// the two snapshots.
     fn keep_further_start(
         &self,
-        indexes: (usize, usize),
+        earlier: usize,
+        later: usize,
         period: Option<i64>,
         needed: &mut HashMap<usize, &str>,
     ) {
-        let (Some(before), Some(node)) = (self.node(indexes.0), self.node(indexes.1)) else {
+        let (Some(before), Some(node)) = (self.node(earlier), self.node(later)) else {
             return;
         };
-        let is_in_one = |part: i64| before.file.until / part == node.file.until / part;
+        let is_in_same_part = |part: i64| before.file.until / part == node.file.until / part;
         // Change files do not contain users and roles, so keep a snapshot when they change, but at
         // most one per hour to limit space.
         if before.file.auth_marker != node.file.auth_marker {
-            if is_in_one(HOUR) && needed.get(&indexes.0) == Some(&USERS) {
-                needed.remove(&indexes.0);
+            if is_in_same_part(HOUR) && needed.get(&earlier) == Some(&USERS) {
+                needed.remove(&earlier);
             }
-            needed.insert(indexes.1, USERS);
+            needed.insert(later, USERS);
         }
         // Keep the first snapshot with a new encryption key, so that later changes do not depend on
         // the retired key.
         let recipients = |node| self.snapshot_of(node).map(|it| &it.recipients);
         if recipients(before) != recipients(node) {
-            needed.insert(indexes.1, KEY);
+            needed.insert(later, KEY);
         }
-        if period.is_some_and(|period| !is_in_one((period / PARTS).max(1))) {
-            needed.entry(indexes.0).or_insert(LATER);
+        if period.is_some_and(|period| !is_in_same_part((period / PARTS).max(1))) {
+            needed.entry(earlier).or_insert(LATER);
         }
     }
 
     /// For each timeline, the time from which its oldest kept snapshot can be continued.
     fn starts(&self, plan: &[&mut Kept]) -> HashMap<u32, i64> {
-        let named = self.nodes.iter().filter_map(|it| Some((it.file.snapshot?, it.time)));
-        let named = BTreeMap::from_iter(named);
+        let named: BTreeMap<_, _> =
+            self.nodes.iter().filter_map(|node| Some((node.file.snapshot?, node.time))).collect();
         let mut starts = HashMap::new();
         for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
             if !reasons.is_empty() && backup.problem.is_none() && !backup.is_piped {

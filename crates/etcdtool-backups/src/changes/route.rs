@@ -57,6 +57,15 @@ pub(super) struct Outage {
     pub(super) nearer: Option<Route>,
 }
 
+/// A file that can be restored, and the snapshot that it continues.
+struct Restorable<'a> {
+    index: usize,
+    node: &'a Node,
+    /// The file that names `snapshot`.
+    base: &'a Node,
+    snapshot: &'a Backup,
+}
+
 impl Changes {
     /// Finds the snapshot and the files that lead to `target`. Returns `None` if a snapshot alone
     /// is the best result. Fails if the target is in a gap.
@@ -70,13 +79,12 @@ impl Changes {
             (None, None, Some(at)) => self.file_with_time(at)?,
             (None, None, None) => self.newest_file(),
         };
-        match end.and_then(|end| self.route_to(end, target)) {
-            None if end.is_some() || target.file.is_some() => {
-                let message = "no snapshot and changes lead to that state";
-                Err(self.gap(message.to_owned(), std::iter::empty()))
-            }
-            route => Ok(route),
+        let route = end.and_then(|end| self.route_to(end, target));
+        if route.is_none() && (end.is_some() || target.file.is_some()) {
+            let message = "no snapshot and changes lead to that state";
+            return Err(self.gap(message.to_owned(), &[]));
         }
+        Ok(route)
     }
 
     /// The route to file `end`, starting at the last snapshot that is not beyond the target.
@@ -86,12 +94,13 @@ impl Changes {
             return None;
         }
         let jump = self.last_jump(end, target).map(|(index, _)| index);
+        let max_revision = target.since.or(target.revision);
         let bases = self.back_from(Some(end)).filter_map(|(index, node)| {
-            let is_early = Some(index) < jump || time.is_none_or(|time| node.file.until <= time);
-            let is_before = |it: &&Backup| {
-                target.since.or(target.revision).is_none_or(|limit| it.revision <= Some(limit))
-            };
-            self.snapshot_of(node).filter(|it| is_early && is_before(it))
+            let snapshot = self.snapshot_of(node)?;
+            let is_before_jump = jump.is_some_and(|jump| index < jump);
+            let fits_time = is_before_jump || time.is_none_or(|time| node.file.until <= time);
+            let fits_revision = max_revision.is_none_or(|max| snapshot.revision <= Some(max));
+            (fits_time && fits_revision).then_some(snapshot)
         });
         let mut routes = bases.map(|base| self.route_from(base, end, target));
         let mut route = routes.next()??;
@@ -102,8 +111,8 @@ impl Changes {
     /// The last file, up to `end` and the target's time, just before which the clock was set back.
     fn last_jump(&self, end: usize, target: RouteTarget) -> Option<(usize, &Node)> {
         let time = target.at?.saturating_mul(1000);
-        let mut nodes = self.back_from(Some(end));
-        nodes.find(|(_, node)| node.file.until <= time && self.set_back_from(node).is_some())
+        self.back_from(Some(end))
+            .find(|(_, node)| node.file.until <= time && self.set_back_from(node).is_some())
     }
 
     /// A warning if the clock has shown the target's time twice.
@@ -113,16 +122,19 @@ impl Changes {
             let before = self.set_back_from(node)?;
             (node.file.until..=before).contains(&time).then_some((index, before, node.file.until))
         })?;
-        let [from, to] = [from, to].map(|time| date_and_time(time / 1000));
+        let from = date_and_time(from / 1000);
+        let to = date_and_time(to / 1000);
         let occurrence = if end < jump { "first" } else { "second" };
         let mut warning = format!(
             "the clock of `backup follow` was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
         );
-        let mut spans = self.spans();
-        let other = spans.rfind(|(index, span)| {
-            (*index < jump) != (end < jump) && (span.from..=span.to).contains(&time)
+        let other_span = self.spans().rfind(|(index, span)| {
+            let is_across_jump = (*index < jump) != (end < jump);
+            is_across_jump && (span.from..=span.to).contains(&time)
         });
-        if let Some(other) = other.and_then(|(index, _)| self.node(index)) {
+        if let Some((index, _)) = other_span
+            && let Some(other) = self.node(index)
+        {
             warning += &format!("; --last-file {:016x} gives the other one", other.file.id);
         }
         Some(warning)
@@ -134,85 +146,107 @@ impl Changes {
         end: usize,
         target: RouteTarget,
     ) -> Option<Route> {
+        let end_file = self.node(end)?.file;
+        if target.revision > Some(end_file.last) {
+            return None;
+        }
         let mut files: Vec<_> = self
             .back_from(Some(end))
             .map(|(_, node)| node.file)
-            .take_while(|it| Some(it.last) > base.revision)
-            .filter(|it| it.last > it.after)
+            .take_while(|file| Some(file.last) > base.revision)
+            .filter(|file| file.last > file.after)
             .collect();
         files.reverse();
-        let named = || {
-            self.back_from(Some(end)).map(|(_, node)| node.file).filter(|it| it.auth_marker != 0)
-        };
-        let own = named().find(|it| it.snapshot == Some(base.name));
-        let has_newer_users =
-            own.is_some_and(|own| named().any(|it| it.auth_marker > own.auth_marker));
-        let mut warnings = Vec::from_iter(self.repeated_time(end, target));
-        warnings.extend(has_newer_users.then(|| NEWER_USERS.to_owned()));
-        let untimed = self.last_jump(end, target).map_or(0, |(_, node)| node.file.after);
-        let end = self.node(end)?.file;
-        let later = self.snapshots();
-        let later = later.filter(|(second, it)| it.name > base.name && Some(*second) <= target.at);
-        (target.revision <= Some(end.last)).then(|| Route {
+        let mut warnings = Vec::new();
+        warnings.extend(self.repeated_time(end, target));
+        if self.has_newer_users(base, end) {
+            warnings.push(NEWER_USERS.to_owned());
+        }
+        let later = self
+            .snapshots()
+            .filter(|(second, snapshot)| snapshot.name > base.name && Some(*second) <= target.at)
+            .map(|(_, snapshot)| snapshot.clone())
+            .collect();
+        Some(Route {
             folder: self.folder.clone(),
             base: base.clone(),
             files,
-            end,
+            end: end_file,
             target,
             detour: None,
-            later: later.map(|(_, it)| it.clone()).collect(),
-            untimed,
+            later,
+            untimed: self.last_jump(end, target).map_or(0, |(_, node)| node.file.after),
             warnings,
         })
+    }
+
+    /// Whether the files up to `end` show newer users or roles than the snapshot `base` has.
+    fn has_newer_users(&self, base: &Backup, end: usize) -> bool {
+        let marked_files = || {
+            self.back_from(Some(end))
+                .map(|(_, node)| node.file)
+                .filter(|file| file.auth_marker != 0)
+        };
+        let Some(own) = marked_files().find(|file| file.snapshot == Some(base.name)) else {
+            return false;
+        };
+        marked_files().any(|file| file.auth_marker > own.auth_marker)
     }
 
     /// Finds the newest named snapshot in this or an earlier timeline, and the file with the
     /// highest revision that continues it. Name order is not enough, because a follower's last file
     /// has revisions from after its `until`.
-    fn furthest(&self, timeline: u32) -> Option<(usize, &Node, &Backup)> {
+    fn furthest(&self, timeline: u32) -> Option<Restorable<'_>> {
         let restorable = || {
             self.nodes.iter().enumerate().filter_map(|(index, node)| {
                 let base = self.node(node.base?)?;
-                let snapshot = self.snapshot_of(base).filter(|it| it.timeline <= timeline)?;
-                Some((base, (index, node, snapshot)))
+                let snapshot = self.snapshot_of(base)?;
+                (snapshot.timeline <= timeline).then_some(Restorable {
+                    index,
+                    node,
+                    base,
+                    snapshot,
+                })
             })
         };
-        let (since, (_, _, newest)) =
-            restorable().max_by_key(|(_, (_, _, snapshot))| snapshot.name)?;
-        let files = restorable().map(|(_, file)| file);
+        let newest = restorable().max_by_key(|candidate| candidate.snapshot.name)?;
         // After the clock was set back, times no longer order the files of two followers, so do not
         // filter by time.
-        let is_set_back = since.time > since.file.until;
-        let files = files.filter(|(_, node, snapshot)| {
-            snapshot.timeline == newest.timeline && (node.time >= since.time || is_set_back)
-        });
-        files.max_by_key(|(_, node, _)| node.file.last)
+        let is_set_back = newest.base.time > newest.base.file.until;
+        restorable()
+            .filter(|candidate| candidate.snapshot.timeline == newest.snapshot.timeline)
+            .filter(|candidate| is_set_back || candidate.node.time >= newest.base.time)
+            .max_by_key(|candidate| candidate.node.file.last)
     }
 
     /// The file with the latest state; `None` if a snapshot other than the file's own base is
     /// newer. A snapshot with the same revision counts as newer, because it can have newer users.
     fn newest_file(&self) -> Option<usize> {
-        let (second, snapshot) = self.snapshots().next_back()?;
-        let (index, node, base) = self.furthest(snapshot.timeline)?;
-        let is_newer = second * 1000 > node.time || snapshot.revision >= Some(node.file.last);
-        (!is_newer || snapshot.name == base.name).then_some(index)
+        let (second, newest) = self.snapshots().next_back()?;
+        let Restorable { index, node, snapshot, .. } = self.furthest(newest.timeline)?;
+        let is_snapshot_newer =
+            second * 1000 > node.time || newest.revision >= Some(node.file.last);
+        (!is_snapshot_newer || newest.name == snapshot.name).then_some(index)
     }
 
     /// The last file of a snapshot's timeline; `None` if the snapshot has a higher revision than
     /// that file.
     pub fn last_file_after(&self, snapshot: BackupName) -> Option<ChangeFile> {
-        let snapshot = self.backups.iter().find(|it| it.name == snapshot)?;
-        let (_, node, base) = self.furthest(snapshot.timeline)?;
+        let backup = self.backups.iter().find(|backup| backup.name == snapshot)?;
+        let furthest = self.furthest(backup.timeline)?;
+        let file = furthest.node.file;
         let is_after =
-            base.timeline == snapshot.timeline && Some(node.file.last) >= snapshot.revision;
-        is_after.then_some(node.file)
+            furthest.snapshot.timeline == backup.timeline && Some(file.last) >= backup.revision;
+        is_after.then_some(file)
     }
 
     /// Whether snapshots were saved long after the last file: the location is used without a
     /// follower.
     pub(crate) fn is_abandoned(&self) -> bool {
-        let times = self.nodes.last().zip(self.snapshots().next_back());
-        times.is_some_and(|(node, (second, _))| second > node.time / 1000 + ABANDONED_AFTER)
+        match (self.nodes.last(), self.snapshots().next_back()) {
+            (Some(node), Some((second, _))) => second > node.time / 1000 + ABANDONED_AFTER,
+            _ => false,
+        }
     }
 
     /// A warning if the latest state can lack saved changes.
@@ -226,7 +260,7 @@ impl Changes {
                 "`backup follow` has used this location, but changes/ has no file of this cluster";
             return Some(message.to_owned());
         }
-        self.problem().filter(|_| !self.is_abandoned())
+        if self.is_abandoned() { None } else { self.problem() }
     }
 
     fn file_with_time(&self, at: i64) -> Result<Option<usize>> {
@@ -240,10 +274,11 @@ impl Changes {
         let (Some(oldest), Some(newest)) = (self.nodes.first(), self.nodes.last()) else {
             return Ok(None);
         };
-        let snapshot = self.snapshots().rfind(|(second, _)| *second <= at);
-        let is_outside =
-            |(second, _): (i64, &Backup)| second == at || second * 1000 > newest.file.until;
-        if time < oldest.file.until || snapshot.is_some_and(is_outside) {
+        let last_snapshot =
+            self.snapshots().map(|(second, _)| second).rfind(|second| *second <= at);
+        let is_snapshot_best =
+            last_snapshot.is_some_and(|second| second == at || second * 1000 > newest.file.until);
+        if time < oldest.file.until || is_snapshot_best {
             return Ok(None);
         }
         // If the store failed to return the last backup, report that error, because it is no proof
@@ -252,70 +287,78 @@ impl Changes {
         if let Some(error) = last.and_then(|it| it.failure.clone()) {
             return Err(error);
         }
-        let periods = self.periods();
-        let periods = periods.iter().map(Period::seconds).filter(|(from, to)| from <= to);
-        let times: Vec<_> = periods
-            .flat_map(<[i64; 2]>::from)
-            .chain(self.snapshots().map(|(second, _)| second))
-            .collect();
-        let before = times.iter().filter(|it| **it < at).max();
-        let after = times.iter().filter(|it| **it > at).min();
-        let flags =
-            before.into_iter().chain(after).map(|it| format!("--at {}", date_and_time(*it)));
+        let mut seconds = Vec::new();
+        for period in self.periods() {
+            let (from, to) = period.seconds();
+            if from <= to {
+                seconds.extend([from, to]);
+            }
+        }
+        seconds.extend(self.snapshots().map(|(second, _)| second));
+        let flags: Vec<_> =
+            nearest(&seconds, at).map(|second| format!("--at {}", date_and_time(second))).collect();
         let reason = if time > newest.file.until {
             "the saved changes end before that time"
         } else {
             "the changes of that time are not saved"
         };
         let message = format!("{} is in a gap: {reason}", date_and_time(at));
-        Err(self.gap(message, flags))
+        Err(self.gap(message, &flags))
     }
 
     fn file_with_revision(&self, revision: i64) -> Result<usize> {
-        let has_it = |it: &Period| (it.first_revision..=it.last_revision).contains(&revision);
-        let found = Vec::from_iter(self.spans().filter(|(_, it)| has_it(it)));
+        let found: Vec<_> = self
+            .spans()
+            .filter(|(_, span)| (span.first_revision..=span.last_revision).contains(&revision))
+            .collect();
         let Some(&(index, last)) = found.last() else {
             let ends: Vec<_> = self
                 .spans()
-                .filter(|(_, it)| it.first_revision <= it.last_revision)
-                .flat_map(|(_, it)| [it.first_revision, it.last_revision])
+                .filter(|(_, span)| span.first_revision <= span.last_revision)
+                .flat_map(|(_, span)| [span.first_revision, span.last_revision])
                 .collect();
-            let before = ends.iter().filter(|it| **it < revision).max();
-            let after = ends.iter().filter(|it| **it > revision).min();
-            let flags = before.into_iter().chain(after).map(|it| format!("--rev {it}"));
+            let flags: Vec<_> =
+                nearest(&ends, revision).map(|end| format!("--rev {end}")).collect();
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
-            return Err(self.gap(message, flags));
+            return Err(self.gap(message, &flags));
         };
         // Several files can contain the revision. If two have no common ancestor file and their
         // times do not overlap, the cluster may have been restored in between, so the user must
         // choose one.
         let root = |index| std::iter::successors(Some(index), |it| self.node(*it)?.parent).last();
-        let is_other = |(at, it): &&(usize, Period)| it.to < last.from && root(*at) != root(index);
-        let Some(other) = found.iter().find(is_other) else {
+        let Some(&(other_index, other)) =
+            found.iter().find(|(at, span)| span.to < last.from && root(*at) != root(index))
+        else {
             return Ok(index);
         };
-        let choices = [other, &(index, last)].map(|(index, span)| {
-            let id = self.node(*index).map_or(0, |it| it.file.id);
-            format!(
-                "use --last-file {id:016x} for the revision saved at {}",
-                date_and_time(span.to / 1000)
-            )
-        });
+        let choice = |index: usize, span: Period| {
+            let id = self.node(index).map_or(0, |node| node.file.id);
+            let time = date_and_time(span.to / 1000);
+            format!("use --last-file {id:016x} for the revision saved at {time}")
+        };
+        let hint = format!("{}; {}", choice(other_index, other), choice(index, last));
         let message = format!(
             "revision {revision} was saved at different times: the cluster may have been restored"
         );
-        Err(Error::usage(message).hint(choices.join("; ")))
+        Err(Error::usage(message).hint(hint))
     }
 
-    fn gap(&self, message: String, nearest: impl Iterator<Item = String>) -> Error {
+    fn gap(&self, message: String, nearest_flags: &[String]) -> Error {
         let error = Error::new(Kind::NotFound, message);
         let status = Suggestion::local("backup status").operand(self.folder.backups().to_string());
-        match Vec::from_iter(nearest).as_slice() {
+        match nearest_flags {
             [] => error.hint(message!("run `{}` to see the periods that can be restored", status)),
             [flag] => error.hint(format!("the nearest state is {flag}")),
             flags => error.hint(format!("the nearest states are {}", flags.join(" and "))),
         }
     }
+}
+
+/// The closest value below `target` and the closest one above it, as far as they exist.
+fn nearest(values: &[i64], target: i64) -> impl Iterator<Item = i64> {
+    let below = values.iter().copied().filter(|value| *value < target).max();
+    let above = values.iter().copied().filter(|value| *value > target).min();
+    below.into_iter().chain(above)
 }
 
 /// Whether a snapshot contains the late revision, and was started in a second that lies entirely
@@ -330,17 +373,22 @@ impl Route {
     /// beyond the target.
     pub(super) fn outage(&self, next: &ReceivedRevision) -> Option<Outage> {
         let at = self.target.at?;
-        if !(1..at.saturating_mul(1000)).contains(&next.late_since) {
+        let is_late_since_before_target =
+            next.late_since > 0 && next.late_since < at.saturating_mul(1000);
+        if !is_late_since_before_target {
             return None;
         }
         let snapshot = self.later.iter().rfind(|later| is_in_outage(later, next));
         let since = next.late_since / 1000;
         // The second up to which the state is complete.
         let known = snapshot.map_or(since, |snapshot| snapshot.name.time.as_second());
-        let [from, to, at, known] = [since, next.time / 1000, at, known].map(date_and_time);
         Some(Outage {
             warning: format!(
-                "the times of the changes in the outage from {from} to {to} are upper bounds: this state can lack changes from {known} to {at}"
+                "the times of the changes in the outage from {} to {} are upper bounds: this state can lack changes from {} to {}",
+                date_and_time(since),
+                date_and_time(next.time / 1000),
+                date_and_time(known),
+                date_and_time(at)
             ),
             nearer: snapshot.map(|snapshot| Self {
                 folder: self.folder.clone(),
@@ -356,10 +404,10 @@ impl Route {
 
     /// A status line for the state, which has this revision.
     pub(super) fn describe(&self, revision: i64) -> String {
-        let time = self.target.at.unwrap_or(self.end.until / 1000);
+        let second = self.target.at.unwrap_or(self.end.until / 1000);
         let time = match self.target.revision {
             Some(_) => String::new(),
-            None => format!(" of {}", date_and_time(time)),
+            None => format!(" of {}", date_and_time(second)),
         };
         let added = revision - self.base.revision.unwrap_or(revision);
         format!(
@@ -390,8 +438,9 @@ impl Route {
 
     pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {
         let RouteTarget { at, revision, .. } = self.target;
-        revision.is_some_and(|it| received.revision > it)
-            || received.revision > self.untimed
-                && at.is_some_and(|it| received.time >= it.saturating_mul(1000))
+        let is_beyond_revision = revision.is_some_and(|revision| received.revision > revision);
+        let is_beyond_time = received.revision > self.untimed
+            && at.is_some_and(|at| received.time >= at.saturating_mul(1000));
+        is_beyond_revision || is_beyond_time
     }
 }

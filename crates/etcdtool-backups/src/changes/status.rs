@@ -12,6 +12,8 @@ use super::{Changes, Period};
 const DEFAULT_LAG: Duration = Duration::from_secs(600);
 /// Clock skew up to this many seconds is not reported.
 const CLOCK_TOLERANCE: u64 = 5;
+const STOPPED: &str =
+    "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
 
 /// Why the state of a time is not exact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -57,31 +59,28 @@ impl Changes {
         let max_lag = max_lag.unwrap_or(DEFAULT_LAG);
         let end = periods.last().map(|period| period.seconds().1);
         let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
-        let ahead = end.and_then(|end| u64::try_from(end - now).ok());
-        let is_far_ahead = ahead > Some(max_lag.as_secs() + 1);
-        let ahead =
-            ahead.filter(|ahead| is_far_ahead || *ahead > CLOCK_TOLERANCE).map(Duration::from_secs);
+        let seconds_ahead = end.and_then(|end| u64::try_from(end - now).ok());
+        let is_far_ahead = seconds_ahead > Some(max_lag.as_secs() + 1);
+        let ahead = seconds_ahead
+            .filter(|seconds| is_far_ahead || *seconds > CLOCK_TOLERANCE)
+            .map(Duration::from_secs);
         let problem = self.problem();
-        let unknown_age = ahead.map(go_duration).map(|ahead| {
-            format!("the time of the newest changes is {ahead} in the future, so their age is unknown: check the clocks")
-        });
-        let stopped = "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
-        Some(ChangeStatus {
-            periods,
-            inexact: self.inexact_seconds(),
-            ahead,
-            lag,
-            max_lag,
-            is_ok: problem.is_none()
-                && !is_far_ahead
-                && lag.is_some_and(|lag| lag <= max_lag.as_secs()),
-            is_required,
-            warning: (!is_required)
-                .then(|| stopped.to_owned())
-                .or(problem)
-                .or(unknown_age)
-                .or_else(|| self.loss()),
-        })
+        let is_recent = !is_far_ahead && lag.is_some_and(|lag| lag <= max_lag.as_secs());
+        let is_ok = problem.is_none() && is_recent;
+        let warning = if !is_required {
+            Some(STOPPED.to_owned())
+        } else if problem.is_some() {
+            problem
+        } else if let Some(ahead) = ahead {
+            Some(format!(
+                "the time of the newest changes is {} in the future, so their age is unknown: check the clocks",
+                go_duration(ahead)
+            ))
+        } else {
+            self.loss()
+        };
+        let inexact = self.inexact_seconds();
+        Some(ChangeStatus { periods, inexact, ahead, lag, max_lag, is_ok, is_required, warning })
     }
 
     fn inexact_seconds(&self) -> Vec<(i64, i64, Doubt)> {
@@ -92,8 +91,9 @@ impl Changes {
             let parent = node.parent.and_then(|parent| self.node(parent));
             let from = parent.map_or(0, |parent| parent.file.until);
             let to = node.file.until;
-            let is_late = to - from == RECEIVED_LATE
-                || node.parent.and_then(|parent| in_outage.get(parent)) == Some(&true);
+            let is_parent_in_outage =
+                node.parent.and_then(|parent| in_outage.get(parent)) == Some(&true);
+            let is_late = to - from == RECEIVED_LATE || is_parent_in_outage;
             in_outage.push(is_late && matches!(to - from, UNCONFIRMED | RECEIVED_LATE));
             if to < from {
                 times.push((Doubt::Clock, to, from));

@@ -6,6 +6,7 @@ use std::collections::HashSet;
 use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::cluster::Position;
 
+use super::lineage::LeftOut;
 use super::{ChangeFile, ChangeListing, Changes, Lineage, Node, Route};
 use crate::catalog::{BackupName, ClusterSpan};
 
@@ -103,38 +104,43 @@ impl Changes {
     /// The timeline up to a file; empty without one.
     pub fn lineage(&self, last: Option<ChangeFile>) -> Lineage {
         let last = last.and_then(|it| self.node(self.index_of(it.id)?));
-        let mut nodes = Vec::from_iter(
-            std::iter::successors(last, |it| self.before(it)).take(self.nodes.len()),
-        );
+        let mut nodes: Vec<_> =
+            std::iter::successors(last, |it| self.before(it)).take(self.nodes.len()).collect();
         nodes.reverse();
-        let left_out = nodes.first().and_then(|first| {
-            let earlier = || self.nodes.iter().take_while(|it| it.time < first.time);
-            let last =
-                earlier().last().filter(|_| earlier().any(|it| it.file.last > it.file.after))?;
-            Some((
-                last.file,
-                self.is_restored_between(last, first) && !self.is_rollback_assumed(last, first),
-            ))
-        });
-        let snapshots = nodes.iter().filter_map(|it| self.snapshot_of(it));
-        let timeline = snapshots.clone().next_back().map(|it| it.timeline);
-        let snapshots = snapshots
-            .filter_map(|it| Some((it.revision?, self.folder.backups().address_of(&it.file()))));
+        let left_out = nodes.first().and_then(|first| self.left_out_before(first));
+        let backups = nodes.iter().filter_map(|it| self.snapshot_of(it));
+        let timeline = backups.clone().next_back().map(|it| it.timeline);
+        let snapshots = backups
+            .filter_map(|it| Some((it.revision?, self.folder.backups().address_of(&it.file()))))
+            .collect();
         Lineage {
             folder: self.folder.clone(),
             files: nodes.iter().map(|it| it.file).collect(),
-            snapshots: snapshots.collect(),
+            snapshots,
             timeline,
             left_out,
             skipped: 0,
         }
     }
 
+    /// The files before a timeline's `first` file, unless none of them has a revision.
+    fn left_out_before(&self, first: &Node) -> Option<LeftOut> {
+        let earlier = || self.nodes.iter().take_while(|node| node.time < first.time);
+        if !earlier().any(|node| node.file.last > node.file.after) {
+            return None;
+        }
+        let last = earlier().last()?;
+        let is_restored =
+            self.is_restored_between(last, first) && !self.is_rollback_assumed(last, first);
+        Some(LeftOut { last: last.file, is_restored })
+    }
+
     /// The timeline up to the newest file. Empty if the cluster was restored after that.
     pub fn present_lineage(&self, position: Option<&Position>) -> Lineage {
         match self.nodes.last() {
             Some(newest) if self.is_restored_after(newest, position) => {
-                Lineage { left_out: Some((newest.file, true)), ..self.lineage(None) }
+                let left_out = LeftOut { last: newest.file, is_restored: true };
+                Lineage { left_out: Some(left_out), ..self.lineage(None) }
             }
             newest => self.lineage(newest.map(|it| it.file)),
         }
@@ -174,8 +180,8 @@ impl Changes {
         revision: i64,
         position: Option<&Position>,
     ) -> Option<ChangeFile> {
-        let (end, _) = self.present_lineage(position).left_out?;
-        let end = self.index_of(end.id)?;
+        let left_out = self.present_lineage(position).left_out?;
+        let end = self.index_of(left_out.last.id)?;
         let (index, _) = self.spans().rfind(|(index, it)| {
             *index <= end && (it.first_revision..=it.last_revision).contains(&revision)
         })?;

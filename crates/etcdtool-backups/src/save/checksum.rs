@@ -49,10 +49,11 @@ impl Checksum {
     /// Returns the checksum if it matches the preceding bytes.
     pub(super) fn verify(self) -> Result<[u8; LENGTH], Damage> {
         let is_complete = self.size > SECTOR && self.size % SECTOR == LENGTH as u64;
-        let checksum = <[u8; LENGTH]>::try_from(self.tail.as_slice())
-            .ok()
-            .filter(|_| is_complete)
-            .ok_or(Damage::NoChecksum)?;
+        if !is_complete {
+            return Err(Damage::NoChecksum);
+        }
+        let checksum =
+            <[u8; LENGTH]>::try_from(self.tail.as_slice()).map_err(|_| Damage::NoChecksum)?;
         if self.sha256.finish().as_ref() == checksum {
             Ok(checksum)
         } else {

@@ -71,12 +71,16 @@ impl Spool {
     /// Queues a chunk. Waits only if both the memory and the temporary file are full.
     pub async fn add(&mut self, bytes: &[u8]) -> Result<()> {
         let is_full = self.memory.available_permits() == 0;
-        let chunk = match (is_full && self.has_room).then(|| self.put_in_file(bytes)) {
-            Some(Ok(chunk)) => chunk,
-            failed => {
-                if let Some(Err(error)) = failed {
-                    self.give_up_file(&error);
-                }
+        let mut in_file = None;
+        if is_full && self.has_room {
+            match self.put_in_file(bytes) {
+                Ok(chunk) => in_file = Some(chunk),
+                Err(error) => self.give_up_file(&error),
+            }
+        }
+        let chunk = match in_file {
+            Some(chunk) => chunk,
+            None => {
                 let permit = Arc::clone(&self.memory).acquire_owned().await;
                 Waiting::InMemory(bytes.to_vec(), permit.map_err(anyhow::Error::from)?)
             }
@@ -97,7 +101,8 @@ impl Spool {
 
     fn give_up_file(&mut self, error: &io::Error) {
         // The file is freed as soon as its chunks have been taken.
-        (self.has_room, self.file) = (false, None);
+        self.has_room = false;
+        self.file = None;
         self.reporter.warn(&format!(
             "cannot buffer the snapshot in {}: {}; the member can now send only as fast as the receiver reads, and defragmenting during the transfer would block the member; set TMPDIR to use another directory",
             std::env::temp_dir().display(),

@@ -44,7 +44,7 @@ impl Remedy {
             Self::Text(text) => text.into(),
             Self::Unpack(command) => {
                 let check = Suggestion::local("snapshot check -");
-                let file = file.map_or_else(String::new, |file| format!(" {}", shell_word(file)));
+                let file = file.map(|file| format!(" {}", shell_word(file))).unwrap_or_default();
                 message!("`{command}{file} | {}`", check)
             }
             Self::Untar => message!("{}, if it has one file", Self::Unpack("tar -xOf").hint(file)),

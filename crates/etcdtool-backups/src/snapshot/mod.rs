@@ -207,7 +207,9 @@ impl Snapshot {
     /// Verifies the checksum, and caches the result while the file is unchanged: a command can read
     /// several ranges, and the checksum takes longer than each read.
     fn checksum(&self, file: &MappedFile) -> Checksum {
-        if let Some(now) = file.changed_at().ok().filter(|_| !file.is_in_use()) {
+        if let Ok(now) = file.changed_at()
+            && !file.is_in_use()
+        {
             let (then, checksum) = *self.checksum.get_or_init(|| (now, Checksum::verify(file)));
             if then == now {
                 return checksum;

@@ -82,9 +82,11 @@ pub(super) fn with_credentials(
                 builder.with_credentials(Arc::new(PodIdentity::new(http.clone(), url, token)))
             }
             Setting::ContainerCredentialsRelativeUri => {
-                let path =
-                    |text: &str| text.parse::<http::Uri>().ok().filter(|_| text.starts_with('/'));
-                settings.parsed(&[first], "a path", path).map(|_| builder)?
+                let path = |text: &str| {
+                    if text.starts_with('/') { text.parse::<http::Uri>().ok() } else { None }
+                };
+                settings.parsed(&[first], "a path", path)?;
+                builder
             }
             _ => builder,
         });

@@ -252,7 +252,10 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
         return Ok(builder.with_access_key(key));
     }
     let sas = |text: &str| {
-        let pairs = split_sas(unquoted(text)).ok().filter(|_| text.len() <= MAX_SAS)?;
+        if text.len() > MAX_SAS {
+            return None;
+        }
+        let pairs = split_sas(unquoted(text)).ok()?;
         let is_query = pairs.iter().all(|(name, _)| !name.contains('/'))
             && connection_field(text, "SharedAccessSignature").is_none();
         (is_query && pairs.iter().any(|(name, _)| name == "sig")).then_some(pairs)

@@ -85,7 +85,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         )
     };
     let get = |key: &str| value(&profile.merged, key);
-    let later = AFTER_KEYS.iter().filter(|_| !profile.has_keys_in_credentials);
+    let later = if profile.has_keys_in_credentials { &[] } else { &AFTER_KEYS[..] };
     let mut unsupported = BEFORE_KEYS.iter().chain(later);
     if let Some((key, source)) = unsupported.find(|it| !get(it.0).is_empty()) {
         let reason = format!("needs {source} ({key}), which is not supported");
@@ -151,7 +151,7 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     let credentials = file("AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials")?;
     // A later part takes precedence.
     let parts = [
-        config.get(name).filter(|_| name == "default"),
+        if name == "default" { config.get(name) } else { None },
         config.get(&format!("profile {name}")),
         credentials.get(name),
     ];

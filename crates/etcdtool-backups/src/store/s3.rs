@@ -146,7 +146,7 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
 
 /// A warning if the selected profile is ignored because the environment has credentials.
 pub(super) fn ignored_profile(settings: &StoreSettings) -> Option<String> {
-    has_credentials(settings).ok()?.then(|| profile::ignored(settings))?
+    if has_credentials(settings).ok()? { profile::ignored(settings) } else { None }
 }
 
 fn upload_conflict(settings: &StoreSettings) -> Result<Option<Error>> {
@@ -186,8 +186,10 @@ fn bucket_address(settings: &StoreSettings, bucket: &str, region: &str) -> Resul
     // such host names.
     let is_path_style = settings.switch("AWS_S3_FORCE_PATH_STYLE")?;
     let is_path_style = is_path_style.unwrap_or(own.is_some() || bucket.contains('.'));
-    let amazon = || amazon_url("s3", region);
-    let server = own.as_ref().map_or_else(amazon, trimmed);
+    let server = match &own {
+        Some(url) => trimmed(url),
+        None => amazon_url("s3", region),
+    };
     address(&if is_path_style {
         format!("{server}/{bucket}")
     } else {

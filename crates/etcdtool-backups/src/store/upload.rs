@@ -156,7 +156,8 @@ impl Upload {
 
     async fn send_part(&mut self) -> Result<()> {
         self.wait_for_parts(SENDING - 1).await?;
-        let ((client, key, id), part) = (self.address(), std::mem::take(&mut self.part));
+        let (client, key, id) = self.address();
+        let part = std::mem::take(&mut self.part);
         let number = self.sent.len() + self.sending.len();
         let request = spawn(async move { client.put_part(&key, &id, number, part).await })?;
         self.sending.push_back(request);

@@ -38,7 +38,8 @@ pub(super) fn root(xml: &str) -> &str {
 /// The first element with this name.
 pub(super) fn element<'a>(xml: &'a str, name: &str) -> Option<Element<'a>> {
     let tag = tags(xml).find(|tag| tag.name == name)?;
-    let rest = xml.get(tag.range.end..).filter(|_| !tag.text.ends_with('/'));
+    let is_self_closing = tag.text.ends_with('/');
+    let rest = if is_self_closing { None } else { xml.get(tag.range.end..) };
     Some(Element { tag: tag.text, text: rest.and_then(|it| it.split('<').next()).unwrap_or("") })
 }
 

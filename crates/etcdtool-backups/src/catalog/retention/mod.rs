@@ -56,30 +56,31 @@ impl RetentionPolicy {
     /// backups, whose snapshots are stored elsewhere. Backups with a problem are not counted, and
     /// are kept unless they are remnants. The result is sorted by time.
     pub fn apply(&self, backups: Vec<Backup>) -> Vec<Kept> {
-        let kept = |backup: Backup| {
-            let series = (backup.name.cluster, backup.is_piped, backup.timeline);
+        let mut all = Vec::with_capacity(backups.len());
+        for backup in backups {
             let reasons = backup.problem.iter().cloned().collect();
-            (series, Kept { backup, reasons })
-        };
-        let mut all: Vec<_> = backups.into_iter().map(kept).collect();
-        all.sort_by_key(|(series, it)| (*series, it.backup.name));
-        for series in all.chunk_by_mut(|(a, _), (b, _)| a == b) {
-            let mut series: Vec<_> = series.iter_mut().rev().map(|(_, it)| it).collect();
+            all.push(Kept { backup, reasons });
+        }
+        let series_of =
+            |Kept { backup, .. }: &Kept| (backup.name.cluster, backup.is_piped, backup.timeline);
+        all.sort_by_key(|kept| (series_of(kept), kept.backup.name));
+        for oldest_first in all.chunk_by_mut(|a, b| series_of(a) == series_of(b)) {
+            let mut series: Vec<_> = oldest_first.iter_mut().rev().collect();
             keep_before_possible_rollback(&mut series);
             let mut good: Vec<_> = series
                 .iter_mut()
-                .filter(|it| it.backup.problem.is_none())
-                .map(|it| &mut **it)
+                .filter(|kept| kept.backup.problem.is_none())
+                .map(|kept| &mut **kept)
                 .collect();
             self.explain(&mut good);
             keep_highest_revision(&mut good);
             keep_before_unchecked(good);
-            for kind in BTreeSet::from_iter(series.iter().filter_map(|it| it.backup.remnant)) {
+            let kinds: BTreeSet<_> = series.iter().filter_map(|kept| kept.backup.remnant).collect();
+            for kind in kinds {
                 self.release(kind, &mut series);
             }
         }
-        let mut all: Vec<_> = all.into_iter().map(|(_, it)| it).collect();
-        all.sort_by_key(|it| it.backup.name);
+        all.sort_by_key(|kept| kept.backup.name);
         keep_before_unread(&mut all);
         all
     }
@@ -88,21 +89,27 @@ impl RetentionPolicy {
     /// remove them even if they were good. They compete only with backups that are at least as
     /// useful, so they never displace a better one. `series` is sorted newest first.
     fn release(&self, kind: Remnant, series: &mut [&mut Kept]) {
-        let is_checked = |it: &&Backup| it.problem.is_none() && it.checked.is_some();
-        let backups = series.iter().map(|it| &it.backup);
-        let Some(successor) = backups.clone().find(is_checked).map(|it| it.name.time) else {
+        let backups = series.iter().map(|kept| &kept.backup);
+        let newest_checked =
+            backups.clone().find(|backup| backup.problem.is_none() && backup.checked.is_some());
+        let Some(successor) = newest_checked.map(|backup| backup.name.time) else {
             return;
         };
-        let rivals = backups
-            .filter(|it| it.problem.is_none() || it.remnant.is_some_and(|other| other <= kind));
-        let mut trial = Vec::from_iter(
-            rivals.map(|backup| Kept { backup: backup.clone(), reasons: Vec::new() }),
-        );
-        let mut rivals = Vec::from_iter(&mut trial);
+        let is_rival = |backup: &&Backup| {
+            backup.problem.is_none() || backup.remnant.is_some_and(|other| other <= kind)
+        };
+        let mut trial: Vec<_> = backups
+            .filter(is_rival)
+            .map(|backup| Kept { backup: backup.clone(), reasons: Vec::new() })
+            .collect();
+        let mut rivals: Vec<_> = trial.iter_mut().collect();
         self.explain(&mut rivals);
         keep_highest_revision(&mut rivals);
-        trial.retain(|it| it.reasons.is_empty() && it.backup.remnant == Some(kind));
-        let unwanted: BTreeSet<_> = trial.iter().map(|it| it.backup.name).collect();
+        let unwanted: BTreeSet<_> = trial
+            .iter()
+            .filter(|kept| kept.reasons.is_empty() && kept.backup.remnant == Some(kind))
+            .map(|kept| kept.backup.name)
+            .collect();
         // Wait before removing a snapshot without a JSON file, because its job may be about to
         // write that file.
         let wait = if kind == Remnant::Snapshot { ABANDONED } else { Duration::ZERO };
@@ -122,20 +129,24 @@ impl RetentionPolicy {
             let mut previous = None;
             let mut left = count;
             for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
-                let period = Some(backup.name.time.strftime(format).to_string());
+                let period = backup.name.time.strftime(format).to_string();
+                let is_new_period = previous.as_ref() != Some(&period);
                 // While a rule has kept fewer backups than it allows, it also keeps the oldest
                 // backup.
-                let is_needed = period != previous || Some(backup.name.time) == oldest;
+                let is_needed = is_new_period || Some(backup.name.time) == oldest;
                 if left == 0 || !is_needed {
                     continue;
                 }
                 left -= 1;
-                reasons.push(match &period {
-                    _ if period == previous => format!("oldest {name}"),
-                    Some(period) if name != "last" => format!("{name} {period}"),
-                    _ => name.to_owned(),
-                });
-                previous = period;
+                let reason = if !is_new_period {
+                    format!("oldest {name}")
+                } else if name == "last" {
+                    name.to_owned()
+                } else {
+                    format!("{name} {period}")
+                };
+                reasons.push(reason);
+                previous = Some(period);
             }
         }
         let (Some(within), Some(newest)) = (self.within, newest) else {
@@ -165,8 +176,9 @@ fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
 /// Keeps the backup with the highest revision, because of two concurrent jobs the earlier name can
 /// have the newer state. `series` is sorted newest first.
 fn keep_highest_revision(series: &mut [&mut Kept]) {
-    let highest = series.iter_mut().rev().max_by_key(|it| it.backup.revision);
-    if let Some(highest) = highest.filter(|it| it.reasons.is_empty()) {
+    if let Some(highest) = series.iter_mut().rev().max_by_key(|kept| kept.backup.revision)
+        && highest.reasons.is_empty()
+    {
         highest.reasons.push("highest revision".to_owned());
     }
 }

@@ -3,7 +3,7 @@
 //! A lease without keys is saved only with the next change of any key. An ID that is granted twice
 //! within one interval gets the later TTL.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::changes::content::SavedLeases;
 
@@ -21,8 +21,11 @@ pub(super) struct Leases {
 
 impl Leases {
     pub(super) fn add(&mut self, leases: Vec<i64>) {
-        let leases = leases.into_iter();
-        (self.unknown).extend(leases.filter(|lease| !self.saved.ttls.contains_key(lease)));
+        for lease in leases {
+            if !self.saved.ttls.contains_key(&lease) {
+                self.unknown.insert(lease);
+            }
+        }
     }
 
     pub(super) fn list(&mut self, leases: BTreeSet<i64>) {
@@ -42,13 +45,14 @@ impl Leases {
 
     pub(super) fn found(&mut self, ttls: Vec<(i64, i64)>) {
         for (lease, ttl) in ttls {
-            let save = |wanted: &mut BTreeSet<i64>, saved: &mut BTreeMap<i64, i64>| {
-                if wanted.remove(&lease) && ttl > 0 {
-                    saved.insert(lease, ttl);
-                }
-            };
-            save(&mut self.unknown, &mut self.saved.ttls);
-            save(&mut self.new, &mut self.saved.listed);
+            let is_in_events = self.unknown.remove(&lease);
+            let is_newly_listed = self.new.remove(&lease);
+            if is_in_events && ttl > 0 {
+                self.saved.ttls.insert(lease, ttl);
+            }
+            if is_newly_listed && ttl > 0 {
+                self.saved.listed.insert(lease, ttl);
+            }
         }
     }
 

@@ -16,13 +16,13 @@ pub use self::snapshots::SavedSnapshot;
 use self::snapshots::Snapshots;
 pub use self::start::{Start, WatchedRevision};
 pub use self::timing::PROBE_INTERVAL;
-use etcdtool_client::base::files::Encoding;
+use etcdtool_client::base::files::{Encoding, Form};
 use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::{Error, Result};
 
 use self::timing::Timing;
-use super::content::{Batch, EncodedEvents, ReceivedRevision};
+use super::content::{Batch, EncodedEvents, ReceivedRevision, SavedLeases};
 use super::name::{ChangeFile, RECEIVED_LATE, UNCONFIRMED};
 
 /// A file is stored early once its events reach this many bytes.
@@ -197,9 +197,12 @@ impl FollowState {
         match event {
             Event::Listed(last, abandoned) => {
                 self.abandoned = abandoned;
-                (self.tip, self.digest, self.awaited) = (last.map(|(file, _)| file), None, None);
+                self.tip = last.map(|(file, _)| file);
+                self.digest = None;
+                self.awaited = None;
                 let (tip, order) = last.unwrap_or_default();
-                (self.time, self.order) = (tip.until, order);
+                self.time = tip.until;
+                self.order = order;
                 self.begin_period(tip.last);
             }
             Event::Started(asked, start) => {
@@ -218,12 +221,17 @@ impl FollowState {
                     snapshot: self.snapshots.complete(),
                 });
                 let interval = self.options.snapshot_interval;
-                let period = self.snapshots.request_if_due(auth_marker, now.uptime, interval);
-                (self.actions).extend(period.map(|period| Action::SaveSnapshot { period }));
-                let period = self.snapshots.check_if_due(now.uptime, self.options.check_interval);
-                let check = period.zip(self.tip);
-                (self.actions)
-                    .extend(check.map(|(period, file)| Action::CheckChain { period, file }));
+                if let Some(period) =
+                    self.snapshots.request_if_due(auth_marker, now.uptime, interval)
+                {
+                    self.actions.push(Action::SaveSnapshot { period });
+                }
+                if let Some(period) =
+                    self.snapshots.check_if_due(now.uptime, self.options.check_interval)
+                    && let Some(file) = self.tip
+                {
+                    self.actions.push(Action::CheckChain { period, file });
+                }
             }
             Event::Broken { period } if self.snapshots.named_period() == Some(period) => {
                 self.snapshots.begin_period(self.next.last);
@@ -245,7 +253,9 @@ impl FollowState {
     }
 
     fn start(&mut self, TimedPosition { time, position }: &TimedPosition, start: Start) {
-        (self.unmarked, self.awaited, self.timing) = (None, None, Timing::default());
+        self.unmarked = None;
+        self.awaited = None;
+        self.timing = Timing::default();
         let revision = position.revision;
         self.made_before = revision;
         let tip = self.tip.unwrap_or_default();
@@ -309,14 +319,17 @@ impl FollowState {
         self.next.until = highest;
         self.seal()?;
         self.write(ChangeFile { until: now.time, ..self.next })?;
-        (self.time, self.was_set_back, self.awaited) = (now.time, true, None);
+        self.time = now.time;
+        self.was_set_back = true;
+        self.awaited = None;
         self.timing = Timing::default();
         // Request a new snapshot, because this is a gap for earlier releases and for readers that
         // ignore the first file as dated in the future.
         self.snapshots.begin_period(self.next.last);
-        let [highest, now] = [highest, now.time].map(|time| date_and_time(time / 1000));
+        let shown = date_and_time(now.time / 1000);
+        let saved = date_and_time(highest / 1000);
         self.actions.push(Action::Warn(format!(
-            "the clock shows {now}, but changes up to {highest} are saved: --at is uncertain between these times; check the clock"
+            "the clock shows {shown}, but changes up to {saved} are saved: --at is uncertain between these times; check the clock"
         )));
         Ok(())
     }
@@ -331,8 +344,10 @@ impl FollowState {
                 let message = format!("the member has sent revision {number} after {last}");
                 return Err(Error::failed(message));
             }
-            let awaited = self.awaited.filter(|awaited| number <= awaited.asked.position.revision);
-            let time = awaited.map_or(now.time, |awaited| awaited.answered);
+            let time = match self.awaited {
+                Some(awaited) if number <= awaited.asked.position.revision => awaited.answered,
+                _ => now.time,
+            };
             self.time = self.time.max(time);
             let since = self.timing.made_since(number, now).max(self.next.until);
             let is_late = timing::is_late(since, self.time)
@@ -355,7 +370,7 @@ impl FollowState {
 
     fn seal_if_due(&mut self) -> Result<()> {
         let reached =
-            (self.awaited).filter(|awaited| awaited.asked.position.revision <= self.next.last);
+            self.awaited.filter(|awaited| awaited.asked.position.revision <= self.next.last);
         if reached.is_none() && self.batch.size() < MAX_BATCH {
             return Ok(());
         }
@@ -376,7 +391,8 @@ impl FollowState {
         TimedPosition { time, position }: &TimedPosition,
         snapshot: Option<SavedSnapshot>,
     ) -> Result<()> {
-        (self.awaited, self.was_set_back) = (None, false);
+        self.awaited = None;
+        self.was_set_back = false;
         self.next.until = self.next.until.max(*time);
         self.next.surplus = self.next.surplus.max(position.min_surplus.unwrap_or(i64::MIN));
         self.next.auth_marker = self.snapshots.auth_marker();
@@ -389,7 +405,8 @@ impl FollowState {
             if auth_marker != self.next.auth_marker {
                 self.seal()?;
             }
-            (self.next.snapshot, self.next.auth_marker) = (Some(saved.name), auth_marker);
+            self.next.snapshot = Some(saved.name);
+            self.next.auth_marker = auth_marker;
         }
         // Write a file even without revisions, because only a file shows readers that nothing has
         // changed.
@@ -401,7 +418,9 @@ impl FollowState {
         let mut file = self.next;
         let tip = self.tip.unwrap_or_default();
         let mut earliest = tip.until;
-        if std::mem::take(&mut self.has_late) && (tip.id, tip.last) == (file.parent, file.after) {
+        let has_late = std::mem::take(&mut self.has_late);
+        let continues_tip = file.parent == tip.id && file.after == tip.last;
+        if has_late && continues_tip {
             earliest += RECEIVED_LATE;
             self.write(ChangeFile {
                 until: earliest,
@@ -428,16 +447,19 @@ impl FollowState {
     fn write(&mut self, mut file: ChangeFile) -> Result<()> {
         let encoding = &self.options.encoding;
         if let Some(events) = self.unmarked.take() {
-            file.fingerprint = events.fingerprint(encoding.form().is_encrypted);
-            self.digest = Some(events.fingerprint(false));
+            file.fingerprint = events.fingerprint(encoding.form());
+            self.digest = Some(events.fingerprint(Form::PLAIN));
         }
         // Attach lease data only to files with revisions, because readers skip the other files.
-        let leases = (file.last > file.after).then(|| self.leases.take());
+        let leases =
+            if file.last > file.after { self.leases.take() } else { SavedLeases::default() };
         let batch = std::mem::take(&mut self.batch);
-        let bytes = batch.seal(&mut file, leases.unwrap_or_default(), encoding)?;
+        let bytes = batch.seal(&mut file, leases, encoding)?;
         self.actions.push(Action::Store(file, bytes));
-        (self.time, self.order) = (self.time.max(file.until), file.until.max(self.order + 1));
-        (self.tip, self.next) = (Some(file), successor(&file));
+        self.time = self.time.max(file.until);
+        self.order = file.until.max(self.order + 1);
+        self.tip = Some(file);
+        self.next = successor(&file);
         Ok(())
     }
 }

@@ -44,7 +44,9 @@ pub(super) struct Snapshots {
 impl Snapshots {
     pub(super) fn begin_period(&mut self, revision: i64) {
         self.period += 1;
-        (self.start, self.requested, self.is_named) = (revision, None, false);
+        self.start = revision;
+        self.requested = None;
+        self.is_named = false;
     }
 
     pub(super) fn auth_marker(&self) -> u64 {
@@ -60,10 +62,11 @@ impl Snapshots {
     /// returns their period number.
     pub(super) fn check_if_due(&mut self, uptime: Duration, interval: Duration) -> Option<u64> {
         let is_idle = self.is_named && !self.is_running && self.complete.is_none();
-        (is_idle && uptime.saturating_sub(self.checked) >= interval).then(|| {
-            self.checked = uptime;
-            self.period
-        })
+        if !is_idle || uptime.saturating_sub(self.checked) < interval {
+            return None;
+        }
+        self.checked = uptime;
+        Some(self.period)
     }
 
     pub(super) fn resume(&mut self, revision: i64) {
@@ -78,23 +81,27 @@ impl Snapshots {
         interval: Duration,
     ) -> Option<u64> {
         // Watch events do not include users and roles, so any change to them needs a new snapshot.
-        if let Some(auth_marker) =
-            auth_marker.filter(|auth_marker| *auth_marker != self.auth_marker)
+        if let Some(auth_marker) = auth_marker
+            && auth_marker != self.auth_marker
         {
-            (self.auth_marker, self.requested) = (auth_marker, None);
+            self.auth_marker = auth_marker;
+            self.requested = None;
         }
-        let is_due = (self.requested).is_none_or(|last| uptime.saturating_sub(last) >= interval);
+        let is_due = self.requested.is_none_or(|last| uptime.saturating_sub(last) >= interval);
         if !is_due || self.is_running || self.complete.is_some() {
             return None;
         }
-        (self.requested, self.is_running) = (Some(uptime), true);
+        self.requested = Some(uptime);
+        self.is_running = true;
         self.checked = uptime;
-        (self.requested_auth_marker, self.resumed_at) = (self.auth_marker, None);
+        self.requested_auth_marker = self.auth_marker;
+        self.resumed_at = None;
         Some(self.period)
     }
 
     pub(super) fn finish(&mut self, snapshot: SavedSnapshot) {
-        (self.is_running, self.complete) = (false, Some(snapshot));
+        self.is_running = false;
+        self.complete = Some(snapshot);
     }
 
     pub(super) fn complete(&self) -> Option<SavedSnapshot> {
@@ -109,8 +116,11 @@ impl Snapshots {
             && saved.name.cluster == position.cluster
             && self.resumed_at.is_none_or(|verified| saved.revision <= verified)
             && (self.start..=position.revision).contains(&saved.revision);
-        self.requested = self.requested.filter(|_| is_same_timeline);
-        self.is_named |= is_same_timeline;
-        is_same_timeline.then_some(self.requested_auth_marker)
+        if !is_same_timeline {
+            self.requested = None;
+            return None;
+        }
+        self.is_named = true;
+        Some(self.requested_auth_marker)
     }
 }

@@ -1,6 +1,7 @@
 //! Decides whether a new watch continues the last file. A restored cluster reuses revision numbers,
 //! so the events of the file's last revision are compared.
 
+use etcdtool_client::base::files::Form;
 use etcdtool_client::cluster::Position;
 
 use super::FollowState;
@@ -57,12 +58,15 @@ impl FollowState {
     /// timeline of the last file.
     pub fn is_continued_by(&self, first: &WatchedRevision) -> bool {
         let WatchedRevision { number, events, .. } = first;
-        self.tip.is_some_and(|tip| {
-            // Revision 1 is empty in every timeline, so there is nothing to compare.
-            tip.last == 1
-                || *number == tip.last
-                    && events.fingerprint(tip.form.is_encrypted) == tip.fingerprint
-                    && self.digest.is_none_or(|digest| digest == events.fingerprint(false))
-        })
+        let Some(tip) = self.tip else {
+            return false;
+        };
+        // Revision 1 is empty in every timeline, so there is nothing to compare.
+        if tip.last == 1 {
+            return true;
+        }
+        *number == tip.last
+            && events.fingerprint(tip.form) == tip.fingerprint
+            && self.digest.is_none_or(|digest| digest == events.fingerprint(Form::PLAIN))
     }
 }

@@ -1,7 +1,6 @@
 //! `backup check`: reads backups completely.
 
 use std::collections::HashSet;
-use std::iter::repeat;
 
 use clap::Args;
 use etcdtool_backups::Address;
@@ -90,18 +89,7 @@ async fn check_location(
     };
     backups.retain(|it| !it.is_piped);
     if !args.all {
-        // Keep each cluster's newest good backup and all newer ones, because a backup with a
-        // problem may have a wrong time.
-        let mut clusters = HashSet::new();
-        backups.reverse();
-        backups.retain(|it| {
-            let is_newer = !clusters.contains(&it.name.cluster);
-            if it.problem.is_none() {
-                clusters.insert(it.name.cluster);
-            }
-            is_newer
-        });
-        backups.reverse();
+        retain_newest(&mut backups);
     }
     // Collect the errors, so that one uncheckable backup (encrypted for an older key, say) does not
     // stop the other checks.
@@ -137,40 +125,62 @@ async fn check_location(
     }
     let mut is_good = true;
     for backup in backups.iter().filter(|it| !it.may_be_good()) {
-        match backup.problem.as_ref().filter(|_| backup.is_leftover(&backups)) {
-            Some(problem) => cx.reporter().warn_always(&format!(
+        if let Some(problem) = &backup.problem
+            && backup.is_leftover(&backups)
+        {
+            cx.reporter().warn_always(&format!(
                 "{} is incomplete, and a newer backup replaces it: {problem}",
                 backup.name
-            )),
-            None => is_good = false,
+            ));
+        } else {
+            is_good = false;
         }
     }
-    for (cluster, catalog) in whole.iter().flat_map(|it| it.clusters().into_iter().zip(repeat(it)))
-    {
-        let own: Vec<_> = backups.iter().filter(|it| it.name.cluster == cluster).cloned().collect();
-        // Skip the changes if the newest snapshot could not be checked: they would fail for the
-        // same reason, such as a missing key.
-        let newest = own.last().map(|it| it.name);
-        let Some(name) = newest.filter(|it| unchecked.iter().all(|(name, _)| name != it)) else {
-            continue;
-        };
-        match Changes::check(catalog, cluster, &own, &cx.storage()) {
-            Ok(problems) => {
-                is_good &= problems.is_empty();
-                problems.iter().for_each(|it| cx.reporter().warn_always(it));
+    if let Some(catalog) = &whole {
+        for cluster in catalog.clusters() {
+            let own: Vec<_> =
+                backups.iter().filter(|it| it.name.cluster == cluster).cloned().collect();
+            let Some(name) = own.last().map(|newest| newest.name) else { continue };
+            // Skip the changes if the newest snapshot could not be checked: they would fail for the
+            // same reason, such as a missing key.
+            if unchecked.iter().any(|(other, _)| *other == name) {
+                continue;
             }
-            Err(error) => unchecked.push((name, error.about("checking the changes"))),
+            match Changes::check(catalog, cluster, &own, &cx.storage()) {
+                Ok(problems) => {
+                    is_good &= problems.is_empty();
+                    for problem in &problems {
+                        cx.reporter().warn_always(problem);
+                    }
+                }
+                Err(error) => unchecked.push((name, error.about("checking the changes"))),
+            }
         }
     }
-    let result = if is_good { unchecked.pop() } else { None };
+    let fatal = if is_good { unchecked.pop() } else { None };
     for (name, error) in &unchecked {
         cx.reporter().warn_always(&format!("{name} was not checked: {}", error.reason()));
     }
-    if let Some((_, error)) = result {
+    if let Some((_, error)) = fatal {
         return Err(error);
     }
     let failure = (!is_good).then_some(Kind::Unhealthy);
     Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure).map(Some)
+}
+
+/// Keeps each cluster's newest good backup and all newer ones, because a backup with a problem may
+/// have a wrong time. `backups` is sorted oldest first.
+fn retain_newest(backups: &mut Vec<Backup>) {
+    let mut clusters_with_good = HashSet::new();
+    backups.reverse();
+    backups.retain(|backup| {
+        let has_newer_good = clusters_with_good.contains(&backup.name.cluster);
+        if backup.problem.is_none() {
+            clusters_with_good.insert(backup.name.cluster);
+        }
+        !has_newer_good
+    });
+    backups.reverse();
 }
 
 /// Splits the address into directory and file name, if it refers to a single snapshot rather than a
@@ -180,7 +190,7 @@ fn split_snapshot<'a>(address: &'a Address, cx: &Context) -> Option<(Address, &'
     let has_form = |form: &Form| name.ends_with(&format!(".db{}", form.suffix()));
     let is_named = address.backup_name().is_some();
     let is_one = match cx.storage().bucket(address).ok()? {
-        None => address.as_written().is_file() || is_named && !address.as_written().exists(),
+        None => address.as_written().is_file() || (is_named && !address.as_written().exists()),
         Some(_) if Form::ALL.iter().any(has_form) => true,
         // An object at this address need not be a snapshot: some programs create an empty object
         // for a folder, and an object can share its name with a prefix that holds backups.

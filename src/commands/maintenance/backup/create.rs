@@ -93,9 +93,12 @@ pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) 
 /// Offers to create a missing directory, but only interactively, because in a script the cause is
 /// often an unmounted disk.
 fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
-    let Some(path) = address.file().filter(|_| cx.is_interactive()) else {
+    let Some(path) = address.file() else {
         return Ok(());
     };
+    if !cx.is_interactive() {
+        return Ok(());
+    }
     let is_missing = path.symlink_metadata().is_err_and(|it| it.kind() == ErrorKind::NotFound);
     let is_url = address.intended_url().is_some() || path.to_string_lossy().contains("://");
     let prompt = format!("The directory {} does not exist. Create it?", path.display());
@@ -249,8 +252,8 @@ async fn back_up(
     };
     // Warn only if there is no retention policy, because pruning later reads all backups and
     // reports their problems.
-    if let Some(problems) =
-        recent.as_ref().filter(|_| args.keep.policy().is_empty()).and_then(Catalog::problems)
+    if args.keep.policy().is_empty()
+        && let Some(problems) = recent.as_ref().and_then(Catalog::problems)
     {
         cx.reporter().warn_always(&problems);
     }
@@ -273,12 +276,13 @@ async fn back_up(
     let mut record = match (&args.pipe, location) {
         (Some(command), _) => pipe(command, name, &source, &mut samples, cx).await?,
         (None, Some(location)) => {
-            store(location, (name, timeline), &source, (encoding, &mut samples), cx).await?
+            store(location, name, timeline, &source, encoding, &mut samples, cx).await?
         }
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
     if let Some(next) = next_timeline(samples.earlier.as_ref()) {
-        (record.timeline, record.predecessor) = (next.number, next.predecessor);
+        record.timeline = next.number;
+        record.predecessor = next.predecessor;
         if let Some(warning) = &next.warning {
             cx.reporter().warn_always(warning);
         }
@@ -297,9 +301,14 @@ async fn back_up(
         }
     }
     // `recent` has only the previous backup, unless a newer one has a problem.
-    let mut read = recent.iter().flat_map(Catalog::backups);
-    record.compared = read.all(|it| it.problem.is_none() || !it.has_record && it.failure.is_none());
-    if let Some(previous) = previous.filter(|it| it.form.is_encrypted && is_plain) {
+    record.compared = recent
+        .iter()
+        .flat_map(Catalog::backups)
+        .all(|backup| backup.problem.is_none() || (!backup.has_record && backup.failure.is_none()));
+    if is_plain
+        && let Some(previous) = previous
+        && previous.form.is_encrypted
+    {
         let warning = format!("this backup is not encrypted, unlike {}", previous.name);
         cx.reporter().warn_always(&warning);
     }
@@ -333,28 +342,30 @@ async fn locate_in_timeline(
         .ok(),
         None => None,
     };
-    let position = match source.catch_up(cx).await {
-        Ok(position) => Some(position),
-        Err(error) if args.must_be_current => return Err(error),
+    match source.catch_up(cx).await {
+        Ok(position) => Ok((changes, Some(position))),
+        Err(error) if args.must_be_current => Err(error),
         Err(error) => {
             // A learner never answers the read, so its lower revision has to count as a restore.
-            let last = recent.and_then(Catalog::last_known).filter(|_| !source.status.is_learner);
-            if let Some(last) = last.filter(|it| Some(header.revision) < it.revision) {
-                return Err(
-                    error.about(&format!("{} has older data than {}", source.endpoint, last.name))
-                );
+            if !source.status.is_learner
+                && let Some(last) = recent.and_then(Catalog::last_known)
+                && Some(header.revision) < last.revision
+            {
+                let problem = format!("{} has older data than {}", source.endpoint, last.name);
+                return Err(error.about(&problem));
             }
-            None
+            Ok((None, None))
         }
-    };
-    Ok((changes.filter(|_| position.is_some()), position))
+    }
 }
 
 async fn store(
     location: &Location,
-    (name, timeline): (BackupName, u32),
+    name: BackupName,
+    timeline: u32,
     source: &Source,
-    (encoding, samples): (&Encoding, &mut Samples),
+    encoding: &Encoding,
+    samples: &mut Samples,
     cx: &Context,
 ) -> Result<BackupRecord> {
     let form = encoding.form();
@@ -367,7 +378,7 @@ async fn store(
         }
         (destination, _) => {
             let write = async |bytes: &[u8]| destination.write(bytes).await;
-            source.send(name, (encoding, samples), cx, write).await?
+            source.send(name, encoding, samples, cx, write).await?
         }
     };
     destination.finish().await?;
@@ -416,9 +427,7 @@ async fn save(
     // `save` has verified the checksum, so only the content is left to check.
     let inspected = tokio::task::spawn_blocking(move || {
         let file = MappedFile::of(unfinished)?;
-        let backend = Backend::parse(&file);
-        let content = backend.map_err(etcd_files::Error::from);
-        let content = content.and_then(|backend| {
+        let content = Backend::parse(&file).map_err(etcd_files::Error::from).and_then(|backend| {
             let summary = summarize(&backend, &reporter)?;
             for record in backend.records() {
                 filled.add(&record?);
@@ -428,11 +437,12 @@ async fn save(
         file.check_complete()?;
         damage_of(content)
     });
-    let inspected = inspected.await.map_err(anyhow::Error::from)?;
-    let content = inspected.map_err(anyhow::Error::from)?;
-    let content = content.map_err(|damage| save::damaged_database(&source.endpoint, &damage));
-    let (summary, revision);
-    (summary, revision, *samples) = content?;
+    let (summary, revision, filled) = inspected
+        .await
+        .map_err(anyhow::Error::from)?
+        .map_err(anyhow::Error::from)?
+        .map_err(|damage| save::damaged_database(&source.endpoint, &damage))?;
+    *samples = filled;
     let mut record = source.record(name, &fetched, revision);
     record.keys = Some(summary.latest.len());
     Ok(record)

@@ -65,10 +65,13 @@ impl SelectionArgs {
 
     /// The snapshot, if the location ends with the name of one backup of the selected cluster.
     fn named_snapshot(&self, cx: &Context) -> Option<Snapshot> {
-        let name = BackupName::of_argument(self.location.split()?.1)?;
+        let (directory, file) = self.location.split()?;
+        let name = BackupName::of_argument(file)?;
         let is_one = self.cluster.is_none_or(|id| id == name.cluster)
             && !Location::new(&self.location, &cx.storage()).ok()?.has_backups();
-        let (directory, file) = self.location.split().filter(|_| is_one)?;
+        if !is_one {
+            return None;
+        }
         let location = Location::new(&directory, &cx.storage()).ok()?;
         let Ok(Some(backup)) = Catalog::backup_of(&location, file) else {
             return Some(Snapshot::new(&self.location, &cx.storage()));
@@ -129,7 +132,9 @@ fn mention_foreign(catalog: &Catalog, cx: &Context) {
     let count = counted(foreign.len(), "snapshot", "snapshots");
     let mut named: Vec<_> =
         foreign.iter().take(MAX_NAMED).map(|file| printable(file.as_bytes())).collect();
-    named.extend((foreign.len() > MAX_NAMED).then(|| "…".into()));
+    if foreign.len() > MAX_NAMED {
+        named.push("…".into());
+    }
     cx.reporter().status(&message!(
         "note: ignoring {count} without a JSON file: {}; `{}` and `{}` can read them",
         named.join(", "),

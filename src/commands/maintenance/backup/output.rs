@@ -79,23 +79,26 @@ impl From<Backup> for ListedBackup {
 
 impl ListedBackup {
     fn revision(&self) -> String {
-        self.revision.map_or_else(String::new, |it| it.to_string())
+        self.revision.map(|it| it.to_string()).unwrap_or_default()
     }
 
     fn size(&self) -> String {
-        self.size.map_or_else(String::new, readable_size)
+        self.size.map(readable_size).unwrap_or_default()
     }
 
     fn notes(&self) -> String {
         if self.piped {
             return "piped to a command".to_owned();
         }
-        let notes = [
-            self.compressed.then_some("compressed"),
-            self.encrypted.then_some("encrypted"),
-            self.problem.as_deref(),
-        ];
-        notes.into_iter().flatten().collect::<Vec<_>>().join(", ")
+        let mut notes = Vec::new();
+        if self.compressed {
+            notes.push("compressed");
+        }
+        if self.encrypted {
+            notes.push("encrypted");
+        }
+        notes.extend(self.problem.as_deref());
+        notes.join(", ")
     }
 }
 
@@ -150,12 +153,16 @@ impl BackupCreateOutput {
         record: BackupRecord,
         removed: &[BackupName],
     ) -> Self {
-        let location = location.filter(|_| !record.piped);
+        let file = match location {
+            Some(location) if !record.piped => {
+                let address = location.address_of(&name.snapshot(record.form()));
+                Some(FilePath(address.as_written().into()))
+            }
+            _ => None,
+        };
         Self {
             name: name.to_string(),
-            file: location.map(|it| {
-                FilePath(it.address_of(&name.snapshot(record.form())).as_written().into())
-            }),
+            file,
             backup: record,
             removed: removed.iter().map(ToString::to_string).collect(),
         }
@@ -171,8 +178,7 @@ impl Output for BackupCreateOutput {
         let revision = self.backup.revision;
         let size = readable_size(self.backup.file_size());
         writeln!(out, "{saved}: revision {revision}, {size}")?;
-        let mut removed = self.removed.iter();
-        removed.try_for_each(|name| writeln!(out, "removed {name}"))
+        self.removed.iter().try_for_each(|name| writeln!(out, "removed {name}"))
     }
 
     fn table(&self) -> Table {

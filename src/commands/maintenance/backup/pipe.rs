@@ -39,7 +39,7 @@ pub(super) async fn pipe(
     let mut receiver = Receiver::start(command, name, revision, cx)?;
     warning.is_due = true;
     let write = async |chunk: &[u8]| receiver.write(chunk).await;
-    let mut record = source.send(name, (&Encoding::default(), samples), cx, write).await?;
+    let mut record = source.send(name, &Encoding::default(), samples, cx, write).await?;
     receiver.finish().await?;
     warning.is_due = false;
     record.piped = true;

@@ -120,8 +120,8 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
                 reporter.line(&format!("  {}", backup.name));
             }
             let count = counted(old, "backup", "backups");
-            let more = (changes > 0).then(|| format!(", and {files} of changes"));
-            let more = more.unwrap_or_default();
+            let more =
+                if changes > 0 { format!(", and {files} of changes") } else { String::new() };
             cx.agree(&format!("Remove {count} of {}{more}?", plan.backups.len()))?;
         }
         remove(&plan, catalog.location())?;
@@ -178,11 +178,14 @@ pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
             ))
         })?;
     }
-    let failure = ChangeFolder::of(location).remove(&plan.changes).err();
+    let changes_removed = ChangeFolder::of(location).remove(&plan.changes);
     let errors: Vec<_> = plan
         .removed()
         .filter_map(|backup| location.remove(backup).err())
         .take(MAX_FAILED_REMOVALS)
         .collect();
-    errors.into_iter().next().or(failure).map_or(Ok(()), Err)
+    match errors.into_iter().next() {
+        Some(error) => Err(error),
+        None => changes_removed,
+    }
 }

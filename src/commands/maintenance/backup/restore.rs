@@ -65,14 +65,14 @@ impl RestoreArgs {
 
     /// Warns if the user probably meant a different time, and asks for confirmation on a terminal.
     fn confirm_time(&self, cx: &Context) -> Result<()> {
-        let Some((at, warning)) = self.at.as_ref().and_then(|at| Some((at, at.warning.as_ref()?)))
-        else {
+        let Some(at) = &self.at else {
+            return Ok(());
+        };
+        let Some(warning) = &at.warning else {
             return Ok(());
         };
         cx.reporter().warn_always(warning);
-        let yes = self.yes;
-        let dry_run = false;
-        if cx.must_ask(GuardOptions { yes, dry_run }) {
+        if cx.must_ask(GuardOptions { yes: self.yes, dry_run: false }) {
             let state = if at.is_in_future() {
                 "the newest state".to_owned()
             } else {
@@ -93,9 +93,8 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    if (args.at(), args.rev, args.last_file) == (None, None, None)
-        && let Some(snapshot) = args.selection.named_snapshot(cx)
-    {
+    let has_target = args.at.is_some() || args.rev.is_some() || args.last_file.is_some();
+    if !has_target && let Some(snapshot) = args.selection.named_snapshot(cx) {
         return restore(&snapshot, None, &args.options, cx, printer).await;
     }
     args.confirm_time(cx)?;
@@ -127,13 +126,11 @@ pub(super) async fn run(
     if let Some(route) = plan.route {
         return restore_changes(args, &route, cx, printer).await;
     }
-    let requested = args.at().map(time::date_and_time);
-    let requested = requested.map(|it| format!("; the requested time is {it}"));
-    reporter.status(&format!(
-        "using the backup of {}{}",
-        name.timestamp(),
-        requested.unwrap_or_default()
-    ));
+    let mut status = format!("using the backup of {}", name.timestamp());
+    if let Some(at) = args.at() {
+        status += &format!("; the requested time is {}", time::date_and_time(at));
+    }
+    reporter.status(&status);
     let snapshot = backup.snapshot(catalog.location(), &cx.storage());
     let error = match restore(&snapshot, None, &args.options, cx, printer).await {
         Err(error) => backup.explain(error, catalog.location()),
@@ -164,25 +161,25 @@ async fn restore_changes(
     let snapshot = route.open(MAX_SIZE, Damage::Record, &cx.storage())?;
     // Pin the last file in the printed command, so that all machines restore the same state while
     // `backup follow` keeps running.
-    let mut command = ["backup", "restore"].map(str::to_owned).to_vec();
-    command.push(args.selection.location.to_string());
-    let flags = [
-        ("--cluster-id", Some(format!("{:x}", route.end.cluster))),
-        ("--last-file", Some(format!("{:016x}", route.end.id))),
-        ("--at", args.at().map(time::date_and_time)),
-        ("--rev", args.rev.map(|it| it.to_string())),
-    ];
-    command.extend(
-        flags.into_iter().filter_map(|(flag, value)| Some([flag.to_owned(), value?])).flatten(),
-    );
+    let mut command =
+        vec!["backup".to_owned(), "restore".to_owned(), args.selection.location.to_string()];
+    command.extend(["--cluster-id".to_owned(), format!("{:x}", route.end.cluster)]);
+    command.extend(["--last-file".to_owned(), format!("{:016x}", route.end.id)]);
+    if let Some(at) = args.at() {
+        command.extend(["--at".to_owned(), time::date_and_time(at)]);
+    }
+    if let Some(revision) = args.rev {
+        command.extend(["--rev".to_owned(), revision.to_string()]);
+    }
     restore(&snapshot, Some(&command), &args.options, cx, printer).await
 }
 
 fn nothing_to_restore(args: &RestoreArgs) -> Error {
     let location = args.selection.location.to_string();
-    let before = args.at().map(time::date_and_time);
-    let before = before.map(|time| format!(" from before {time}"));
-    let message = format!("{location} has no good backup{}", before.unwrap_or_default());
+    let mut message = format!("{location} has no good backup");
+    if let Some(at) = args.at() {
+        message += &format!(" from before {}", time::date_and_time(at));
+    }
     let list = Suggestion::local("backup list").operand(location);
     Error::new(Kind::NotFound, message).hint(message!(
         "`{}` lists its backups; 'snapshot restore' accepts any single snapshot",

@@ -22,7 +22,8 @@ impl Source {
     pub(super) async fn send(
         &self,
         name: BackupName,
-        (encoding, samples): (&Encoding, &mut Samples),
+        encoding: &Encoding,
+        samples: &mut Samples,
         cx: &Context,
         write: impl AsyncFnMut(&[u8]) -> Result<()>,
     ) -> Result<BackupRecord> {

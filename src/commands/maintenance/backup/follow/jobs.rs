@@ -32,7 +32,8 @@ pub(super) async fn run_jobs(
     mut jobs: UnboundedReceiver<Job>,
     results: UnboundedSender<Event>,
 ) -> Error {
-    let (Follower { args, cx, .. }, reporter) = (follower, follower.cx.reporter());
+    let Follower { args, cx, .. } = follower;
+    let reporter = cx.reporter();
     let args = CreateArgs::new(&args.location, &args.encoding, &args.keep);
     let mut checks = Failures::new(Work::Check, Duration::ZERO, follower);
     // Sending cannot fail, because the recorder outlives this loop.
@@ -48,7 +49,9 @@ pub(super) async fn run_jobs(
                     async { create::retain(&args, &follower.location()?, name, cx).await };
                 match removed.await {
                     Ok(names) => {
-                        names.iter().for_each(|name| reporter.status(&format!("removed {name}")))
+                        for name in names {
+                            reporter.status(&format!("removed {name}"));
+                        }
                     }
                     Err(error) => {
                         follower.metrics.progress().add_failure(Work::Retention);

@@ -60,7 +60,10 @@ impl Progress {
     }
 
     pub(super) fn begin_gap(&mut self) {
-        self.gaps += u64::from(!std::mem::replace(&mut self.is_in_gap, true));
+        if !self.is_in_gap {
+            self.gaps += 1;
+            self.is_in_gap = true;
+        }
     }
 
     pub(super) fn add_stored(&mut self, file: ChangeFile) {
@@ -69,8 +72,9 @@ impl Progress {
         {
             self.begin_gap();
         }
-        if file.snapshot.is_some() || self.restorable.is_some() && !self.is_in_gap {
-            (self.restorable, self.is_in_gap) = (Some(file), false);
+        if file.snapshot.is_some() || (self.restorable.is_some() && !self.is_in_gap) {
+            self.restorable = Some(file);
+            self.is_in_gap = false;
         }
     }
 }

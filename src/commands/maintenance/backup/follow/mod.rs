@@ -82,8 +82,11 @@ pub struct FollowArgs {
 
 fn interval(text: &str) -> std::result::Result<Duration, String> {
     let allowed = Duration::from_millis(100)..=Duration::from_secs(60);
-    let interval = Some(positive(text)?).filter(|it| allowed.contains(it));
-    interval.ok_or_else(|| "expected a duration from 100ms to 1m".to_owned())
+    let interval = positive(text)?;
+    if !allowed.contains(&interval) {
+        return Err("expected a duration from 100ms to 1m".to_owned());
+    }
+    Ok(interval)
 }
 
 /// The state that the three loops share.
@@ -106,13 +109,13 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
         Some(address) => Some(Server::bind(address).await?),
         None => None,
     };
-    let ((jobs, waiting), (report, results)) = (unbounded_channel(), unbounded_channel());
-    let has_worked = Cell::new(false);
+    let (jobs, waiting) = unbounded_channel();
+    let (report, results) = unbounded_channel();
     let follower = Follower {
         args,
         cx,
         jobs,
-        has_worked,
+        has_worked: Cell::new(false),
         stop: Notify::new(),
         metrics: Arc::new(Metrics::new()),
     };
@@ -153,7 +156,7 @@ impl Follower<'_> {
         let Some(server) = server else {
             return std::future::pending().await;
         };
-        (self.cx.reporter()).status(&format!("metrics are at {}", server.url()));
+        self.cx.reporter().status(&format!("metrics are at {}", server.url()));
         let metrics = Arc::clone(&self.metrics);
         server.serve(move || metrics.text()).await
     }

@@ -52,13 +52,12 @@ impl Outbox {
     pub(super) fn add(&self, file: ChangeFile, bytes: Vec<u8>) {
         let queue = &mut *self.queue.borrow_mut();
         let fits = queue.files.is_empty() || queue.in_memory + bytes.len() <= IN_MEMORY;
-        let content = match (!fits).then(|| queue.put_in_file(&bytes)) {
-            Some(Ok(position)) => Content::Overflow(position, bytes.len()),
-            failed => {
-                queue.is_full |= failed.is_some();
-                queue.in_memory += bytes.len();
-                Content::Memory(bytes)
-            }
+        let content = if !fits && let Ok(position) = queue.put_in_file(&bytes) {
+            Content::Overflow(position, bytes.len())
+        } else {
+            queue.is_full |= !fits;
+            queue.in_memory += bytes.len();
+            Content::Memory(bytes)
         };
         queue.files.push_back((file, content));
         queue.is_full |= queue.files.len() >= MAX_FILES;

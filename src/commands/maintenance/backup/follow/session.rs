@@ -107,9 +107,11 @@ impl Session {
         let mut session =
             Self { watcher, reconnects, first: None, partial: None, member_revision: 0 };
         if let Some(wait) = wait {
-            let first = timeout(wait, session.next()).await.ok().transpose()?;
-            session.first =
-                first.or_else(|| session.has_reconnected().then_some(Received::Reconnected));
+            session.first = match timeout(wait, session.next()).await {
+                Ok(received) => Some(received?),
+                Err(_) if session.has_reconnected() => Some(Received::Reconnected),
+                Err(_) => None,
+            };
         }
         Ok(session)
     }
@@ -145,7 +147,7 @@ impl Session {
     }
 
     fn whole_revisions(&mut self, response: &WatchResponse) -> Vec<WatchedRevision> {
-        let mut revisions = Vec::from_iter(self.partial.take());
+        let mut revisions: Vec<_> = self.partial.take().into_iter().collect();
         let now = response.header.map_or(0, |it| it.revision);
         let before = std::mem::replace(&mut self.member_revision, now);
         for event in &response.events {
@@ -160,10 +162,14 @@ impl Session {
             }
             if let Some(revision) = revisions.last_mut() {
                 revision.events.add(event);
-                revision.leases.extend((lease != 0).then_some(lease));
+                if lease != 0 {
+                    revision.leases.push(lease);
+                }
             }
         }
-        self.partial = revisions.pop_if(|_| response.fragment);
+        if response.fragment {
+            self.partial = revisions.pop();
+        }
         revisions
     }
 }

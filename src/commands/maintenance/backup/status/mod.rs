@@ -67,28 +67,22 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
         backups.iter().map(|backup| backup.name.cluster).chain(args.selection.cluster).collect();
     let listing = ChangeListing::of(&catalog)?;
     let newest = |cluster| {
-        let backups = backups.iter().filter(|it| it.name.cluster == cluster);
+        let own: Vec<_> = backups.iter().filter(|it| it.name.cluster == cluster).collect();
         let changes = Changes::new(&listing, catalog.backups(), cluster);
         let status = changes.status(time::now(), args.max_lag);
         if let Some(warning) = status.as_ref().and_then(|status| status.warning.as_ref()) {
             cx.reporter().warn(warning);
         }
-        NewestBackup::new(
-            cluster,
-            &Vec::from_iter(backups),
-            args.max_age,
-            status.map(SavedChanges::from),
-        )
+        NewestBackup::new(cluster, &own, args.max_age, status.map(SavedChanges::from))
     };
     let clusters = clusters.into_iter().map(newest).collect();
     let status = BackupStatusOutput::new(args.max_age, clusters);
     let failure = (!status.ok).then_some(Kind::Unhealthy);
     let shown = printer.print(&status);
     // Print the notes on stderr, because scripts compare the lines on stdout.
-    status
-        .notes()
-        .chain(status.checks(catalog.location()))
-        .for_each(|line| cx.reporter().status(&line));
+    for line in status.notes().chain(status.checks(catalog.location())) {
+        cx.reporter().status(&line);
+    }
     if let Some(problems) = catalog.problems() {
         cx.reporter().warn(&problems);
     }

@@ -123,11 +123,12 @@ impl NewestBackup {
 
 impl BackupStatusOutput {
     pub fn new(max_age: Duration, clusters: Vec<NewestBackup>) -> Self {
+        let is_ok = |cluster: &NewestBackup| {
+            cluster.ok
+                && cluster.changes.as_ref().is_none_or(|changes| changes.ok || !changes.is_required)
+        };
         Self {
-            ok: !clusters.is_empty()
-                && clusters.iter().all(|it| {
-                    it.ok && it.changes.as_ref().is_none_or(|it| it.ok || !it.is_required)
-                }),
+            ok: !clusters.is_empty() && clusters.iter().all(is_ok),
             max_age_seconds: max_age.as_secs(),
             clusters,
         }

@@ -88,22 +88,21 @@ impl SavedChanges {
     }
 
     /// A line for each of the last inexact times.
-    pub(super) fn notes(&self) -> impl Iterator<Item = String> {
+    pub(super) fn notes(&self) -> Vec<String> {
+        let mut notes = Vec::new();
         let earlier = self.inexact.len().saturating_sub(MAX_NOTES);
-        let more = (earlier > 0).then(|| {
-            format!(
-                "{} not exact; -o json lists all",
-                counted(earlier, "earlier time is", "earlier times are")
-            )
-        });
-        let last = self.inexact.iter().skip(earlier);
-        more.into_iter().chain(last.map(|InexactTime { from, to, reason }| {
+        if earlier > 0 {
+            let times = counted(earlier, "earlier time is", "earlier times are");
+            notes.push(format!("{times} not exact; -o json lists all"));
+        }
+        for InexactTime { from, to, reason } in self.inexact.iter().skip(earlier) {
             let reason = match reason {
                 Doubt::Outage => "the follower had an outage",
                 Doubt::Clock => "the follower's clock was set back",
             };
-            format!("--at is not exact from {from} to {to}: {reason}")
-        }))
+            notes.push(format!("--at is not exact from {from} to {to}: {reason}"));
+        }
+        notes
     }
 
     /// A line for each period, and whether it reports success.

@@ -55,13 +55,12 @@ pub(crate) async fn boot(
         let reason = unusable().local_cause(error.message());
         reason.because(&error)
     })?;
-    match (booted.keys, summary.latest.len()) {
-        (read, expected) if read == expected => Ok(booted),
-        (read, expected) => {
-            let reason = format!("it returns {read} keys instead of {expected}");
-            Err(unusable().local_cause(reason))
-        }
+    let expected = summary.latest.len();
+    if booted.keys != expected {
+        let reason = format!("it returns {} keys instead of {expected}", booted.keys);
+        return Err(unusable().local_cause(reason));
     }
+    Ok(booted)
 }
 
 /// Returns the etcd program's version. Fails if the program is not etcd, or is too old for the

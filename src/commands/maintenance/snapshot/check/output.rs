@@ -121,13 +121,15 @@ impl SnapshotCheckOutput {
 
     /// The parts that were checked, if no damage was found.
     pub(super) fn parts(&self) -> String {
-        let has_checksum = matches!(self.inspected.checksum, Checksum::Correct);
-        let parts = [
-            has_checksum.then_some("the checksum"),
-            Some("all pages, the order of the keys, the encoding of each entry"),
-            self.log.as_ref().map(|_| "the write-ahead log"),
-        ];
-        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+        let mut parts = Vec::new();
+        if self.inspected.checksum == Checksum::Correct {
+            parts.push("the checksum");
+        }
+        parts.push("all pages, the order of the keys, the encoding of each entry");
+        if self.log.is_some() {
+            parts.push("the write-ahead log");
+        }
+        parts.join(", ")
     }
 
     /// The result in a few words.

@@ -93,7 +93,8 @@ impl Etcd<'_> {
                 Some(progress) if progress.is_done => return Ok(()),
                 Some(progress) if progress.entries > applied => {
                     bar.advance(progress.entries - applied);
-                    (applied, since) = (progress.entries, Instant::now());
+                    applied = progress.entries;
+                    since = Instant::now();
                 }
                 _ => {}
             }

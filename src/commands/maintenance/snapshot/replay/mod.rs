@@ -114,8 +114,10 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
 }
 
 fn where_to_get_etcd(version: Option<Minor>) -> String {
-    let version =
-        version.map_or_else(|| "the cluster's version".to_owned(), |it| format!("version {it}"));
+    let version = match version {
+        Some(version) => format!("version {version}"),
+        None => "the cluster's version".to_owned(),
+    };
     format!(
         "use --etcd PATH to select an etcd of {version}. On a kubeadm node, as root: --etcd /proc/$(pgrep -xo etcd)/exe. \
          k3s has no such program: unpack a release from https://github.com/etcd-io/etcd/releases"
@@ -169,7 +171,7 @@ async fn replay(
     };
     check_complete(args.backup.as_written(), backup)?;
     let proof =
-        proof::verify(replayer, &result, (backup, position), args.until_rev.is_some()).await?;
+        proof::verify(replayer, &result, backup, position, args.until_rev.is_some()).await?;
     let size = write(&result, &mut target)?;
     check_complete(&args.new, &result.file)?;
     target.finish()?;

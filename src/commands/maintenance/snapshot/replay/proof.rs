@@ -28,7 +28,8 @@ pub(super) enum Proof {
 pub(super) async fn verify(
     replayer: &Replayer<'_>,
     result: &Replayed,
-    (file, backup): (&Arc<MappedFile>, &Position),
+    file: &Arc<MappedFile>,
+    backup: &Position,
     is_chosen_by_revision: bool,
 ) -> Result<Proof> {
     let log = replayer.log;

@@ -113,8 +113,8 @@ pub(in crate::commands) async fn restore(
     let target = Target::new(args, members, &backup, &file, reporter)?;
     let own = ["snapshot", "restore", &reusable_name(&file, "FILE")].map(str::to_owned);
     let storage = cx.storage();
-    let source_arguments = (built_by.unwrap_or(&own), storage.identity_files());
-    let members = target.members(args, &backup.members, source_arguments)?;
+    let arguments = built_by.unwrap_or(&own);
+    let members = target.members(args, &backup.members, arguments, storage.identity_files())?;
     // Report that nothing is restored yet, because only the plain output on a terminal includes
     // that.
     if args.is_plan() && printer.shows_fields() {

@@ -74,11 +74,11 @@ const TOKEN_START: &str = "restored-";
 /// Running that command on every machine would create separate clusters, and running it on one
 /// would create a second cluster next to the old one.
 fn one_of_several(members: &[Member]) -> Error {
-    let urls = members
+    let mut urls: Vec<_> = members
         .iter()
         .filter(|it| !it.name.is_empty())
-        .flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)));
-    let mut urls = Vec::from_iter(urls);
+        .flat_map(|it| it.peer_urls.iter().map(|url| format!("{}={url}", it.name)))
+        .collect();
     urls.sort();
     let message = format!("the old cluster has {} members; nothing was changed", members.len());
     Error::usage(message).hint(message!(
@@ -157,15 +157,15 @@ impl RestoreOptions {
         if self.name.is_empty() {
             return Err(Error::usage("--name is empty"));
         }
-        let own: Vec<_> = self
+        let advertised: Vec<_> = self
             .initial_advertise_peer_urls
             .iter()
             .map(|url| format!("{}={url}", self.name))
             .collect();
-        let own = if own.is_empty() {
+        let own = if advertised.is_empty() {
             None
         } else {
-            Some(new_members::parse("--initial-advertise-peer-urls", &own.join(","))?)
+            Some(new_members::parse("--initial-advertise-peer-urls", &advertised.join(","))?)
         };
         let Some(list) = &self.initial_cluster else {
             let default = || vec![(self.name.clone(), vec![DEFAULT_URL.to_owned()])];
@@ -176,17 +176,15 @@ impl RestoreOptions {
             let message = format!("--initial-cluster does not contain --name '{}'", self.name);
             return Err(Error::usage(message));
         };
-        if own
-            .iter()
-            .flatten()
-            .all(|(_, own)| BTreeSet::from_iter(own) == BTreeSet::from_iter(urls))
-        {
-            Ok(members)
-        } else {
-            Err(Error::usage(
-                "--initial-advertise-peer-urls differs from the URLs in --initial-cluster",
-            ))
+        let listed: BTreeSet<_> = urls.iter().collect();
+        for (_, own_urls) in own.iter().flatten() {
+            if own_urls.iter().collect::<BTreeSet<_>>() != listed {
+                return Err(Error::usage(
+                    "--initial-advertise-peer-urls differs from the URLs in --initial-cluster",
+                ));
+            }
         }
+        Ok(members)
     }
 
     /// Refuses existing data before the backup is read, which can take a while. Returns the
@@ -207,7 +205,9 @@ impl RestoreOptions {
             return Ok((data_dir, Some(in_place)));
         }
         check_empty(&data_dir)?;
-        self.wal_dir.as_deref().map_or(Ok(()), check_empty)?;
+        if let Some(wal_dir) = &self.wal_dir {
+            check_empty(wal_dir)?;
+        }
         Ok((data_dir, None))
     }
 
@@ -226,29 +226,30 @@ impl RestoreOptions {
     /// The command that restores the member on its own machine.
     pub(super) fn restore_command(
         &self,
-        (arguments, identities): (&[String], &[PathBuf]),
+        arguments: &[String],
+        identities: &[PathBuf],
         cluster: &NewCluster,
         token: &str,
         member: &Member,
         bump: Bump,
     ) -> Vec<String> {
-        let bump = self
-            .bump_revision
-            .or(Some(bump.revisions))
-            .filter(|bump| self.bump_revision.is_some() || *bump > 0);
-        let urls = cluster
+        let revisions = match self.bump_revision {
+            None if bump.revisions > 0 => Some(bump.revisions),
+            given => given,
+        };
+        let urls: Vec<_> = cluster
             .members()
             .iter()
-            .flat_map(|member| member.peer_urls.iter().map(|url| format!("{}={url}", member.name)));
-        let urls = urls.collect::<Vec<_>>().join(",");
+            .flat_map(|member| member.peer_urls.iter().map(|url| format!("{}={url}", member.name)))
+            .collect();
         let path = |path: &Path| path.display().to_string();
         let flags = [
             ("name", Some(member.name.clone())),
             ("data-dir", self.data_dir.as_deref().map(path)),
             ("wal-dir", self.wal_dir.as_deref().map(path)),
-            ("initial-cluster", Some(urls)),
+            ("initial-cluster", Some(urls.join(","))),
             ("initial-cluster-token", Some(token.to_owned())),
-            ("bump-revision", bump.map(|bump| bump.to_string())),
+            ("bump-revision", revisions.map(|it| it.to_string())),
         ];
         let mut command = vec!["etcdtool".to_owned()];
         command.extend_from_slice(arguments);
@@ -257,10 +258,16 @@ impl RestoreOptions {
             command.push(reusable_name(file, "KEY-FILE"));
         }
         for (name, value) in flags {
-            command.extend(value.into_iter().flat_map(|value| [format!("--{name}"), value]));
+            if let Some(value) = value {
+                command.extend([format!("--{name}"), value]);
+            }
         }
-        command.extend(self.in_place.then(|| "--in-place".to_owned()));
-        command.extend(self.skip_hash_check.then(|| "--skip-hash-check".to_owned()));
+        if self.in_place {
+            command.push("--in-place".to_owned());
+        }
+        if self.skip_hash_check {
+            command.push("--skip-hash-check".to_owned());
+        }
         command
     }
 }

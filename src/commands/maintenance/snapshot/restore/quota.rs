@@ -15,20 +15,21 @@ const SMALL: u64 = 8 << 20;
 pub fn note(summary: &Summary, database: &[u8], has_changes: bool) -> Option<Message> {
     let size = database.len() as u64;
     let history = summary.records.saturating_sub(summary.latest.len());
-    can_exceed_quota(size, has_changes && history > 0).then(|| {
-        let size = readable_size(size);
-let history = counted(history, "change", "changes");
-        message!(
-            "the database has {size}, with a history of {history}: etcd refuses writes unless its --quota-backend-bytes (2 GiB by default) is higher. On the new cluster, `{}` drops the history",
-            Suggestion::on_cluster("space reclaim")
-        )
-    })
+    if !can_exceed_quota(size, has_changes && history > 0) {
+        return None;
+    }
+    let size = readable_size(size);
+    let history = counted(history, "change", "changes");
+    Some(message!(
+        "the database has {size}, with a history of {history}: etcd refuses writes unless its --quota-backend-bytes (2 GiB by default) is higher. On the new cluster, `{}` drops the history",
+        Suggestion::on_cluster("space reclaim")
+    ))
 }
 
 /// An appended history lowers the threshold, because the old cluster may have compacted that
 /// history and never been this large.
 fn can_exceed_quota(size: u64, has_added_history: bool) -> bool {
-    size > NEAR_DEFAULT || has_added_history && size > SMALL
+    size > NEAR_DEFAULT || (has_added_history && size > SMALL)
 }
 
 #[cfg(test)]

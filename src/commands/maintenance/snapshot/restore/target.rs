@@ -57,13 +57,14 @@ impl Target {
     }
 
     /// The members that this run restores or plans, sorted by name. `old` are the members in the
-    /// backup. `source` has the arguments and the identity files with which another machine reads
-    /// the backup.
+    /// backup. Another machine reads the backup with `arguments` and the identity files
+    /// `identities`.
     pub(super) fn members(
         &self,
         args: &RestoreOptions,
         old: &[Member],
-        source: (&[String], &[PathBuf]),
+        arguments: &[String],
+        identities: &[PathBuf],
     ) -> Result<Vec<RestoredMember>> {
         let all = self.cluster.members();
         let mut restored = Vec::new();
@@ -76,13 +77,20 @@ impl Target {
             // A plan's paths are for other machines, so make paths absolute only for a local
             // restore.
             if !args.is_plan() {
-                for directory in [&mut data_dir].into_iter().chain(&mut wal_dir) {
-                    *directory =
-                        absolute(&*directory).map_err(|error| unwritten(directory, &error))?;
-                }
+                let resolve = |path: &Path| absolute(path).map_err(|error| unwritten(path, &error));
+                data_dir = resolve(&data_dir)?;
+                wal_dir = wal_dir.as_deref().map(resolve).transpose()?;
             }
-            let command =
-                || args.restore_command(source, &self.cluster, &self.token, member, self.bump);
+            let command = || {
+                args.restore_command(
+                    arguments,
+                    identities,
+                    &self.cluster,
+                    &self.token,
+                    member,
+                    self.bump,
+                )
+            };
             restored.push(RestoredMember {
                 restore: args.is_plan().then(command),
                 start: start_command(member, all, old, &data_dir, wal_dir.as_deref()),
@@ -99,11 +107,15 @@ impl Target {
     /// Checks the member `name` of this cluster against the data that it replaces, and returns
     /// notes for the user.
     pub(super) fn check_old_data(&self, in_place: &InPlace, name: &str) -> Result<Vec<String>> {
-        let note = in_place.check_new(&self.cluster, name)?;
-        let mut notes = Vec::from_iter(note.map(str::to_owned));
+        let mut notes = Vec::new();
+        if let Some(note) = in_place.check_new(&self.cluster, name)? {
+            notes.push(note.to_owned());
+        }
         notes.extend(in_place.doubt.clone());
-        let is_ahead = |old: &i64| self.bump.revisions > 0 && *old > self.revision;
-        if let Some(old) = in_place.old_revision().filter(is_ahead) {
+        if let Some(old) = in_place.old_revision()
+            && self.bump.revisions > 0
+            && old > self.revision
+        {
             notes.push(format!(
                 "the old data had reached revision {old}, so watches can still miss writes: restart all clients, or restore all members again with a --bump-revision above that"
             ));

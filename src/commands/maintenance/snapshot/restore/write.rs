@@ -52,21 +52,22 @@ impl Job {
         };
         if let (Some(in_place), Some(member)) = (in_place, self.members.first()) {
             return in_place.stage(|data_dir, wal_dir| {
-                self.write(member, (data_dir, Some(wal_dir)), early_copy, proceed)
+                self.write(member, data_dir, Some(wal_dir), early_copy, proceed)
             });
         }
         let Some(into) = &self.into else {
-            return self.members.iter().try_for_each(|member| {
-                let directories = (member.data_dir.as_path(), member.wal_dir.as_deref());
-                self.write(member, directories, early_copy.take(), proceed)
-            });
+            for member in &self.members {
+                let wal_dir = member.wal_dir.as_deref();
+                self.write(member, &member.data_dir, wal_dir, early_copy.take(), proceed)?;
+            }
+            return Ok(());
         };
         let fail = |error| unwritten(into, &error);
         let into = &absolute(into).map_err(fail)?;
         // An existing directory may be a mount point, which can't be replaced, so stage the files
         // inside it.
         let exists = into.is_dir();
-        let folder = into.parent().filter(|_| !exists).unwrap_or(into);
+        let folder = if exists { into } else { into.parent().unwrap_or(into) };
         let draft = tempfile::Builder::new()
             .prefix(".restore")
             .suffix(".part")
@@ -74,7 +75,7 @@ impl Job {
             .map_err(fail)?;
         for member in &self.members {
             let data_dir = draft.path().join(&member.member.name);
-            self.write(member, (&data_dir, None), early_copy.take(), proceed)?;
+            self.write(member, &data_dir, None, early_copy.take(), proceed)?;
         }
         let publish = |from: &Path, to: &Path| {
             std::fs::rename(from, to).map_err(fail)?;
@@ -83,16 +84,18 @@ impl Job {
         if !exists {
             return publish(draft.path(), into);
         }
-        self.members
-            .iter()
-            .map(|it| &it.member.name)
-            .try_for_each(|name| publish(&draft.path().join(name), &into.join(name)))
+        for member in &self.members {
+            let name = &member.member.name;
+            publish(&draft.path().join(name), &into.join(name))?;
+        }
+        Ok(())
     }
 
     fn write(
         &self,
         member: &RestoredMember,
-        (data_dir, wal_dir): (&Path, Option<&Path>),
+        data_dir: &Path,
+        wal_dir: Option<&Path>,
         early_copy: Option<EarlyCopy>,
         proceed: impl Fn(u64) -> bool,
     ) -> Result<()> {

@@ -29,8 +29,9 @@ impl EncodingOptions {
             let bare = name.split_once('_').map_or(*name, |(_, bare)| bare);
             nearest(&bare.to_uppercase(), VARIABLES).is_some()
         };
-        let mut names = environment.with_prefix().map(|(name, _)| name);
-        if let Some(name) = names.find(is_similar).filter(|_| self.encrypt_to.is_empty()) {
+        if self.encrypt_to.is_empty()
+            && let Some(name) = environment.with_prefix().map(|(name, _)| name).find(is_similar)
+        {
             let message =
                 format!("the variable {name} has no effect: the snapshot would not be encrypted");
             return Err(Error::usage(message).hint("add --encrypt-to, or remove the variable"));

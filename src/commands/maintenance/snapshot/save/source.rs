@@ -39,8 +39,9 @@ impl Source {
         if status.leader == 0 && member.is_some() {
             cx.reporter().warn(&format!("{endpoint} has no leader: its data may be old"));
         }
-        let leader = statuses.find(|(_, it)| {
-            MemberId::of(it) != member && it.header.is_some_and(|it| it.member_id == status.leader)
+        let leader = statuses.find(|(_, other)| {
+            MemberId::of(other) != member
+                && other.header.is_some_and(|header| header.member_id == status.leader)
         });
         Ok(Self {
             endpoint: endpoint.for_member(member),
@@ -68,10 +69,13 @@ impl Source {
             Position::ask(&cx.connector().endless_connection_to(endpoint.clone())).await
         };
         let mut position = ask(&self.endpoint).await;
-        if let Some((leader, status)) = self.leader.take().filter(|_| position.is_err())
+        if let Some((leader, status)) = self.leader.take()
+            && position.is_err()
             && let Ok(current) = ask(&leader).await
         {
-            (self.endpoint, self.status, position) = (leader, status, Ok(current));
+            self.endpoint = leader;
+            self.status = status;
+            position = Ok(current);
         }
         position.inspect_err(|error| self.doubt = Some(error.reason()))
     }

@@ -52,8 +52,7 @@ pub fn status(snapshot: &Snapshot, printer: &mut Printer) -> Result<Outcome> {
     let inspected = snapshot.inspect(Verify::Checksum, read)?;
     let is_sound = inspected.is_sound();
     let file = inspected.path;
-    let contents = inspected.content;
-    let contents = contents.map_err(|damage| damaged(&file, &damage.to_string()))?;
+    let contents = inspected.content.map_err(|damage| damaged(&file, &damage.to_string()))?;
     let shown = printer.print(&SnapshotStatusOutput {
         file,
         checksum: inspected.checksum,

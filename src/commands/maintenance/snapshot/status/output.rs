@@ -244,8 +244,10 @@ impl Output for SnapshotStatusOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let view = self.view();
         let yes = |yes| if yes { "yes" } else { "no" }.to_owned();
-        let compacted = view.compact_revision;
-        let compacted = compacted.map_or_else(String::new, |at| format!(", compacted at {at}"));
+        let compacted = match view.compact_revision {
+            Some(revision) => format!(", compacted at {revision}"),
+            None => String::new(),
+        };
         let version = view.storage_version.or(view.cluster_version);
         let auth = if view.auth_enabled { "enabled" } else { "disabled" };
         let lines = [

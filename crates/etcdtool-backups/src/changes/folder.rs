@@ -110,8 +110,12 @@ impl ChangeFolder {
         self.changes.remove_file(&record_of(file))
     }
 
-    /// Removes files, oldest first, because the store's object lock expires in that order and an
-    /// interruption then leaves no hole.
+    /// Removes files in batches of [`AT_ONCE`], and stops after the first batch with an error. The
+    /// oldest batch goes first, because the store's object lock expires in that order.
+    ///
+    /// A batch is removed in parallel, so an interruption or an error can leave a hole within that
+    /// batch. Kept files never need the removed ones, but `backup check` can report the hole as a
+    /// missing file until retention has removed the files before it.
     pub fn remove(&self, files: &[ChangeFile]) -> Result<()> {
         for batch in files.chunks(AT_ONCE) {
             let results = at_once(batch, |file| {

@@ -284,7 +284,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("crates/etcdtool-keys/src/import/", "the first bytes of a stream, which keys/records decodes"),
     ("crates/etcdtool-kubernetes/src/api_server.rs", "/proc"),
     ("crates/etcdtool-cluster/src/playground/", "its own files"),
-    ("src/settings/context.rs", "standard input as bytes"),
+    ("src/settings/context/stdin.rs", "standard input as bytes"),
 ];
 
 #[test]

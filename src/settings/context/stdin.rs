@@ -1,0 +1,132 @@
+//! Reads a command's data from standard input.
+
+use std::io::{BufRead, BufReader, Read};
+use std::sync::PoisonError;
+use std::sync::atomic::Ordering;
+
+use etcdtool_client::base::files;
+use etcdtool_client::base::process::Pipeline;
+use etcdtool_client::{Error, Result};
+use tokio::sync::mpsc;
+
+use super::{Context, Stdin};
+
+impl Context {
+    /// Prints that the program is waiting for input, if both standard input and stderr are
+    /// terminals.
+    pub fn announce_stdin(&self, what: &str) {
+        if self.is_interactive() {
+            let message = format!("reading {what} from standard input; Ctrl-D ends it");
+            self.reporter.status(&message);
+        }
+    }
+
+    /// The limit for a value or a transaction that is read from a file or from standard input.
+    pub fn request_limit(&self) -> u64 {
+        let allowed = self.settings.connection.max_request_bytes;
+        files::LARGE.max(allowed.unwrap_or(0) as u64)
+    }
+
+    /// All of standard input, which must not be larger than `limit`.
+    pub fn read_stdin(&self, limit: u64) -> Result<Vec<u8>> {
+        files::read_at_most(limit, &mut *self.lock_input()).map_err(unreadable)
+    }
+
+    /// Returns a function that reads the next line of standard input, including its line break, or
+    /// nothing at the end. `limit` applies to all lines together. It reads ahead, so a later reader
+    /// may miss any input that was already available.
+    pub fn line_reader(&self, limit: u64) -> impl FnMut() -> Result<Vec<u8>> {
+        let mut stdin = BufReader::new(files::Limited::new(SharedStdin(self), limit));
+        let is_drop_in = self.settings.mode.is_drop_in();
+        move || read_line(&mut stdin, is_drop_in).map_err(unreadable)
+    }
+
+    /// Streams the lines of standard input, including their line breaks. Later readers find
+    /// standard input empty.
+    pub fn lines(&self) -> mpsc::UnboundedReceiver<Result<Vec<u8>>> {
+        let stdin = self.take_stdin();
+        let is_drop_in = self.settings.mode.is_drop_in();
+        let (sender, receiver) = mpsc::unbounded_channel();
+        // Reading cannot be cancelled: the thread ends with the input or with the process.
+        std::thread::spawn(move || {
+            let mut stdin = BufReader::new(files::Limited::new(stdin, files::SMALL));
+            loop {
+                let read = read_line(&mut stdin, is_drop_in);
+                // The limit applies to each line, because the input can go on for days.
+                stdin.get_mut().renew();
+                let is_over = match &read {
+                    // etcdctl drops a last line without a break.
+                    Ok(line) if is_drop_in => !line.ends_with(b"\n"),
+                    Ok(line) => line.is_empty(),
+                    Err(error) => is_drop_in && error.kind() != std::io::ErrorKind::FileTooLarge,
+                };
+                if is_over || sender.send(read.map_err(unreadable)).is_err() {
+                    return;
+                }
+            }
+        });
+        receiver
+    }
+
+    /// Takes the rest of standard input. Later readers find it empty.
+    pub fn take_stdin(&self) -> Stdin {
+        std::mem::replace(&mut *self.lock_input(), Box::new(std::io::empty()))
+    }
+
+    /// Waits for the first data on standard input if a prompt may follow, because until then the
+    /// other end of the pipe may be using the terminal, as ssh does for a password. For commands
+    /// that do not read standard input through this context before prompting.
+    pub fn expect_input(&self) {
+        // Ignore errors and empty input here, because the code that reads the data reports them.
+        let has_data = || std::io::stdin().lock().fill_buf().is_ok_and(|data| !data.is_empty());
+        if self.pipeline().is_some() && has_data() {
+            self.reads_stdin.store(true, Ordering::Relaxed);
+        }
+    }
+
+    /// Where the pipe on standard input comes from, if a person may have typed it. `None` in CI,
+    /// since some CI jobs have a terminal.
+    pub(super) fn pipeline(&self) -> Option<Pipeline> {
+        let may_be_typed = !self.terminals.stdin
+            && self.terminals.stderr
+            && self.settings.mode.is_native()
+            && !self.environment.is_ci();
+        if may_be_typed { Pipeline::of_process() } else { None }
+    }
+
+    fn lock_input(&self) -> std::sync::MutexGuard<'_, Stdin> {
+        self.reads_stdin.store(true, Ordering::Relaxed);
+        self.lock_stdin()
+    }
+
+    pub(super) fn lock_stdin(&self) -> std::sync::MutexGuard<'_, Stdin> {
+        self.stdin.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Reads a context's standard input, and locks it only during each read so that other readers can
+/// use it in between.
+struct SharedStdin<'a>(&'a Context);
+
+impl Read for SharedStdin<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
+        self.0.lock_input().read(buffer)
+    }
+}
+
+/// The next line with its line break. The drop-in does not decode UTF-16, because etcdctl does not.
+fn read_line(input: &mut dyn BufRead, is_drop_in: bool) -> std::io::Result<Vec<u8>> {
+    if !is_drop_in {
+        return files::read_line(input);
+    }
+    let mut line = Vec::new();
+    input.read_until(b'\n', &mut line).map(|_| line)
+}
+
+fn unreadable(error: std::io::Error) -> Error {
+    match error.kind() {
+        std::io::ErrorKind::FileTooLarge => Error::usage("cannot read standard input"),
+        _ => Error::failed("reading standard input failed"),
+    }
+    .local_cause(error.to_string())
+}

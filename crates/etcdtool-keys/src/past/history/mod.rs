@@ -20,7 +20,7 @@ use etcd_client::proto::PbResponseHeader;
 use etcd_client::{SortOrder, SortTarget};
 use tokio::time::{sleep, timeout};
 
-pub use self::chosen::{ChosenTimeline, Start};
+pub use self::chosen::{ChosenTimeline, NeededSnapshots, Start};
 pub use self::file::each_change_in;
 pub use self::saved::SavedHistory;
 use etcdtool_client::base::error::{Kind, Stage};

@@ -65,14 +65,14 @@ impl SavedHistory {
     }
 
     /// The revision of the source that was added last.
-    pub fn oldest_revision(&self) -> i64 {
+    pub(super) fn oldest_revision(&self) -> i64 {
         self.oldest.as_ref().map_or(i64::MAX, |it| it.revision)
     }
 
     /// Adds a snapshot's changes. Snapshots must be added newest first. Returns false and adds
     /// nothing if the newer changes do not continue this snapshot, which means that the cluster was
     /// restored to an earlier state.
-    pub fn add_snapshot(&mut self, snapshot: &Snapshot) -> Result<bool> {
+    pub(super) fn add_snapshot(&mut self, snapshot: &Snapshot) -> Result<bool> {
         let snapshot = Period::read(snapshot, &self.range)?;
         if self.oldest.as_ref().is_some_and(|it| !it.continues(&snapshot)) {
             return Ok(false);

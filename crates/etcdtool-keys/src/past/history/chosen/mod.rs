@@ -4,6 +4,8 @@
 
 mod database;
 mod find;
+mod membership;
+mod snapshots;
 
 use etcdtool_backups::catalog::{KnownTime, cluster_at};
 use etcdtool_backups::changes::{ChangeFile, Lineage, Route, RouteTarget};
@@ -11,6 +13,7 @@ use etcdtool_client::base::time::date_and_time;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::{Error, Result};
 
+pub use self::membership::NeededSnapshots;
 use crate::past::backups::{AllBackups, CurrentCluster, OwnBackups};
 
 /// Where the shown changes begin.

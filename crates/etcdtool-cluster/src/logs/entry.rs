@@ -6,6 +6,7 @@
 use std::borrow::Cow;
 use std::sync::LazyLock;
 
+use etcdtool_client::base::golang::duration;
 use jiff::Timestamp;
 use memchr::memmem;
 use regex::Regex;
@@ -350,6 +351,14 @@ pub(super) fn is_crash(message: &str) -> bool {
 
 pub(super) fn has_any(text: &str, parts: &[&str]) -> bool {
     parts.iter().any(|part| text.contains(part))
+}
+
+/// A duration in a field, or between two texts; 0 if there is none.
+pub(super) fn seconds(entry: &Entry<'_>, field: &str, (start, end): (&str, &str)) -> f64 {
+    let value: Option<String> = entry.field(field);
+    let text = value.as_deref().or_else(|| entry.between(start, end));
+    let nanoseconds = text.and_then(|text| duration::parse(text.trim_end_matches(')')).ok());
+    nanoseconds.unwrap_or(0) as f64 / 1e9
 }
 
 fn exact_time(text: &str) -> Option<i64> {

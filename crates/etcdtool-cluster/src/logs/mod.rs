@@ -2,6 +2,7 @@
 //! memory, and draws no conclusions.
 
 mod crash;
+mod delays;
 mod entry;
 mod events;
 mod flags;
@@ -9,11 +10,14 @@ mod incidents;
 mod input;
 mod order;
 mod peer_requests;
+mod peers;
 mod prefix;
+mod record;
 mod refusals;
 mod requests;
 mod resets;
 mod restarts;
+mod runs;
 mod scan;
 mod script;
 mod tally;

@@ -1,7 +1,7 @@
 //! Requests to peers that have failed: those of a start, and transfers of the database.
 
 use super::entry::{Entry, has_any};
-use super::scan::MAX_PEERS;
+use super::peers::MAX_PEERS;
 use super::{LogEvent, LogOutput, Tally};
 
 /// A member that starts asks its peers for the members, their versions and their hashes.

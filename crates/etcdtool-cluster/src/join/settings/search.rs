@@ -1,0 +1,105 @@
+//! Finds the lines that hold a setting, in any syntax.
+
+use regex::Regex;
+
+use super::syntax::{Occurrence, Syntax, first_word, variable, without_comment};
+use super::{FORCE, Settings};
+
+impl Settings {
+    pub(super) fn occurrences(&self, flag: &str) -> Vec<Occurrence<'_>> {
+        let variable = variable(flag);
+        // etcd also accepts flags with a single dash.
+        let forms = [
+            (Syntax::Flag, format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#)),
+            (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
+            (Syntax::VariableInYaml, format!(r#"^[ \t]*["']?{variable}["']?:[ \t]*"#)),
+            (
+                Syntax::NamedVariable,
+                format!(r#"\bname:[ \t]*["']?{variable}["']?(?:\s*$|,\s*value:\s*)"#),
+            ),
+            (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
+        ];
+        let mut occurrences = Vec::new();
+        for (syntax, pattern) in forms {
+            let Ok(pattern) = Regex::new(&pattern) else {
+                continue;
+            };
+            let is_switch = flag == FORCE && syntax == Syntax::Flag;
+            for (line, text) in self.used_lines() {
+                let text = without_comment(text);
+                let Some(name) = pattern.find_iter(text).last() else {
+                    continue;
+                };
+                let mut value = first_word(text.get(name.end()..).unwrap_or_default());
+                let may_continue = ["", ">", ">-", "|", "|-"].contains(&value)
+                    && !is_switch
+                    && !name.as_str().contains('=');
+                if may_continue && let Some(later) = self.value_after(line, syntax) {
+                    value = later;
+                }
+                occurrences.push(Occurrence { line, value, syntax });
+            }
+        }
+        occurrences
+    }
+
+    /// Looks on the next line for the value of a setting that has none on its own line.
+    fn value_after(&self, line: usize, syntax: Syntax) -> Option<&str> {
+        let indentation = |text: &str| text.len() - text.trim_start().len();
+        let (_, next_line) = self.used_lines().find(|(later, _)| *later > line)?;
+        let is_nested = indentation(next_line) > indentation(self.lines.get(line)?);
+        let text = without_comment(next_line).trim_start();
+        let rest = match syntax {
+            Syntax::Flag => text.strip_prefix("- ").unwrap_or(text),
+            Syntax::NamedVariable => text.strip_prefix("value:")?,
+            _ if is_nested => text,
+            _ => return None,
+        };
+        let value = first_word(rest.trim_start());
+        if value.starts_with('-') { None } else { Some(value) }
+    }
+
+    /// Returns the occurrence that takes effect, normally the last one. A variable wins over a
+    /// flag: etcd rejects having both, so the flag must belong to another program, such as Docker.
+    /// Both win over a YAML key, which then belongs to Compose.
+    pub(super) fn occurrence(&self, flag: &str) -> Option<Occurrence<'_>> {
+        self.occurrences(flag).into_iter().max_by_key(|occurrence| {
+            let precedence = match occurrence.syntax {
+                Syntax::Yaml => 0,
+                Syntax::Flag => 1,
+                Syntax::Variable | Syntax::VariableInYaml | Syntax::NamedVariable => 2,
+            };
+            (precedence, occurrence.line)
+        })
+    }
+
+    /// Returns the indexes of the lines that set `flag` in any syntax, except lines that certainly
+    /// turn it off.
+    pub(super) fn lines_that_set(&self, flag: &str) -> Vec<usize> {
+        let loose_pattern = Regex::new(&format!(
+            r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{}\b)",
+            variable(flag)
+        ))
+        .ok();
+        let occurrences = self.occurrences(flag);
+        let mut lines = Vec::new();
+        for (line, text) in self.used_lines() {
+            let own: Vec<_> =
+                occurrences.iter().filter(|occurrence| occurrence.line == line).collect();
+            let is_set = if own.is_empty() {
+                // The line has none of the known syntaxes. Fall back to the looser pattern only for
+                // `FORCE`.
+                flag == FORCE
+                    && loose_pattern
+                        .as_ref()
+                        .is_some_and(|pattern| pattern.is_match(without_comment(text)))
+            } else {
+                own.iter().any(|occurrence| !occurrence.is_off())
+            };
+            if is_set {
+                lines.push(line);
+            }
+        }
+        lines
+    }
+}

@@ -42,6 +42,7 @@ pub mod quota;
 pub mod recovery;
 pub mod set_aside;
 mod survey;
+mod synced_rename;
 pub mod thresholds;
 pub mod upgrade;
 pub mod write_check;

@@ -1,9 +1,12 @@
 //! The plan of `member set-aside`: which directories get which names, and the warnings.
 
+mod renames;
+
 use std::path::{Path, PathBuf};
 
 use etcdtool_client::base::{message, shell_bytes};
 
+pub use self::renames::rename_all;
 use crate::causes::safety::{self, Blocker};
 use crate::member_files::{MemberFiles, State, WriteVerdict};
 
@@ -87,7 +90,7 @@ impl SetAsidePlan {
 
     /// Returns the moves that undo the first `done` moves after a failure, so that etcd does not
     /// start on only some of its files.
-    pub fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
+    fn rollback(&self, done: usize) -> impl Iterator<Item = Move> {
         self.moves
             .iter()
             .take(done)

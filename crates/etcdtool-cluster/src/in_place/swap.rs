@@ -8,16 +8,18 @@ use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::files::sync_folder_of;
 
 use super::plan::{Content, Layout, Move, Plan, STAGING};
+use crate::synced_rename::{RenameError, rename_and_sync};
 
 const JOURNAL: &str = "moves.json";
 
 /// The rename function: [`rename`], or a replacement in simulations.
 pub(super) type Rename<'a> = &'a mut dyn FnMut(&Path, &Path) -> io::Result<()>;
 
-/// Renames and syncs both parent directories, because the renames must reach the disk in order.
+/// Renames and syncs. A failed sync counts as a failed rename, because [`roll_back`] checks which
+/// renames have happened.
 pub(super) fn rename(from: &Path, to: &Path) -> io::Result<()> {
-    let renamed = fs::rename(from, to).and_then(|()| sync_folder_of(to));
-    renamed.and_then(|()| sync_folder_of(from)).map_err(|error| {
+    rename_and_sync(from, to).map_err(|error| {
+        let (RenameError::NotRenamed(error) | RenameError::NotSynced(error)) = error;
         let from = from.display();
         let to = to.display();
         let reason = system_reason(&error);

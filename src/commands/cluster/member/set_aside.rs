@@ -1,13 +1,12 @@
 //! `member set-aside`: renames the data of a stopped member, after the checks that a plain `mv`
 //! lacks.
 
-use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_files::MappedFile;
-use etcdtool_client::base::error::{Kind, system_reason};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::integer::hex_digits;
 use etcdtool_client::base::{Suggestion, message, printable, time};
 use etcdtool_client::{Error, Result};
@@ -139,37 +138,12 @@ pub(super) fn move_aside(plan: &SetAsidePlan, files: &MemberFiles, cx: &Context)
         cx.reporter().status("to get the old data back, stop etcd, and run:");
         cx.reporter().status_verbatim(&format!("  {}", plan.undo(&files.database())));
     }
-    rename_all(plan)
+    set_aside::rename_all(plan)
 }
 
 pub(super) fn refusal(blocker: Blocker) -> Error {
     let message = format!("nothing was moved: {}", blocker.reason);
     Error::new(Kind::ConditionNotMet, message).hint(blocker.next)
-}
-
-/// Renames all directories or none.
-fn rename_all(plan: &SetAsidePlan) -> Result<()> {
-    for (done, Move { from, to }) in plan.moves.iter().enumerate() {
-        let Err(error) = fs::rename(from, to) else {
-            continue;
-        };
-        let mut message = format!("cannot rename {}: {}", shown(from), system_reason(&error));
-        for back in plan.rollback(done) {
-            if fs::rename(&back.from, &back.to).is_err() {
-                message = format!("{message}; {} is now {}", shown(&back.to), shown(&back.from));
-            }
-        }
-        let is_mount_point = error.kind() == io::ErrorKind::ResourceBusy;
-        let error = Error::failed(message);
-        return Err(if is_mount_point {
-            error.hint(
-                "a mount point cannot be renamed: unmount it, mount an empty volume there, and run the command again before etcd starts",
-            )
-        } else {
-            error
-        });
-    }
-    Ok(())
 }
 
 pub(super) fn shown(path: &Path) -> String {

@@ -54,7 +54,7 @@ impl Estimate {
         let overhead = FIXED_OVERHEAD + RECORD_OVERHEAD * (self.total.keys + revisions);
         let unexplained = in_use.saturating_sub(explained.saturating_add(overhead));
         let is_too_high = in_use > 0 && self.stored > in_use.saturating_add(FIXED_OVERHEAD);
-        // Whether the writes that the estimate missed could outweigh all the writes that it counted.
+        // Whether the writes that the estimate missed could outweigh all those that it counted.
         let may_be_too_low = unexplained > self.total.written;
         if revisions == 0 || !(is_too_high || may_be_too_low) {
             return Fit::default();

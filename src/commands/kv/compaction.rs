@@ -68,8 +68,9 @@ pub async fn run(args: &CompactionArgs, cx: &Context, printer: &mut Printer) -> 
         false
     } else {
         match compact(request, cx, &connection).await {
+            Ok(()) => true,
             Err(error) if is_relative && error.is(ServerError::Compacted) => false,
-            done => done.map(|()| true)?,
+            Err(error) => return Err(error),
         }
     };
     printer.print(&CompactionOutput { revision, compacted })?;

@@ -12,7 +12,7 @@ use etcdtool_kubernetes::KeyNames;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::shared::levels::LevelsOptions;
+use super::shared::levels::{Fetch, LevelsOptions};
 use super::shared::rows::{Row, name_cell, table_of_keys, write_name};
 use super::shared::show::ShowRows;
 use crate::output::key_value::Key;
@@ -63,7 +63,7 @@ impl LsArgs {
     }
 
     fn check_format(&self, printer: &mut Printer) -> Result<()> {
-        let plain = [OutputChoice::Auto, OutputChoice::Plain].map(Format::Ours);
+        let plain = [Format::Ours(OutputChoice::Auto), Format::Ours(OutputChoice::Plain)];
         if self.null && !plain.contains(&printer.requested_format()) {
             return Err(Error::usage("--null is for plain output: remove -o and -w"));
         }
@@ -79,12 +79,13 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     let levels = args.levels.levels()?;
     // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with
     // them.
-    let with_values = args.has_sizes() || printer.shows_fields();
-    let (source, request) = args.levels.open(with_values, cx).await?;
+    let needs_values = args.has_sizes() || printer.shows_fields();
+    let fetch = if needs_values { Fetch::KeysAndValues } else { Fetch::KeysOnly };
+    let (source, request) = args.levels.open(fetch, cx).await?;
     let names = if args.null { None } else { args.levels.names(&source, printer, cx).await };
     let style = ListStyle { long: args.long, null: args.null, names };
     let is_for_person =
-        printer.is_table_on_terminal() || args.long && printer.is_auto_on_terminal();
+        printer.is_table_on_terminal() || (args.long && printer.is_auto_on_terminal());
     let has_sizes = args.has_sizes() || is_for_person;
     let show = if is_for_person {
         ShowRows::as_table(style, printer)?
@@ -113,8 +114,8 @@ async fn one_level(
     show.begin(*store.header())?;
     let mut cursor = Cursor::new(store);
     let show_row = |mut listed| {
-        if let Listed::Key(entry) = &mut listed {
-            entry.size = entry.size.filter(|_| has_sizes);
+        if !has_sizes && let Listed::Key(entry) = &mut listed {
+            entry.size = None;
         }
         show.row(listed)
     };
@@ -218,9 +219,10 @@ impl Row for Listed {
     }
 
     fn heading(style: ListStyle) -> Option<String> {
-        let heading =
-            || format!("{:>10} {:>7} {:>16} {:>10} KEY", "MODIFIED", "VERSION", "LEASE", "SIZE");
-        (style.long && !style.null).then(heading)
+        if !style.long || style.null {
+            return None;
+        }
+        Some(format!("{:>10} {:>7} {:>16} {:>10} KEY", "MODIFIED", "VERSION", "LEASE", "SIZE"))
     }
 
     fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
@@ -242,10 +244,15 @@ impl Row for Listed {
         let mut table = table_of_keys(&headings, style.names).renamed("MODIFIED", "REV");
         for row in rows {
             let [revision, version, lease, _] = details_of(row);
-            let details = [revision, version, lease, row.view().size.map(readable_size)];
-            let details = details.map(|detail| Cell::from(detail.unwrap_or_default()));
-            let cells = [Cell::key(name_of(row))].into_iter().chain(details);
-            table.row(cells.chain(name_cell(name_of(row), style.names)));
+            let size = row.view().size.map(readable_size);
+            let cells = [
+                Cell::key(name_of(row)),
+                Cell::from(revision.unwrap_or_default()),
+                Cell::from(version.unwrap_or_default()),
+                Cell::from(lease.unwrap_or_default()),
+                Cell::from(size.unwrap_or_default()),
+            ];
+            table.row(cells.into_iter().chain(name_cell(name_of(row), style.names)));
         }
         table
     }

@@ -111,5 +111,6 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
         stats: &stats,
         reporter: cx.reporter(),
     };
-    show_until_end(mirror.run(), &stats, show, Mirroring::Simple, true, cx).await
+    let is_plain_number = true;
+    show_until_end(mirror.run(), &stats, show, Mirroring::Simple, is_plain_number, cx).await
 }

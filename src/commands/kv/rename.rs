@@ -97,7 +97,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
     let selection = select(&mut request, asks, cx).await?;
     let mistake = slash::warn(&request, &selection, args.without_names(), cx).await?;
     let report_mistake = || {
-        if let Some(mistake) = mistake.as_ref().filter(|_| !is_dry) {
+        if !is_dry && let Some(mistake) = &mistake {
             mistake.report_renamed(&request, cx);
         }
     };
@@ -169,10 +169,13 @@ fn check_renamed(counts: &CopyStats) -> Result<()> {
 }
 
 fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
-    let taken = preview.stats.changed + preview.stats.equal;
-    let Some(first) = preview.first_existing.first().filter(|_| !args.overwrite) else {
+    if args.overwrite {
+        return Ok(());
+    }
+    let Some(first) = preview.first_existing.first() else {
         return Ok(());
     };
+    let taken = preview.stats.changed + preview.stats.equal;
     let first = printable(first);
     let message = format!("{taken} of the new keys already exist; the first one is '{first}'");
     Err(Error::new(Kind::ConditionNotMet, message).hint("use --overwrite to replace them"))

@@ -10,7 +10,7 @@ use etcdtool_kubernetes::KeyNames;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::shared::levels::LevelsOptions;
+use super::shared::levels::{Fetch, LevelsOptions};
 use super::shared::rows::Row;
 use super::shared::show::ShowRows;
 use crate::output::key_value::Key;
@@ -49,7 +49,7 @@ impl TreeArgs {
 
 pub async fn run(args: &TreeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let levels = args.levels.levels()?;
-    let (source, request) = args.levels.open(false, cx).await?;
+    let (source, request) = args.levels.open(Fetch::KeysOnly, cx).await?;
     let names = args.levels.names(&source, printer, cx).await;
     let mut show = ShowRows::new(names, printer)?;
     let store = Store::open(source, request, cx.command_timeout()).await?;

@@ -127,7 +127,9 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
         ..Content::default()
     };
     for (text, kv) in changes {
-        content.versions.extend(kv.map(|kv| (content.lines.len(), kv)));
+        if let Some(kv) = kv {
+            content.versions.push((content.lines.len(), kv));
+        }
         content.lines.extend(lines(&text, diff_line));
     }
     Ok(content)
@@ -142,9 +144,9 @@ fn change(
     let owned = |kv| PbKeyValue::from(Pair::from(kv));
     let kv = event.kv.as_ref().map(owned);
     let revision = kv.as_ref().map_or(0, |kv| kv.mod_revision);
-    let kv = kv.filter(|_| event.r#type != DELETE);
-    let name = if kv.is_some() { "put" } else { "delete" };
-    let difference = KeyDifference { old: event.prev_kv.as_ref().map(owned), new: kv.clone() };
+    let new = if event.r#type == DELETE { None } else { kv };
+    let name = if new.is_some() { "put" } else { "delete" };
+    let difference = KeyDifference { old: event.prev_kv.as_ref().map(owned), new: new.clone() };
     let lines = diff.of(difference, shows_secrets)?;
-    Ok((format!("revision {revision} {name}\n{lines}"), kv))
+    Ok((format!("revision {revision} {name}\n{lines}"), new))
 }

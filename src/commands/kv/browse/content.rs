@@ -68,17 +68,22 @@ impl Content {
             Some(text) => Self::of_text(summary, text),
             None => Self::of_lines(summary, hex(&kv.value).into_iter().map(Line::from).collect()),
         };
+        let original = std::str::from_utf8(&kv.value).ok();
+        let is_whole = text.as_deref() == original
+            && original.is_some_and(|stored| {
+                stored.len() <= MAX_TEXT && !stored.contains(|c: char| c.is_control() && c != '\n')
+            });
         // Copy the stored text, because the displayed text may be reformatted. Kubernetes objects
         // are copied as displayed.
-        let is_original = text.is_some() && !syntax.starts_with("Kubernetes");
-        let original = std::str::from_utf8(&kv.value).ok();
+        let copies_original = text.is_some() && !syntax.starts_with("Kubernetes");
+        let copied = match original {
+            Some(original) if copies_original => Some(original.to_owned()),
+            _ => text,
+        };
         Self {
-            is_whole: text.as_deref() == original
-                && original.is_some_and(|it| {
-                    it.len() <= MAX_TEXT && !it.contains(|c: char| c.is_control() && c != '\n')
-                }),
+            is_whole,
             stored: kv.value.clone(),
-            copied: original.filter(|_| is_original).map(str::to_owned).or(text),
+            copied,
             revision: kv.mod_revision,
             lease: kv.lease,
             ..content
@@ -183,8 +188,7 @@ fn hide_secret(object: &mut Value) -> bool {
     if object.get("kind").is_none_or(|kind| kind != "Secret") {
         return false;
     }
-    let annotations = "/metadata/annotations";
-    if let Some(Value::Object(annotations)) = object.pointer_mut(annotations) {
+    if let Some(Value::Object(annotations)) = object.pointer_mut("/metadata/annotations") {
         annotations.remove(LAST_APPLIED);
     }
     for field in ["data", "stringData"] {
@@ -202,7 +206,10 @@ pub(super) fn is_secret(kv: &PbKeyValue) -> bool {
 /// The value as a Kubernetes object, if it is one.
 fn object_of(kv: &PbKeyValue) -> Option<Value> {
     let is_likely = kv.value.starts_with(b"{") || kube_objects::is_stored(&kv.value);
-    let object = is_likely.then(|| kube_objects::decode(&kv.value, kv.mod_revision).ok())??;
+    if !is_likely {
+        return None;
+    }
+    let object = kube_objects::decode(&kv.value, kv.mod_revision).ok()?;
     Some(object.json)
 }
 
@@ -210,17 +217,15 @@ fn object_of(kv: &PbKeyValue) -> Option<Value> {
 /// columns.
 fn hex(bytes: &[u8]) -> Vec<String> {
     let shown = bytes.get(..MAX_BINARY).unwrap_or(bytes);
-    let lines = shown.chunks(BYTES_PER_LINE).enumerate();
-    let mut lines: Vec<_> = lines
-        .map(|(number, bytes)| {
-            let digits: String = bytes.iter().map(|byte| format!("{byte:02x} ")).collect();
-            let is_shown = |byte: &u8| matches!(byte, b' '..=b'~');
-            let text =
-                bytes.iter().map(|byte| if is_shown(byte) { char::from(*byte) } else { '.' });
-            let text: String = text.collect();
-            format!("{:04x}  {digits:24}{text}", number * BYTES_PER_LINE)
-        })
-        .collect();
+    let mut lines = Vec::new();
+    for (number, chunk) in shown.chunks(BYTES_PER_LINE).enumerate() {
+        let digits: String = chunk.iter().map(|byte| format!("{byte:02x} ")).collect();
+        let text: String = chunk
+            .iter()
+            .map(|&byte| if matches!(byte, b' '..=b'~') { char::from(byte) } else { '.' })
+            .collect();
+        lines.push(format!("{:04x}  {digits:24}{text}", number * BYTES_PER_LINE));
+    }
     let rest = bytes.len() - shown.len();
     if rest > 0 {
         lines.push(format!("… and {} more", readable_size(rest as u64)));

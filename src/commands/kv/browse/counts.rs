@@ -70,8 +70,13 @@ impl Counts {
     /// Adjusts the count of every prefix of `key`. `keys` is 1 for a created key and -1 for a
     /// deleted one.
     pub(super) fn add(&mut self, key: &[u8], revision: i64, keys: i64) {
-        let counts = self.0.iter_mut();
-        for (_, count) in counts.filter(|(prefix, _)| keys != 0 && key.starts_with(prefix)) {
+        if keys == 0 {
+            return;
+        }
+        for (prefix, count) in &mut self.0 {
+            if !key.starts_with(prefix) {
+                continue;
+            }
             match count {
                 Count::Requested(changes) => changes.push((revision, keys)),
                 Count::Known(counted) => counted.add(revision, keys),

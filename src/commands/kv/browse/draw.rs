@@ -61,8 +61,10 @@ pub(super) fn draw(frame: &mut Frame<'_>, state: &State, heading: &Heading) {
     let whole = frame.area();
     let areas = state.areas;
     // Clip the areas, because the terminal may have shrunk since they were computed.
-    let [top, tree, pane, bottom] =
-        [areas.top, areas.tree, areas.pane, areas.bottom].map(|it| it.intersection(whole));
+    let top = areas.top.intersection(whole);
+    let tree = areas.tree.intersection(whole);
+    let pane = areas.pane.intersection(whole);
+    let bottom = areas.bottom.intersection(whole);
     frame.render_widget(top_line(state, heading), top);
     if state.shows_help {
         let below = Rect { y: 1, ..whole }.intersection(whole);
@@ -102,10 +104,15 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
         line.push_span(Span::styled(text, Modifier::REVERSED));
         line.push_span("  ");
     }
-    let position = state.pane.position().filter(|_| !state.areas.pane.is_empty());
-    let position = position.map(|position| format!("{position}%"));
-    let mut numbers: String =
-        counts(state).into_iter().chain(position).map(|it| format!("  {it}")).collect();
+    let mut numbers = String::new();
+    if let Some(counts) = counts(state) {
+        numbers += &format!("  {counts}");
+    }
+    if !state.areas.pane.is_empty()
+        && let Some(position) = state.pane.position()
+    {
+        numbers += &format!("  {position}%");
+    }
     let mut room = usize::from(state.areas.top.width).saturating_sub(line.width());
     // Drop the numbers if they do not fit, because a truncated number would be misleading.
     if numbers.len() > room {
@@ -128,8 +135,8 @@ fn counts(state: &State) -> Option<String> {
     if state.filter.is_none() {
         return keys;
     }
-    let rows = state.tree.rows().iter();
-    let matches = match (rows.filter(|it| !it.is_gap()).count(), state.has_all_matches()) {
+    let found = state.tree.rows().iter().filter(|it| !it.is_gap()).count();
+    let matches = match (found, state.has_all_matches()) {
         (0, false) if !state.has_unread_keys => return Some("searching".to_owned()),
         (1, true) => "1 match".to_owned(),
         (count, true) => format!("{} matches", grouped(count as u64)),

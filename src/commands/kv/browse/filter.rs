@@ -39,7 +39,7 @@ impl Filter {
     /// cannot be typed.
     pub(super) fn matches(&self, key: &[u8], value: &[u8]) -> bool {
         self.pattern.is_match(key)
-            || self.text.contains('\\') && self.pattern.is_match(printable(key).as_bytes())
-            || self.has_values && self.pattern.is_match(value)
+            || (self.text.contains('\\') && self.pattern.is_match(printable(key).as_bytes()))
+            || (self.has_values && self.pattern.is_match(value))
     }
 }

@@ -219,8 +219,10 @@ impl Loads {
     /// Polls the lease's remaining time, because its owner may renew it.
     fn request_lease(&mut self, id: i64) {
         self.lease.take_if(|(requested, _)| *requested != id);
-        let cluster = self.reader.live_cluster().filter(|_| id != 0 && self.lease.is_none());
-        let Some(connection) = cluster.cloned() else {
+        if id == 0 || self.lease.is_some() {
+            return;
+        }
+        let Some(connection) = self.reader.live_cluster().cloned() else {
             return;
         };
         let sender = self.sender.clone();
@@ -277,8 +279,8 @@ impl Loads {
         self.page = Some(self.start(async move {
             let found = permitted_ranges(&user, &connection.with_command_timeout()).await;
             let ranges = found.ok().flatten().unwrap_or_default();
-            let ranges = ranges.iter().filter_map(|it| it.common(&within));
-            Message::Permitted(error, ranges.collect())
+            let readable = ranges.iter().filter_map(|it| it.common(&within)).collect();
+            Message::Permitted(error, readable)
         }));
     }
 
@@ -341,14 +343,16 @@ impl Loads {
 async fn content(reader: &Reader, subject: &Subject) -> Result<Option<Content>> {
     match subject {
         Subject::Value { key, shows_secrets } => {
-            // Check the filter again, because a reload keeps the selected row even if its value no
-            // longer matches.
-            let filter = reader.filter.as_ref();
-            let kv = reader.value(key).await?;
-            let Some(kv) = kv.filter(|kv| filter.is_none_or(|it| it.matches(&kv.key, &kv.value)))
-            else {
+            let Some(kv) = reader.value(key).await? else {
                 return Ok(None);
             };
+            // Check the filter again, because a reload keeps the selected row even if its value no
+            // longer matches.
+            if let Some(filter) = &reader.filter
+                && !filter.matches(&kv.key, &kv.value)
+            {
+                return Ok(None);
+            }
             let shows_secrets = *shows_secrets;
             // Format on a blocking thread, because large values take a while.
             let content = spawn_blocking(move || Content::of_value(&kv, shows_secrets));

@@ -30,7 +30,7 @@ use self::draw::{Heading, Status};
 use self::reader::Reader;
 use self::run::Browser;
 use self::tree::common_directory;
-use super::shared::levels::LevelsOptions;
+use super::shared::levels::{Fetch, LevelsOptions};
 use crate::commands::shared::screen::cluster_name;
 use crate::output::Printer;
 use crate::settings::Format;
@@ -77,7 +77,7 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
             Suggestion::on_cluster("get")
         )));
     }
-    let (source, request) = args.levels.open(true, cx).await?;
+    let (source, request) = args.levels.open(Fetch::KeysAndValues, cx).await?;
     // Warn now, because the reporter is silent while the screen is open. The screen shows a file
     // that cannot be opened.
     if let KeySource::File(file) = &source

@@ -70,11 +70,14 @@ impl Pane {
             // New versions are inserted at the top, so find the selected version again by its
             // revision.
             let revision = self.version().map(|kv| kv.mod_revision);
-            let mut versions = content.versions.iter();
-            self.version =
-                versions.position(|(_, kv)| Some(kv.mod_revision) == revision).unwrap_or(0);
+            self.version = content
+                .versions
+                .iter()
+                .position(|(_, kv)| Some(kv.mod_revision) == revision)
+                .unwrap_or(0);
         } else {
-            (self.first, self.version) = (0, 0);
+            self.first = 0;
+            self.version = 0;
         }
         if content.lease != self.content.lease {
             self.time_to_live = None;
@@ -107,8 +110,10 @@ impl Pane {
     /// Highlights `text` in the lines, and scrolls to the first match. An empty text ends the
     /// search.
     pub(super) fn search(&mut self, text: &str) {
-        let text = Filter::new(text, true).ok().filter(|_| !text.is_empty());
-        self.search = text.map(|text| Search::new(text, &self.content));
+        self.search = match Filter::new(text, true) {
+            Ok(filter) if !text.is_empty() => Some(Search::new(filter, &self.content)),
+            _ => None,
+        };
         self.select_match();
     }
 
@@ -156,11 +161,12 @@ impl Pane {
     pub(super) fn step(&mut self, versions: isize) {
         let last = self.content.versions.len().saturating_sub(1);
         self.version = self.version.saturating_add_signed(versions).min(last);
-        let start = |version: usize| {
+        let first_line_of = |version: usize| {
             let line = self.content.versions.get(version).map_or(usize::MAX, |it| it.0);
             self.lines.partition_point(|part| part.original < line)
         };
-        let (start, end) = (start(self.version), start(self.version + 1));
+        let start = first_line_of(self.version);
+        let end = first_line_of(self.version + 1);
         self.first = self.first.max(end.saturating_sub(self.height)).min(start);
     }
 
@@ -180,7 +186,8 @@ impl Pane {
 
     pub(super) fn fit(&mut self, width: usize, height: usize) {
         let size = (self.width, self.height);
-        if std::mem::replace(&mut self.width, width) != width {
+        if self.width != width {
+            self.width = width;
             self.wrap();
         }
         self.height = height.saturating_sub(self.heading().len());
@@ -225,10 +232,8 @@ impl Pane {
     /// The visible lines, each with a flag for whether it is the heading of the selected version.
     pub(super) fn visible(&self) -> impl Iterator<Item = (Line<'static>, bool)> {
         let selected = self.content.versions.get(self.version).map(|it| it.0);
-        let lines = self.lines.iter().skip(self.first).take(self.height);
-        lines.map(move |part| {
-            let search = self.search.iter();
-            let matches = search.flat_map(|search| search.matches_in(part.original));
+        self.lines.iter().skip(self.first).take(self.height).map(move |part| {
+            let matches = self.search.iter().flat_map(|search| search.matches_in(part.original));
             let mut line = Line::from(" ".repeat(part.indent));
             line.extend(highlighted(&part.line.spans, part.start, matches));
             (line, Some(part.original) == selected)

@@ -247,9 +247,14 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
         // must accept. If the undo deletes the key, compare its lease too: a different lease means
         // that another client owns the key.
         let is_deleted = old.is_none();
-        let [current, written] = [new.as_ref(), after.get(&key)]
-            .map(|kv| kv.map(|kv| (&kv.value, is_deleted.then_some(kv.lease))));
-        if current != written {
+        let is_unchanged = match (&new, after.get(&key)) {
+            (Some(current), Some(written)) => {
+                current.value == written.value && (!is_deleted || current.lease == written.lease)
+            }
+            (None, None) => true,
+            _ => false,
+        };
+        if !is_unchanged {
             return Err(refusal(&format!("'{}' has changed since your write", printable(&key))));
         }
         if let (Some(old), Some(new)) = (&mut old, &new) {
@@ -259,8 +264,9 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     }
     let mut permanent = replace_ended_leases(&mut changes, connection).await?;
     let lost_leases = permanent.len();
-    let old = permanent.iter_mut().filter_map(|it| it.old.as_mut());
-    old.for_each(|old| old.lease = 0);
+    for old in permanent.iter_mut().filter_map(|it| it.old.as_mut()) {
+        old.lease = 0;
+    }
     changes.extend(permanent);
     for change in &mut changes {
         std::mem::swap(&mut change.old, &mut change.new);

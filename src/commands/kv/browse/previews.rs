@@ -26,7 +26,8 @@ impl Previews {
         let mut missing = Vec::new();
         for key in visible {
             let preview = self.0.entry(key.to_vec()).or_default();
-            if !std::mem::replace(&mut preview.is_requested, true) {
+            if !preview.is_requested {
+                preview.is_requested = true;
                 missing.push(key.to_vec());
             }
         }

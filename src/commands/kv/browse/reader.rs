@@ -159,7 +159,10 @@ impl Reader {
     /// round trips.
     async fn last_keys(&self, range: &KeyRange, limit: i64) -> Result<KeyRange> {
         let all = self.keys(range.clone(), 1).await?;
-        let Some(kv) = all.kvs.into_iter().next().filter(|_| all.count > limit) else {
+        if all.count <= limit {
+            return Ok(range.clone());
+        }
+        let Some(kv) = all.kvs.into_iter().next() else {
             return Ok(range.clone());
         };
         let mut rest = range.clone();
@@ -168,8 +171,7 @@ impl Reader {
         let mut parts = split_at_prefixes(range, &kv.key);
         // Limit the steps, because the search might never end while other clients delete keys.
         for _ in 0..MAX_STEPS {
-            let counts = parts.iter().map(|part| self.keys(part.clone(), 1));
-            let counts = join_all(counts).await;
+            let counts = join_all(parts.iter().map(|part| self.keys(part.clone(), 1))).await;
             let mut first = None;
             let mut count = 0;
             for (part, found) in parts.iter().zip(counts).rev() {
@@ -216,14 +218,12 @@ impl Reader {
         let mut found = PbRangeResponse::default();
         for range in self.readable(&range) {
             // Read the later parts at the first part's revision, so that the counts are consistent.
-            let first = found.header.filter(|_| self.live_cluster().is_some());
-            let request = GetRequest {
-                range,
-                revision: first.map_or(self.request.revision, |header| header.revision),
-                limit,
-                keys_only: true,
-                ..self.request.clone()
+            let revision = match found.header {
+                Some(first) if self.live_cluster().is_some() => first.revision,
+                _ => self.request.revision,
             };
+            let request =
+                GetRequest { range, revision, limit, keys_only: true, ..self.request.clone() };
             let part = self.read(request).await?;
             found.header = found.header.or(part.header);
             found.count += part.count;
@@ -232,7 +232,9 @@ impl Reader {
         }
         // etcd returns the current revision even for a read of an earlier one, so replace it with
         // the requested revision.
-        if let Some(header) = found.header.as_mut().filter(|_| self.request.revision > 0) {
+        if self.request.revision > 0
+            && let Some(header) = &mut found.header
+        {
             header.revision = self.request.revision;
         }
         let limit = usize::try_from(limit).unwrap_or(usize::MAX);

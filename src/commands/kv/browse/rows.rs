@@ -18,8 +18,7 @@ const MARK: &str = " ●";
 pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
     let width = usize::from(state.areas.tree.width);
     let rows = state.visible_rows();
-    let selected = state.tree.selected_row();
-    let Some(selected) = selected else {
+    let Some(selected) = state.tree.selected_row() else {
         let text = match &state.filter {
             Some(_) if state.has_unread_keys => "no match so far: Enter searches all keys",
             Some(filter) if !filter.has_values => "no match: Tab searches the values, too",
@@ -30,15 +29,16 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
     };
     let deepest = rows.clone().map(|row| row.depth).max().unwrap_or(0);
     let indent = Indent::new(width, deepest, selected.depth);
-    let count = |row: &Row| state.counts.get(&row.name).filter(|_| row.is_directory());
-    let mut lines = Vec::from_iter(rows.clone().map(|row| {
+    let count = |row: &Row| if row.is_directory() { state.counts.get(&row.name) } else { None };
+    let mut lines = Vec::new();
+    for row in rows.clone() {
         let room = match count(row) {
             _ if state.is_wide() => width * 2 / 3,
             Some(keys) => width.saturating_sub(SPACE + grouped(keys).len() + 1),
             None => width.saturating_sub(SPACE - 1),
         };
-        name_line(state, row, indent.of(row), room)
-    }));
+        lines.push(name_line(state, row, indent.of(row), room));
+    }
     let column = lines.iter().map(Line::width).max().unwrap_or(0) + SPACE;
     for (line, row) in lines.iter_mut().zip(rows) {
         if state.marks.is_marked(row) {

@@ -70,8 +70,9 @@ impl Search {
             };
         }
         let more = if count == MAX_MATCHES { "+" } else { "" };
-        let [current, count] = [self.current + 1, count].map(|it| grouped(it as u64));
-        format!("'{text}': match {current} of {count}{more}{scope}")
+        let current = grouped(self.current as u64 + 1);
+        let total = grouped(count as u64);
+        format!("'{text}': match {current} of {total}{more}{scope}")
     }
 
     /// The matches in a line, with their styles.

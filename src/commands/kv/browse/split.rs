@@ -25,13 +25,15 @@ pub(super) fn split_at_prefixes(range: &KeyRange, key: &[u8]) -> Vec<KeyRange> {
 pub(super) fn split(range: &KeyRange) -> Vec<KeyRange> {
     let mut ends = vec![range.key().to_vec(), range.end().unwrap_or_default().to_vec()];
     for _ in 0..HALVINGS {
-        let halves = ends.iter().zip(ends.iter().skip(1)).flat_map(|(low, high)| {
+        let mut halved = vec![range.key().to_vec()];
+        for (low, high) in ends.iter().zip(ends.iter().skip(1)) {
             let middle = middle(low, high);
-            let is_between = high == b"\0" || middle < *high;
-            let middle = is_between.then_some(middle);
-            middle.into_iter().chain([high.clone()])
-        });
-        ends = ends.iter().take(1).cloned().chain(halves).collect();
+            if high == b"\0" || middle < *high {
+                halved.push(middle);
+            }
+            halved.push(high.clone());
+        }
+        ends = halved;
     }
     ends.iter()
         .zip(ends.iter().skip(1))

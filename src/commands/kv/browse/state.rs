@@ -43,8 +43,7 @@ pub(super) struct State {
     pub(super) prompt: Option<Prompt>,
     /// The result of the last action. It stays until the next key press.
     pub(super) notice: Message,
-    /// A notice about an outage, and the text that replaces it when the cluster is back.
-    pub(super) outage: Option<[Message; 2]>,
+    pub(super) outage: Option<Outage>,
     /// The connection flags to include in commands that a notice suggests.
     flags: ConnectionFlags,
     /// Why the view is incomplete. It is shown until the cause is gone.
@@ -64,6 +63,12 @@ pub(super) struct State {
     line: usize,
     /// Selection moves that are pending until a gap is loaded.
     steps: isize,
+}
+
+/// A notice about an outage, and the text that replaces it when the cluster is back.
+pub(super) struct Outage {
+    pub(super) during: Message,
+    pub(super) after: Message,
 }
 
 /// The part of the screen that receives key presses.
@@ -202,15 +207,13 @@ impl State {
 
     /// The prefixes whose keys must be counted for the screen.
     pub(super) fn take_missing_counts(&mut self) -> Vec<Vec<u8>> {
-        let rows = self
-            .tree
-            .rows()
-            .iter()
-            .skip(self.first_row())
-            .take(self.height())
-            .filter(|row| row.is_directory());
-        let prefixes = [ALL].into_iter().chain(rows.map(|row| row.name.as_slice()));
-        self.counts.take_missing(&Vec::from_iter(prefixes))
+        let mut prefixes = vec![ALL];
+        for row in self.tree.rows().iter().skip(self.first_row()).take(self.height()) {
+            if row.is_directory() {
+                prefixes.push(&row.name);
+            }
+        }
+        self.counts.take_missing(&prefixes)
     }
 
     /// Whether every key that passes the filter has been loaded.
@@ -257,7 +260,7 @@ impl State {
     /// Replaces the outage notice once the cluster is back, because its reason and advice no longer
     /// apply.
     pub(super) fn end_outage(&mut self) {
-        if let Some([during, after]) = self.outage.take()
+        if let Some(Outage { during, after }) = self.outage.take()
             && self.notice == during
         {
             self.notice = after;

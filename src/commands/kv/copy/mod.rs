@@ -139,9 +139,8 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         }
     }
     let work = async {
-        let copied =
-            copy_or_count(&request, args.if_absent, confirmed_at, is_dry, total, &stop, cx);
-        let (revision, counts) = copied.await?;
+        let pass = Pass { if_absent: args.if_absent, confirmed_at, is_dry_run: is_dry };
+        let (revision, counts) = copy_or_count(&request, pass, total, &stop, cx).await?;
         kubernetes::warn(&counts.broken_objects, cx);
         if counts.leases_dropped > 0 {
             let dropped = counts.leases_dropped;
@@ -177,7 +176,8 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
 async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
     let range = request.destination_keys();
     let before = watch::now(&request.destination.with_command_timeout(), &range).await?;
-    let (_, counts) = copy_or_count(request, false, None, true, total, stop, cx).await?;
+    let counting = Pass { if_absent: false, confirmed_at: None, is_dry_run: true };
+    let (_, counts) = copy_or_count(request, counting, total, stop, cx).await?;
     kubernetes::warn(&counts.broken_objects, cx);
     if counts.changed <= 1 && counts.broken_objects.count() == 0 {
         return Ok(None);
@@ -193,15 +193,22 @@ fn written_meanwhile(keys: u64) -> Error {
     Error::new(Kind::ConditionNotMet, message).hint("run the command again to overwrite all keys")
 }
 
-async fn copy_or_count(
-    request: &CopyRequest,
+/// The settings of one pass over the keys, as in [`CopyOptions`].
+#[derive(Clone, Copy)]
+struct Pass {
     if_absent: bool,
     confirmed_at: Option<i64>,
     is_dry_run: bool,
+}
+
+async fn copy_or_count(
+    request: &CopyRequest,
+    pass: Pass,
     total: u64,
     stop: &Stop,
     cx: &Context,
 ) -> Result<(i64, CopyStats)> {
+    let Pass { if_absent, confirmed_at, is_dry_run } = pass;
     let action = if is_dry_run { "comparing" } else { "copying" };
     let progress = cx.reporter().progress(action, Some(total), Unit::Items);
     let options = CopyOptions { if_absent, confirmed_at, is_dry_run, stop, progress: &progress };

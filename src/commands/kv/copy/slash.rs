@@ -83,7 +83,7 @@ pub(crate) async fn warn(
         // like `archive/` is being renamed.
         let is_meant = request.is_exact
             || to.last().is_some_and(u8::is_ascii_punctuation)
-            || selection.keys == 1 && request.count(KeyRange::single(from)).await? == 1;
+            || (selection.keys == 1 && request.count(KeyRange::single(from)).await? == 1);
         if is_meant {
             return Ok(None);
         }

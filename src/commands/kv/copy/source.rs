@@ -58,13 +58,14 @@ pub(crate) async fn select(
         return Err(Error::new(Kind::NotFound, format!("no such key: '{name}'")));
     }
     let exists = async |key: &[u8]| Ok::<_, Error>(request.count(KeyRange::single(key)).await? > 0);
-    let is_key = request.is_exact || !is_folder(from) && keys > 0 && exists(from).await?;
+    let is_key = request.is_exact || (!is_folder(from) && keys > 0 && exists(from).await?);
     if !request.is_exact && request.is_one_cluster && rewrite.overlaps() {
         let has_copy = to.starts_with(from) && exists(to).await?;
         if !is_key || keys != 1 + u64::from(has_copy) {
             return Err(overlapping_prefixes());
         }
-        (request.is_exact, keys) = (true, 1);
+        request.is_exact = true;
+        keys = 1;
     }
     let is_ambiguous = is_key && keys > 1;
     if is_ambiguous {

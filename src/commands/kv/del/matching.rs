@@ -13,7 +13,7 @@ use tokio::sync::watch;
 use super::DelArgs;
 use super::output::DelOutput;
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
-use crate::commands::kv::shared::undo;
+use crate::commands::kv::shared::undo::{self, Scope};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -56,7 +56,7 @@ async fn delete(
     printer: &mut Printer,
     stop: Stop,
 ) -> Result<()> {
-    let (key, is_prefix) = scope(&selected);
+    let scope = undo_scope(&selected);
     arrange_for_deletion(&mut selected);
     let progress = cx.reporter().progress("deleting", Some(selected.len() as u64), Unit::Items);
     let options = BulkOptions { stop: Some(stop.clone()), ..BulkOptions::default() };
@@ -97,7 +97,7 @@ async fn delete(
             WriteResult::Refused(error) => refused = refused.and(Err(*error)),
         }
     }
-    undo::report(&revisions, checksum, writer.has_unknown_revisions(), &key, is_prefix, cx);
+    undo::report(&revisions, checksum, writer.has_unknown_revisions(), &scope, cx);
     let is_stopped = *stop.borrow();
     match refused.and(written) {
         // After a signal the writer stops waiting for the cluster, so report the interruption
@@ -123,11 +123,15 @@ async fn delete(
     }))
 }
 
-/// The scope of the undo command: the only selected key or the keys' longest common prefix, and
-/// whether it is a prefix. `selected` must be in ascending order.
-fn scope(selected: &[Compare]) -> (Vec<u8>, bool) {
-    let [first, last] =
-        [selected.first(), selected.last()].map(|it| it.map_or(&[][..], |it| &it.key));
-    let common = first.iter().zip(last).take_while(|(one, other)| one == other);
-    (common.map(|(byte, _)| *byte).collect(), first != last)
+/// The scope of the undo command: the only selected key, or the keys' longest common prefix.
+/// `selected` must be in ascending order.
+fn undo_scope(selected: &[Compare]) -> Scope {
+    match selected {
+        [] => Scope::Key(Vec::new()),
+        [only] => Scope::Key(only.key.clone()),
+        [first, .., last] => {
+            let common = first.key.iter().zip(&last.key).take_while(|(one, other)| one == other);
+            Scope::Prefix(common.map(|(byte, _)| *byte).collect())
+        }
+    }
 }

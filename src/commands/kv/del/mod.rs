@@ -182,18 +182,18 @@ async fn delete_range(
     let key = request.range.key();
     // Note the revision, to count the deleted keys if the response is lost. Ignore errors: the user
     // may not be allowed to read.
-    let before = kv.get(key, None).await.ok();
-    let before = before.and_then(|found| Some(found.header()?.revision()));
-    let deleted = kv.delete(key, Some(request.options())).await;
-    let deleted = deleted.map(|deleted| deleted.0).map_err(Error::from);
+    let before = kv.get(key, None).await.ok().and_then(|found| Some(found.header()?.revision()));
+    let sent = kv.delete(key, Some(request.options())).await;
+    let answer = sent.map(|response| response.0).map_err(Error::from);
     let find_applied = async |reading: &Connection| {
-        let count = async |revision| {
-            let count =
+        let count_at = async |revision| {
+            let counting =
                 GetRequest { revision, count_only: true, ..GetRequest::of(request.range.clone()) };
-            let found = reading.kv().await?.get(key, Some(count.options())).await?;
+            let found = reading.kv().await?.get(key, Some(counting.options())).await?;
             Ok::<_, Error>(found.0)
         };
-        let (now, Some(before)) = (count(0).await?, before) else {
+        let now = count_at(0).await?;
+        let Some(before) = before else {
             return Ok(None);
         };
         if now.count > 0 {
@@ -201,15 +201,15 @@ async fn delete_range(
         }
         // An already empty range proves nothing, because the request may still be pending and
         // delete keys later.
-        let deleted = count(before).await?.count;
+        let deleted = count_at(before).await?.count;
         Ok((deleted > 0).then_some(PbDeleteResponse {
             header: now.header,
             deleted,
             prev_kvs: Vec::new(),
         }))
     };
-    let deleted = lost_response::recover(cx, connection, deleted, find_applied).await?;
-    Ok(deleted.into())
+    let response = lost_response::recover(cx, connection, answer, find_applied).await?;
+    Ok(response.into())
 }
 
 /// Deletes a key, unless it has changed since this revision.
@@ -227,7 +227,8 @@ pub(crate) async fn delete_unchanged(
 pub(crate) async fn delete_unchanged_prefix(
     connection: &Connection,
     prefix: &[u8],
-    (keys, revision): (i64, i64),
+    keys: i64,
+    revision: i64,
     cx: &Context,
 ) -> Result<DelOutput> {
     let request = DeleteRequest { range: KeyRange::prefix(prefix), prev_kv: false };

@@ -25,22 +25,20 @@ pub struct DelOutput {
 
 impl From<PbDeleteResponse> for DelOutput {
     fn from(response: PbDeleteResponse) -> Self {
-        let prev_kvs = response.prev_kvs.into_iter();
         Self {
             header: response.header.into(),
             deleted: response.deleted,
-            prev_kvs: prev_kvs.map(OwnedKeyValue).collect(),
+            prev_kvs: response.prev_kvs.into_iter().map(OwnedKeyValue).collect(),
         }
     }
 }
 
 impl DelOutput {
     fn response(&self) -> PbDeleteResponse {
-        let prev_kvs = self.prev_kvs.iter();
         PbDeleteResponse {
             header: Some(self.header.into()),
             deleted: self.deleted,
-            prev_kvs: prev_kvs.map(|kv| kv.0.clone()).collect(),
+            prev_kvs: self.prev_kvs.iter().map(|kv| kv.0.clone()).collect(),
         }
     }
 }

@@ -147,7 +147,8 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
             break;
         }
     }
-    let (stats, (old_revision, new_revision)) = (diff.stats(), diff.revisions());
+    let stats = diff.stats();
+    let (old_revision, new_revision) = diff.revisions();
     // Drop the diff now to remove its progress bar.
     drop(diff);
     let text_files = args.sources().map(|it| it.text_file(&args.files, cx).is_some());
@@ -216,8 +217,9 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
     let is_address = |side: &Compared| matches!(side, Compared::Endpoints(_));
     let is_current = |side: &Compared| is_address(side) || *side == Compared::Revision(0);
     let may_be_itself = args.time.given().is_none()
-        && [&old, &new].into_iter().all(is_current)
-        && [&old, &new].into_iter().any(is_address);
+        && is_current(&old)
+        && is_current(&new)
+        && (is_address(&old) || is_address(&new));
     let open = async |side: Compared, prefix| match side {
         Compared::Revision(own) if args.time.backups().is_some() => {
             let revision = if own > 0 { own } else { args.rev };
@@ -257,7 +259,8 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
                 return Err(Error::usage("OLD and NEW are the same cluster: HOST:PORT is also reached through the tunnel")
                     .hint("for a cluster outside the tunnel, create a context and use @NAME; to compare two members, specify both endpoints"));
             }
-            let ranges = [&*old, &*new].map(|source| (&source.keys, source.request(are_members)));
+            let ranges =
+                [(&old.keys, old.request(are_members)), (&new.keys, new.request(are_members))];
             reading::progress("comparing", ranges, cx).await?
         }
         _ => cx.reporter().progress("comparing", None, Unit::Items),
@@ -284,11 +287,7 @@ pub struct DiffSummaryOutput {
 
 impl Output for DiffSummaryOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let stats = &self.stats;
-        let added = stats.added;
-        let removed = stats.removed;
-        let changed = stats.changed;
-        let equal = stats.equal;
+        let DiffStats { added, removed, changed, equal, .. } = self.stats;
         writeln!(out, "{added} added, {removed} removed, {changed} changed, {equal} equal")
     }
 

@@ -38,8 +38,9 @@ impl Compared {
         let address = Address::new(&word);
         let is_path = address.file().is_none_or(Path::is_absolute)
             || word.as_encoded_bytes().starts_with(b".");
-        let Some(text) = word.to_str().filter(|_| !is_path) else {
-            return Ok(Self::File(address));
+        let text = match word.to_str() {
+            Some(text) if !is_path => text,
+            _ => return Ok(Self::File(address)),
         };
         Ok(match text.strip_prefix(REVISION) {
             Some(number) => match revision(number)? {

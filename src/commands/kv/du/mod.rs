@@ -19,7 +19,7 @@ use etcdtool_keys::{KeySource, Purpose, Scan, ScanOptions};
 use etcdtool_kubernetes::KeyNames;
 
 use self::ranking::{MAX_DEPTH, Ranked, Ranking};
-use super::shared::levels::LevelsOptions;
+use super::shared::levels::{Fetch, LevelsOptions};
 use super::shared::reading;
 use super::shared::show::ShowRows;
 use crate::output::Printer;
@@ -135,7 +135,7 @@ pub async fn run(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<O
     let levels = args.levels.levels()?;
     let (depth, mut ranking) = args.layout(&levels, printer);
     let mut usage = Usage::new(levels, depth, args.top);
-    let (source, request) = args.levels.open(true, cx).await?;
+    let (source, request) = args.levels.open(Fetch::KeysAndValues, cx).await?;
     let names = args.levels.names(&source, printer, cx).await;
     let mut show = ShowRows::new((), printer)?;
     let progress = reading::progress("reading", [(&source, request.clone())], cx).await?;
@@ -161,7 +161,7 @@ pub async fn run(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<O
 /// Shows the changes since an earlier state.
 async fn growth(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let levels = args.levels.levels()?;
-    let (source, request) = args.levels.open(true, cx).await?;
+    let (source, request) = args.levels.open(Fetch::KeysAndValues, cx).await?;
     let names = args.levels.names(&source, printer, cx).await;
     let (depth, mut ranking) = args.layout(&levels, printer);
     let mut show = ShowRows::new((), printer)?;

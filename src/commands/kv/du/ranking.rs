@@ -52,8 +52,7 @@ impl<R: Ranked> Ranking<R> {
         if !row.note().is_empty() {
             return self.last.push(row);
         }
-        let levels = self.levels.as_ref();
-        let level = levels.map_or(1, |levels| level(row.name(), levels));
+        let level = self.levels.as_ref().map_or(1, |levels| level(row.name(), levels));
         let largest = self.rows.entry(level).or_insert(Largest { rows: Vec::new(), count: 0 });
         largest.count += 1;
         largest.rows.push(row);
@@ -67,11 +66,12 @@ impl<R: Ranked> Ranking<R> {
         let mut table = table_of_keys(&["PREFIX", "KEYS", "SIZE", "REVISIONS"], names);
         let line = |row: &R| (row.name().to_vec(), row.note(), row.numbers());
         let rest = self.rest(&directories).map(|rest| (Vec::new(), prefixes::OTHER_KEYS, rest));
-        let lines = directories.iter().map(line).chain(rest);
-        for (name, note, numbers) in lines.chain(self.last.iter().map(line)) {
-            let cells = iter::once(prefixes::label(out, &name, note));
-            let cells = cells.chain(R::cells(numbers).map(Cell::from));
-            table.row(cells.chain(name_cell(&name, names)));
+        let lines = directories.iter().map(line).chain(rest).chain(self.last.iter().map(line));
+        for (name, note, numbers) in lines {
+            let mut cells = vec![prefixes::label(out, &name, note)];
+            cells.extend(R::cells(numbers).map(Cell::from));
+            cells.extend(name_cell(&name, names));
+            table.row(cells);
         }
         out.table(table)
     }
@@ -82,15 +82,15 @@ impl<R: Ranked> Ranking<R> {
     fn rest(&self, directories: &[R]) -> Option<[i128; 3]> {
         let mut rest = self.last.first()?.numbers();
         for row in directories {
-            let is_covered =
-                directories.iter().map(R::name).filter(|other| *other != row.name()).any(|other| {
-                    match self.levels {
-                        Some(_) => other.starts_with(row.name()),
-                        None => row.name().starts_with(other),
-                    }
-                });
-            if !is_covered {
-                iter::zip(&mut rest, row.numbers()).for_each(|(rest, number)| *rest -= number);
+            let covers = |other: &[u8]| match self.levels {
+                Some(_) => other.starts_with(row.name()),
+                None => row.name().starts_with(other),
+            };
+            if directories.iter().map(R::name).any(|other| other != row.name() && covers(other)) {
+                continue;
+            }
+            for (left, number) in iter::zip(&mut rest, row.numbers()) {
+                *left -= number;
             }
         }
         (!directories.is_empty() && rest != [0; 3]).then_some(rest)

@@ -157,7 +157,10 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     if before.contains(|it: char| it.is_control() && !it.is_whitespace()) {
         return output;
     }
-    match text.strip_suffix('\n').filter(|_| !before.ends_with('\n')) {
+    if before.ends_with('\n') {
+        return output;
+    }
+    match text.strip_suffix('\n') {
         Some(line) if before.ends_with('\r') => line.into(),
         Some(line) => line.strip_suffix('\r').unwrap_or(line).into(),
         None => output,
@@ -188,8 +191,8 @@ fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
         let number = literal.parse::<f64>().ok()?;
         (number.abs() >= 2_f64.powi(53)).then(|| number.to_bits())
     };
-    let added = new.difference(&old);
-    let added: HashMap<_, _> = added.filter_map(|it| Some((large(it)?, it))).collect();
+    let added: HashMap<_, _> =
+        new.difference(&old).filter_map(|it| Some((large(it)?, it))).collect();
     let mut integers = old.difference(&new).filter(|it| !it.contains(['.', 'e', 'E']));
     integers.find_map(|integer| {
         let rounded = added.get(&large(integer)?)?;
@@ -198,6 +201,5 @@ fn json_damage(before: &[u8], after: &[u8]) -> Option<String> {
 }
 
 fn literals(json: &str) -> HashSet<&str> {
-    let literals = tokens(json).filter(|(token, _)| *token == Token::Literal);
-    literals.map(|(_, text)| text).collect()
+    tokens(json).filter(|(token, _)| *token == Token::Literal).map(|(_, text)| text).collect()
 }

@@ -25,8 +25,11 @@ pub(super) fn merge(ours: &str, theirs: &str, revision: i64) -> String {
             add(old);
             continue;
         }
-        let end = format!("{THEIRS}revision {revision}\n");
-        [&[OURS], old, &[BETWEEN], new, &[end.as_str()]].into_iter().for_each(&mut add);
+        add(&[OURS]);
+        add(old);
+        add(&[BETWEEN]);
+        add(new);
+        add(&[&format!("{THEIRS}revision {revision}\n")]);
     }
     merged
 }

@@ -39,7 +39,10 @@ impl Edit {
         let (current, _) = read(key, connection).await?;
         let current = current.ok_or_else(|| missing(key).hint(hint()))?;
         let syntax = Syntax::of(text_of(&current)?);
-        let extension = syntax.map_or_else(|| "txt".to_owned(), |it| it.name().to_lowercase());
+        let extension = match syntax {
+            Some(syntax) => syntax.name().to_lowercase(),
+            None => "txt".to_owned(),
+        };
         Ok(Self { editor: Editor::new(&extension)?, current, syntax, indents: true, merged: None })
     }
 
@@ -51,14 +54,20 @@ impl Edit {
     /// The one-line layout to restore after editing indented JSON; `None` if the value is edited as
     /// stored.
     fn form(&self) -> Option<OneLine> {
-        let text = text_of(&self.current).ok().filter(|_| self.indents)?;
-        OneLine::of(text)
+        if !self.indents {
+            return None;
+        }
+        OneLine::of(text_of(&self.current).ok()?)
     }
 
     /// A value as the editor shows it.
     fn shown(&self, value: &str) -> String {
-        let json = self.form().and_then(|_| indented(value));
-        json.unwrap_or_else(|| value.to_owned())
+        if self.form().is_some()
+            && let Some(json) = indented(value)
+        {
+            return json;
+        }
+        value.to_owned()
     }
 
     pub(crate) fn key(&self) -> &[u8] {
@@ -212,8 +221,7 @@ fn without_additions(edited: &str, before: &str) -> String {
     {
         // If the original value ends with a CR, keep that CR: it is not part of the added line
         // break.
-        let without_cr = line.strip_suffix('\r').filter(|_| !before.ends_with('\r'));
-        text = without_cr.unwrap_or(line);
+        text = if before.ends_with('\r') { line } else { line.strip_suffix('\r').unwrap_or(line) };
     }
     // If the editor has only converted mixed line breaks to CRLF, keep the original value.
     if has_only_crlf

@@ -51,12 +51,12 @@ pub(super) fn choose(
         Format::Ours(OutputChoice::Json) => Some(ExportFormat::Json),
         _ => None,
     };
-    let agreed = requested.filter(|requested| flag.is_none_or(|flag| flag == *requested));
-    agreed.ok_or_else(|| {
-        Error::usage(
+    match requested {
+        Some(format) if flag.is_none() || flag == Some(format) => Ok(format),
+        _ => Err(Error::usage(
             "an export to standard output supports only the formats of --format: remove -o and -w",
-        )
-    })
+        )),
+    }
 }
 
 /// Notes on a terminal that a `.json` file gets JSON lines by default. A person may expect a tree,

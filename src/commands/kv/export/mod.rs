@@ -138,9 +138,11 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         args.overwrite.confirm(files, source, cx)?;
     }
     // A signal drops the export future, which removes the incomplete file.
-    let exported = export(args, state, tree, cx, printer);
-    let exported = Signals::for_command()?.until_signal(exported).await;
-    if let Some(file) = args.file().filter(|_| exported.as_ref().is_err_and(Error::is_signal)) {
+    let work = export(args, state, tree, cx, printer);
+    let exported = Signals::for_command()?.until_signal(work).await;
+    if let Some(file) = args.file()
+        && exported.as_ref().is_err_and(Error::is_signal)
+    {
         let file = file.display();
         cx.reporter()
             .problem(&format!("interrupted: {file} was not written; run the same command again"));

@@ -26,11 +26,11 @@ pub(super) async fn check(
     let is_export = |name: &Path| name.extension().is_some_and(|it| it == "jsonl" || it == "zst");
     let is_directory = file.as_os_str().as_encoded_bytes().ends_with(b"/");
     let is_certain =
-        is_export(prefix) && !is_export(file) || is_directory && prefix.extension().is_some();
+        (is_export(prefix) && !is_export(file)) || (is_directory && prefix.extension().is_some());
     let is_possible = prefix.extension().is_some() && file.extension().is_none();
     let prefix = prefix.to_string_lossy();
     let file = file.to_string_lossy();
-    if prefix.ends_with('/') || !is_certain && !is_possible {
+    if prefix.ends_with('/') || !(is_certain || is_possible) {
         return Ok(());
     }
     let counted = count_keys(state.keys.clone(), args.request(state), cx.command_timeout()).await?;

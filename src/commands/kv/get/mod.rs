@@ -135,7 +135,7 @@ impl GetArgs {
         let counts_here = self.count_only && (is_filtered || request.has_bounds());
         // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with
         // them.
-        let needs_values = self.filter.needs_values() || self.keys_only && shows_fields;
+        let needs_values = self.filter.needs_values() || (self.keys_only && shows_fields);
         Ok(GetRequest {
             limit: if is_filtered || counts_here { 0 } else { request.limit },
             sort: request.sort.explicit(),
@@ -293,7 +293,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     // A script with a terminal sees stderr among its data, so the forms for scripts get no notes.
     let has_notes =
-        printer.is_table_on_terminal() || printer.is_auto_on_terminal() && args.lists_values();
+        printer.is_table_on_terminal() || (printer.is_auto_on_terminal() && args.lists_values());
     if has_notes && args.keys.has_end() {
         Box::pin(missing::mention_each(source, &request, cx)).await;
     }
@@ -356,7 +356,8 @@ pub(super) async fn show_list(
         }
         next = scan.next().await?;
     }
-    (listed.count, listed.more) = (scan.count(), scan.more());
+    listed.count = scan.count();
+    listed.more = scan.more();
     show.end(&listed)
 }
 

@@ -53,8 +53,10 @@ pub(super) async fn confirm(
     let changed = preview.changed;
     let is_harmful = preview.broken_objects.count() > 0 || preview.removed_leases.count > 0;
     let must_ask = asks && (changed > 1 || is_harmful || !stale.is_empty());
-    let first = preview.first_changes.first().or(stale.first());
-    let Some(first) = first.filter(|_| must_ask) else {
+    if !must_ask {
+        return Ok(None);
+    }
+    let Some(first) = preview.first_changes.first().or(stale.first()) else {
         return Ok(None);
     };
     warn_removed_leases(&preview.removed_leases, cx);
@@ -66,12 +68,12 @@ pub(super) async fn confirm(
             keys.iter().take(MAX_LISTED_KEYS).map(|it| [sign, it.key()].concat()).collect();
         cx.reporter().some_keys(lines.iter().map(Vec::as_slice), total);
     };
-    let total = usize::try_from(changed).unwrap_or(usize::MAX);
+    let changed_count = usize::try_from(changed).unwrap_or(usize::MAX);
     if stale.is_empty() {
-        list(b"", &preview.first_changes, total);
+        list(b"", &preview.first_changes, changed_count);
         cx.agree(&format!("Overwrite {overwritten}?"))?;
     } else {
-        list(b"~ ", &preview.first_changes, total);
+        list(b"~ ", &preview.first_changes, changed_count);
         list(b"- ", stale, stale.len());
         let deleted = stale.len();
         cx.agree(&format!("Overwrite {overwritten} and delete {deleted}?"))?;
@@ -81,8 +83,8 @@ pub(super) async fn confirm(
 
 /// Whether the import writes non-Kubernetes data into a folder that holds Kubernetes objects.
 async fn may_break_objects(inspected: &[Inspected], cx: &Context) -> Result<bool> {
-    let folders = inspected.iter().flat_map(|file| &file.suspicious_folders);
-    for folder in BTreeSet::from_iter(folders) {
+    let folders: BTreeSet<_> = inspected.iter().flat_map(|file| &file.suspicious_folders).collect();
+    for folder in folders {
         // Assume that there are no objects if the read fails, for example without permission.
         if has_objects(&cx.endless_connection(), folder).await.unwrap_or(false) {
             return Ok(true);

@@ -9,7 +9,7 @@ use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer};
 use super::cluster::check_cluster;
 use super::output::ImportDryRunOutput;
 use super::report::{check_end, check_tally, report_problems, warn_left_out, warn_removed_leases};
-use super::source::{ImportSource, overridden, progress, total_keys};
+use super::source::{Check, ImportSource, overridden, progress, total_keys};
 use super::{ImportArgs, parts, prune};
 use crate::commands::kv::shared::kubernetes;
 use crate::output::Printer;
@@ -44,8 +44,7 @@ pub(super) async fn run(
     let total = total_keys(sources, &inspected);
     let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
     preview.pruned = stale.len() as u64;
-    let first = stale.iter().take(MAX_LISTED_KEYS);
-    preview.first_pruned = first.map(|it| it.key().to_vec()).collect();
+    preview.first_pruned = stale.iter().take(MAX_LISTED_KEYS).map(|it| it.key().to_vec()).collect();
     report_problems(&preview.failed, cx);
     kubernetes::warn(&preview.broken_objects, cx);
     warn_removed_leases(&preview.removed_leases, cx);
@@ -72,7 +71,7 @@ pub(super) async fn preview(
     let mut preview = ImportPreview::default();
     let mut ended = Ok(());
     for source in sources {
-        let Some(mut feed) = source.open(false, cx, &mut stop).await? else {
+        let Some(mut feed) = source.open(Check::NotDone, cx, &mut stop).await? else {
             break;
         };
         importer.begin_file(source.label());

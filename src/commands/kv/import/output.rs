@@ -264,9 +264,10 @@ fn write_keys(title: &str, keys: &[Vec<u8>], out: &mut Text<'_>) -> io::Result<(
     if !keys.is_empty() {
         writeln!(out, "{title}")?;
     }
-    keys.iter().try_for_each(|key| {
+    for key in keys {
         out.write_all(b"  ")?;
         out.key(key)?;
-        out.write_all(b"\n")
-    })
+        out.write_all(b"\n")?;
+    }
+    Ok(())
 }

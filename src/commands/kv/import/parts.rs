@@ -20,20 +20,20 @@ fn parts(headers: &[Header]) -> impl Iterator<Item = (&Header, FilePart)> {
 /// Fails if the files belong to different exports, or a part is given twice. A shell pattern can
 /// easily include files of an earlier export, whose keys are older.
 pub(super) fn check(headers: &[Header]) -> Result<()> {
-    let exports =
-        parts(headers).map(|(header, part)| (header.cluster_id, header.revision, part.of));
-    if BTreeSet::from_iter(exports).len() > 1 {
+    let exports: BTreeSet<_> = parts(headers)
+        .map(|(header, part)| (header.cluster_id, header.revision, part.of))
+        .collect();
+    if exports.len() > 1 {
         return Err(Error::usage("these files are parts of different exports")
             .hint("import the files of each export separately"));
     }
     let mut numbers = HashSet::new();
-    match parts(headers).find(|(_, part)| !numbers.insert(part.number)) {
-        Some((_, FilePart { number, .. })) => {
-            let message = format!("part {number} of the export is given twice");
-            Err(Error::usage(message))
+    for (_, FilePart { number, .. }) in parts(headers) {
+        if !numbers.insert(number) {
+            return Err(Error::usage(format!("part {number} of the export is given twice")));
         }
-        None => Ok(()),
     }
+    Ok(())
 }
 
 /// Warns if parts of the export are missing, also with `--quiet`. Returns whether they are.

@@ -22,20 +22,23 @@ pub(super) enum LeaseChoice {
 
 impl ImportArgs {
     pub(super) fn plan(&self, stop: &Stop) -> Result<ImportOptions> {
-        let write_if = match (self.if_absent, self.if_unchanged, self.skip_equal) {
-            (true, ..) => WriteIf::Absent,
-            (_, true, _) => WriteIf::Unchanged,
-            (.., true) => WriteIf::Different,
-            _ => WriteIf::Always,
+        let write_if = if self.if_absent {
+            WriteIf::Absent
+        } else if self.if_unchanged {
+            WriteIf::Unchanged
+        } else if self.skip_equal {
+            WriteIf::Different
+        } else {
+            WriteIf::Always
         };
         let prefix = bytes_of(&self.prefix);
         let rewrite = PrefixRewrite::new(bytes_of(&self.strip_prefix), bytes_of(&self.add_prefix));
-        let prune = self.prune.then(|| pruned_prefix(&prefix, &rewrite));
+        let prune = if self.prune { Some(pruned_prefix(&prefix, &rewrite)?) } else { None };
         Ok(ImportOptions {
             write_if,
             prefix,
             rewrite,
-            prune: prune.transpose()?,
+            prune,
             leases: self.lease_plan()?,
             skips_leased: self.skip_leased,
             confirmed_at: None,

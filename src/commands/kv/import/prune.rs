@@ -8,7 +8,7 @@ use etcdtool_keys::import::{ImportOptions, ImportStats, Inspected};
 
 use super::parts;
 use super::report::report_notices;
-use crate::commands::kv::shared::undo;
+use crate::commands::kv::shared::undo::{self, Scope};
 use crate::settings::context::Context;
 
 /// The keys to delete; none without `--prune`. The files must have passed their check.
@@ -34,6 +34,7 @@ pub(super) async fn find(
 /// Prints the command that undoes the import, if keys were written or deleted.
 pub(super) fn report_undo(prefix: &[u8], tally: &ImportStats, cx: &Context) {
     if let Some(checksum) = tally.checksum {
-        undo::report(&tally.revisions, checksum, tally.has_unknown_revisions, prefix, true, cx);
+        let scope = Scope::Prefix(prefix.to_vec());
+        undo::report(&tally.revisions, checksum, tally.has_unknown_revisions, &scope, cx);
     }
 }

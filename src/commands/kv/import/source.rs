@@ -32,6 +32,13 @@ pub(super) struct ImportSource {
     snapshot: Option<(KeySource, KeyRange)>,
 }
 
+/// Whether [`ImportSource::inspect`] has already run for a source.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Check {
+    Done,
+    NotDone,
+}
+
 type Stamp = (u64, Option<SystemTime>);
 
 fn stamp(path: &Path) -> Option<Stamp> {
@@ -44,19 +51,22 @@ impl ImportSource {
     /// other files or `--prune`.
     pub(super) fn all(args: &ImportArgs, cx: &Context) -> Result<Vec<Self>> {
         let is_one_of_several = args.files.len() > 1;
-        let sources = args.files.iter().map(|path| Self {
-            path: path.clone(),
-            options: args.reading.read_options(path),
-            is_one_of_several,
-            stamp: stamp(path),
-            snapshot: Some(Address::new(path)).filter(|it| is_snapshot(it, &cx.storage())).map(
-                |address| {
-                    let keys = cx.access().file(&address, Purpose::Restore);
-                    (keys, KeyRange::prefix(bytes_of(&args.prefix)))
-                },
-            ),
-        });
-        let sources: Vec<_> = sources.collect();
+        let mut sources = Vec::new();
+        for path in &args.files {
+            let mut source = Self {
+                path: path.clone(),
+                options: args.reading.read_options(path),
+                is_one_of_several,
+                stamp: stamp(path),
+                snapshot: None,
+            };
+            let address = Address::new(path);
+            if is_snapshot(&address, &cx.storage()) {
+                let keys = cx.access().file(&address, Purpose::Restore);
+                source.snapshot = Some((keys, KeyRange::prefix(bytes_of(&args.prefix))));
+            }
+            sources.push(source);
+        }
         match sources.iter().find(|source| source.is_stream()) {
             Some(stream) if is_one_of_several => Err(Error::usage(format!(
                 "{} can be read only once: import it separately",
@@ -82,7 +92,7 @@ impl ImportSource {
     /// Whether the source can be read only once.
     fn is_stream(&self) -> bool {
         let is_file = self.snapshot.is_some() || self.path.is_file();
-        self.is_stdin() || self.path.exists() && !is_file
+        self.is_stdin() || (self.path.exists() && !is_file)
     }
 
     /// Fails if the file was changed after it was checked.
@@ -104,10 +114,9 @@ impl ImportSource {
     }
 
     /// Opens the file and reads up to its first key. Returns `None` if the import was stopped.
-    /// `is_checked` is whether [`ImportSource::inspect`] has already run.
     pub(super) async fn open(
         &self,
-        is_checked: bool,
+        check: Check,
         cx: &Context,
         stop: &mut Stop,
     ) -> Result<Option<Feed>> {
@@ -121,7 +130,7 @@ impl ImportSource {
             Input::File(self.path.clone())
         };
         let options = ReadOptions {
-            is_verified: is_checked && !self.is_stream(),
+            is_verified: check == Check::Done && !self.is_stream(),
             is_stream: self.is_stream(),
             ..self.options.clone()
         };
@@ -140,7 +149,7 @@ impl ImportSource {
         }
         let progress = progress("checking", None, cx);
         let mut stop = stop.clone();
-        let Some(feed) = self.open(false, cx, &mut stop).await? else {
+        let Some(feed) = self.open(Check::NotDone, cx, &mut stop).await? else {
             return Ok(Some(Inspected::default()));
         };
         let is_env = feed.format() == RecordFormat::Env;
@@ -205,8 +214,9 @@ pub(super) fn total_keys(sources: &[ImportSource], inspected: &[Inspected]) -> O
 
 /// Finds the records that a later record overrides, and frees the memory that this needed.
 pub(super) fn overridden(inspected: &mut [Inspected]) -> OverriddenRecords {
-    let files = inspected.iter_mut();
-    OverriddenRecords::find(files.flat_map(|file| std::mem::take(&mut file.key_hashes)).collect())
+    let hashes =
+        inspected.iter_mut().flat_map(|file| std::mem::take(&mut file.key_hashes)).collect();
+    OverriddenRecords::find(hashes)
 }
 
 /// A progress bar that covers all files.

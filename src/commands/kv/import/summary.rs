@@ -66,7 +66,7 @@ pub(super) fn write(
     restored: Option<&RestoredKeys>,
     out: &mut Text<'_>,
 ) -> io::Result<()> {
-    let verb = restored.map_or("imported", |_| "restored");
+    let verb = if restored.is_some() { "restored" } else { "imported" };
     let keys = |count: u64| counted(count, "key", "keys");
     let mut sentence = match (tally.written.saturating_sub(tally.deleted), tally.deleted) {
         (written, 0) => format!("{verb} {}", keys(written)),

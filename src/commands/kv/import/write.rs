@@ -17,7 +17,7 @@ use super::output::ImportOutput;
 use super::report::{
     check_end, check_tally, report_formats, report_problems, warn_left_out, warn_removed_leases,
 };
-use super::source::{ImportSource, overridden, progress, total_keys};
+use super::source::{Check, ImportSource, overridden, progress, total_keys};
 use super::{ImportArgs, parts, prune};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::output::Printer;
@@ -70,7 +70,7 @@ async fn write(
     let Some(source) = sources.first() else {
         return Ok(());
     };
-    let Some(first) = source.open(true, cx, &mut stop).await? else {
+    let Some(first) = source.open(Check::Done, cx, &mut stop).await? else {
         return Ok(());
     };
     let total = total_keys(sources, &inspected).map(|keys| keys + stale.len() as u64);
@@ -84,7 +84,7 @@ async fn write(
     let undo = start_undo_log(args.undo.as_deref(), cx).await?;
     let progress = progress("importing", total, cx);
     let connection = cx.endless_connection();
-    let pruned_prefix = plan.prune.clone().filter(|_| args.undo.is_none());
+    let pruned_prefix = if args.undo.is_none() { plan.prune.clone() } else { None };
     let is_confirmed = plan.confirmed_at.is_some();
     let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
     let mut first = Some(first);
@@ -96,7 +96,7 @@ async fn write(
         for source in sources {
             let feed = match first.take() {
                 Some(feed) => Some(feed),
-                None => source.open(true, cx, &mut stop).await?,
+                None => source.open(Check::Done, cx, &mut stop).await?,
             };
             let Some(mut feed) = feed else {
                 break;

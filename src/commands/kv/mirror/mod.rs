@@ -110,8 +110,9 @@ impl MirrorArgs {
             (None, Some(file)) => CheckpointLocation::File(Arc::new(CheckpointFile::open(file)?)),
             (None, None) => CheckpointLocation::DefaultKey,
         };
+        let is_mirrored = |key: &[u8]| key.starts_with(&to) && !key.starts_with(CHECKPOINT_PREFIX);
         if let Some(key) = &checkpoint_key
-            && (key.is_empty() || key.starts_with(&to) && !key.starts_with(CHECKPOINT_PREFIX))
+            && (key.is_empty() || is_mirrored(key))
         {
             return Err(Error::usage("the checkpoint key is one of the mirrored keys")
                 .hint("use a --checkpoint-key outside the prefix at the destination"));
@@ -254,7 +255,8 @@ async fn check(
         let destination = destination.with_command_timeout();
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
             Err(error) if can_pass(&error) => {
-                if !is_dry_run && !std::mem::replace(&mut is_reported, true) {
+                if !is_dry_run && !is_reported {
+                    is_reported = true;
                     let message = error.summary();
                     cx.reporter()
                         .status(&format!("waiting until both clusters respond: {message}"));
@@ -264,7 +266,8 @@ async fn check(
             checked => Ok(checked),
         }
     });
-    if checked.await?? && plan.rewrite.overlaps() {
+    let is_one_cluster = checked.await??;
+    if is_one_cluster && plan.rewrite.overlaps() {
         return Err(destination::loop_error());
     }
     Ok(())
@@ -272,7 +275,8 @@ async fn check(
 
 fn warn_of_missing_slash(rewrite: &PrefixRewrite, cx: &Context) {
     let is_open = |prefix: &[u8]| prefix.last().is_some_and(|it| !it.is_ascii_punctuation());
-    let [from, to] = [rewrite.from(), rewrite.to()].map(printable);
+    let from = printable(rewrite.from());
+    let to = printable(rewrite.to());
     if is_open(rewrite.to()) {
         cx.reporter().warn(&format!(
             "--prune can also delete keys outside of '{to}/': the prefix '{to}' does not end with a slash"

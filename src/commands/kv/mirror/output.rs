@@ -68,12 +68,11 @@ impl Output for MirrorOutput {
 /// The output of `mirror --dry-run`.
 impl Output for Differences {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let new = self.new;
-        let changed = self.changed;
-        let equal = self.equal;
-        let extra = self.extra;
-        let extra = format!("{extra} at the destination only");
-        writeln!(out, "{new} new, {changed} changed, {equal} equal, {extra}")
+        let Self { new, changed, equal, extra, .. } = self;
+        writeln!(
+            out,
+            "{new} new, {changed} changed, {equal} equal, {extra} at the destination only"
+        )
     }
 
     fn table(&self) -> Table {

@@ -100,13 +100,15 @@ impl Rate {
         let keys = stats.get().puts + stats.get().deletes;
         let time = self.at.elapsed().max(Duration::from_millis(1));
         let rate = keys.saturating_sub(self.keys) as f64 / time.as_secs_f64();
-        (self.keys, self.at) = (keys, Instant::now());
-        let (revision, (revisions, time)) = (stats.get().revision, stats.get().lag());
+        self.keys = keys;
+        self.at = Instant::now();
+        let revision = stats.get().revision;
+        let (revisions, lag) = stats.get().lag();
         format!(
             "following: {}, {rate:.0}/s, at revision {revision}, {} and {:.1} s behind",
             counted(keys, "key", "keys"),
             counted(revisions, "revision", "revisions"),
-            time.as_secs_f64()
+            lag.as_secs_f64()
         )
     }
 }

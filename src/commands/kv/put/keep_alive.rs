@@ -154,8 +154,10 @@ impl Registration<'_> {
                     Some(format!("cannot check or restore '{key}': {}", error.summary()))
                 }
             };
-            if let Some(problem) = problem.as_ref().filter(|_| problem != reported) {
-                reporter.warn(problem);
+            if problem != reported
+                && let Some(warning) = &problem
+            {
+                reporter.warn(warning);
             }
             reported = problem;
         }

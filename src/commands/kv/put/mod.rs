@@ -117,10 +117,12 @@ impl PutArgs {
 
     pub fn conditions(&self) -> Vec<kv::Compare> {
         let key = bytes_of(&self.key);
-        let absent = self.if_absent.then_some(CompareTarget::CreateRevision(0));
-        let absent = absent.map(|target| condition::equal(&key, target));
-        let others = self.conditions.compares(&key);
-        absent.into_iter().chain(others).collect()
+        let mut conditions = Vec::new();
+        if self.if_absent {
+            conditions.push(condition::equal(&key, CompareTarget::CreateRevision(0)));
+        }
+        conditions.extend(self.conditions.compares(&key));
+        conditions
     }
 }
 
@@ -162,8 +164,8 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     if args.dry_run {
         return printer.run(dry_run(args, request, cx)).await;
     }
-    let replacing = [&request].into_iter().filter(|_| !args.if_absent);
-    let connection = connect_to_put(replacing, cx).await?;
+    let replacing = if args.if_absent { None } else { Some(&request) };
+    let connection = connect_to_put(replacing.into_iter(), cx).await?;
     let put = match ttl {
         Some(ttl) if args.keep_alive => {
             return Box::pin(keep_alive::run(args, request, ttl, cx, printer)).await;

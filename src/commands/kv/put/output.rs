@@ -55,7 +55,7 @@ impl PutOutput {
     /// Adds the lease of a written key; 0 is none.
     #[must_use]
     pub(crate) fn with_lease(self, lease: i64) -> Self {
-        let lease = key_value::lease_id(lease).filter(|_| self.written);
+        let lease = if self.written { key_value::lease_id(lease) } else { None };
         Self { lease, ..self }
     }
 

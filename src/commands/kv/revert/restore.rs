@@ -126,8 +126,7 @@ async fn renew_leases(restoration: &mut Restoration, cx: &Context) -> Result<()>
         let connection = cx.endless_connection().with_command_timeout();
         successors.insert(lease, grant_lease(&connection, ttl, 0).await?.id);
     }
-    let differences = restoration.differences.iter_mut();
-    for old in differences.filter_map(|key| key.old.as_mut()) {
+    for old in restoration.differences.iter_mut().filter_map(|key| key.old.as_mut()) {
         old.lease = successors.get(&old.lease).copied().unwrap_or(old.lease);
     }
     Ok(())
@@ -158,19 +157,20 @@ pub(crate) async fn restore(
     let doubtful = options.when.time.at.as_ref().filter(|at| at.warning.is_some());
     // With --backups, also confirm a single key after any warning, because only a warning shows
     // that the backups come from another cluster or timeline.
-    let is_plain = doubtful.is_none()
-        && (options.when.time.backups().is_none() || cx.reporter().warnings().is_empty());
-    if cx.must_ask(options.guard) && differences.len() > usize::from(is_plain) {
+    let confirms_single_key = doubtful.is_some()
+        || (options.when.time.backups().is_some() && !cx.reporter().warnings().is_empty());
+    let min_keys = if confirms_single_key { 1 } else { 2 };
+    if cx.must_ask(options.guard) && differences.len() >= min_keys {
         // Use the signs of `diff`, going from the current state to the earlier one.
-        let lines = differences.iter().map(|key| {
+        let mut lines = Vec::new();
+        for key in differences {
             let sign = match (&key.old, &key.new) {
                 (None, _) => b"- ",
                 (_, None) => b"+ ",
                 _ => b"~ ",
             };
-            [sign, key.key()].concat()
-        });
-        let lines: Vec<_> = lines.collect();
+            lines.push([sign, key.key()].concat());
+        }
         let shown = lines.iter().map(Vec::as_slice);
         cx.reporter().some_keys(shown, differences.len());
         let time = doubtful.map(|at| format!(" as of {}", time::date_and_time(at.seconds)));

@@ -28,10 +28,14 @@ pub struct ConditionOptions {
 
 impl ConditionOptions {
     pub(crate) fn compares(&self, key: &[u8]) -> Vec<kv::Compare> {
-        let revision = self.if_mod_rev.map(CompareTarget::ModRevision);
-        let value = self.if_value.as_ref().map(bytes_of);
-        let targets = [revision, value.map(CompareTarget::Value)];
-        targets.into_iter().flatten().map(|target| equal(key, target)).collect()
+        let mut compares = Vec::new();
+        if let Some(revision) = self.if_mod_rev {
+            compares.push(equal(key, CompareTarget::ModRevision(revision)));
+        }
+        if let Some(value) = &self.if_value {
+            compares.push(equal(key, CompareTarget::Value(bytes_of(value))));
+        }
+        compares
     }
 
     /// Fails as the write would if a condition does not hold. `done` is the verb for the error
@@ -68,11 +72,11 @@ pub(crate) async fn run_if(
 ) -> Result<Conditional> {
     // Read the key only if there are conditions, so that the user otherwise needs no read
     // permission.
-    let read = conditions.first().map(|_| TxnOp::get(key, None));
-    let conditions = conditions.iter().map(Compare::from).collect();
-    let write = Vec::from_iter(operation.into());
-    let read = Vec::from_iter(read);
-    let answer = fence.run(connection, conditions, write, read).await?;
+    let reads = if conditions.is_empty() { Vec::new() } else { vec![TxnOp::get(key, None)] };
+    let compares = conditions.iter().map(Compare::from).collect();
+    let operation: Option<TxnOp> = operation.into();
+    let writes = operation.into_iter().collect();
+    let answer = fence.run(connection, compares, writes, reads).await?;
     let inner = answer.responses.into_iter().next();
     let result = match inner.and_then(|operation| operation.response) {
         Some(PbTxnOpResponse::ResponseRange(range)) => Err(range.kvs.into_iter().next()),

@@ -62,10 +62,14 @@ impl FenceOptions {
         }
         let txn = Txn::new().when(conditions).and_then(writes).or_else(reads);
         let mut response = Box::pin(connection.txn(txn)).await?;
-        if let Some((key, lease)) = lock.filter(|_| !response.succeeded)
-            && response.responses.pop().and_then(key_of).is_none_or(|kv| kv.lease != lease)
+        if !response.succeeded
+            && let Some((key, lease)) = lock
         {
-            return Err(not_held(&key, "is no longer held"));
+            // Remove the read of the lock, because the caller expects only its own responses.
+            let lock_key = response.responses.pop().and_then(key_of);
+            if lock_key.is_none_or(|kv| kv.lease != lease) {
+                return Err(not_held(&key, "is no longer held"));
+            }
         }
         Ok(response)
     }
@@ -98,9 +102,11 @@ impl FenceOptions {
                 Compare::mod_revision(key, CompareOp::Equal, revision)
             });
             let writes = operations(&request.failure);
-            let response = self.run(connection, unchanged.collect(), writes, Vec::new());
-            let mut response = response.await?;
-            if std::mem::take(&mut response.succeeded) {
+            let mut response =
+                self.run(connection, unchanged.collect(), writes, Vec::new()).await?;
+            if response.succeeded {
+                // These writes are the request's failure branch, so report its conditions as unmet.
+                response.succeeded = false;
                 return Ok(response);
             }
         }

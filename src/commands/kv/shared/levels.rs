@@ -29,6 +29,13 @@ pub(crate) struct LevelsOptions {
     pub(crate) source: SourceOptions,
 }
 
+/// Which parts of the keys a command reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fetch {
+    KeysOnly,
+    KeysAndValues,
+}
+
 impl LevelsOptions {
     pub(crate) fn levels(&self) -> Result<Levels> {
         if self.separator.is_empty() {
@@ -38,11 +45,7 @@ impl LevelsOptions {
     }
 
     /// Opens the source of the keys, and returns it with the request that reads them.
-    pub(crate) async fn open(
-        &self,
-        with_values: bool,
-        cx: &Context,
-    ) -> Result<(KeySource, GetRequest)> {
+    pub(crate) async fn open(&self, fetch: Fetch, cx: &Context) -> Result<(KeySource, GetRequest)> {
         let range = KeyRange::prefix(bytes_of(&self.prefix));
         super::missing::mention_wildcard(range.key(), cx);
         let when = self.source.when.get();
@@ -50,7 +53,7 @@ impl LevelsOptions {
         let request = GetRequest {
             revision,
             serializable: self.source.is_serializable(),
-            keys_only: !with_values,
+            keys_only: fetch == Fetch::KeysOnly,
             ..GetRequest::of(range)
         };
         Ok((keys, request))

@@ -35,8 +35,11 @@ pub trait Row: Sized + 'static {
 /// A table of keys with these columns, and with one for the names of Kubernetes objects if there
 /// are any.
 pub(crate) fn table_of_keys(headings: &[&'static str], names: Option<KeyNames>) -> Table {
-    let headings = headings.iter().copied().chain(names.map(|_| "KUBERNETES"));
-    Table::new(&Vec::from_iter(headings)).if_empty("no keys")
+    let mut headings = headings.to_vec();
+    if names.is_some() {
+        headings.push("KUBERNETES");
+    }
+    Table::new(&headings).if_empty("no keys")
 }
 
 /// The last cell of a row of [`table_of_keys`].

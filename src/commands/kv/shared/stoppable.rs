@@ -39,9 +39,8 @@ pub(crate) async fn run_until_signal(
 /// Reports how far the writes got, even with `--quiet`. `done` is the verb for the message, such as
 /// "copied".
 pub(crate) fn report_interruption(keys: u64, total: Option<u64>, done: &str, cx: &Context) {
-    let total = total.map(|total| format!(" of {}", grouped(total)));
     let keys = grouped(keys);
-    let total = total.unwrap_or_default();
+    let total = total.map(|total| format!(" of {}", grouped(total))).unwrap_or_default();
     cx.reporter().problem(&format!(
         "interrupted: {keys}{total} keys {done}; run the same command again to finish"
     ));

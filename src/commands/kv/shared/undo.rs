@@ -5,14 +5,19 @@ use etcdtool_keys::{Revisions, WriteChecksum};
 
 use crate::settings::context::Context;
 
-/// Prints the command that undoes the writes, if there were any. All of them must be to `key`, or
-/// to keys with that prefix. `has_unknown` is whether there may be writes outside `revisions`.
+/// The keys that an undo command selects.
+pub(crate) enum Scope {
+    Key(Vec<u8>),
+    Prefix(Vec<u8>),
+}
+
+/// Prints the command that undoes the writes, if there were any. All of them must be in `scope`.
+/// `has_unknown` is whether there may be writes outside `revisions`.
 pub(crate) fn report(
     revisions: &Revisions,
     checksum: WriteChecksum,
     has_unknown: bool,
-    key: &[u8],
-    is_prefix: bool,
+    scope: &Scope,
     cx: &Context,
 ) {
     let reporter = cx.reporter();
@@ -30,11 +35,12 @@ pub(crate) fn report(
     if has_unknown {
         reporter.warn("a response was lost: the undo command may miss the keys of that request");
     }
+    let (Scope::Key(key) | Scope::Prefix(key)) = scope;
     // An argument cannot contain a NUL, so name the keys by the part before it. The revisions still
     // select only our writes.
     let (key, is_prefix) = match key.iter().position(|byte| *byte == 0) {
         Some(nul) => (key.split_at(nul).0, true),
-        None => (key, is_prefix),
+        None => (key.as_slice(), matches!(scope, Scope::Prefix(_))),
     };
     let revert = Suggestion::on_cluster("revert --changes")
         .arg(revisions)

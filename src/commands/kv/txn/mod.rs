@@ -121,7 +121,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     let mut response = args.fence.run_request(&connection, &sent).await?;
     exact_reads::narrow(&mut response, &request);
     let failed = !response.succeeded;
-    if printer.is_table_on_terminal() || printer.is_auto_on_terminal() && !printer.is_hex() {
+    if printer.is_table_on_terminal() || (printer.is_auto_on_terminal() && !printer.is_hex()) {
         terminal::show(&request, &response, printer)?;
     } else {
         printer.print(&TxnOutput { response })?;
@@ -161,13 +161,14 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let mut is_wrong = false;
     let mut read_line = cx.line_reader(cx.request_limit());
     while reader.step() != ScriptSection::Done {
-        let prompt = reader.step().prompt().filter(|_| prompted != Some(reader.step()));
-        prompted = Some(reader.step());
-        if let Some(prompt) = prompt
+        let section = reader.step();
+        if prompted != Some(section)
             && (typed || args.interactive)
+            && let Some(prompt) = section.prompt()
         {
             cx.reporter().line(prompt);
         }
+        prompted = Some(section);
         let line = read_line()?;
         if !line.ends_with(b"\n") {
             break;

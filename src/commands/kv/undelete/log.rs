@@ -35,7 +35,8 @@ pub(super) async fn run(
     if !args.wal.has_end(&options.when) {
         let (found, incomplete) = find_deletion(args, log, index, cx).await?;
         index = found.revisions.0.cast_unsigned().saturating_sub(1);
-        (deletion, last_incomplete) = (Some(found), incomplete);
+        deletion = Some(found);
+        last_incomplete = incomplete;
     }
     let state = options.open(&When::entry(log, index), cx).await?;
     let no_doubts = Doubts::default();

@@ -37,9 +37,10 @@ impl Browser<'_> {
         let Some(prompt) = &self.state.prompt else {
             return;
         };
-        let (Purpose::Filter { has_values }, text) = (prompt.purpose.clone(), prompt.text()) else {
+        let Purpose::Filter { has_values } = prompt.purpose else {
             return;
         };
+        let text = prompt.text();
         if text.is_empty() {
             return self.discard_draft();
         }

@@ -191,7 +191,8 @@ impl<'c> Browser<'c> {
 
     fn find(&mut self, is_backward: bool) {
         let (Some(filter), Some(row)) = (&self.search, self.state.tree.selected_row()) else {
-            return self.state.notice = "/ sets the text to find".into();
+            self.state.notice = "/ sets the text to find".into();
+            return;
         };
         self.state.notice = message!("searching '{}' (Esc stops)", &filter.text);
         self.loads.search(filter.clone(), row.name.clone(), is_backward);

@@ -10,6 +10,7 @@ use crate::commands::kv::browse::changes::{DiffText, diff_line};
 use crate::commands::kv::browse::content::{Content, lines, number_of_keys};
 use crate::commands::kv::browse::plan::{Description, Intent, Plan, Written, quoted};
 use crate::commands::kv::browse::prompt::{Confirmed, Prompt, Purpose};
+use crate::commands::kv::browse::state::Outage;
 use crate::commands::kv::del::output::DelOutput;
 use crate::commands::kv::del::{delete_unchanged, delete_unchanged_prefix};
 use crate::commands::kv::edit::{Edit, SAME, WRITE_PROMPT};
@@ -113,7 +114,7 @@ impl Browser<'_> {
                 match keys {
                     Some(keys) => {
                         let deleted =
-                            delete_unchanged_prefix(&connection, &name, (keys, revision), cx).await;
+                            delete_unchanged_prefix(&connection, &name, keys, revision, cx).await;
                         Step::Deleted(KeyRange::prefix(name), deleted)
                     }
                     None => {
@@ -166,9 +167,10 @@ impl Browser<'_> {
             Kind::OutcomeUnknown => "may have been applied or not",
             _ => return,
         };
-        let after = message!("the cluster was unavailable, so {action} {result}");
-        let after = Message::join([after].into_iter().chain(lasting_hint.cloned()), "; ");
-        self.state.outage = Some([self.state.notice.clone(), after]);
+        let mut parts = vec![message!("the cluster was unavailable, so {action} {result}")];
+        parts.extend(lasting_hint.cloned());
+        self.state.outage =
+            Some(Outage { during: self.state.notice.clone(), after: Message::join(parts, "; ") });
     }
 
     /// Runs the editor, and asks whether to write the new value.
@@ -181,8 +183,7 @@ impl Browser<'_> {
         match changed {
             Ok(Some(value)) => {
                 let text = DiffText::new().text(&edit.difference(&value))?;
-                let summary = edit.mistake(&value);
-                let summary = summary.unwrap_or_else(|| "the change".to_owned());
+                let summary = edit.mistake(&value).unwrap_or_else(|| "the change".to_owned());
                 let content = Content::of_lines(summary, lines(&text, diff_line));
                 self.state.propose(edit.key(), content, WRITE_PROMPT);
                 self.proposal = Some(Proposal::Edit(edit, value));
@@ -251,10 +252,9 @@ impl Browser<'_> {
                 // Reveal the key only if it passes the filter, because its row would otherwise
                 // count as a match.
                 let filter = self.state.filter.as_ref();
-                if let Some(kv) = plan
-                    .first_written()
-                    .filter(|kv| filter.is_none_or(|it| it.matches(&kv.key, &kv.value)))
-                    .filter(|kv| ranges.iter().any(|it| it.contains(&kv.key)))
+                if let Some(kv) = plan.first_written()
+                    && filter.is_none_or(|it| it.matches(&kv.key, &kv.value))
+                    && ranges.iter().any(|it| it.contains(&kv.key))
                 {
                     self.state.reveal(&kv.key, false);
                 }

@@ -35,7 +35,9 @@ impl Tree {
         if let Some(chain) = self.rows.get_mut(index) {
             chain.known = outer.known;
         }
-        self.selected -= usize::from(self.selected > index);
+        if self.selected > index {
+            self.selected -= 1;
+        }
         self.open_at(index);
     }
 

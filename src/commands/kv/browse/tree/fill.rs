@@ -63,28 +63,24 @@ impl Page {
                 }
             }
         }
-        // A directory at the edge of the page may have unread keys, so do not show it as a chain.
-        if let Some(first) = found.first_mut().filter(|_| wanted.from_end) {
-            first.chain.clone_from(&first.name);
-        }
-        if let Some(last) = found.last_mut().filter(|_| has_more) {
-            last.chain.clone_from(&last.name);
-        }
         let Gap { range, page } = &wanted.gap;
-        let first = found.first().filter(|_| wanted.from_end);
-        let last = found.last().filter(|_| has_more);
+        let mut before = None;
+        let mut after = None;
+        // A directory at the edge of the page may have unread keys, so do not show it as a chain.
+        if wanted.from_end
+            && let Some(first) = found.first_mut()
+        {
+            first.chain.clone_from(&first.name);
+            before = range_before(range, &first.name);
+        }
+        if has_more && let Some(last) = found.last_mut() {
+            last.chain.clone_from(&last.name);
+            after = range_from(range, &end_of(&last.name, last.is_directory));
+        }
         // Grow the page if it held several rows. If one large directory filled it, a larger page
         // would not help.
         let next = if found.len() > 1 { page * 4 } else { *page };
-        Self {
-            before: first.and_then(|first| range_before(range, &first.name)),
-            after: last.and_then(|last| range_from(range, &end_of(&last.name, last.is_directory))),
-            next: next.min(MAX_PAGE),
-            has_more,
-            revision,
-            found,
-            wanted,
-        }
+        Self { before, after, next: next.min(MAX_PAGE), has_more, revision, found, wanted }
     }
 }
 
@@ -119,21 +115,21 @@ impl Tree {
             }
             rest
         };
-        let found = found.into_iter().map(|found| Row {
+        let loaded = found.into_iter().map(|found| Row {
             name: found.chain,
             known: wanted.known,
             depth,
             kind: if found.is_directory { Kind::Directory { is_open: false } } else { Kind::Key },
         });
         let before = page.before.map(rest);
-        let rows = before.into_iter().chain(found).chain(page.after.map(rest));
-        let rows = Vec::from_iter(rows);
+        let after = page.after.map(rest);
+        let rows: Vec<_> = before.into_iter().chain(loaded).chain(after).collect();
         if rows.is_empty() {
             self.remove(index);
         } else {
             // Keep the selection on its row. If the gap itself was selected while moving up, select
             // its last row.
-            if self.selected > index || self.selected == index && self.is_upward {
+            if self.selected > index || (self.selected == index && self.is_upward) {
                 self.selected += rows.len() - 1;
             }
             self.rows.splice(index..=index, rows);
@@ -158,8 +154,7 @@ impl Tree {
         let start = gap.range.key();
         let first = self.rows.partition_point(|row| row.name.as_slice() < start);
         let rest = self.rows.get(first..)?;
-        let same = rest.iter().take_while(|row| row.name == start);
-        let offset = same.into_iter().position(is_it)?;
+        let offset = rest.iter().take_while(|row| row.name == start).position(is_it)?;
         Some(first + offset)
     }
 
@@ -174,7 +169,8 @@ impl Tree {
             };
             // A row can merge nested directories, as in `a/b/c/`. Use only the outermost one
             // (`a/`), because a gap must cover whole directories.
-            let [first, last] = [first, last].map(|it| self.row_of(&it.name, it.known, it.depth));
+            let first = self.row_of(&first.name, first.known, first.depth);
+            let last = self.row_of(&last.name, last.known, last.depth);
             let range = KeyRange::between(&*first.name, last.end());
             let mut removed = gap(range, first.known, first.depth);
             if let Kind::Gap(gap) = &mut removed.kind {

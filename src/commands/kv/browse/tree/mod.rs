@@ -129,9 +129,10 @@ impl Tree {
         let Kind::Directory { is_open } = &mut row.kind else {
             return false;
         };
-        if std::mem::replace(is_open, true) {
+        if *is_open {
             return false;
         }
+        *is_open = true;
         let content = gap(KeyRange::prefix(&*row.name), row.name.len(), row.depth + 1);
         self.insert(index + 1, [content]);
         true
@@ -143,8 +144,9 @@ impl Tree {
             return;
         };
         if let Kind::Directory { is_open } = &mut row.kind
-            && std::mem::take(is_open)
+            && *is_open
         {
+            *is_open = false;
             // The directory may be empty without the tree having noticed, so have its keys counted
             // again.
             self.doubtful.insert(row.name.clone());
@@ -187,7 +189,7 @@ impl Tree {
         nearest.map(|(index, known, gap)| Wanted {
             gap: gap.clone(),
             known,
-            from_end: index < self.selected || index == self.selected && self.is_upward,
+            from_end: index < self.selected || (index == self.selected && self.is_upward),
         })
     }
 

@@ -43,7 +43,10 @@ pub async fn run(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
         let lease = lease::time_to_live(reading, id, false).await?;
         // Trust only a random ID, because a lease with a user-chosen ID may belong to another
         // client.
-        Ok((lease.ttl >= 0 && is_random).then(|| PbLeaseGrantResponse {
+        if lease.ttl < 0 || !is_random {
+            return Ok(None);
+        }
+        Ok(Some(PbLeaseGrantResponse {
             header: lease.header,
             id,
             ttl: lease.granted_ttl,

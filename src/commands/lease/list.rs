@@ -77,7 +77,9 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
                 if !is_wide {
                     lease.shorten();
                 }
-                denied += usize::from(lease.keys.is_none());
+                if lease.keys.is_none() {
+                    denied += 1;
+                }
                 show.item(&leases, &lease)?;
             }
         }
@@ -101,10 +103,13 @@ async fn catch_up(connection: &Connection) -> Result<bool> {
     let connection = connection.with_command_timeout();
     connection.connect().await?;
     let read = Box::pin(kv::read_from_majority(&connection));
-    let read = Deadline::after(CATCH_UP).limit(read).await;
-    // A permission error counts as success, because etcd checks permissions only after a majority
-    // has confirmed the read.
-    Ok(read.is_some_and(|read| !read.is_err_and(|error| error.kind() == Kind::Unreachable)))
+    Ok(match Deadline::after(CATCH_UP).limit(read).await {
+        Some(Ok(_)) => true,
+        // A permission error counts as success, because etcd checks permissions only after a
+        // majority has confirmed the read.
+        Some(Err(error)) => error.kind() != Kind::Unreachable,
+        None => false,
+    })
 }
 
 /// Reads a lease's TTL and keys. Returns `None` if the lease has expired meanwhile.

@@ -173,13 +173,13 @@ impl Output for LeaseTimetoliveOutput {
             return writeln!(out, "lease {id} already expired");
         }
         if out.is_human_readable() {
-            let [left, granted] = [*ttl, *granted_ttl].map(human_duration);
+            let left = human_duration(*ttl);
+            let granted = human_duration(*granted_ttl);
             writeln!(out, "lease {id} expires in {left}, granted for {granted}")?;
-            return self
-                .keys
-                .iter()
-                .flatten()
-                .try_for_each(|key| writeln!(out, "  {}", printable(key.bytes())));
+            for key in self.keys.iter().flatten() {
+                writeln!(out, "  {}", printable(key.bytes()))?;
+            }
+            return Ok(());
         }
         write!(out, "lease {id} granted with TTL({granted_ttl}s), remaining({ttl}s)")?;
         if let Some(keys) = &self.keys {
@@ -207,10 +207,10 @@ impl Output for LeaseTimetoliveOutput {
             WriteOut::Fields => {
                 write_fields(out, self.header, self.id, self.ttl)?;
                 fields::bare(out, "GrantedTTL", self.granted_ttl)?;
-                self.keys
-                    .iter()
-                    .flatten()
-                    .try_for_each(|key| fields::quoted(out, "Key", key.bytes()))
+                for key in self.keys.iter().flatten() {
+                    fields::quoted(out, "Key", key.bytes())?;
+                }
+                Ok(())
             }
             _ => json_or_header(format, out, self, self.header),
         }
@@ -260,14 +260,14 @@ const MAX_NAMED: usize = 3;
 
 impl Lease {
     pub fn new(lease: &PbLeaseTimeToLiveResponse, has_keys: bool) -> Self {
-        let mut keys = Vec::from_iter(&lease.keys);
+        let mut keys = lease.keys.clone();
         keys.sort_unstable();
         Self {
             id: LeaseId(lease.id),
             ttl: lease.ttl,
             granted_ttl: lease.granted_ttl,
             keys: has_keys.then_some(keys.len()),
-            first_keys: keys.into_iter().cloned().collect(),
+            first_keys: keys,
         }
     }
 
@@ -283,10 +283,13 @@ impl Lease {
             Some(count) if !has_names => return count.to_string(),
             Some(count) => count,
         };
-        let names = self.first_keys.iter().map(|key| printable(key).into_owned());
+        let mut lines: Vec<_> =
+            self.first_keys.iter().map(|key| printable(key).into_owned()).collect();
         let more = count.saturating_sub(self.first_keys.len());
-        let more = (more > 0).then(|| format!("… and {more} more (-o wide shows all)"));
-        names.chain(more).collect::<Vec<_>>().join("\n")
+        if more > 0 {
+            lines.push(format!("… and {more} more (-o wide shows all)"));
+        }
+        lines.join("\n")
     }
 }
 

@@ -68,13 +68,17 @@ pub(super) async fn run(
     let mut leases = Vec::new();
     let mut failure = None::<Error>;
     for (id, result) in results {
-        let (result, keys) = result.unwrap_or_else(|error| {
-            let is_unknown = error.kind() == Kind::OutcomeUnknown;
-            if is_unknown || failure.is_none() {
+        let (result, keys) = match result {
+            Ok(revoked) => revoked,
+            Err(error) if error.kind() == Kind::OutcomeUnknown => {
                 failure = Some(error);
+                (Revocation::Unknown, None)
             }
-            (if is_unknown { Revocation::Unknown } else { Revocation::Failed }, None)
-        });
+            Err(error) => {
+                failure.get_or_insert(error);
+                (Revocation::Failed, None)
+            }
+        };
         leases.push(RevokedLease { id: LeaseId(id), result, keys });
     }
     let untried = ids.iter().skip(leases.len()).map(|id| RevokedLease {
@@ -130,7 +134,8 @@ fn ids(arguments: &[LeaseArgument], cx: &Context) -> Result<Vec<i64>> {
 /// Parses a line that is either a bare ID or a line of `lease list`. Returns `None` for a blank
 /// line or the heading.
 fn id_in(line: &str) -> Option<std::result::Result<i64, String>> {
-    match Vec::from_iter(line.split_whitespace().take(4)).as_slice() {
+    let words: Vec<_> = line.split_whitespace().take(4).collect();
+    match words.as_slice() {
         [] | ["found", _, "leases"] => None,
         [id] | ["lease", id, "granted", ..] => Some(lease_id(id)),
         _ => Some(Err("expected one lease ID in hex".to_owned())),

@@ -75,8 +75,7 @@ pub async fn added(
     before: &[u64],
 ) -> Result<Option<PbMemberAddResponse>> {
     let list = list_members(reading, true).await?;
-    let mut members = list.members.iter();
-    let added = members.find(|member| {
+    let added = list.members.iter().find(|member| {
         is_at(member, urls) && member.is_learner == learner && !before.contains(&member.id)
     });
     Ok(added.cloned().map(|member| PbMemberAddResponse {

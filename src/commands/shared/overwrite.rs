@@ -46,8 +46,9 @@ impl OverwriteOptions {
             }
             check_replaceable(file, source)?;
             cx.storage().warn_if_mistyped(&Address::new(file));
-            let content = describe_file(file);
-            replaced.extend(content.map(|content| format!("{}: {content}", file.display())));
+            if let Some(content) = describe_file(file) {
+                replaced.push(format!("{}: {content}", file.display()));
+            }
         }
         self.confirm_replacing(&replaced, cx)
     }
@@ -86,21 +87,19 @@ impl OverwriteOptions {
 
     fn confirm_replacing(self, replaced: &[String], cx: &Context) -> Result<()> {
         let reporter = cx.reporter();
-        match replaced {
-            [] => Ok(()),
-            files if cx.must_ask(self.guard()) => {
-                files.iter().for_each(|file| reporter.verbatim(&format!("  {file}")));
-                cx.agree(if files.len() == 1 {
-                    "Replace this file?"
-                } else {
-                    "Replace these files?"
-                })
-            }
-            files => {
-                files.iter().for_each(|file| reporter.status(&format!("replacing {file}")));
-                Ok(())
-            }
+        if replaced.is_empty() {
+            return Ok(());
         }
+        if !cx.must_ask(self.guard()) {
+            for file in replaced {
+                reporter.status(&format!("replacing {file}"));
+            }
+            return Ok(());
+        }
+        for file in replaced {
+            reporter.verbatim(&format!("  {file}"));
+        }
+        cx.agree(if replaced.len() == 1 { "Replace this file?" } else { "Replace these files?" })
     }
 
     /// Opens a file that appears once it is complete, or a stream.

@@ -100,7 +100,8 @@ impl Screen {
 
     /// Turns mouse capture on or off. While it is off, the terminal uses the mouse to select text.
     pub(crate) fn use_mouse(&mut self, has_mouse: bool) {
-        if std::mem::replace(&mut self.has_mouse, has_mouse) != has_mouse {
+        if self.has_mouse != has_mouse {
+            self.has_mouse = has_mouse;
             capture_mouse(has_mouse);
         }
     }

@@ -63,8 +63,7 @@ pub(crate) fn without_middle(text: &str, width: usize) -> String {
     };
     let start = fitting(&mut text.chars(), width.saturating_sub(width / 2 + 1));
     let end = fitting(&mut text.chars().rev(), width / 2);
-    let end = end.into_iter().rev();
-    start.into_iter().chain(['…']).chain(end).collect()
+    start.into_iter().chain(['…']).chain(end.into_iter().rev()).collect()
 }
 
 #[cfg(test)]

@@ -42,7 +42,8 @@ impl Burst {
         let response = &shown.output.response;
         if !response.events.is_empty() {
             let now = Instant::now();
-            self.times = Some((self.times.map_or(now, |(first, _)| first), now));
+            let first = self.times.map_or(now, |(first, _)| first);
+            self.times = Some((first, now));
         }
         self.size +=
             size_of::<Shown>() + size_of_val(response.events.as_slice()) + response.encoded_len();

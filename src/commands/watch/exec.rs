@@ -71,21 +71,23 @@ pub(super) async fn run(
             if delivery == Delivery::Together && left > 0 {
                 continue;
             }
-            let input =
-                Some(std::mem::take(&mut input)).filter(|_| delivery != Delivery::VariablesOnly);
+            let lines = std::mem::take(&mut input);
+            let stdin = match delivery {
+                Delivery::VariablesOnly => None,
+                Delivery::EachEvent | Delivery::Together => Some(lines),
+            };
             check_not_stopped(&stop)?;
             let child = process::command(program, arguments);
-            let ended = run_once(child, watched, event, input, &mut stop, reporter).await;
+            let ended = run_once(child, watched, event, stdin, &mut stop, reporter).await;
             let status = ended.map_err(|error| {
                 let message = format!("cannot run {}", program.to_string_lossy());
                 Error::failed(message).local_cause(error.to_string())
             })?;
-            if !status.is_some_and(|status| status.success()) {
-                check_not_stopped(&stop)?;
+            if status.is_some_and(|status| status.success()) {
+                continue;
             }
-            if let Some(status) = status
-                && !status.success()
-            {
+            check_not_stopped(&stop)?;
+            if let Some(status) = status {
                 let command = command.to_vec();
                 return Ok(Some(FailedCommand { command, status }));
             }

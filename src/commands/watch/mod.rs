@@ -133,8 +133,8 @@ pub(crate) struct OneWatchArgs {
 impl OneWatchArgs {
     /// A request for each range that is not part of another one.
     fn requests(&self, cx: &Context) -> Result<Vec<WatchRequest>> {
-        let ranges = range::outermost(self.ranges(cx)?).into_iter();
-        Ok(ranges.map(|range| self.request(range)).collect())
+        let ranges = range::outermost(self.ranges(cx)?);
+        Ok(ranges.into_iter().map(|range| self.request(range)).collect())
     }
 
     pub(crate) fn request(&self, range: KeyRange) -> WatchRequest {
@@ -183,33 +183,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     watches.is_filtered = is_filtered;
     watches.burst = args.debounce.map(Burst::new);
     if args.cursor.is_some() || args.resync {
-        // Sort the prefixes, so that each gets the same cursor file regardless of the argument
-        // order.
-        requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));
-        let ranges = watch.ranges(cx)?;
-        let cursors = requests.iter().map(|request| {
-            // Also count nested prefixes that have no watch of their own, because earlier versions
-            // wrote cursor files for them.
-            let before = ranges.iter().filter(|it| it.key() < request.range.key());
-            let number = before.count() + 1;
-            let path = args.cursor.as_ref().map(|file| cursor_path(file, number));
-            let cursor =
-                path.map(|path| CursorFile::open(&path, &request.range)?.for_events(request.only));
-            cursor.transpose()
-        });
-        // Open all cursor files first, so that a bad one fails before anything is sent.
-        let cursors = cursors.collect::<Result<Vec<_>>>()?;
-        let mut tracked = Vec::new();
-        for (cursor, mut request) in cursors.into_iter().zip(std::mem::take(&mut requests)) {
-            let connection = cx.endless_connection();
-            let start = Box::pin(Tracker::start(cursor, args.resync, &mut request, &connection));
-            let tracker = deadline.limit(start).await;
-            let tracker = tracker.ok_or_else(|| not_established(&deadline))??;
-            tracked.push((tracker, request));
-        }
-        // Begin with the prefix that is furthest behind, so that a short run does not always spend
-        // its time on another one.
-        tracked.sort_by_key(|(tracker, _)| tracker.next_revision());
+        let tracked = start_trackers(args, std::mem::take(&mut requests), deadline, cx).await?;
         for (tracker, request) in tracked {
             watches.track(tracker);
             requests.push(request);
@@ -229,6 +203,47 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         ended = watches.run() => ended,
         never = Box::pin(note) => never,
     }
+}
+
+/// Starts a tracker for each request, for `--cursor` and `--resync`. Returns the pairs in the order
+/// in which their watches should start.
+async fn start_trackers(
+    args: &WatchArgs,
+    mut requests: Vec<WatchRequest>,
+    deadline: Deadline,
+    cx: &Context,
+) -> Result<Vec<(Tracker, WatchRequest)>> {
+    // Sort the prefixes, so that each gets the same cursor file regardless of the argument order.
+    requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));
+    let ranges = args.watch.ranges(cx)?;
+    // Open all cursor files first, so that a bad one fails before anything is sent.
+    let mut cursors = Vec::new();
+    for request in &requests {
+        let cursor = match &args.cursor {
+            Some(file) => {
+                // Also count nested prefixes that have no watch of their own, because earlier
+                // versions wrote cursor files for them.
+                let before = ranges.iter().filter(|it| it.key() < request.range.key()).count();
+                let path = cursor_path(file, before + 1);
+                Some(CursorFile::open(&path, &request.range)?.for_events(request.only)?)
+            }
+            None => None,
+        };
+        cursors.push(cursor);
+    }
+    let mut tracked = Vec::new();
+    for (cursor, mut request) in cursors.into_iter().zip(requests) {
+        let connection = cx.endless_connection();
+        let start = Box::pin(Tracker::start(cursor, args.resync, &mut request, &connection));
+        let Some(started) = deadline.limit(start).await else {
+            return Err(not_established(&deadline));
+        };
+        tracked.push((started?, request));
+    }
+    // Begin with the prefix that is furthest behind, so that a short run does not always spend its
+    // time on another one.
+    tracked.sort_by_key(|(tracker, _)| tracker.next_revision());
+    Ok(tracked)
 }
 
 /// The file with the position of a prefix: FILE, and for further prefixes FILE.2, FILE.3 and so on.

@@ -58,9 +58,13 @@ pub(crate) fn range_of(words: &[OsString], is_prefix: bool) -> Result<KeyRange> 
 /// The key and the range end from the environment variables.
 pub(crate) fn variables(cx: &Context) -> Vec<OsString> {
     let variable = |variable| Some(OsString::from(cx.environment().get(variable)?.value));
-    let key = variable(env::WATCH_KEY);
-    let end = variable(env::WATCH_RANGE_END).filter(|_| key.is_some());
-    key.into_iter().chain(end).collect()
+    let Some(key) = variable(env::WATCH_KEY) else {
+        return Vec::new();
+    };
+    match variable(env::WATCH_RANGE_END) {
+        Some(end) => vec![key, end],
+        None => vec![key],
+    }
 }
 
 /// Fails if the environment sets a range end but no key.

@@ -143,11 +143,12 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
     let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
     // Limit each read: it needs some time even with a short --timeout, but without a quorum it
     // would never return.
-    let read_timeout = args
-        .timeout
-        .filter(|timeout| !timeout.is_zero())
-        .map_or(cx.command_timeout(), |it| it.max(MIN_READ_TIMEOUT));
-    let read_timeout = read_timeout.min(cx.command_timeout());
+    let read_timeout = match args.timeout {
+        Some(timeout) if !timeout.is_zero() => {
+            timeout.max(MIN_READ_TIMEOUT).min(cx.command_timeout())
+        }
+        _ => cx.command_timeout(),
+    };
     let options = ScanOptions::new(read_timeout);
     let mut found = read(args, options, cx).await?;
     // With --absent, a forgotten --prefix ends the wait at once, so a script gets the note, too.
@@ -219,7 +220,9 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
         let revision = |event: &Event| event.kv.as_ref().map(|kv| kv.mod_revision);
         for events in response.events.chunk_by(|one, other| revision(one) == revision(other)) {
             found.header = response.header.into();
-            events.iter().for_each(|event| found.apply(event));
+            for event in events {
+                found.apply(event);
+            }
             if args.is_met(found) {
                 return Ok(());
             }
@@ -242,10 +245,20 @@ pub struct WaitOutput {
 
 impl WaitOutput {
     fn apply(&mut self, event: &Event) {
-        let kv = event.kv.as_ref().filter(|_| event.r#type != DELETE);
-        self.count += kv.map_or(-1, |kv| i64::from(kv.create_revision == kv.mod_revision));
-        let kv = kv.filter(|_| !self.is_prefix);
-        self.kv = kv.map(|kv| OwnedKeyValue(Pair::from(kv).into()));
+        match &event.kv {
+            Some(kv) if event.r#type != DELETE => {
+                let is_created = kv.create_revision == kv.mod_revision;
+                if is_created {
+                    self.count += 1;
+                }
+                self.kv =
+                    if self.is_prefix { None } else { Some(OwnedKeyValue(Pair::from(kv).into())) };
+            }
+            _ => {
+                self.count -= 1;
+                self.kv = None;
+            }
+        }
     }
 }
 
@@ -254,8 +267,10 @@ impl Output for WaitOutput {
         if self.is_prefix {
             return writeln!(out, "{}", self.count);
         }
-        let mut kv = self.kv.iter();
-        kv.try_for_each(|kv| write_key_value(out, &kv.0, false))
+        match &self.kv {
+            Some(kv) => write_key_value(out, &kv.0, false),
+            None => Ok(()),
+        }
     }
 
     fn table(&self) -> Table {

@@ -109,8 +109,8 @@ impl Claim<'_> {
             }
         };
         check_blocker(holder);
-        let holder = format!("{} holds it", printable(&holder.key));
-        let message = format!("waiting for the {self}: {holder}");
+        let held_by = format!("{} holds it", printable(&holder.key));
+        let message = format!("waiting for the {self}: {held_by}");
         self.cx.reporter().status(&message);
         let timeout = async {
             match self.wait {
@@ -130,7 +130,7 @@ impl Claim<'_> {
                     _ => format!("the {self} is held by another client"),
                 };
                 let error = Error::new(Kind::ConditionNotMet, message);
-                return Err(error.cause(Stage::ServerRefusal, None, holder));
+                return Err(error.cause(Stage::ServerRefusal, None, held_by));
             }
         }
         Ok(place)

@@ -88,7 +88,10 @@ impl Contender {
     }
 
     fn ttl(&self) -> String {
-        self.ttl.map_or_else(|| "none".to_owned(), |ttl| format!("{ttl}s"))
+        match self.ttl {
+            Some(ttl) => format!("{ttl}s"),
+            None => "none".to_owned(),
+        }
     }
 }
 
@@ -96,23 +99,27 @@ impl Output for LockStatusOutput {
     const AUTO: Auto = Auto::Table;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        self.queue.iter().try_for_each(|it| {
-            write!(out, "{} {} ", it.state(), it.ttl())?;
-            out.key(&it.kv.0.key)?;
-            writeln!(out)
-        })
+        for contender in &self.queue {
+            write!(out, "{} {} ", contender.state(), contender.ttl())?;
+            out.key(&contender.kv.0.key)?;
+            writeln!(out)?;
+        }
+        Ok(())
     }
 
     fn table(&self) -> Table {
-        let table = table!(&self.queue, |it| {
-            "STATE" => it.state(),
-            "KEY" => Cell::key(&it.kv.0.key),
-            "TTL" => it.ttl.map_or_else(|| it.ttl().into(), Cell::seconds),
-            "SINCE REVISION" => it.kv.0.create_revision,
-            "VALUE" => Cell::value(&it.kv.0.value),
+        table!(&self.queue, |contender| {
+            "STATE" => contender.state(),
+            "KEY" => Cell::key(&contender.kv.0.key),
+            "TTL" => match contender.ttl {
+                Some(seconds) => Cell::seconds(seconds),
+                None => contender.ttl().into(),
+            },
+            "SINCE REVISION" => contender.kv.0.create_revision,
+            "VALUE" => Cell::value(&contender.kv.0.value),
         })
-        .if_empty("the lock is free");
-        table.expendable(["SINCE REVISION", "VALUE"])
+        .if_empty("the lock is free")
+        .expendable(["SINCE REVISION", "VALUE"])
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -60,9 +60,8 @@ pub(super) fn message(error: &Error, words: &[String]) -> Option<String> {
             let rendered = error.to_string();
             let message =
                 rendered.lines().take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ");
-            EXCLUSIVE
-                .iter()
-                .find_map(|(name, text)| message.contains(name).then(|| (*text).to_owned()))
+            let (_, text) = EXCLUSIVE.iter().find(|(name, _)| message.contains(name))?;
+            Some((*text).to_owned())
         }
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
             invalid_value(error, &argument?, words)
@@ -172,8 +171,7 @@ fn invalid_value(error: &Error, argument: &str, words: &[String]) -> Option<Stri
     let reason = std::error::Error::source(error)?;
     // The commands of `user` have an --interactive without a short form.
     let is_user = words.iter().any(|word| word == "user");
-    let short = find(SHORT, flag).filter(|_| !is_user);
-    let flag = short.unwrap_or(flag);
+    let flag = if is_user { flag } else { find(SHORT, flag).unwrap_or(flag) };
     Some(format!("invalid argument {value} for \"{flag}\" flag: {reason}"))
 }
 
@@ -190,11 +188,11 @@ pub(super) fn lacks_value(error: &Error, words: &[String]) -> bool {
 /// The command that the error is about, taken from the error's usage line.
 pub(super) fn command(error: &Error) -> String {
     let usage = error.get(ContextKind::Usage).map(ToString::to_string).unwrap_or_default();
-    let words = usage
+    let names: Vec<_> = usage
         .split_whitespace()
-        .skip_while(|word| ["Usage:", "etcdctl", "etcdutl", "etcdtool"].contains(word));
-    let names: Vec<_> =
-        words.take_while(|word| word.starts_with(|c: char| c.is_ascii_lowercase())).collect();
+        .skip_while(|word| ["Usage:", "etcdctl", "etcdutl", "etcdtool"].contains(word))
+        .take_while(|word| word.starts_with(|c: char| c.is_ascii_lowercase()))
+        .collect();
     names.join(" ")
 }
 

@@ -19,20 +19,25 @@ const WITH_SECRETS: &[&str] = &["put", "elect", "user add", "user passwd"];
 pub fn explain(error: &clap::Error, words: &[OsString]) -> Error {
     let words = lossy(words);
     let message = reason(error);
-    // For an unknown flag, point to --help instead, because the usage line does not list the flags.
-    let is_flag = text(error, ContextKind::InvalidArg).is_some_and(|it| it.starts_with('-'));
-    let usage = error.get(ContextKind::Usage);
-    let usage = usage
-        .filter(|_| error.kind() != ErrorKind::UnknownArgument || !is_flag)
-        .map(ToString::to_string);
-    let usage = usage.map(|usage| one_line(&usage).replace("[=<BOOL>]", ""));
-    let usage = usage.and_then(|usage| Some(format!("usage: {}", usage.strip_prefix("Usage: ")?)));
-    let switch = switch_with_value(error);
-    let switch = switch.map(|name| format!("{name} takes no value other than true or false"));
-    Error::usage(switch.unwrap_or_else(|| message.clone()))
+    let native_message = match switch_with_value(error) {
+        Some(name) => format!("{name} takes no value other than true or false"),
+        None => message.clone(),
+    };
+    Error::usage(native_message)
         .etcdctl_code(etcdctl_code(error, &words))
         .etcdctl_message(etcdctl_errors::message(error, &words).unwrap_or(message))
-        .hint(usage.unwrap_or_else(|| "--help shows the flags".to_owned()))
+        .hint(usage_hint(error).unwrap_or_else(|| "--help shows the flags".to_owned()))
+}
+
+/// The usage line as a hint. `None` for an unknown flag, because that line does not list the flags.
+fn usage_hint(error: &clap::Error) -> Option<String> {
+    let is_flag = text(error, ContextKind::InvalidArg).is_some_and(|it| it.starts_with('-'));
+    if error.kind() == ErrorKind::UnknownArgument && is_flag {
+        return None;
+    }
+    let usage = error.get(ContextKind::Usage)?.to_string();
+    let line = one_line(&usage).replace("[=<BOOL>]", "");
+    Some(format!("usage: {}", line.strip_prefix("Usage: ")?))
 }
 
 /// The reason for the error, in one line.
@@ -88,11 +93,15 @@ fn unknown_command(error: &clap::Error) -> Option<String> {
 
 fn invalid_value(error: &clap::Error, argument: &str) -> String {
     let value = text(error, ContextKind::InvalidValue).unwrap_or_default();
-    let reason = std::error::Error::source(error).map(ToString::to_string);
-    let reason = reason.map(|reason| match reason.starts_with("strconv.") {
-        true if reason.ends_with("out of range") => "the number is too large".to_owned(),
-        true => "expected a number".to_owned(),
-        false => reason,
+    let reason = std::error::Error::source(error).map(|source| {
+        let reason = source.to_string();
+        if !reason.starts_with("strconv.") {
+            reason
+        } else if reason.ends_with("out of range") {
+            "the number is too large".to_owned()
+        } else {
+            "expected a number".to_owned()
+        }
     });
     let known = match error.get(ContextKind::ValidValue) {
         Some(ContextValue::Strings(known)) if !known.is_empty() => {
@@ -110,10 +119,18 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
             None => format!("{argument} needs a value"),
         };
     }
-    let shown = if is_short(&value) { format!(" '{value}'") } else { String::new() };
-    let why = why.filter(|why| !shown.is_empty() || !why.contains(&value));
-    let why = why.map(|why| format!(": {why}")).unwrap_or_default();
-    format!("invalid value{shown} for {argument}{why}")
+    let is_quoted = is_short(&value);
+    let mut message = if is_quoted {
+        format!("invalid value '{value}' for {argument}")
+    } else {
+        format!("invalid value for {argument}")
+    };
+    if let Some(why) = why
+        && (is_quoted || !why.contains(&value))
+    {
+        message += &format!(": {why}");
+    }
+    message
 }
 
 /// Whether the argument is short and plain enough to be repeated in an error.

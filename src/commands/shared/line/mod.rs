@@ -88,13 +88,13 @@ pub fn turned_off(error: &clap::Error, words: &[OsString]) -> Option<usize> {
         let (_, value) = word.to_str()?.strip_prefix("--")?.split_once('=')?;
         boolean::parse(value)
     };
-    let options = words.iter().take_while(|word| *word != "--");
+    let mut options = words.iter().take_while(|word| *word != "--");
     let position = options.clone().position(|word| value(word) == Some(false))?;
     let name = |word: &OsString| word.to_str()?.split('=').next().map(str::to_owned);
     let switch = words.get(position).and_then(name)?;
     // The last occurrence of a switch wins, so remove earlier ones first.
-    let mut same = options.enumerate().filter(|(_, word)| name(word).as_ref() == Some(&switch));
-    same.next().map(|(first, _)| first.min(position))
+    let first = options.position(|word| name(word).as_ref() == Some(&switch))?;
+    Some(first.min(position))
 }
 
 /// etcdctl's message and exit code for an invalid request in a transaction; `None` if etcdctl
@@ -118,8 +118,7 @@ pub fn nothing_after_separator() -> Error {
 }
 
 fn lossy(words: &[OsString]) -> Vec<String> {
-    let text = |word: &OsString| word.to_string_lossy().into_owned();
-    words.iter().map(text).collect()
+    words.iter().map(|word| word.to_string_lossy().into_owned()).collect()
 }
 
 fn etcdctl_code(error: &clap::Error, words: &[String]) -> u8 {

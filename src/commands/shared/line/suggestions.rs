@@ -6,9 +6,9 @@ const TABLE: &str = include_str!("suggestions.txt");
 /// for top-level flags apply to every command.
 pub fn suggestion(command: &str, word: &str) -> Option<&'static str> {
     let word = word.to_lowercase();
-    let mut rows = rows();
-    let (.., hint) = rows.find(|(of, words, _)| {
-        (*of == command || of.is_empty() && word.starts_with('-'))
+    let (.., hint) = rows().find(|(row_command, words, _)| {
+        let is_global_flag = row_command.is_empty() && word.starts_with('-');
+        (*row_command == command || is_global_flag)
             && words.split_whitespace().any(|known| known == word)
     })?;
     Some(hint)
@@ -16,12 +16,14 @@ pub fn suggestion(command: &str, word: &str) -> Option<&'static str> {
 
 /// Command, words and hint of each line.
 fn rows() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
-    let lines = TABLE.lines().filter(|line| !line.starts_with('#'));
-    let rows = lines.filter_map(|line| line.split_once(" | "));
-    rows.flat_map(|(words, hint)| {
-        let (commands, words) = words.split_once(": ").unwrap_or(("", words));
-        commands.split(", ").map(move |it| (it, words, hint))
-    })
+    TABLE
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .filter_map(|line| line.split_once(" | "))
+        .flat_map(|(words, hint)| {
+            let (commands, words) = words.split_once(": ").unwrap_or(("", words));
+            commands.split(", ").map(move |it| (it, words, hint))
+        })
 }
 
 #[cfg(test)]

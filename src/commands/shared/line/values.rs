@@ -41,17 +41,18 @@ pub fn mark(words: &mut [OsString], mode: Mode) {
 /// may belong to that flag.
 fn is_value(word: &str, is_after_flag: bool) -> bool {
     let is_number = word.parse().is_ok_and(f64::is_finite) && word != "-0";
-    word != "-" && !begins_as_flag(word) || is_number && !is_after_flag
+    let cannot_be_flag = word != "-" && !begins_as_flag(word);
+    cannot_be_flag || (is_number && !is_after_flag)
 }
 
 /// Whether the word is a flag, perhaps with an equals sign and a value.
 fn begins_as_flag(word: &str) -> bool {
-    let name = word.strip_prefix("--").or_else(|| word.strip_prefix('-'));
-    let name = name.and_then(|name| name.split('=').next());
-    name.is_some_and(|name| {
-        name.starts_with(|first: char| first.is_ascii_alphanumeric())
-            && !name.contains(char::is_whitespace)
-    })
+    let Some(flag) = word.strip_prefix("--").or_else(|| word.strip_prefix('-')) else {
+        return false;
+    };
+    let name = flag.split('=').next().unwrap_or(flag);
+    name.starts_with(|first: char| first.is_ascii_alphanumeric())
+        && !name.contains(char::is_whitespace)
 }
 
 /// Gives a text, path, secret or pattern argument a parser that removes the mark. This replaces the

@@ -184,7 +184,7 @@ impl<'a> Watches<'a> {
 
     /// Handles messages until a watch or a command ends. Returns none if the deadline comes first.
     async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
-        let mut extensions = 0..self.watches.len();
+        let mut extensions_left = self.watches.len();
         loop {
             // Ignore the deadline during a resync, because an interruption would kill its command
             // and the next run would repeat the resync.
@@ -200,7 +200,8 @@ impl<'a> Watches<'a> {
                 return Ok(step);
             }
             let is_late = || deadline.left().is_some_and(|left| left < AFTER_RESYNC);
-            if is_resync && is_late() && extensions.next().is_some() {
+            if is_resync && is_late() && extensions_left > 0 {
+                extensions_left -= 1;
                 deadline = Deadline::after(AFTER_RESYNC);
             }
         }
@@ -279,13 +280,15 @@ impl<'a> Watches<'a> {
     }
 
     fn receive(&mut self, message: Message) -> Result<Option<End>> {
-        let queue = self.watches.get(message.watch).map(|watch| watch.queue);
-        let Some(number) = queue else {
+        let Some(number) = self.watches.get(message.watch).map(|watch| watch.queue) else {
             return Ok(None);
         };
-        let first = message.response.events.first().and_then(|it| it.kv.as_ref());
-        let revisions = first.map(|kv| kv.mod_revision).into_iter();
-        self.oldest_received = revisions.chain(self.oldest_received).min();
+        if let Some(event) = message.response.events.first()
+            && let Some(kv) = &event.kv
+            && self.oldest_received.is_none_or(|oldest| kv.mod_revision < oldest)
+        {
+            self.oldest_received = Some(kv.mod_revision);
+        }
         let ends_between_revisions = self.is_tracked() || self.deadline.end().is_some();
         let Some(watch) = self.watches.get_mut(number) else {
             return Ok(None);
@@ -319,29 +322,32 @@ impl<'a> Watches<'a> {
             }
             let events = &mut message.response.events;
             let is_notification = events.is_empty();
-            events.retain(|it| {
-                let mut kv = it.kv.iter();
-                kv.all(|kv| self.filter.accepts(&Pair::from(kv)))
+            events.retain(|event| {
+                event.kv.as_ref().is_none_or(|kv| self.filter.accepts(&Pair::from(kv)))
             });
-            let source = message.watch;
-            let next_revision = message.next_after;
-            let watched = WatchOutput::seen(message.response);
-            let is_progress = watched.response.events.is_empty();
-            let tracker = self.trackers.get(source);
-            let is_shown = if is_notification {
-                tracker.is_none_or(|it| it.shows_progress)
-            } else {
-                !is_progress
+            let has_events = !events.is_empty();
+            let shown = Shown {
+                watch: message.watch,
+                next_revision: message.next_after,
+                output: WatchOutput::seen(message.response),
             };
-            if is_shown {
-                self.show.add(&watched)?;
+            let is_printed = if is_notification {
+                self.trackers.get(shown.watch).is_none_or(|it| it.shows_progress)
+            } else {
+                has_events
+            };
+            if is_printed {
+                self.show.add(&shown.output)?;
                 self.is_buffered = true;
             }
-            let shown = Shown { watch: source, output: watched, next_revision };
-            match &mut self.burst {
-                Some(burst) if !is_progress || !burst.is_empty() => burst.add(shown),
-                _ if is_progress || watch.command.is_empty() => self.advance(&shown),
-                _ => self.start_command(number, vec![shown])?,
+            if let Some(burst) = &mut self.burst
+                && (has_events || !burst.is_empty())
+            {
+                burst.add(shown);
+            } else if has_events && !watch.command.is_empty() {
+                self.start_command(number, vec![shown])?;
+            } else {
+                self.advance(&shown);
             }
         }
         Ok(None)

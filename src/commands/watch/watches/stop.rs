@@ -30,7 +30,7 @@ impl Watches<'_> {
         self.watcher.follow_progress();
         self.watcher.expect_proxy(ProxyHandling::Warn);
         let needs_end = self.has_command() || self.is_tracked() || self.show.needs_end();
-        let mut signals = needs_end.then(Signals::for_command).transpose()?;
+        let mut signals = if needs_end { Some(Signals::for_command()?) } else { None };
         let _watchdog = signals.is_some().then(|| self.start_watchdog());
         let ended = self.run_until_signal(&mut signals).await;
         self.stop_commands(Signal::Terminate).await;

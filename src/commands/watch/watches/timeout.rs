@@ -35,8 +35,12 @@ impl Watches<'_> {
             None => false,
         };
         let is_established = current.is_some() && self.watcher.is_confirmed();
-        let waiting = self.watches.iter_mut().flat_map(|it| it.waiting.drain());
-        let has_backlog = waiting.filter(|it| !it.response.events.is_empty()).count() > 0;
+        let mut has_backlog = false;
+        for watch in &mut self.watches {
+            for message in watch.waiting.drain() {
+                has_backlog |= !message.response.events.is_empty();
+            }
+        }
         if self.has_burst() {
             self.end_burst()?;
         }
@@ -87,10 +91,11 @@ impl Watches<'_> {
             // A member can need seconds for its first events. Wait for them, or repeated short runs
             // would never get any.
             let is_stalled = !has_received && self.commands.is_empty() && !self.has_burst();
-            let goes_on = std::mem::take(&mut is_first) || is_stalled;
+            let goes_on = is_first || is_stalled;
             if !is_behind || !goes_on || limit.left() == Some(Duration::ZERO) {
                 return Ok(ControlFlow::Continue(is_behind));
             }
+            is_first = false;
         }
     }
 

@@ -41,10 +41,6 @@ impl Watches<'_> {
         outcome
     }
 
-    pub(in crate::commands::watch) fn has_command(&self) -> bool {
-        self.watches.iter().any(|watch| !watch.command.is_empty())
-    }
-
     /// Ends the process after a signal if the main thread is blocked in a write that nobody reads.
     /// The watchdog stops when the returned sender is dropped.
     pub(in crate::commands::watch) fn start_watchdog(&self) -> oneshot::Sender<()> {

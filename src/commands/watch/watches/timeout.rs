@@ -1,17 +1,20 @@
-//! The end of a watch with `--timeout`.
+//! Runs the watches until `--timeout` expires, and then takes their last events.
 
 use std::ops::ControlFlow;
 use std::time::Duration;
 
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::watch::{RetryPolicy, WatchResponse};
+use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Deadline, Error, Result};
 use futures_util::StreamExt;
 
 use super::{End, Watches};
 use crate::output::go_duration;
 
+/// The minimum time that `--timeout` leaves after a resync, so that the watch restarts and the next
+/// prefix gets its turn.
+const AFTER_RESYNC: Duration = Duration::from_secs(1);
 /// The minimum timeout for the final check of the member, even if `--timeout` is shorter.
 const MIN_CHECK: Duration = Duration::from_secs(1);
 /// How long each round waits for more events after the final check. etcd sends past events every
@@ -19,9 +22,51 @@ const MIN_CHECK: Duration = Duration::from_secs(1);
 const ROUND: Duration = Duration::from_millis(250);
 
 impl Watches<'_> {
+    /// Runs the watches until they end or time out. The inner error is a watch that has ended,
+    /// after which the caller still closes the output's document. The outer error aborts the
+    /// output.
+    pub(super) async fn run_to_end(&mut self) -> Result<Result<Outcome>> {
+        match self.run_until(self.deadline).await? {
+            Some(end) => Ok(self.outcome(end)),
+            None => Box::pin(self.end_at_timeout()).await,
+        }
+    }
+
+    /// Handles messages until a watch or a command ends. Returns none if the deadline comes first.
+    async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
+        let mut extensions_left = self.watches.len();
+        loop {
+            // Ignore the deadline during a resync, because an interruption would kill its command
+            // and the next run would repeat the resync.
+            let is_resync = self.commands.is_empty() && !self.missing.is_empty();
+            let step = tokio::select! {
+                // Check the deadline first, because during a flood of events the next step is
+                // always ready.
+                biased;
+                () = deadline.over(), if !is_resync => return Ok(None),
+                step = self.step() => step?,
+            };
+            if step.is_some() {
+                return Ok(step);
+            }
+            let is_late = || deadline.left().is_some_and(|left| left < AFTER_RESYNC);
+            if is_resync && is_late() && extensions_left > 0 {
+                extensions_left -= 1;
+                deadline = Deadline::after(AFTER_RESYNC);
+            }
+        }
+    }
+
+    fn outcome(&self, end: End) -> Result<Outcome> {
+        match end {
+            End::Command(failed) => Ok(failed.outcome(self.cx)),
+            End::Watch(canceled) => Err(canceled.error),
+        }
+    }
+
     /// Takes the last events, and runs the command for all events that were shown. The two errors
     /// are as for [`Watches::run_to_end`].
-    pub(super) async fn end_at_timeout(&mut self) -> Result<Result<Outcome>> {
+    async fn end_at_timeout(&mut self) -> Result<Result<Outcome>> {
         self.flush()?;
         // Without this check, the silence of a dead or lagging member would look like a time
         // without changes.
@@ -99,16 +144,6 @@ impl Watches<'_> {
         }
     }
 
-    /// Moves the cursors past revisions without events, so that the next run is not affected if
-    /// they are compacted. Call this only after handling every message from the watcher.
-    fn advance_cursors(&mut self) {
-        for (number, tracker) in self.trackers.iter_mut().enumerate() {
-            if let Some(next) = self.watcher.next_revision(number) {
-                tracker.advance(&WatchResponse::default(), next);
-            }
-        }
-    }
-
     /// How long a resync waits for a member. It is not interrupted, so with `--timeout` it must
     /// give up by itself.
     pub(super) fn resync_policy(&self) -> RetryPolicy {
@@ -120,10 +155,6 @@ impl Watches<'_> {
             }
             (policy, _) => policy,
         }
-    }
-
-    fn has_cursor(&self) -> bool {
-        self.trackers.iter().any(|tracker| tracker.has_cursor())
     }
 }
 

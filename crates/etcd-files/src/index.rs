@@ -284,8 +284,7 @@ impl<'a> Builder<'a> {
             .runs
             .iter()
             .cloned()
-            .map(|run| locations.get(run))
-            .flatten()
+            .filter_map(|run| locations.get(run))
             .chain([&last[..]])
             .collect();
         let locations = match write(merge(self.file, &runs)) {

@@ -59,6 +59,7 @@ pub use file::MappedFile;
 pub use index::Index;
 pub use latest::Latest;
 pub use log_content::{LogContent, LogEntry};
+pub use meta::MAGIC;
 pub use migrate::{MigrateError, StorageVersion, migrate};
 pub use page::{Page, PageKind};
 pub use page_set::PageSet;

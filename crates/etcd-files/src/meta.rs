@@ -18,7 +18,8 @@ pub(crate) struct Meta {
 const PAGE_SIZES: [usize; 7] = [1 << 10, 2 << 10, 4 << 10, 8 << 10, 16 << 10, 32 << 10, 64 << 10];
 const PAGE_HEADER: usize = 16;
 const META_SIZE: usize = 64;
-const MAGIC: u32 = 0xED0C_DAED;
+/// bbolt's magic number. It is at byte 16 of a database, in the byte order of its machine.
+pub const MAGIC: u32 = 0xED0C_DAED;
 const FORMAT_VERSION: u32 = 2;
 /// The value of `freelist` when the database stores no free list.
 pub(crate) const NO_FREELIST: u64 = u64::MAX;

@@ -2,11 +2,9 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use etcd_files::MAGIC;
 use etcdtool_client::base::files::{Compression, EXPORT_START, is_encrypted};
 use etcdtool_client::base::{Message, Suggestion, message, printable, shell_word};
-
-/// bbolt's magic number, in the first page.
-const MAGIC: u32 = 0xED0C_DAED;
 
 /// File formats that can contain a snapshot: their first bytes, a description, and how to get at
 /// the snapshot.

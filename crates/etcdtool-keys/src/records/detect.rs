@@ -74,8 +74,7 @@ type Unsupported = (&'static str, &'static str);
 /// extension, then likely content.
 #[rustfmt::skip]
 const DETECTORS: &[(Detector, Result<RecordFormat, Unsupported>)] = &[
-    // The magic number of bbolt.
-    (Content(|sample| sample.text.get(16..20) == Some(&[0xed, 0xda, 0x0c, 0xed])), Err(("an etcd snapshot",
+    (Content(|sample| sample.text.get(16..20) == Some(&etcd_files::MAGIC.to_le_bytes())), Err(("an etcd snapshot",
         "pass the file name instead of using standard input"))),
     // The spreadsheet format from before 2007. Newer spreadsheets are zip archives.
     (Content(|sample| sample.text.starts_with(b"\xd0\xcf\x11\xe0")), Err(("a spreadsheet",

@@ -304,7 +304,7 @@ async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()>
     Err(Error::usage(message).hint("connect to the members"))
 }
 
-/// The auth marker for `ChangeFile::users`: a number that changes with the users and roles. `None`
+/// The value for `ChangeFile::auth_marker`: a number that changes with the users and roles. `None`
 /// if the call fails, as on etcd 3.4.
 async fn auth_marker(cluster: &Connection) -> Option<u64> {
     let status = auth_status(&cluster.with_command_timeout()).await.ok()?;

@@ -22,7 +22,7 @@ impl Names {
 /// # Errors
 /// Code 4 if there is none, code 2 if there are several; the hint lists the candidates.
 pub fn find<'a>(members: &'a [PbMember], text: &str) -> Result<&'a PbMember> {
-    let id = u64::from_str_radix(hex_digits(text), 16).ok();
+    let id = parse_id(text);
     let is_meant = |member: &&PbMember| {
         Some(member.id) == id
             || (!text.is_empty() && member.name == text)
@@ -45,6 +45,11 @@ pub fn find<'a>(members: &'a [PbMember], text: &str) -> Result<&'a PbMember> {
             Err(Error::usage(format!("'{shown}' is the name of several members")).hint(hint))
         }
     }
+}
+
+/// A member ID in hex, with or without `0x`.
+pub fn parse_id(text: &str) -> Option<u64> {
+    u64::from_str_radix(hex_digits(text), 16).ok()
 }
 
 /// The name of a member; its ID if it has never started.

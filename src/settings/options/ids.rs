@@ -7,14 +7,13 @@ pub fn etcdctls_lease_id(text: &str) -> Result<i64, String> {
     integer::parse_in(text, 16).map_err(|_| "bad lease ID, expecting ID in Hex".to_owned())
 }
 
-/// A member ID in hex.
+/// A member ID as etcdctl takes it: without 0x, and with Go's error.
 pub fn member_id(text: &str) -> Result<u64, String> {
-    let digits = !text.is_empty() && text.chars().all(|digit| digit.is_ascii_hexdigit());
-    let id = u64::from_str_radix(text, 16).ok().filter(|_| digits);
-    id.ok_or_else(|| {
-        let why = if digits { "value out of range" } else { "invalid syntax" };
-        format!("strconv.ParseUint: parsing {}: {why}", quote(text.as_bytes()))
-    })
+    let error = |why| format!("strconv.ParseUint: parsing {}: {why}", quote(text.as_bytes()));
+    if text.is_empty() || !text.chars().all(|digit| digit.is_ascii_hexdigit()) {
+        return Err(error("invalid syntax"));
+    }
+    u64::from_str_radix(text, 16).map_err(|_| error("value out of range"))
 }
 
 /// An argument of `lease revoke`.

@@ -16,7 +16,6 @@ pub use self::places::{client_urls, endpoints, endpoints_of_members};
 pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::golang::integer::hex_digits;
 use etcdtool_client::cluster;
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
@@ -292,8 +291,8 @@ impl Survey {
     /// The member to change. Through the gRPC proxy only its ID is known, and the server decides
     /// whether it is a learner.
     pub fn member_to_change(&self, text: &str) -> Result<PbMember> {
-        match u64::from_str_radix(hex_digits(text), 16) {
-            Ok(id) if self.behind_proxy.is_some() => {
+        match naming::parse_id(text) {
+            Some(id) if self.behind_proxy.is_some() => {
                 Ok(PbMember { id, is_learner: true, ..PbMember::default() })
             }
             _ => Ok(self.find(text)?.member.clone()),

@@ -7,13 +7,13 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use etcd_files::MappedFile;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::golang::integer::hex_digits;
 use etcdtool_client::base::{Suggestion, message, printable, time};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety::{self, Blocker};
 use etcdtool_cluster::health::{self, Scope};
 use etcdtool_cluster::in_place::inside_data_dir;
 use etcdtool_cluster::member_files::MemberFiles;
+use etcdtool_cluster::naming;
 use etcdtool_cluster::set_aside::{self, Move, SetAsidePlan};
 use etcdtool_cluster::write_check;
 use schemars::JsonSchema;
@@ -78,7 +78,7 @@ struct Moved {
 
 /// Parses a member ID, and normalizes it to the form that etcd prints.
 fn parse_id(text: &str) -> Result<String> {
-    let id = u64::from_str_radix(hex_digits(text), 16).map_err(|_| {
+    let id = naming::parse_id(text).ok_or_else(|| {
         Error::usage(format!("{} is not a member ID", printable(text.as_bytes())))
             .hint(message!("run `{}` to see the IDs", Suggestion::on_cluster("member list")))
     })?;

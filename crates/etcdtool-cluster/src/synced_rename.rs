@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::{fs, io};
 
-use etcdtool_client::base::files::sync_folder_of;
+use etcdtool_client::base::files::sync_parent;
 
 #[derive(Debug)]
 pub(crate) enum RenameError {
@@ -16,6 +16,6 @@ pub(crate) enum RenameError {
 /// Renames `from` to `to`, and syncs both parent directories.
 pub(crate) fn rename_and_sync(from: &Path, to: &Path) -> Result<(), RenameError> {
     fs::rename(from, to).map_err(RenameError::NotRenamed)?;
-    sync_folder_of(to).map_err(RenameError::NotSynced)?;
-    sync_folder_of(from).map_err(RenameError::NotSynced)
+    sync_parent(to).map_err(RenameError::NotSynced)?;
+    sync_parent(from).map_err(RenameError::NotSynced)
 }

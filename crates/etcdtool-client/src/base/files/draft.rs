@@ -233,8 +233,14 @@ pub(super) fn cannot_open(target: &Path, error: &io::Error) -> Error {
         .etcdctl_message(format!("could not open {part} (open {part}: {reason})"))
 }
 
+/// Syncs the directory of the file that `path` leads to, behind any symbolic links.
 pub fn sync_folder_of(path: &Path) -> io::Result<()> {
-    sync_folder(folder_of(&behind_links(path)?))
+    sync_parent(&behind_links(path)?)
+}
+
+/// Syncs the directory that has the name `path`, even if that name is a symbolic link.
+pub fn sync_parent(path: &Path) -> io::Result<()> {
+    sync_folder(folder_of(path))
 }
 
 #[cfg(unix)]

@@ -17,7 +17,7 @@ mod text;
 mod zip;
 
 pub use compression::{Compression, is_unsupported};
-pub use draft::{Draft, exists, sync_folder_of};
+pub use draft::{Draft, exists, sync_folder_of, sync_parent};
 pub use encoding::{Encoder, Encoding, Form, compressor};
 pub use encryption::{Identities, Recipients, Undecryptable, is_encrypted};
 pub use links::behind_links;

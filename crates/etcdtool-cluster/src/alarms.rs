@@ -3,14 +3,15 @@
 
 use std::collections::BTreeSet;
 
+use etcdtool_client::maintenance::AlarmKind;
+
 /// An alarm that the cluster stores and every member reports. It stays in effect even if its member
 /// is not in the cluster: a restored backup keeps the alarms of its old members.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Alarm {
     /// ID of the member that raised it.
     pub member: u64,
-    /// `NOSPACE` or `CORRUPT`.
-    pub name: String,
+    pub kind: AlarmKind,
 }
 
 /// Extracts the distinct alarms from status errors, which contain them in Go's text format.
@@ -22,7 +23,7 @@ pub fn alarms<'a>(errors: impl IntoIterator<Item = &'a String>) -> Vec<Alarm> {
             Some(Alarm {
                 // Go omits a member ID of zero.
                 member: id.unwrap_or(0),
-                name: field(error, "alarm:")?.to_owned(),
+                kind: field(error, "alarm:")?.to_owned().into(),
             })
         })
         .collect();
@@ -52,7 +53,7 @@ mod tests {
             "alarm:NOSPACE ".to_owned(),
         ];
         let found = alarms(&errors).into_iter();
-        let found: Vec<_> = found.map(|alarm| (alarm.member, alarm.name)).collect();
+        let found: Vec<_> = found.map(|alarm| (alarm.member, alarm.kind.to_string())).collect();
         let expected = [(0, "NOSPACE"), (12, "CORRUPT"), (12, "NOSPACE")];
         assert_eq!(found, expected.map(|(id, name)| (id, name.to_owned())));
     }

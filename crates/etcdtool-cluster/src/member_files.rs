@@ -9,6 +9,7 @@ use etcd_files::{
 };
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::cluster::Minor;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
 use prost::Message;
 
@@ -26,7 +27,7 @@ pub struct MemberFiles {
     pub state: State,
     pub disk: Disk,
     /// The types of the alarms in the database.
-    pub alarms: Vec<i32>,
+    pub alarms: Vec<AlarmKind>,
     pub write_verdict: WriteVerdict,
     /// A path that does not fit etcd's layout, which suggests that `member/` or the log directory
     /// is really something else.
@@ -178,7 +179,7 @@ impl MemberFiles {
         };
         if let Ok(backend) = Backend::parse(&file) {
             let alarms = backend.alarms().unwrap_or_default();
-            self.alarms = alarms.iter().map(|it| it.kind).collect();
+            self.alarms = alarms.iter().map(|it| AlarmKind::of_number(it.kind)).collect();
             self.members = backend.members().unwrap_or_default();
             self.applied_index = backend.applied_index().unwrap_or_default();
         }

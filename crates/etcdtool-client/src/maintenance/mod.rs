@@ -1,6 +1,7 @@
 //! etcd's Maintenance module: a member's status, alarms, snapshots, defragmentation and downgrades,
 //! and probes of a member.
 
+mod alarm;
 mod gateway;
 mod metrics;
 mod peer_port;
@@ -14,6 +15,7 @@ use futures_util::stream;
 use prost::Message;
 use tonic::Streaming;
 
+pub use self::alarm::AlarmKind;
 pub use self::peer_port::PeerPort;
 pub use self::ping::{PingReport, StepOutcome, StepReport, TlsReport, Trust, ping};
 use crate::Result;

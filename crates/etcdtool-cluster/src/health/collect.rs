@@ -236,7 +236,7 @@ impl HealthTarget<'_> {
             client_urls: listed.client_ur_ls.clone(),
             peer_urls: listed.peer_ur_ls.clone(),
             status: status.map_err(Problem::from),
-            alarms: alarms.map(|alarm| alarm.name).collect(),
+            alarms: alarms.map(|alarm| alarm.kind).collect(),
             read_seconds,
             metrics,
             certificate_end: None,

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::time;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Endpoint, Error};
 use serde::{Deserialize, Serialize};
 
@@ -81,7 +82,7 @@ pub struct Member {
     #[serde(with = "ReadingForm")]
     pub status: Reading<Status>,
     /// Alarms of this member: `NOSPACE`, `CORRUPT`.
-    pub alarms: Vec<String>,
+    pub alarms: Vec<AlarmKind>,
     /// Duration of a linearizable read, in seconds.
     #[serde(with = "ReadingForm")]
     pub read_seconds: Reading<f64>,
@@ -140,7 +141,7 @@ impl Observation {
     pub fn of(survey: &Survey, members: Vec<Member>, sample: Duration) -> Self {
         let strays = survey.alarms().into_iter().filter(|alarm| !survey.has_member(alarm.member));
         let stray =
-            |alarm: Alarm| StrayAlarm { member: format!("{:x}", alarm.member), name: alarm.name };
+            |alarm: Alarm| StrayAlarm { member: format!("{:x}", alarm.member), kind: alarm.kind };
         let copies = survey.copies();
         let proxy = survey.behind_proxy.as_ref().map(|it| it.endpoint());
         Self {
@@ -211,8 +212,8 @@ impl Member {
 pub struct StrayAlarm {
     /// Member ID in hex.
     pub member: String,
-    /// `NOSPACE` or `CORRUPT`.
-    pub name: String,
+    #[serde(rename = "name")]
+    pub kind: AlarmKind,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

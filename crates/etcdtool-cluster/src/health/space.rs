@@ -2,6 +2,7 @@
 
 use etcdtool_client::base::Suggestion;
 use etcdtool_client::base::golang::humanize;
+use etcdtool_client::maintenance::AlarmKind;
 
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, Status, StrayAlarm};
@@ -48,25 +49,25 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
 
 fn alarms<'a>(member: &'a Member, all: &'a [Member]) -> impl Iterator<Item = Finding> {
     member.alarms.iter().map(move |alarm| {
-        let (effect, command) = match alarm.as_str() {
+        let (effect, command) = match alarm {
             // A member that does not respond may be full, but it raises its own alarm then.
-            "NOSPACE" if has_room(member) && all.iter().all(|it| it.status.is_err() || has_room(it)) => (
+            AlarmKind::NoSpace if has_room(member) && all.iter().all(|it| it.status.is_err() || has_room(it)) => (
                 ": its quota has room again, but the cluster accepts no writes until the alarm is disarmed",
                 "alarm disarm --type nospace",
             ),
-            "NOSPACE" if member.reported_quota().is_none() => (
+            AlarmKind::NoSpace if member.reported_quota().is_none() => (
                 ": the cluster accepts no more writes; 'alarm disarm' is enough if its quota was raised, which is unknown",
                 "space reclaim",
             ),
-            "NOSPACE" => (
+            AlarmKind::NoSpace => (
                 ": its quota is used up, and the cluster accepts no more writes",
                 "space reclaim",
             ),
-            "CORRUPT" => (
+            AlarmKind::Corrupt => (
                 ": its data differs from that of the other members",
                 "endpoint hashkv --compare --cluster",
             ),
-            _ => ("", "alarm list"),
+            AlarmKind::Other(_) => ("", "alarm list"),
         };
         let message = format!("has raised the alarm {alarm}{effect}");
         Finding::of(member, Level::Critical, ALARMS, message)
@@ -87,18 +88,18 @@ fn has_room(member: &Member) -> bool {
 /// Reports an alarm of an unlisted member. Behind the gRPC proxy, that member may just be hidden.
 /// Otherwise the alarm still blocks writes, but its cause is gone, because a member that is really
 /// full raises its own alarm.
-fn stray_alarm(StrayAlarm { member, name }: &StrayAlarm, seen: &Observation) -> Finding {
+fn stray_alarm(StrayAlarm { member, kind }: &StrayAlarm, seen: &Observation) -> Finding {
     if seen.proxy.is_some() {
         let message =
-            format!("{member} has raised the alarm {name}: the cluster accepts no more writes");
+            format!("{member} has raised the alarm {kind}: the cluster accepts no more writes");
         return Finding::new(Level::Critical, ALARMS, message)
             .command(Suggestion::on_cluster("alarm list"));
     }
     let message = format!(
-        "the alarm {name} of {member}, which is not a member, is left: the cluster accepts no more writes"
+        "the alarm {kind} of {member}, which is not a member, is left: the cluster accepts no more writes"
     );
     let command = Suggestion::on_cluster("alarm disarm --member").arg(member);
-    let command = command.words("--type").arg(name.to_lowercase());
+    let command = command.words("--type").arg(kind.name().to_lowercase());
     Finding::new(Level::Critical, ALARMS, message).command(command)
 }
 

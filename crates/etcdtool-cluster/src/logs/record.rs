@@ -1,5 +1,7 @@
 //! What each known event changes in a [`LogOutput`].
 
+use etcdtool_client::maintenance::AlarmKind;
+
 use super::entry::{Entry, Level, seconds};
 use super::{LogEvent, LogOutput, Tally};
 
@@ -46,9 +48,9 @@ impl LogOutput {
                 self.cluster_id = ids.next();
             }
             LogEvent::Alarm | LogEvent::Disarmed => {
-                let alarm = if entry.mentions("NOSPACE") {
+                let alarm = if entry.mentions(AlarmKind::NoSpace.name()) {
                     LogEvent::Quota
-                } else if entry.mentions("CORRUPT") {
+                } else if entry.mentions(AlarmKind::Corrupt.name()) {
                     LogEvent::HashMismatch
                 } else {
                     return None;

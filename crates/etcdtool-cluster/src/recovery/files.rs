@@ -11,6 +11,7 @@ use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Reporter, Suggestion, message, printable, to_hex};
 use etcdtool_client::cluster::Minor;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
 use sha2::{Digest, Sha256};
 
@@ -142,8 +143,7 @@ impl SurvivorFiles {
 }
 
 fn known_alarm(alarm: &Alarm) -> KnownAlarm {
-    let name = if alarm.kind == 2 { "CORRUPT" } else { "NOSPACE" };
-    KnownAlarm { member_id: format!("{:x}", alarm.member), alarm: name.to_owned() }
+    KnownAlarm { member_id: format!("{:x}", alarm.member), alarm: AlarmKind::of_number(alarm.kind) }
 }
 
 fn read_database(

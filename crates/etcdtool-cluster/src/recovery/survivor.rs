@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, counted, message, printable};
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -63,7 +64,8 @@ pub struct KnownAlarm {
     /// ID of the member that the alarm is about, in hex.
     pub member_id: String,
     /// `NOSPACE` or `CORRUPT`.
-    pub alarm: String,
+    #[schemars(with = "String")]
+    pub alarm: AlarmKind,
 }
 
 /// An entry of the write-ahead log with its term.
@@ -94,7 +96,7 @@ impl Survivor {
     pub fn is_corrupt(&self, all: &[Self]) -> bool {
         all.iter()
             .flat_map(|survivor| &survivor.alarms)
-            .any(|known| known.member_id == self.id && known.alarm == "CORRUPT")
+            .any(|known| known.member_id == self.id && known.alarm == AlarmKind::Corrupt)
     }
 
     /// Whether the log has each entry that `other` has recorded as committed.

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbAlarmResponse, PbMember};
+use etcdtool_client::maintenance::AlarmKind;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -40,7 +41,7 @@ impl AlarmOutput {
         let alarms = response.alarms.iter().map(|alarm| Alarm {
             member_id: Id(alarm.member_id),
             name: name(alarm.member_id),
-            alarm: alarm_type(alarm.alarm),
+            alarm: AlarmKind::of_number(alarm.alarm).into(),
         });
         Self { alarms: alarms.collect(), response }
     }
@@ -59,16 +60,6 @@ impl AlarmOutput {
     /// alarms.
     pub(super) fn table_of_disarmed(&self) -> Table {
         self.table().renamed("ALARM", "DISARMED").if_empty("")
-    }
-}
-
-/// The name of an alarm's type; the number of an unknown type.
-pub(crate) fn alarm_type(number: i32) -> String {
-    match number {
-        0 => "NONE".to_owned(),
-        1 => "NOSPACE".to_owned(),
-        2 => "CORRUPT".to_owned(),
-        other => other.to_string(),
     }
 }
 
@@ -105,7 +96,8 @@ impl Output for AlarmOutput {
             WriteOut::Simple => alarms.try_for_each(|alarm| {
                 let member =
                     (alarm.member_id != 0).then(|| format!("memberID:{}", alarm.member_id));
-                let kind = (alarm.alarm != 0).then(|| format!("alarm:{}", alarm_type(alarm.alarm)));
+                let kind = (alarm.alarm != 0)
+                    .then(|| format!("alarm:{}", AlarmKind::of_number(alarm.alarm)));
                 let fields: Vec<_> = member.into_iter().chain(kind).collect();
                 writeln!(out, "{}", fields.join(" "))
             }),
@@ -113,7 +105,7 @@ impl Output for AlarmOutput {
                 fields::header(out, self.response.header)?;
                 alarms.try_for_each(|alarm| {
                     fields::id(out, "MemberID", alarm.member_id)?;
-                    fields::bare(out, "AlarmType", alarm_type(alarm.alarm))?;
+                    fields::bare(out, "AlarmType", AlarmKind::of_number(alarm.alarm))?;
                     writeln!(out)
                 })
             }

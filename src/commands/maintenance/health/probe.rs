@@ -3,6 +3,7 @@
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::maintenance;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Address, Connection, Endpoint, Error, Result};
 use etcdtool_cluster::alarms::alarms;
 use tokio::time::sleep;
@@ -112,7 +113,7 @@ async fn ready(connection: &Connection) -> Probed {
         // Like etcd's own /readyz, fail on any member's CORRUPT alarm, because the whole cluster
         // then refuses writes.
         let mut alarms = alarms(&status.errors).into_iter();
-        if alarms.any(|alarm| alarm.name == "CORRUPT") {
+        if alarms.any(|alarm| alarm.kind == AlarmKind::Corrupt) {
             return Err("the alarm CORRUPT is raised".to_owned());
         }
         has_status = true;

@@ -101,7 +101,7 @@ fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Databas
     let alarms = alarms.iter().filter(|alarm| alarm.member == member.member.id);
     let (endpoint, sizes) = match &member.answer {
         Ok((endpoint, status)) => {
-            let alarms = alarms.map(|alarm| alarm.name.clone()).collect();
+            let alarms = alarms.map(|alarm| alarm.kind.to_string()).collect();
             let sizes = Sizes::of_member(status, quotas.of(status), alarms);
             (Some(endpoint.clone()), Ok(sizes))
         }

@@ -221,7 +221,8 @@ impl SpaceOutput {
                 Err(error) => writeln!(out, "{:>49} {name} {}", "", error.reason())?,
             }
         }
-        for Alarm { member, name } in &self.stray_alarms {
+        for Alarm { member, kind } in &self.stray_alarms {
+            let name = kind.name();
             writeln!(out, "{:>49} {member:x} {name} (not a member)", "")?;
         }
         Ok(())
@@ -255,7 +256,7 @@ impl View for SpaceOutput {
         });
         let stray_alarms = self.stray_alarms.iter().map(|alarm| StrayAlarmView {
             member_id: Id(alarm.member).to_string(),
-            alarm: &alarm.name,
+            alarm: alarm.kind.name(),
         });
         SpaceDocument {
             databases: databases.collect(),
@@ -310,7 +311,8 @@ impl Output for SpaceOutput {
                 Err(error) => Cell::new(error.reason(), Tone::Bad).on_terminal(""),
             },
         });
-        for Alarm { member, name } in &self.stray_alarms {
+        for Alarm { member, kind } in &self.stray_alarms {
+            let name = kind.name();
             let row = [format!("{member:x} (not a member)")]
                 .into_iter()
                 .chain(std::iter::repeat_n(String::new(), 5));

@@ -144,12 +144,12 @@ impl TopOutput {
         let alarms: BTreeSet<_> = members
             .iter()
             .flat_map(|member| &member.alarms)
-            .chain(seen.stray_alarms.iter().map(|alarm| &alarm.name))
+            .chain(seen.stray_alarms.iter().map(|alarm| &alarm.kind))
             .collect();
         Self {
             time: time::date_and_time(seen.taken),
             cluster_id: seen.cluster_id.clone(),
-            alarms: alarms.into_iter().cloned().collect(),
+            alarms: alarms.into_iter().map(ToString::to_string).collect(),
             voters: all,
             healthy_voters: healthy,
             has_quorum: has_quorum(members),
@@ -216,7 +216,7 @@ impl MemberLoad {
             failed_proposals_per_second: activity.failed_proposals_per_second,
             failures: failure_level(member, &activity, seen.sample_seconds),
             watchers: activity.watchers.map(|watchers| watchers as u64),
-            alarms: member.alarms.clone(),
+            alarms: member.alarms.iter().map(ToString::to_string).collect(),
             ..Self::default()
         }
     }

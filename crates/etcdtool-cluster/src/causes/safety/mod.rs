@@ -4,6 +4,7 @@
 //! on the member's machine.
 
 use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_client::maintenance::AlarmKind;
 
 use super::others_have_quorum;
 use crate::health::{Member, Observation};
@@ -72,7 +73,7 @@ pub fn check_member(
     }
     let mut alarms =
         members.iter().filter(|member| member.id != id).flat_map(|member| &member.alarms);
-    if alarms.any(|alarm| alarm == "CORRUPT") {
+    if alarms.any(|alarm| *alarm == AlarmKind::Corrupt) {
         return Err(Blocker::new(
             "another member has the alarm CORRUPT",
             message!(

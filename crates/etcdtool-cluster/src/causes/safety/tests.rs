@@ -97,7 +97,7 @@ fn only_the_corruption_of_another_member_is_an_obstacle() {
         [(0, "CORRUPT", true), (2, "CORRUPT", false), (0, "NOSPACE", false)]
     {
         let mut seen = cluster("uud");
-        seen.members.as_mut().unwrap()[place].alarms.push(alarm.to_owned());
+        seen.members.as_mut().unwrap()[place].alarms.push(alarm.to_owned().into());
         let objection = objection(&files(), &seen);
         assert_eq!(!objection.is_empty(), is_obstacle, "{place} {alarm}");
     }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use etcdtool_client::base::{counted, rounded};
+use etcdtool_client::maintenance::AlarmKind;
 
 use super::case::{Case, quote};
 use super::messages::{self, INCOMPATIBLE, NO_DESCRIPTORS, Row};
@@ -20,8 +21,8 @@ const MANY_DELAYS: u64 = 20;
 /// This many delays are also a cause, if one of them lasts at least `LONG_DELAY` seconds.
 const FEW_DELAYS: u64 = 5;
 const LONG_DELAY: f64 = 0.5;
-/// The type numbers that the database uses for NOSPACE and CORRUPT, in the order of `ALARMS`.
-const ALARM_TYPES: [i32; 2] = [1, 2];
+/// The types of the rows of `ALARMS`.
+const ALARM_KINDS: [AlarmKind; 2] = [AlarmKind::NoSpace, AlarmKind::Corrupt];
 
 #[rustfmt::skip]
 const ALARMS: [Row; 2] = [
@@ -76,7 +77,7 @@ fn alarms(case: &Case<'_>) -> Vec<Cause> {
         return Vec::new();
     }
     let mut causes = Vec::new();
-    for ((event, id, summary, remedy), kind) in ALARMS.into_iter().zip(ALARM_TYPES) {
+    for ((event, id, summary, remedy), kind) in ALARMS.into_iter().zip(ALARM_KINDS) {
         let files = case.files.filter(|it| it.alarms.contains(&kind));
         let stored = files.map(|it| format!("{} has the alarm", it.data_dir.display()));
         let summary = summary.replace("{}", case.who());

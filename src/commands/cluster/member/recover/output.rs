@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use etcdtool_client::Result;
 use etcdtool_client::base::{counted, printable};
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_cluster::recovery::{self, RecoveryStep, Survivor};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -112,10 +113,10 @@ impl MemberRecoverOutput {
             );
         }
         for known in &survivor.alarms {
-            match (known.alarm.as_str(), known.member_id.as_str()) {
+            match (&known.alarm, known.member_id.as_str()) {
                 // The survivor's own alarm is reported above.
-                ("CORRUPT", id) if id == survivor.id => {}
-                ("CORRUPT", "0") => lines.push(
+                (AlarmKind::Corrupt, id) if id == survivor.id => {}
+                (AlarmKind::Corrupt, "0") => lines.push(
                     "  alarm CORRUPT for an unknown member: compare the values of the survivors first"
                         .to_owned(),
                 ),

@@ -10,6 +10,7 @@ use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
 use etcdtool_client::cluster::list_members;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety;
 use etcdtool_cluster::in_place::{running, wrong_level};
@@ -160,7 +161,7 @@ fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<
     let is_corrupt = survey
         .alarms()
         .iter()
-        .any(|it| it.name == "CORRUPT" && [0, member.id].contains(&it.member));
+        .any(|it| it.kind == AlarmKind::Corrupt && [0, member.id].contains(&it.member));
     if member.is_learner || (is_healthy && !is_corrupt) {
         return Ok(());
     }

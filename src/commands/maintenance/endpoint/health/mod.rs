@@ -9,6 +9,7 @@ use etcd_client::proto::PbAlarmResponse;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::maintenance;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Result};
 use etcdtool_cluster::naming::Names;
 use futures_util::future::try_join;
@@ -110,13 +111,16 @@ fn problem_with(alarms: Result<PbAlarmResponse>) -> Option<Problem> {
         Err(error) if error.is(ServerError::Kine) => return None,
         Err(error) => return Some(Problem::AlarmsUnknown(error)),
     };
-    let names: Vec<_> = raised
-        .iter()
-        .map(|alarm| match alarm.alarm {
-            1 => "NOSPACE",
-            2 => "CORRUPT",
-            _ => "UNKNOWN",
-        })
-        .collect();
-    (!names.is_empty()).then_some(Problem::Alarms(names))
+    if raised.is_empty() {
+        return None;
+    }
+    Some(Problem::Alarms(raised.iter().map(|alarm| alarm_name(alarm.alarm)).collect()))
+}
+
+/// The name of an alarm's type. Like etcdctl, it calls every unknown type `UNKNOWN`.
+fn alarm_name(number: i32) -> String {
+    match AlarmKind::of_number(number) {
+        AlarmKind::Other(_) => "UNKNOWN".to_owned(),
+        known => known.into(),
+    }
 }

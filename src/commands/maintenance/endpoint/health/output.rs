@@ -56,7 +56,7 @@ pub enum Problem {
     /// The request failed.
     Call(Error),
     /// Alarms are active. An alarm is listed once per member that raised it.
-    Alarms(Vec<&'static str>),
+    Alarms(Vec<String>),
     /// The alarms could not be listed.
     AlarmsUnknown(Error),
 }
@@ -66,7 +66,7 @@ impl Problem {
         match self {
             Self::Call(error) => error.reason(),
             Self::Alarms(alarms) => {
-                let distinct: BTreeSet<_> = alarms.iter().copied().collect();
+                let distinct: BTreeSet<_> = alarms.iter().map(String::as_str).collect();
                 let names: Vec<_> = distinct.into_iter().collect();
                 format!("alarm raised: {}", names.join(", "))
             }

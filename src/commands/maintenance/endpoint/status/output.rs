@@ -136,7 +136,7 @@ impl<'a> MemberStatus<'a> {
             raft_applied_index: status.raft_applied_index,
             raft_lag: leader
                 .map(|leader| leader.raft_index.saturating_sub(status.raft_applied_index)),
-            alarms: own_alarms.map(|alarm| alarm.name).collect(),
+            alarms: own_alarms.map(|alarm| alarm.kind.into()).collect(),
             errors: &status.errors,
             downgrade_target: downgrade.map(|info| info.target_version.as_str()),
         }
@@ -355,7 +355,7 @@ impl StatusView<'_> {
         let others = alarms(status.errors)
             .into_iter()
             .filter(|alarm| !members.contains(&alarm.member))
-            .map(|Alarm { member, name }| format!("alarm {name} of {member:x}"));
+            .map(|Alarm { member, kind }| format!("alarm {kind} of {member:x}"));
         errors.map(str::to_owned).chain(others).collect::<Vec<_>>().join("\n")
     }
 }

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use etcd_files::{Alarm, Checksum};
 use etcdtool_client::base::printable;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_keys::contents::Contents;
 use etcdtool_keys::prefixes::Prefix;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::commands::maintenance::alarm::output::alarm_type;
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::Key;
 use crate::output::{Cell, Id, Output, Table, Text, Tone, View, prefixes, readable_size, table};
@@ -158,7 +158,7 @@ impl SnapshotStatusOutput {
         AlarmView {
             member_id: Id(alarm.member).to_string(),
             name: self.name_of(alarm.member),
-            alarm: alarm_type(alarm.kind),
+            alarm: AlarmKind::of_number(alarm.kind).into(),
         }
     }
 

@@ -9,6 +9,7 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::kv::CompactRequest;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Endpoint, Error, Result, cluster, maintenance};
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
 use etcdtool_cluster::quota::{Quota, Quotas};
@@ -43,7 +44,6 @@ const MAX_USED: f64 = 0.9;
 const PAUSE: Duration = Duration::from_millis(300);
 /// A compaction counts as complete after this many consecutive polls in which no page was freed.
 const QUIET_PAUSES: u32 = 3;
-const NOSPACE: i32 = 1;
 
 /// Compact and defragment all members, and disarm the NOSPACE alarm
 #[derive(Args, Clone, Debug)]
@@ -244,7 +244,9 @@ async fn disarm(connection: &Connection) -> Result<Vec<String>> {
     let alarms = maintenance::list_alarms(connection).await?.alarms;
     let listed = cluster::list_members(connection, false).await?.members;
     let mut names = Vec::new();
-    for alarm in alarms.iter().filter(|alarm| alarm.alarm == NOSPACE) {
+    for alarm in
+        alarms.iter().filter(|alarm| AlarmKind::of_number(alarm.alarm) == AlarmKind::NoSpace)
+    {
         maintenance::disarm_alarm(connection, alarm).await?;
         names.push(match listed.iter().find(|member| member.id == alarm.member_id) {
             Some(member) => naming::short_name(member),

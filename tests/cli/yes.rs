@@ -23,6 +23,9 @@ fn only_the_context_and_protected_contexts_read_answers() {
     names.sort_unstable();
     assert_eq!(
         names,
-        ["crates/etcdtool-client/src/connection/protection.rs", "src/settings/context.rs"]
+        [
+            "crates/etcdtool-client/src/connection/protection.rs",
+            "src/settings/context/confirmation.rs"
+        ]
     );
 }

@@ -214,9 +214,9 @@ impl Conflicts {
                 return;
             };
             let current_restart = text(&current, RESTARTED);
-let earlier_restart = text(object.manifest.json(), RESTARTED);
-if !current_restart.is_empty() && current_restart != earlier_restart {
-    self.restarted.push((object.manifest.name(), !earlier_restart.is_empty()));
+            let earlier_restart = text(object.manifest.json(), RESTARTED);
+            if !current_restart.is_empty() && current_restart != earlier_restart {
+                self.restarted.push((object.manifest.name(), !earlier_restart.is_empty()));
             }
             self.needs_merge |= !Manifest::can_replace(&current);
             if let Some(field) = object.manifest.immutable_difference(&current) {

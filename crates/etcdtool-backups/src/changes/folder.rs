@@ -110,7 +110,7 @@ impl ChangeFolder {
         self.changes.remove_file(&record_of(file))
     }
 
-    /// Removes files in batches of [`AT_ONCE`], and stops after the first batch with an error. The
+    /// Removes files in batches of `AT_ONCE`, and stops after the first batch with an error. The
     /// oldest batch goes first, because the store's object lock expires in that order.
     ///
     /// A batch is removed in parallel, so an interruption or an error can leave a hole within that

@@ -91,8 +91,8 @@ pub(super) fn stored_version_notes(
         let old = shown(&definition.old_stored.join(", "));
         let patch = word(&json!({"status": {"storedVersions": [definition.storage]}}).to_string());
         notes.insert(format!(
-        "{object}: no object is stored as {old}; before you remove that version: kubectl patch {object} --subresource status --type merge -p {patch}"
-    ));
+            "{object}: no object is stored as {old}; before you remove that version: kubectl patch {object} --subresource status --type merge -p {patch}"
+        ));
     }
     notes.into_iter().collect()
 }

@@ -50,8 +50,8 @@ impl KubeRestorePlan {
                     names.push(object.name.name.clone());
                 }
                 if let Some(range) = contents(&object, with_resources) {
-    parts.push(Part { selected: Selected { range, named: None }, revision });
-}
+                    parts.push(Part { selected: Selected { range, named: None }, revision });
+                }
                 plan.select(object, named.is_some(), &mut objects);
                 Ok(())
             });

@@ -1,6 +1,6 @@
 //! Carries out the plan of `member set-aside`, and rolls it back after a failure.
 
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use etcdtool_client::base::error::system_reason;
@@ -25,6 +25,7 @@ fn rename_all_with(plan: &SetAsidePlan, rename: Rename<'_>) -> Result<()> {
     for (done, Move { from, to }) in plan.moves.iter().enumerate() {
         match rename(from, to) {
             Ok(()) => {}
+            Err(RenameError::NotSynced(cause)) if is_never_synced(&cause) => {}
             Err(RenameError::NotRenamed(cause)) => {
                 let mut parts =
                     vec![format!("cannot rename {}: {}", shown(from), system_reason(&cause))];
@@ -49,6 +50,15 @@ fn rename_all_with(plan: &SetAsidePlan, rename: Rename<'_>) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Whether the directory is unreadable, or its file system cannot sync directories. Failing for
+/// that would leave no way to move the data.
+fn is_never_synced(cause: &io::Error) -> bool {
+    matches!(
+        cause.kind(),
+        ErrorKind::PermissionDenied | ErrorKind::InvalidInput | ErrorKind::Unsupported
+    )
 }
 
 /// Undoes the first `done` moves. Returns a sentence for each directory that is not safely back.
@@ -83,8 +93,8 @@ fn shown(path: &Path) -> String {
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeSet;
+    use std::fs;
     use std::path::PathBuf;
-    use std::{fs, io};
 
     use super::*;
 
@@ -137,6 +147,17 @@ mod tests {
         }
         rename_all(&plan).unwrap();
         assert!(plan.moves.iter().all(|Move { from, to }| !from.exists() && to.is_dir()));
+    }
+
+    #[test]
+    fn directories_move_on_a_file_system_that_cannot_sync_them() {
+        let mut renamed = Vec::new();
+        let mut rename = |_: &Path, to: &Path| {
+            renamed.push(shown(to));
+            Err(RenameError::NotSynced(ErrorKind::InvalidInput.into()))
+        };
+        rename_all_with(&plan_in(Path::new("")), &mut rename).unwrap();
+        assert_eq!(renamed, ["member.old", "wal.old"]);
     }
 
     #[test]

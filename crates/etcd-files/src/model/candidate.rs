@@ -73,11 +73,16 @@ impl Candidate {
     /// of a missing key.
     pub(super) fn put(
         &self,
-        (value, lease): (Option<&[u8]>, Option<i64>),
+        value: Option<&[u8]>,
+        lease: Option<i64>,
         index: u64,
         revision: Span,
     ) -> Option<Self> {
-        (self.exists || value.is_some() && lease.is_some()).then(|| Self {
+        let keeps_value_or_lease = value.is_none() || lease.is_none();
+        if keeps_value_or_lease && !self.exists {
+            return None;
+        }
+        Some(Self {
             exists: true,
             value: value.map(Arc::from).or_else(|| self.value.clone()),
             lease: lease.or(self.lease),
@@ -100,6 +105,7 @@ impl Candidate {
     /// Narrows this state by assuming that the condition evaluates to `holds`. Returns `None` if
     /// that is impossible.
     pub(super) fn assume(&self, condition: &Condition<'_>, holds: bool) -> Option<Self> {
+        // To assume that the condition fails, invert the orderings that it accepts.
         let accepts = condition.accepts.map(|it| it == holds);
         let [less, equal, greater] = accepts;
         let is_accepted = |order| match order {
@@ -114,6 +120,7 @@ impl Candidate {
             Target::Modified(operand) if self.exists => {
                 new.modified = self.modified.accepted(accepts, operand)?;
             }
+            // `modified` still has a deleted key's last put, but etcd compares with 0.
             Target::Modified(operand) => return is_accepted(0.cmp(&operand)).then_some(new),
             // In etcd, every value comparison fails on a missing key.
             Target::Value(_) if !self.exists => return (!holds).then_some(new),

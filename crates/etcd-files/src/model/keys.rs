@@ -39,9 +39,11 @@ pub(super) fn contains(start: &[u8], end: &[u8], key: &[u8]) -> bool {
 }
 
 /// Whether the first range has all keys of the second one.
-fn includes(outer: (&[u8], &[u8]), (start, end): (&[u8], &[u8])) -> bool {
-    let ends_within = end.is_empty() || outer.1 == [0] || end != [0] && end <= outer.1;
-    contains(outer.0, outer.1, start) && ends_within
+fn includes((outer_start, outer_end): (&[u8], &[u8]), (start, end): (&[u8], &[u8])) -> bool {
+    let is_unbounded = |end: &[u8]| end == [0];
+    let ends_within =
+        end.is_empty() || is_unbounded(outer_end) || (!is_unbounded(end) && end <= outer_end);
+    contains(outer_start, outer_end, start) && ends_within
 }
 
 fn from(key: &[u8]) -> (Bound<&[u8]>, Bound<&[u8]>) {
@@ -122,9 +124,11 @@ impl Keys {
 
     /// Records that a range was deleted. The caller must already have deleted its named keys.
     pub(super) fn clear(&mut self, start: &[u8], end: &[u8]) {
-        if end.is_empty() || !contains(start, end, start) || self.is_cleared(start, end) {
+        let is_single_or_empty = end.is_empty() || !contains(start, end, start);
+        if is_single_or_empty || self.is_cleared(start, end) {
             return;
         }
+        // The new range makes the ranges inside it redundant, so remove them.
         let inner_starts: Vec<_> = self
             .cleared
             .range::<[u8], _>(from(start))
@@ -183,15 +187,16 @@ impl Keys {
         if end.is_empty() {
             return judge(&self.get(key), |it| it.meets(condition));
         }
+        // Keys that nothing has named probably do not exist, but could fail the condition.
         let (mut has_keys, mut all_meet) = if self.may_lack(key, end) {
             (Truth::Unlikely, Truth::Likely)
         } else {
             (Truth::No, Truth::Yes)
         };
         for key in self.live(key, end) {
-            let meets = |it: &Candidate| it.meets(condition).max((!it.exists).into());
-            has_keys = has_keys.max(self.exists(key));
-            all_meet = all_meet.min(judge(&self.get(key), meets));
+            let meets = |it: &Candidate| if it.exists { it.meets(condition) } else { Truth::Yes };
+            has_keys = has_keys.or(self.exists(key));
+            all_meet = all_meet.and(judge(&self.get(key), meets));
         }
         has_keys.select(all_meet, Candidate::absent(0).meets(condition))
     }

@@ -111,10 +111,13 @@ pub enum Reason {
 impl Verdict {
     const APPLIED: Self = Self { applied: Truth::Yes, reason: None };
 
+    /// Adds a precondition of the write. `reason` applies unless it certainly holds.
     fn requiring(self, holds: Truth, reason: Reason) -> Self {
         self.and(Self { applied: holds, reason: (holds != Truth::Yes).then_some(reason) })
     }
 
+    /// The verdict of a write that needs both: the less certain one, or on a tie the one whose
+    /// reason takes precedence.
     fn and(self, other: Self) -> Self {
         std::cmp::max_by_key(self, other, |it| (!it.applied, it.reason))
     }
@@ -290,7 +293,8 @@ impl Model {
         is_committed: bool,
         report: &mut Report<'_>,
     ) {
-        let committed = Truth::Likely.max(is_committed.into());
+        let committed = if is_committed { Truth::Yes } else { Truth::Likely };
+        // The checks that apply even to a request that needs no permission.
         let logged = Verdict::APPLIED
             .requiring(committed, Reason::Uncommitted)
             .requiring(!self.has_alarm(CORRUPT), Reason::Alarm);
@@ -301,11 +305,12 @@ impl Model {
             Action::RevokeLease(lease) => self.revoke(index, *lease, verdict, report),
             &Action::GrantLease { id, ttl } if ttl <= MAX_TTL => {
                 let existed = self.has_lease(id);
-                let granted = logged.applied.min(!self.has_alarm(NOSPACE));
+                let granted = logged.applied.and(!self.has_alarm(NOSPACE));
+                // etcd refuses to grant an existing lease, so that lease keeps its TTL.
                 if existed != Truth::Yes {
                     self.ttls.insert(id, ttl);
                 }
-                self.leases.insert(id, existed.max(granted));
+                self.leases.insert(id, existed.or(granted));
             }
             Action::RaiseAlarm(alarm) => self.set_alarm(*alarm, Truth::Yes),
             Action::DisarmAlarm(alarm) => {
@@ -314,6 +319,7 @@ impl Model {
             }
             Action::SetAuth(is_enabled) => {
                 self.auth.was_set = true;
+                // A request to disable authentication may have been refused, which leaves it on.
                 self.auth.may_be_enabled = *is_enabled || permitted != Truth::Yes;
                 if permitted.is_likely() {
                     self.auth.is_likely_disabled = !is_enabled;
@@ -331,11 +337,12 @@ impl Model {
 
     fn has_alarm(&self, kind: i32) -> Truth {
         let alarms = self.alarms.iter().filter(|(alarm, _)| alarm.kind == kind);
-        alarms.fold(Truth::No, |any, (_, is_active)| any.max(*is_active))
+        Truth::any(alarms.map(|(_, is_active)| *is_active))
     }
 
     fn has_lease(&self, id: i64) -> Truth {
-        let unknown = Truth::Likely.min((!self.keys.is_complete).into());
+        // Without a complete base, a lease that no request has granted can predate the log.
+        let unknown = if self.keys.is_complete { Truth::No } else { Truth::Likely };
         self.leases.get(&id).copied().unwrap_or(unknown)
     }
 
@@ -344,6 +351,7 @@ impl Model {
     fn is_permitted(&mut self, request: &Request<'_>) -> Truth {
         let auth = &mut self.auth;
         let revision = request.auth_revision;
+        // Such an auth revision suggests that authentication was enabled before the first request.
         if revision > 1 && !auth.was_set && !self.keys.is_complete {
             auth.may_be_enabled = true;
             self.origin.has_auth = true;
@@ -371,13 +379,15 @@ impl Model {
         self.made = self.made.count(changes);
     }
 
+    /// Ends a lease, and deletes the keys that are attached to it.
     fn revoke(&mut self, index: u64, lease: i64, verdict: Verdict, report: &mut Report<'_>) {
         let applied = verdict.applied;
         if applied == Truth::No || lease == 0 {
             return;
         }
+        // Whether keys from before the first request may be attached to the lease.
         let may_have_older = !self.keys.is_complete && !self.ended.contains(&lease);
-        let mut changes = Truth::Unlikely.min(may_have_older.into());
+        let mut has_keys = if may_have_older { Truth::Unlikely } else { Truth::No };
         let mut keys = self.keys.attached.remove(&Some(lease)).unwrap_or_default();
         let stored = self.keys.base.iter().flat_map(|base| base.keys_of(lease));
         keys.extend(stored.map(<[u8]>::to_vec));
@@ -397,9 +407,9 @@ impl Model {
                 revision: self.next_revision(verdict.applied),
             };
             report(&write, &self.keys);
-            changes = changes.max(is_attached);
+            has_keys = has_keys.or(is_attached);
             let new = old.iter().flat_map(|old| {
-                let is_deleted = applied.min((old.lease == Some(lease)).into());
+                let is_deleted = applied.and((old.lease == Some(lease)).into());
                 is_deleted
                     .cases()
                     .iter()
@@ -411,21 +421,28 @@ impl Model {
         for (key, candidates) in outcomes {
             self.keys.set(&key, candidates);
         }
+        if may_have_older {
+            self.may_delete_keys_with_unknown_lease(index);
+        }
+        if applied == Truth::Yes && may_have_older {
+            self.ended.insert(lease);
+        }
+        let remains = self.has_lease(lease).and(!applied);
+        self.leases.insert(lease, remains);
+        self.count_revision(has_keys.and(applied));
+    }
+
+    /// Adds "deleted" to the candidates of each key whose lease is unknown, because that may be the
+    /// revoked lease.
+    fn may_delete_keys_with_unknown_lease(&mut self, index: u64) {
         // Each of these keys may now be absent, so revoking another lease need not visit them
         // again.
-        let unknown = may_have_older.then(|| self.keys.attached.remove(&None));
-        for key in unknown.flatten().unwrap_or_default() {
+        for key in self.keys.attached.remove(&None).unwrap_or_default() {
             if let Some(old) = self.keys.seen.get_mut(&key) {
                 let deleted =
                     old.iter().filter(|it| it.lease.is_none()).map(|it| it.deleted(index));
                 *old = merge(old.iter().cloned().chain(deleted));
             }
         }
-        if applied == Truth::Yes && may_have_older {
-            self.ended.insert(lease);
-        }
-        let remains = self.has_lease(lease).min(!applied);
-        self.leases.insert(lease, remains);
-        self.count_revision(changes.min(applied));
     }
 }

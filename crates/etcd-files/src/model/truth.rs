@@ -2,7 +2,7 @@
 
 use std::ops::Not;
 
-/// Whether a statement holds. `min` is "and", and `max` is "or".
+/// Whether a statement holds. The variants are ordered from false to true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Truth {
     /// It is false.
@@ -19,6 +19,26 @@ impl Truth {
     /// Whether the statement is true, or assumed to be.
     pub fn is_likely(self) -> bool {
         self >= Self::Likely
+    }
+
+    /// Whether both statements hold, which is as certain as the weaker one.
+    pub(super) fn and(self, other: Self) -> Self {
+        self.min(other)
+    }
+
+    /// Whether either statement holds, which is as certain as the stronger one.
+    pub(super) fn or(self, other: Self) -> Self {
+        self.max(other)
+    }
+
+    /// Whether all statements hold; `Yes` if there are none.
+    pub(super) fn all(statements: impl Iterator<Item = Self>) -> Self {
+        statements.fold(Self::Yes, Self::and)
+    }
+
+    /// Whether any statement holds; `No` if there are none.
+    pub(super) fn any(statements: impl Iterator<Item = Self>) -> Self {
+        statements.fold(Self::No, Self::or)
     }
 
     /// Combines the results of two possible cases. If they differ, the result is uncertain and
@@ -106,6 +126,7 @@ impl Span {
         Self::new(self.min.min(other.min), self.max.max(other.max))
     }
 
+    /// The part of the span from `min` to `max`; `None` if it is empty.
     pub(super) fn within(self, min: i64, max: i64) -> Option<Self> {
         Some(Self::new(self.min.max(min), self.max.min(max))).filter(|it| it.min <= it.max)
     }
@@ -113,16 +134,17 @@ impl Span {
     /// Narrows the span to the numbers that pass a comparison with `operand`. `accepts` is for
     /// less, equal and greater.
     pub(super) fn accepted(self, accepts: [bool; 3], operand: i64) -> Option<Self> {
-        let parts = [
-            operand.checked_sub(1).map(|below| (i64::MIN, below)),
-            Some((operand, operand)),
-            operand.checked_add(1).map(|above| (above, i64::MAX)),
-        ];
-        parts
-            .into_iter()
-            .zip(accepts)
-            .filter_map(|(part, is_accepted)| if is_accepted { part } else { None })
-            .filter_map(|(min, max)| self.within(min, max))
-            .reduce(Self::union)
+        let [less, equal, greater] = accepts;
+        let below = match operand.checked_sub(1) {
+            Some(max) if less => self.within(i64::MIN, max),
+            _ => None,
+        };
+        let at = if equal { self.within(operand, operand) } else { None };
+        let above = match operand.checked_add(1) {
+            Some(min) if greater => self.within(min, i64::MAX),
+            _ => None,
+        };
+        // A span cannot have a hole, so the result of `!=` can still include the operand.
+        [below, at, above].into_iter().flatten().reduce(Self::union)
     }
 }

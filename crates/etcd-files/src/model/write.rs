@@ -14,6 +14,29 @@ use crate::{Condition, Operation};
 /// different stale revision, and sent them in ascending order.
 const RISING_REVISIONS: usize = 16;
 
+/// A request whose conditions have been evaluated. A plain put or deletion has no conditions.
+struct Transaction<'a> {
+    /// The conditions that may fail.
+    open: Vec<&'a Condition<'a>>,
+    /// Whether all conditions hold.
+    holds: Truth,
+    then: Branch<'a>,
+    otherwise: Branch<'a>,
+}
+
+impl<'a> Transaction<'a> {
+    fn branch(&self, is_success: bool) -> &Branch<'a> {
+        if is_success { &self.then } else { &self.otherwise }
+    }
+}
+
+/// A step that may write a key.
+struct PossibleWrite<'a> {
+    /// Whether the step is in the success branch.
+    is_success: bool,
+    step: &'a Step<'a>,
+}
+
 /// One of the two branches of a request, with its nested transactions resolved.
 struct Branch<'a> {
     /// Whether the conditions select this branch.
@@ -41,16 +64,13 @@ impl Branch<'_> {
 
     /// Whether the branch makes a revision if it is taken.
     fn changes(&self) -> Truth {
-        self.steps
-            .iter()
-            .map(|it| it.runs.applied.min(it.changes))
-            .max()
-            .unwrap_or(Truth::No)
-            .min(self.accepted.applied)
+        let changes = self.steps.iter().map(|step| step.runs.applied.and(step.changes));
+        Truth::any(changes).and(self.accepted.applied)
     }
 }
 
 impl Model {
+    /// Applies a put, a deletion or a transaction, and reports the writes of both branches.
     pub(super) fn write(
         &mut self,
         index: u64,
@@ -58,27 +78,11 @@ impl Model {
         verdict: Verdict,
         report: &mut Report<'_>,
     ) {
-        let (conditions, success, failure) = match operation {
-            Operation::Txn { conditions, success, failure } => {
-                (&conditions[..], &success[..], &failure[..])
-            }
-            _ => (&[][..], slice::from_ref(operation), &[][..]),
-        };
-        self.observe(conditions, success);
-        let is_full = self.has_alarm(NOSPACE).min(needs_space(operation));
-        let verdict = verdict.requiring(!is_full, Reason::Alarm);
-        let open: Vec<_> = conditions
-            .iter()
-            .map(|it| (it, self.keys.meet(it)))
-            .filter(|(_, holds)| *holds != Truth::Yes)
-            .collect();
-        let holds = all(open.iter().map(|(_, holds)| *holds));
-        let then = self.branch(success, (holds, Reason::Condition), verdict);
-        let otherwise = self.branch(failure, (!holds, Reason::Otherwise), verdict);
-
-        let mut writes: BTreeMap<&[u8], Vec<(bool, &Step<'_>)>> = BTreeMap::new();
+        let txn = self.evaluate(operation, verdict);
+        let mut writes: BTreeMap<&[u8], Vec<PossibleWrite<'_>>> = BTreeMap::new();
         let mut cleared = Vec::new();
-        for (is_success, branch) in [(true, &then), (false, &otherwise)] {
+        for is_success in [true, false] {
+            let branch = txn.branch(is_success);
             for step in &branch.steps {
                 let verdict = branch.verdict(step);
                 self.report(step, verdict, report);
@@ -86,37 +90,82 @@ impl Model {
                     continue;
                 }
                 for key in &step.keys {
-                    writes.entry(key).or_default().push((is_success, step));
+                    writes.entry(key).or_default().push(PossibleWrite { is_success, step });
                 }
-                if let (Operation::Delete { key, end }, Truth::Yes) =
-                    (step.operation, verdict.applied)
+                if verdict.applied == Truth::Yes
+                    && let Operation::Delete { key, end } = step.operation
                 {
                     cleared.push((key, end));
                 }
             }
         }
-        for (key, steps) in writes {
-            let mut new = Vec::new();
-            for old in self.keys.get(key).iter() {
-                for &is_success in holds.cases() {
-                    let Some(old) = assume(key, old, &open, is_success) else {
-                        continue;
-                    };
-                    let branch = if is_success { &then } else { &otherwise };
-                    for &is_accepted in branch.accepted.applied.cases() {
-                        let steps = steps.iter().filter(|it| is_accepted && it.0 == is_success);
-                        let run =
-                            |old: Vec<_>, (_, step): &(_, &Step<'_>)| self.run(step, &old, index);
-                        new.extend(steps.fold(vec![old.clone()], run));
-                    }
-                }
-            }
-            self.keys.set(key, merge(new));
+        // Change the keys only now, because each report must see the state before the request.
+        for (key, writes) in writes {
+            let candidates = self.candidates_after(key, &txn, &writes, index);
+            self.keys.set(key, candidates);
         }
         for (key, end) in cleared {
             self.keys.clear(key, end);
         }
-        self.count_revision(holds.select(then.changes(), otherwise.changes()));
+        self.count_revision(txn.holds.select(txn.then.changes(), txn.otherwise.changes()));
+    }
+
+    /// Learns what a request reveals about the keys, and then evaluates its conditions and
+    /// branches.
+    fn evaluate<'a>(&mut self, operation: &'a Operation<'a>, verdict: Verdict) -> Transaction<'a> {
+        let (conditions, success, failure) = match operation {
+            Operation::Txn { conditions, success, failure } => {
+                (&conditions[..], &success[..], &failure[..])
+            }
+            _ => (&[][..], slice::from_ref(operation), &[][..]),
+        };
+        self.observe(conditions, success);
+        let is_full = self.has_alarm(NOSPACE).and(needs_space(operation));
+        let verdict = verdict.requiring(!is_full, Reason::Alarm);
+        let mut open = Vec::new();
+        let mut holds = Truth::Yes;
+        for condition in conditions {
+            let is_met = self.keys.meet(condition);
+            holds = holds.and(is_met);
+            if is_met != Truth::Yes {
+                open.push(condition);
+            }
+        }
+        Transaction {
+            open,
+            holds,
+            then: self.branch(success, holds, Reason::Condition, verdict),
+            otherwise: self.branch(failure, !holds, Reason::Otherwise, verdict),
+        }
+    }
+
+    /// The candidates of a key after a request. Tries each combination of an old candidate, a
+    /// branch, and etcd accepting or refusing that branch, the most likely one first.
+    fn candidates_after(
+        &self,
+        key: &[u8],
+        txn: &Transaction<'_>,
+        writes: &[PossibleWrite<'_>],
+        index: u64,
+    ) -> Vec<Candidate> {
+        let mut new = Vec::new();
+        for old in self.keys.get(key).iter() {
+            for &is_success in txn.holds.cases() {
+                let Some(narrowed) = assume(key, old, &txn.open, is_success) else {
+                    continue;
+                };
+                for &is_accepted in txn.branch(is_success).accepted.applied.cases() {
+                    let mut states = vec![narrowed.clone()];
+                    if is_accepted {
+                        for write in writes.iter().filter(|it| it.is_success == is_success) {
+                            states = self.run(write.step, &states, index);
+                        }
+                    }
+                    new.extend(states);
+                }
+            }
+        }
+        merge(new)
     }
 
     /// Infers the state of keys before a request, by assuming that its client expected the request
@@ -130,21 +179,23 @@ impl Model {
                 }
                 _ => false,
             };
-            let mut read = expected_revision(condition);
-            if read.is_some() && !success.iter().any(writes_key) {
-                read = None;
-            }
+            // The revision at which the client has read the key, if this is a compare-and-swap.
+            let read = match expected_revision(condition) {
+                Some(revision) if success.iter().any(writes_key) => Some(revision),
+                _ => None,
+            };
             // A request that creates a key does not override an older backup as evidence, but a
             // request that updates the key does.
             let is_update = Candidate::absent(0).meets(condition) == Truth::No;
             let is_first_update = is_update && self.keys.is_unseen(key);
             if self.keys.is_unknown(key) || is_first_update || read.is_some() {
                 if let Some(revision) = read {
-                    self.date(key, revision);
+                    self.assume_put_at(key, revision);
                 }
                 self.keys.prefer(key, |it| it.meets(condition).is_likely());
             }
         }
+        // A client that deletes a key, or keeps its value or lease, expects the key to exist.
         for operation in success {
             if let Operation::Delete { key, end: [] }
             | Operation::Put { key, value: None, .. }
@@ -158,7 +209,7 @@ impl Model {
 
     /// Keeps only the candidates that are consistent with a put of the key at `revision`. If there
     /// are none, stops trusting clients.
-    fn date(&mut self, key: &[u8], revision: i64) {
+    fn assume_put_at(&mut self, key: &[u8], revision: i64) {
         if !self.origin.trusts_clients {
             return;
         }
@@ -169,9 +220,14 @@ impl Model {
             return;
         }
         self.keys.set(key, new);
-        if self.keys.is_complete {
-            return;
+        if !self.keys.is_complete {
+            self.note_expected_revision(key, revision);
         }
+    }
+
+    /// Records that a request expects the key at `revision`. After [`RISING_REVISIONS`] increases,
+    /// concludes that the cluster reached this revision between the first request and now.
+    fn note_expected_revision(&mut self, key: &[u8], revision: i64) {
         let (highest, rises) = self.expected.entry(key.to_vec()).or_default();
         if revision <= *highest {
             return;
@@ -180,9 +236,12 @@ impl Model {
         *rises += 1;
         if *rises >= RISING_REVISIONS {
             let origin = self.origin.revision.within(1, revision - 1);
-            match origin.zip(self.revision.within(revision, i64::MAX)) {
-                Some(narrowed) => (self.origin.revision, self.revision) = narrowed,
-                None => self.origin.trusts_clients = false,
+            let current = self.revision.within(revision, i64::MAX);
+            if let (Some(origin), Some(current)) = (origin, current) {
+                self.origin.revision = origin;
+                self.revision = current;
+            } else {
+                self.origin.trusts_clients = false;
             }
         }
     }
@@ -190,7 +249,8 @@ impl Model {
     fn branch<'a>(
         &self,
         operations: &'a [Operation<'a>],
-        (is_taken, reason): (Truth, Reason),
+        is_taken: Truth,
+        reason: Reason,
         accepted: Verdict,
     ) -> Branch<'a> {
         let mut branch = Branch {
@@ -206,8 +266,9 @@ impl Model {
     /// conditions before any write.
     fn add_steps<'a>(&self, operations: &'a [Operation<'a>], runs: Verdict, to: &mut Branch<'a>) {
         for operation in operations {
+            // etcd checks only the operations that run, so a requirement of any other one is met.
             let mut require = |holds: Truth, reason| {
-                to.accepted = to.accepted.requiring(holds.max(!runs.applied), reason);
+                to.accepted = to.accepted.requiring(holds.or(!runs.applied), reason);
             };
             let (keys, changes) = match *operation {
                 Operation::Put { key, value, lease } => {
@@ -237,7 +298,7 @@ impl Model {
                     continue;
                 }
                 Operation::Txn { ref conditions, ref success, ref failure } => {
-                    let holds = all(conditions.iter().map(|it| self.keys.meet(it)));
+                    let holds = Truth::all(conditions.iter().map(|it| self.keys.meet(it)));
                     self.add_steps(success, runs.requiring(holds, Reason::Condition), to);
                     self.add_steps(failure, runs.requiring(!holds, Reason::Otherwise), to);
                     continue;
@@ -257,7 +318,7 @@ impl Model {
         let mut keys = Vec::new();
         for key in named {
             let exists = self.keys.exists(key);
-            has_keys = has_keys.max(exists);
+            has_keys = has_keys.or(exists);
             if exists != Truth::No {
                 keys.push(key.to_vec());
             }
@@ -280,7 +341,7 @@ impl Model {
             change,
             keys: &step.keys,
             verdict,
-            revision: self.next_revision(verdict.applied.min(step.changes)),
+            revision: self.next_revision(verdict.applied.and(step.changes)),
         };
         report(&write, &self.keys);
     }
@@ -291,15 +352,11 @@ impl Model {
         merge(old.iter().flat_map(|old| {
             step.runs.applied.cases().iter().filter_map(move |runs| match *step.operation {
                 _ if !runs => Some(old.clone()),
-                Operation::Put { value, lease, .. } => old.put((value, lease), index, revision),
+                Operation::Put { value, lease, .. } => old.put(value, lease, index, revision),
                 _ => Some(old.deleted(index)),
             })
         }))
     }
-}
-
-fn all(results: impl Iterator<Item = Truth>) -> Truth {
-    results.min().unwrap_or(Truth::Yes)
 }
 
 /// Narrows a key's candidate by assuming that all conditions hold, or that one fails. Returns
@@ -307,20 +364,19 @@ fn all(results: impl Iterator<Item = Truth>) -> Truth {
 fn assume(
     key: &[u8],
     old: &Candidate,
-    conditions: &[(&Condition<'_>, Truth)],
+    conditions: &[&Condition<'_>],
     holds: bool,
 ) -> Option<Candidate> {
     let is_own = |condition: &Condition<'_>| condition.key == key && condition.end.is_empty();
-    let mut conditions = conditions.iter().map(|(condition, _)| *condition);
     if holds {
-        let mut own = conditions.filter(|it| is_own(it));
+        let mut own = conditions.iter().filter(|it| is_own(it));
         return own.try_fold(old.clone(), |old, it| old.assume(it, true));
     }
-    let mut may_fail = |it: &&Condition<'_>| !is_own(it) || old.meets(it) != Truth::Yes;
-    match (conditions.find(&mut may_fail)?, conditions.find(may_fail)) {
-        (only, None) if is_own(only) => old.assume(only, false),
-        _ => Some(old.clone()),
-    }
+    let mut may_fail = conditions.iter().filter(|it| !is_own(it) || old.meets(it) != Truth::Yes);
+    let suspect = may_fail.next()?;
+    // If several conditions may have failed, the failure proves nothing about any one of them.
+    let is_only_suspect = may_fail.next().is_none();
+    if is_only_suspect && is_own(suspect) { old.assume(suspect, false) } else { Some(old.clone()) }
 }
 
 /// Whether a NOSPACE alarm blocks the request. A put in either branch counts; a nested put only in
@@ -329,13 +385,8 @@ fn needs_space(operation: &Operation<'_>) -> Truth {
     let Operation::Txn { success, failure, .. } = operation else {
         return matches!(operation, Operation::Put { .. }).into();
     };
-    success
-        .iter()
-        .chain(failure)
-        .map(|it| match it {
-            Operation::Txn { .. } => needs_space(it).min(Truth::Likely),
-            _ => needs_space(it),
-        })
-        .max()
-        .unwrap_or(Truth::No)
+    Truth::any(success.iter().chain(failure).map(|inner| match inner {
+        Operation::Txn { .. } => needs_space(inner).and(Truth::Likely),
+        _ => needs_space(inner),
+    }))
 }

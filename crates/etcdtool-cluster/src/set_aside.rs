@@ -38,19 +38,7 @@ pub fn plan(
     force: bool,
     exists: impl Fn(&Path) -> bool,
 ) -> Result<SetAsidePlan, Blocker> {
-    let doubt = match (&files.write_verdict, safety::check_writes(files)) {
-        // Both results are common for a member that merely lags, so warn instead of stopping a
-        // script.
-        (WriteVerdict::Incomplete(reason) | WriteVerdict::Unconfirmed(reason), _) => {
-            Some(reason.clone())
-        }
-        (_, Ok(_)) => None,
-        (_, Err(blocker)) if force => Some(blocker.reason),
-        (_, Err(Blocker { reason, next })) => {
-            let next = message!("{}; --force moves the data anyway", next);
-            return Err(Blocker { reason, next });
-        }
-    };
+    let doubt = tolerated_doubt(files, force)?;
     let mut warnings = Vec::new();
     if files.state == State::NoWalDir && files.applied_index > 0 {
         warnings.push(NO_WAL);
@@ -66,6 +54,24 @@ pub fn plan(
     Ok(SetAsidePlan { moves, doubt, warnings })
 }
 
+/// Returns [`SetAsidePlan::doubt`], or a blocker if the doubt is serious and `force` is not set.
+fn tolerated_doubt(files: &MemberFiles, force: bool) -> Result<Option<String>, Blocker> {
+    // Both results are common for a member that merely lags, so warn instead of stopping a script.
+    if let WriteVerdict::Incomplete(reason) | WriteVerdict::Unconfirmed(reason) =
+        &files.write_verdict
+    {
+        return Ok(Some(reason.clone()));
+    }
+    match safety::check_writes(files) {
+        Ok(_) => Ok(None),
+        Err(blocker) if force => Ok(Some(blocker.reason)),
+        Err(Blocker { reason, next }) => {
+            let next = message!("{}; --force moves the data anyway", next);
+            Err(Blocker { reason, next })
+        }
+    }
+}
+
 impl SetAsidePlan {
     /// Builds a Unix shell command that moves all directories back. The command deletes nothing and
     /// is safe to repeat.
@@ -73,6 +79,8 @@ impl SetAsidePlan {
         let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
         let aside: Vec<_> = self.moves.iter().map(|planned| word(&planned.to)).collect();
         let database = word(database);
+        // `ls` fails once the directories are back, and `flock` fails while etcd runs, so the
+        // command stops before it moves anything.
         let mut commands = vec![
             format!("ls -d {} >/dev/null", aside.join(" ")),
             format!(

@@ -99,30 +99,13 @@ impl Plan {
     /// `old/wal` in the other staging directory.
     pub(super) fn new(layout: &Layout, content: &Content, exists: impl Fn(&Path) -> bool) -> Self {
         let mut moves = Vec::new();
-        let mut add = |from: PathBuf, to: PathBuf| moves.push(Move { from, to });
         let mut old = None;
         if content.has_snap_dir || !content.log_files.is_empty() {
-            let aside = free_name(&layout.data_dir.join("member"), &exists);
-            add(layout.staging().join("old"), aside.clone());
-            let mut directories = vec![aside.clone()];
-            let mut logs = aside.join("wal");
-            if !content.is_on_one_mount {
-                logs = free_name(&layout.wal_dir.join("wal"), &exists);
-                add(layout.log_staging().join("old"), logs.clone());
-                directories.push(logs.clone());
-            }
-            if content.has_snap_dir {
-                add(layout.snap_dir(), aside.join("snap"));
-            }
-            for file in &content.log_files {
-                add(file.clone(), logs.join(file.file_name().unwrap_or_default()));
-            }
-            let undo = undo_command(layout, content, &aside, &logs);
-            old = Some(OldData { directories, undo });
+            old = Some(plan_set_aside(layout, content, exists, &mut moves));
         }
         let new = layout.new_data();
-        add(new.snap_dir(), layout.snap_dir());
-        add(new.wal_dir.join(NEW_LOG), layout.wal_dir.join(NEW_LOG));
+        moves.push(Move { from: new.snap_dir(), to: layout.snap_dir() });
+        moves.push(Move { from: new.wal_dir.join(NEW_LOG), to: layout.wal_dir.join(NEW_LOG) });
         Self { layout: layout.clone(), moves, old }
     }
 
@@ -137,6 +120,7 @@ impl Plan {
         match (exists(from), exists(to)) {
             (_, false) => Vec::new(),
             (false, true) => vec![renamed(to, from)],
+            // Nothing else recreates a staged path, so the move never happened.
             (true, true) if self.layout.is_staged(from) => Vec::new(),
             // Move whatever is in the way aside first: etcd creates an empty database before it
             // finds the blocker, and a user may have put something there.
@@ -145,26 +129,62 @@ impl Plan {
     }
 }
 
+/// Appends the renames that set the old data aside to `moves`. The directories that receive the
+/// data are the staged `old` directories, renamed to free names.
+fn plan_set_aside(
+    layout: &Layout,
+    content: &Content,
+    exists: impl Fn(&Path) -> bool,
+    moves: &mut Vec<Move>,
+) -> OldData {
+    let aside = free_name(&layout.data_dir.join("member"), &exists);
+    moves.push(Move { from: layout.staging().join("old"), to: aside.clone() });
+    let mut directories = vec![aside.clone()];
+    let logs = if content.is_on_one_mount {
+        aside.join("wal")
+    } else {
+        // A rename cannot cross mounts, so the old log needs a directory on its own disk.
+        let logs = free_name(&layout.wal_dir.join("wal"), &exists);
+        moves.push(Move { from: layout.log_staging().join("old"), to: logs.clone() });
+        directories.push(logs.clone());
+        logs
+    };
+    if content.has_snap_dir {
+        moves.push(Move { from: layout.snap_dir(), to: aside.join("snap") });
+    }
+    for file in &content.log_files {
+        let name = file.file_name().unwrap_or_default();
+        moves.push(Move { from: file.clone(), to: logs.join(name) });
+    }
+    OldData { directories, undo: undo_command(layout, content, &aside, &logs) }
+}
+
 /// Builds [`OldData::undo`]. `aside` holds the old `snap`, and `logs` the old log files.
 fn undo_command(layout: &Layout, content: &Content, aside: &Path, logs: &Path) -> String {
     let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
     let snap = word(&layout.snap_dir());
     let wal = word(&layout.wal_dir);
-    let mut old = Vec::new();
+    let mut sources = Vec::new();
+    let mut moves_back = Vec::new();
     if content.has_snap_dir {
-        old.push((word(&aside.join("snap")), snap.clone()));
+        let old_snap = word(&aside.join("snap"));
+        moves_back.push(format!("mv {old_snap} {snap}"));
+        sources.push(old_snap);
     }
     if !content.log_files.is_empty() {
-        old.push((format!("{}/*.wal", word(logs)), wal.clone()));
+        let old_logs = format!("{}/*.wal", word(logs));
+        moves_back.push(format!("mv {old_logs} {wal}"));
+        sources.push(old_logs);
     }
-    let sources: Vec<_> = old.iter().map(|(from, _)| from.as_str()).collect();
     let undone = word(&aside.join("undone"));
+    // `ls` fails once the old data is back, and `flock` fails while etcd runs, so the command stops
+    // before it moves anything.
     let mut commands = vec![
         format!("ls {} >/dev/null", sources.join(" ")),
         format!("{{ flock -n {snap}/db true || ! echo 'stop etcd first'; }}"),
         format!("mkdir {undone}"),
         format!("mv {snap} {wal}/*.wal {undone}"),
     ];
-    commands.extend(old.iter().map(|(from, to)| format!("mv {from} {to}")));
+    commands.extend(moves_back);
     commands.join(" && ")
 }

@@ -28,23 +28,26 @@ impl ClosedPeerPort<'_> {
     /// to this machine.
     pub fn reason(&self, is_own: impl Fn(IpAddr) -> bool) -> Option<String> {
         let configured = self.settings.value(FLAG);
-        let is_default = self.settings.leaves_unset(FLAG) && self.has_default_listener;
-        let is_only_local =
-            is_default || configured.is_some_and(|urls| urls.split(',').all(is_loopback));
-        let is_closed = |url: &String| {
-            let ip = MemberUrl::parse(url).and_then(|url| url.ip());
-            (is_only_local && !is_loopback(url)) || ip.is_some_and(&is_own)
+        let uses_default = self.settings.leaves_unset(FLAG) && self.has_default_listener;
+        let listens_only_locally =
+            uses_default || configured.is_some_and(|urls| urls.split(',').all(is_loopback));
+        let is_closed_to_peers = |url: &String| {
+            if listens_only_locally && !is_loopback(url) {
+                return true;
+            }
+            // An address of this machine needs no NAT, so peers reach the same closed port.
+            MemberUrl::parse(url).and_then(|url| url.ip()).is_some_and(&is_own)
         };
-        let setting = self.settings.name_of(FLAG);
-        if !self.urls.iter().all(is_closed) {
+        if !self.urls.iter().all(is_closed_to_peers) {
             return None;
         }
+        let setting = self.settings.name_of(FLAG);
         Some(match configured {
             Some(value) if value == listen_urls(self.urls) => {
                 format!("etcd does not use the {setting} of its settings")
             }
             Some(value) => format!("{setting} is {}", printable(value.as_bytes())),
-            None if is_default => {
+            None if uses_default => {
                 format!("the settings have no {setting}, so etcd listens only on localhost")
             }
             None => format!("{setting} does not include that address"),

@@ -62,22 +62,12 @@ pub struct Join {
 }
 
 impl Facts<'_> {
+    /// Finds the member to remove and the replacement that an earlier run may have added, and
+    /// classifies the old files. Fails if the request seems to be for another member or cluster.
     pub fn plan(&self) -> Result<Join> {
         let at_urls = self.member_at_urls();
         let new = at_urls.filter(|member| self.is_new(member));
-        let mut named =
-            self.members.iter().filter(|member| member.name == self.name && Some(*member) != new);
-        let old = match named.next() {
-            Some(member) => Some(member),
-            None if new.is_none() => at_urls,
-            None => None,
-        };
-        if named.next().is_some() || (old.is_some() && new.is_some()) {
-            let message =
-                format!("the cluster has several members for {}", printable(self.name.as_bytes()));
-            return Err(Error::new(Kind::ConditionNotMet, message)
-                .hint("remove the old members with 'member remove' first"));
-        }
+        let old = self.old_member(new)?;
         let others =
             self.members.iter().filter(|&member| Some(member) != old && Some(member) != new);
         peer_urls::check_unused(self.urls, others)?;
@@ -88,10 +78,34 @@ impl Facts<'_> {
                 .hint("check --endpoints; if they are right, add a current member to initial-cluster in the settings"));
         }
         let data = match self.files {
-            Some(files) => self.judge(files, old, new)?,
+            Some(files) => self.classify(files, old, new)?,
             None => OldData::Stays,
         };
         Ok(Join { old: old.cloned(), new: new.cloned(), data })
+    }
+
+    /// The member to remove, if it is still in the cluster. `new` is the replacement that an
+    /// earlier run has added.
+    fn old_member(&self, new: Option<&PbMember>) -> Result<Option<&PbMember>> {
+        let with_name: Vec<_> = self
+            .members
+            .iter()
+            .filter(|member| member.name == self.name && Some(*member) != new)
+            .collect();
+        match (with_name.as_slice(), new) {
+            ([member], None) => Ok(Some(member)),
+            // A voter that has never started has no name yet, so look for it by its peer URLs.
+            ([], None) => Ok(self.member_at_urls()),
+            // The earlier run has already removed the old member.
+            ([], Some(_)) => Ok(None),
+            // A run removes the old member before it adds the new one, so it never leaves both.
+            ([_], Some(_)) | ([_, _, ..], _) => {
+                let name = printable(self.name.as_bytes());
+                let message = format!("the cluster has several members for {name}");
+                Err(Error::new(Kind::ConditionNotMet, message)
+                    .hint("remove the old members with 'member remove' first"))
+            }
+        }
     }
 
     /// The member with exactly the given peer URLs, if it has the given name or none yet.
@@ -137,7 +151,9 @@ impl Facts<'_> {
         is_running || (member.is_learner && (has_never_started || can_resume))
     }
 
-    fn judge(
+    /// Decides what the existing files are. Fails if they belong to a member that is not being
+    /// replaced.
+    fn classify(
         &self,
         files: &MemberFiles,
         old: Option<&PbMember>,
@@ -147,13 +163,32 @@ impl Facts<'_> {
         if new.is_some_and(|new| self.owner() == Some(new.id) || is_starting) {
             return Ok(OldData::Stays);
         }
-        let id = files.ids.map(|ids| ids.member);
-        let directory = files.data_dir.display();
-        let is_separate = files.ids.is_some() && self.owner().is_none() && files.members.len() <= 1;
-        if is_separate && self.is_unwritten {
+        // The first start of a package creates a cluster of one member under a default name. Test
+        // for that first, because `check_owner` would reject the name.
+        let is_standalone =
+            files.ids.is_some() && self.is_foreign(files) && files.members.len() <= 1;
+        if is_standalone && self.is_unwritten {
             return Ok(OldData::Blank);
         }
-        if let Some(listed) = files.members.iter().find(|member| Some(member.id) == id)
+        self.check_owner(files, old)?;
+        let has_no_log = matches!(files.state, State::NoWalDir | State::NoWalFiles);
+        let has_unused_database = files.applied_index == 0 && self.own_revision <= 1;
+        if has_no_log && has_unused_database {
+            return Ok(OldData::Blank);
+        }
+        if self.is_foreign(files) && self.is_successor_of(files) {
+            return Ok(OldData::OfEarlierCluster);
+        }
+        let id_in_files = files.ids.map(|ids| ids.member);
+        let old_id = old.map(|member| member.id);
+        Ok(OldData::OfMember(id_in_files.or(old_id).unwrap_or_default()))
+    }
+
+    /// Fails if the files were written under another name, or by a current member other than `old`.
+    fn check_owner(&self, files: &MemberFiles, old: Option<&PbMember>) -> Result<()> {
+        let directory = files.data_dir.display();
+        if let Some(ids) = files.ids
+            && let Some(listed) = files.members.iter().find(|member| member.id == ids.member)
             && !listed.name.is_empty()
             && listed.name != self.name
         {
@@ -167,23 +202,17 @@ impl Facts<'_> {
             let reason = format!("{directory} belongs to {}", naming::name(other));
             return Err(self.other_member(&reason, files));
         }
-        let has_no_log = matches!(files.state, State::NoWalDir | State::NoWalFiles);
-        if has_no_log && files.applied_index == 0 && self.own_revision <= 1 {
-            return Ok(OldData::Blank);
+        Ok(())
+    }
+
+    /// Whether the files belong to another cluster. Files without a cluster ID do if they list
+    /// members, and this cluster has none of those.
+    fn is_foreign(&self, files: &MemberFiles) -> bool {
+        if let Some(ids) = files.ids {
+            return ids.cluster != self.cluster_id;
         }
         let is_current = |id| self.members.iter().any(|member| member.id == id);
-        let is_foreign = match files.ids {
-            Some(ids) => ids.cluster != self.cluster_id,
-            None => {
-                !files.members.is_empty()
-                    && !files.members.iter().any(|member| is_current(member.id))
-            }
-        };
-        if is_foreign && self.is_successor_of(files) {
-            return Ok(OldData::OfEarlierCluster);
-        }
-        let old_id = old.map(|member| member.id);
-        Ok(OldData::OfMember(id.or(old_id).unwrap_or_default()))
+        !files.members.is_empty() && !files.members.iter().any(|member| is_current(member.id))
     }
 
     /// Builds the error for files that belong to another member, whether of this cluster or of

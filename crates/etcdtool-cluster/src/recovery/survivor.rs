@@ -102,10 +102,16 @@ impl Survivor {
     /// Whether the log has each entry that `other` has recorded as committed.
     fn has_commits_of(&self, other: &Self) -> bool {
         let index = other.commit_index;
-        let term_at = |survivor: &Self| {
-            survivor.terms.iter().rev().find(|start| start.index <= index).map(|start| start.term)
-        };
-        index <= self.commit_index || (index <= self.last_index && term_at(self) == term_at(other))
+        if index <= self.commit_index {
+            return true;
+        }
+        // In raft, two logs with the same term at an index are identical up to that index.
+        index <= self.last_index && self.term_at(index) == other.term_at(index)
+    }
+
+    /// The term of the entry `index`, which must be between `commit_index` and `last_index`.
+    fn term_at(&self, index: u64) -> Option<u64> {
+        self.terms.iter().rfind(|start| start.index <= index).map(|start| start.term)
     }
 
     /// Whether the two members have conflicting timelines. This can happen under one cluster ID
@@ -119,12 +125,12 @@ impl Survivor {
 
     /// Whether the checksums differ for an entry that both members have committed.
     fn has_other_entries_than(&self, other: &Self) -> bool {
-        let Some(ahead) = self.commit_index.checked_sub(other.commit_index) else {
+        if self.commit_index < other.commit_index {
             return other.has_other_entries_than(self);
-        };
+        }
         // The checksums end at `commit_index`, so align them by skipping the entries that only this
         // member has committed.
-        let ahead = usize::try_from(ahead).unwrap_or(usize::MAX);
+        let ahead = usize::try_from(self.commit_index - other.commit_index).unwrap_or(usize::MAX);
         let own_checksums = self.checksums.as_bytes().rchunks(CHECKSUM_DIGITS).skip(ahead);
         let other_checksums = other.checksums.as_bytes().rchunks(CHECKSUM_DIGITS);
         own_checksums.zip(other_checksums).any(|(own, other)| own != other)
@@ -168,6 +174,16 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
     count > 1 && survivors.iter().all(|survivor| count > survivor.voters / 2)
 }
 
+/// How good a survivor is. Ranks compare field by field, so the most important field comes first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    has_no_corrupt_alarm: bool,
+    has_all_commits: bool,
+    term: u64,
+    last_index: u64,
+    has_intact_log: bool,
+}
+
 /// Picks the survivor with the most complete log, or the first one in a tie.
 ///
 /// This follows raft's election rule: highest term, then longest log. But a later term can also
@@ -176,15 +192,12 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
 pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     check_one_cluster(survivors)?;
     check_one_timeline(survivors)?;
-    let rank = |survivor: &&Survivor| {
-        let has_commits = survivors.iter().all(|other| survivor.has_commits_of(other));
-        (
-            !survivor.is_corrupt(survivors),
-            has_commits,
-            survivor.term,
-            survivor.last_index,
-            survivor.damage.is_none(),
-        )
+    let rank = |survivor: &&Survivor| Rank {
+        has_no_corrupt_alarm: !survivor.is_corrupt(survivors),
+        has_all_commits: survivors.iter().all(|other| survivor.has_commits_of(other)),
+        term: survivor.term,
+        last_index: survivor.last_index,
+        has_intact_log: survivor.damage.is_none(),
     };
     // `max_by_key` returns the last maximum, so reverse the order to get the first one.
     let best = survivors.iter().rev().max_by_key(rank);

@@ -47,16 +47,22 @@ pub(super) fn earlier_revision(write: &Write, current: Reading) -> Option<i64> {
     write.max_revision.filter(|max| *max < current.revision)
 }
 
+/// Compares a write with one reading of its key.
+///
+/// If the key's state differs from the write, its age decides. A state that began by the write's
+/// `min_revision` would have been replaced by the write, so the write is missing. A later state may
+/// have overwritten the write, and so hides it.
 pub(super) fn outcome(write: &Write, reading: Reading) -> Outcome {
     // The revision since which the key's state in the cluster is known to differ from the write.
     let differs_since = match (write.change, reading.found) {
         (Change::Delete, None) => return Outcome::Present,
         (Change::Delete, Some(key)) => key.create_revision,
         (Change::Put { .. }, None) => reading.revision,
+        // The request keeps the key's value, so there is no value to compare.
         (Change::Put { value: None, .. }, Some(_)) => return Outcome::Hidden,
         (Change::Put { value, .. }, Some(key)) => {
             let is_other_write =
-                matches!(write.source, Source::Stored(own) if own != key.mod_revision);
+                matches!(write.source, Source::Stored(revision) if revision != key.mod_revision);
             if value == Some(key.value) && !is_other_write {
                 return Outcome::Present;
             }
@@ -110,10 +116,11 @@ impl<'a> Comparison<'a> {
     }
 
     /// Whether the write is missing, or its key is absent at a revision no higher than the write's
-    /// `max_revision`, if known.
+    /// `max_revision`, which must be known for that.
     pub(crate) fn seems_missing(&self) -> bool {
         let is_absent = self.readings.map(Readings::nearest).is_some_and(|reading| {
-            reading.found.is_none() && Some(reading.revision) <= self.write.max_revision
+            reading.found.is_none()
+                && self.write.max_revision.is_some_and(|max| reading.revision <= max)
         });
         self.outcome == Outcome::Missing || is_absent
     }

@@ -39,10 +39,10 @@ fn stored_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
 }
 
 /// Returns the committed puts in the write-ahead log whose keys are not deleted later. Assumes that
-/// every request succeeded.
+/// every request succeeded. `comparisons` must be ordered newest first.
 fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>> {
     let mut puts = Vec::new();
-    let mut deletions = Vec::new();
+    let mut later_deletions = Vec::new();
     for comparison in comparisons {
         let write = comparison.write;
         match write.source {
@@ -50,11 +50,11 @@ fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
             Source::Stored(_) | Source::Fallback | Source::Uncommitted => continue,
         }
         match write.change {
-            Change::Delete => deletions.push(&write.keys),
+            Change::Delete => later_deletions.push(&write.keys),
             Change::Put { value: None, .. } => {}
             Change::Put { value: Some(_), .. } => {
                 let is_deleted_later =
-                    deletions.iter().any(|range| range.contains(write.keys.key()));
+                    later_deletions.iter().any(|range| range.contains(write.keys.key()));
                 if !is_deleted_later {
                     puts.push(comparison);
                 }
@@ -65,10 +65,10 @@ fn logged_puts<'a>(comparisons: &'a [Comparison<'a>]) -> Vec<&'a Comparison<'a>>
 }
 
 /// Counts the puts that the cluster has, or returns a reason to refuse. Only a put that is newer
-/// than the newest match can count as lost.
+/// than the newest match can count as lost. `puts` must be ordered newest first.
 fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
     let mut matches = 0;
-    let mut overwritten = HashSet::new();
+    let mut keys_with_unmatched_put = HashSet::new();
     for put in puts {
         let key = put.write.keys.key();
         let Some(readings) = put.readings else {
@@ -77,18 +77,21 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
         // Log entries carry no revisions, so judge a logged put by its order and the key's current
         // state.
         let reading = if put.write.is_stored() { readings.nearest() } else { readings.current };
-        let is_equal = outcome(put.write, reading) == Outcome::Present;
-        let has_lease = matches!(put.write.change, Change::Put { has_lease, .. } if has_lease);
+        let is_match = outcome(put.write, reading) == Outcome::Present;
+        // A key with a lease may have expired, so its absence is not suspicious.
+        let has_lease = matches!(put.write.change, Change::Put { has_lease: true, .. });
         let is_absent = reading.found.is_none() && !has_lease;
-        let has_older_value = is_equal && overwritten.contains(key);
-        if matches == 0 && (is_absent || has_older_value) {
+        // The cluster has this put's value, although the files have a newer put of the key.
+        let has_older_value = is_match && keys_with_unmatched_put.contains(key);
+        let is_newer_than_all_matches = matches == 0;
+        if is_newer_than_all_matches && (is_absent || has_older_value) {
             let subject = put.subject();
             return Err(format!("{subject} was undone, or never reached the cluster"));
         }
-        if is_equal {
+        if is_match {
             matches += 1;
         } else {
-            overwritten.insert(key);
+            keys_with_unmatched_put.insert(key);
         }
         if matches == ENOUGH_MATCHES {
             break;

@@ -107,6 +107,7 @@ impl<T> Newest<T> {
         }
     }
 
+    /// Keeps only the newest item of each ID, and of those only the newest `MAX_WRITES`.
     fn shrink(&mut self) {
         let mut ids = HashSet::new();
         self.items.reverse();
@@ -186,15 +187,16 @@ impl LoggedWrites {
 
     /// Adds the writes of a request. Requests must be added in log order.
     pub(super) fn add(&mut self, request: &Request<'_>, is_committed: bool) {
-        self.may_refuse |= request.auth_revision > 1;
+        let may_lack_permission = request.auth_revision > 1;
+        self.may_refuse |= may_lack_permission;
         match &request.action {
             Action::Write(operation) => {
-                let source = match operation {
-                    _ if !is_committed => Source::Uncommitted,
-                    _ if self.may_refuse => Source::Conditional,
-                    Operation::Put { value: Some(_), lease: Some(0), .. }
-                    | Operation::Delete { .. } => Source::Committed,
-                    _ => Source::Conditional,
+                let source = if !is_committed {
+                    Source::Uncommitted
+                } else if self.may_refuse || can_fail(operation) {
+                    Source::Conditional
+                } else {
+                    Source::Committed
                 };
                 self.add_unknown();
                 self.add_operation(operation, source);
@@ -216,6 +218,8 @@ impl LoggedWrites {
         self.max_revision = self.max_revision.map(|max| max.saturating_add(1));
     }
 
+    /// Adds a put or a deletion, or the writes in both branches of a transaction, because the log
+    /// does not record which branch ran.
     fn add_operation(&mut self, operation: &Operation<'_>, source: Source) {
         let (keys, change) = match *operation {
             Operation::Put { key, value, lease } => {
@@ -241,17 +245,12 @@ impl LoggedWrites {
             Operation::ReadRevision => return,
         };
         let id = hash(&(keys.key(), keys.end(), change, source));
-        let own_revision = match change {
-            Change::Put { .. } => 1,
-            Change::Delete => 0,
+        // An applied put creates a revision, but a deletion creates none if it finds no key.
+        let min_revision = match change {
+            Change::Put { .. } => self.min_revision.saturating_add(1),
+            Change::Delete => self.min_revision,
         };
-        let write = Write {
-            keys,
-            change,
-            source,
-            min_revision: self.min_revision.saturating_add(own_revision),
-            max_revision: self.max_revision,
-        };
+        let write = Write { keys, change, source, min_revision, max_revision: self.max_revision };
         self.writes.add(id, write);
     }
 
@@ -259,6 +258,15 @@ impl LoggedWrites {
     pub(super) fn finish(self, tail: &mut Tail) {
         self.writes.finish(tail, |write| write);
     }
+}
+
+/// Whether an operation can fail even without an alarm or a missing permission. Only a deletion and
+/// a put that sets a value and no lease are independent of the stored keys and leases.
+fn can_fail(operation: &Operation<'_>) -> bool {
+    !matches!(
+        operation,
+        Operation::Put { value: Some(_), lease: Some(0), .. } | Operation::Delete { .. }
+    )
 }
 
 pub(super) fn hash<T: Hash + ?Sized>(value: &T) -> u64 {

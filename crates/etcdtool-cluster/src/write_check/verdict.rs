@@ -44,10 +44,11 @@ pub(super) fn of_position(tail: &Tail, position: Position) -> Option<WriteVerdic
     }
     // Each revision needs a log entry, so too low an index reveals a restore, which keeps the
     // revision but restarts the index at 1.
-    let new_revisions = if own_revision > 0 { revision.abs_diff(own_revision) } else { 0 };
+    let has_readable_database = own_revision > 0;
+    let new_revisions = if has_readable_database { revision.abs_diff(own_revision) } else { 0 };
+    let index_for_new_revisions = tail.applied_index.saturating_add(new_revisions);
     let own_index = tail.commit_index.max(tail.applied_index);
-    let min_index = own_index.max(tail.applied_index.saturating_add(new_revisions));
-    if index < min_index {
+    if index < own_index || index < index_for_new_revisions {
         return Some(WriteVerdict::Differs(format!(
             "the cluster's revision {revision} at log entry {index} does not continue its entry {own_index}, as after a restore"
         )));
@@ -74,9 +75,10 @@ pub(super) fn of_readings(
     let unverified: Vec<_> =
         comparisons.iter().filter(|comparison| comparison.outcome != Outcome::Present).collect();
 
+    // A deletion also looks present in a cluster that never had the key, so only a put is evidence.
     let has_evidence = !tail.may_have_keys() || comparisons.iter().any(Comparison::is_present_put);
-    let is_complete = unverified.is_empty() && has_evidence && !tail.has_unread_entries;
-    if !is_complete && let Some(reason) = suspicion::find(tail, &comparisons) {
+    let is_proven = unverified.is_empty() && has_evidence && !tail.has_unread_entries;
+    if !is_proven && let Some(reason) = suspicion::find(tail, &comparisons) {
         return WriteVerdict::Unknown(reason);
     }
     if let Some(missing) = newest_missing(&comparisons) {

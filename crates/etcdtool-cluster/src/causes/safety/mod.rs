@@ -71,9 +71,9 @@ pub fn check_member(
             "name only the members of one cluster in --endpoints",
         );
     }
-    let mut alarms =
-        members.iter().filter(|member| member.id != id).flat_map(|member| &member.alarms);
-    if alarms.any(|alarm| *alarm == AlarmKind::Corrupt) {
+    let is_other_corrupt =
+        members.iter().any(|member| member.id != id && member.alarms.contains(&AlarmKind::Corrupt));
+    if is_other_corrupt {
         return Err(Blocker::new(
             "another member has the alarm CORRUPT",
             message!(
@@ -86,7 +86,9 @@ pub fn check_member(
         let reason = format!("the member {id} responds");
         return blocker(&reason, "check that the directory is not a copy");
     }
-    if files.ids.is_none() && members.iter().any(|member| !member.is_up() && member.id != id) {
+    // Files without an ID could belong to any member that is down, so `id` must be the only one.
+    let is_other_down = members.iter().any(|member| member.id != id && !member.is_up());
+    if files.ids.is_none() && is_other_down {
         return blocker(
             &format!("the files have no member ID, and {id} is not the only member that is down"),
             "start the other members",

@@ -17,6 +17,14 @@ pub struct Change {
     value: Option<String>,
 }
 
+/// How a setting in the file compares with the value that it needs.
+enum SettingState<'a> {
+    Unset,
+    Correct,
+    /// This occurrence must be replaced.
+    Wrong(Occurrence<'a>),
+}
+
 impl Change {
     /// The name of the setting's environment variable.
     pub fn variable(&self) -> String {
@@ -43,9 +51,7 @@ impl Settings {
         }
         let mut changes = Vec::new();
         for (flag, value) in wanted {
-            let is_correct =
-                self.wrong_occurrences(flag, &value).is_some_and(|wrong| wrong.is_empty());
-            if !is_correct {
+            if !matches!(self.compare(flag, &value), SettingState::Correct) {
                 changes.push(Change { flag, value: Some(value) });
             }
         }
@@ -57,28 +63,39 @@ impl Settings {
         changes
     }
 
-    /// Returns the occurrences that keep the setting from having `value`, or `None` if the file
-    /// never sets it.
-    fn wrong_occurrences(&self, flag: &str, value: &str) -> Option<Vec<Occurrence<'_>>> {
-        let parts = |text: &'_ str| text.split(',').map(str::to_owned).collect::<BTreeSet<_>>();
-        let mut occurrences = self.occurrences(flag);
-        if occurrences.is_empty() {
-            return None;
-        }
-        // In an environment file only the last occurrence counts. In other files, any of them may
-        // be the one that etcd gets.
-        if self.is_editable() {
-            occurrences.drain(..occurrences.len().saturating_sub(1));
-        }
-        let (literal, expanded): (Vec<_>, Vec<_>) =
-            occurrences.into_iter().partition(Occurrence::is_literal);
+    /// Compares a setting with `value`, ignoring the order of a comma-separated list. If several
+    /// occurrences are wrong, returns the last one found.
+    fn compare(&self, flag: &str, value: &str) -> SettingState<'_> {
+        let (literal, mut expanded): (Vec<_>, Vec<_>) =
+            self.effective_occurrences(flag).into_iter().partition(Occurrence::is_literal);
+        // The result of an expansion is unknown, so judge by the literal values if there are any.
+        // Otherwise nothing shows that the setting is correct.
         if literal.is_empty() {
-            return Some(expanded);
+            return match expanded.pop() {
+                Some(occurrence) => SettingState::Wrong(occurrence),
+                None => SettingState::Unset,
+            };
         }
-        let is_wrong = |occurrence: &Occurrence<'_>| {
-            parts(occurrence.value) != parts(value) || self.lacks_export(flag, occurrence)
-        };
-        Some(literal.into_iter().filter(is_wrong).collect())
+        let wanted_items: BTreeSet<_> = value.split(',').collect();
+        for occurrence in literal.into_iter().rev() {
+            let items: BTreeSet<_> = occurrence.value.split(',').collect();
+            if items != wanted_items || self.lacks_export(flag, &occurrence) {
+                return SettingState::Wrong(occurrence);
+            }
+        }
+        SettingState::Correct
+    }
+
+    /// The occurrences that etcd may get: only the last one in an environment file, and any of them
+    /// in other files.
+    fn effective_occurrences(&self, flag: &str) -> Vec<Occurrence<'_>> {
+        let mut occurrences = self.occurrences(flag);
+        if self.is_editable()
+            && let Some(last) = occurrences.pop()
+        {
+            return vec![last];
+        }
+        occurrences
     }
 
     /// Whether this variable is not exported, although the script exports other etcd variables.
@@ -96,29 +113,32 @@ impl Settings {
         is_bare && !exported_words.is_empty() && !exported_words.contains(&name.as_str())
     }
 
-    /// The text of an editable file after the changes.
+    /// The text of an editable file after the changes. A new value replaces the variable's last
+    /// assignment, or is appended. A removal comments out all of its assignments.
     pub fn edited(&self, changes: &[Change]) -> String {
         let mut lines = self.lines.clone();
-        let end =
+        let line_ending =
             if lines.first().is_some_and(|line| line.ends_with("\r\n")) { "\r\n" } else { "\n" };
         if let Some(last) = lines.last_mut()
             && !last.ends_with('\n')
         {
-            last.push_str(end);
+            last.push_str(line_ending);
         }
-        let exports = self.used_lines().any(|(_, line)| line.trim_start().starts_with("export "));
-        let export = if exports { "export " } else { "" };
+        let uses_export =
+            self.used_lines().any(|(_, line)| line.trim_start().starts_with("export "));
+        let export = if uses_export { "export " } else { "" };
         for Change { flag, value } in changes {
             let name = variable(flag);
-            let is_own = |line: &&mut String| !is_comment(line) && assignment(line) == Some(&name);
+            let assigns_variable =
+                |line: &&mut String| !is_comment(line) && assignment(line) == Some(&name);
             let Some(value) = value else {
-                for line in lines.iter_mut().filter(is_own) {
+                for line in lines.iter_mut().filter(assigns_variable) {
                     line.insert_str(0, "# ");
                 }
                 continue;
             };
-            let new = format!("{export}{name}={}{end}", unix_word(value));
-            match lines.iter_mut().rfind(is_own) {
+            let new = format!("{export}{name}={}{line_ending}", unix_word(value));
+            match lines.iter_mut().rfind(assigns_variable) {
                 Some(line) => *line = new,
                 None => lines.push(new),
             }
@@ -137,10 +157,9 @@ impl Settings {
                 .collect();
             return format!("remove {flag} in {}", lines.join(" and in "));
         };
-        let wrong_occurrences = self.wrong_occurrences(flag, value).unwrap_or_default();
-        if let Some(wrong) = wrong_occurrences.last() {
+        if let SettingState::Wrong(wrong) = self.compare(flag, value) {
             let line = wrong.line + 1;
-            let export = if self.lacks_export(flag, wrong) { "export " } else { "" };
+            let export = if self.lacks_export(flag, &wrong) { "export " } else { "" };
             let setting = wrong.syntax.setting(flag, value);
             return format!(
                 "replace the whole setting that begins in line {line} with {export}{setting}"

@@ -12,18 +12,25 @@ use super::{NAME, PEER_URLS, Settings};
 impl Settings {
     /// Fails if the settings cannot be used for the member with this name and these peer URLs.
     pub fn check_member(&self, name: &str, urls: &[String]) -> Result<()> {
-        let refuse = |reason: String, hint: &str| {
-            let message = format!("{}; nothing was changed", printable(reason.as_bytes()));
-            Err(Error::new(Kind::ConditionNotMet, message).hint(hint))
-        };
+        self.check_no_config_file()?;
+        self.check_single_member()?;
+        self.check_identity(name, urls)
+    }
+
+    /// Fails if the settings name a configuration file, because etcd then ignores them.
+    fn check_no_config_file(&self) -> Result<()> {
         let config_file =
             self.occurrences("config-file").into_iter().find(|occurrence| !occurrence.is_off());
         if let Some(Occurrence { value: file, .. }) = config_file {
-            return refuse(
-                format!("etcd reads only {file}, and ignores all other settings"),
-                "pass that file to --settings",
-            );
+            let reason = format!("etcd reads only {file}, and ignores all other settings");
+            return Err(refusal(&reason).hint("pass that file to --settings"));
         }
+        Ok(())
+    }
+
+    /// Fails if the file describes several members, as a Compose file can. An environment file
+    /// cannot, because only its last assignment counts.
+    fn check_single_member(&self) -> Result<()> {
         let distinct_peer_urls: BTreeSet<_> = self
             .occurrences(PEER_URLS)
             .into_iter()
@@ -31,28 +38,42 @@ impl Settings {
             .map(|occurrence| occurrence.value)
             .collect();
         if !self.is_editable() && distinct_peer_urls.len() > 1 {
-            return refuse(
-                "the file contains settings for several members".to_owned(),
+            return Err(refusal("the file contains settings for several members").hint(
                 "leave out --settings and the start command: the command then prints the settings",
-            );
+            ));
         }
+        Ok(())
+    }
+
+    /// Fails if the settings have another name or other peer URLs, or have neither a name nor peer
+    /// URLs. Without a name of their own, they use the name that --initial-cluster has for `urls`.
+    fn check_identity(&self, name: &str, urls: &[String]) -> Result<()> {
         let listed = self.members().find(|(_, url)| urls.iter().any(|given| given == url));
         let own_name = self.value(NAME).or(listed.map(|(name, _)| name));
-        let own_urls = self.peer_urls();
-        let (own, given) = match (own_name, own_urls) {
-            (Some(own), _) if own != name => (own.to_owned(), name.to_owned()),
-            (_, Some(own)) if BTreeSet::from_iter(&own) != BTreeSet::from_iter(urls) => {
-                (own.join(","), urls.join(","))
+        match (own_name, self.peer_urls()) {
+            (Some(own_name), _) if own_name != name => Err(other_member(own_name, name)),
+            (_, Some(own_urls)) if BTreeSet::from_iter(&own_urls) != BTreeSet::from_iter(urls) => {
+                Err(other_member(&own_urls.join(","), &urls.join(",")))
             }
             (None, None) => {
-                return refuse(
-                    format!("the settings have neither the name nor the peer URLs of {name}"),
+                let reason =
+                    format!("the settings have neither the name nor the peer URLs of {name}");
+                Err(refusal(&reason).hint(
                     "specify the file that etcd reads; if this is the right file, leave out --settings and the start command: the command then prints the settings",
-                );
+                ))
             }
-            _ => return Ok(()),
-        };
-        let hint = "run the command on the machine of that member, or correct its settings first";
-        refuse(format!("the settings are for {own}, not for {given}"), hint)
+            _ => Ok(()),
+        }
     }
+}
+
+/// Builds the error for settings that have the name or the peer URLs `own` instead of `given`.
+fn other_member(own: &str, given: &str) -> Error {
+    refusal(&format!("the settings are for {own}, not for {given}"))
+        .hint("run the command on the machine of that member, or correct its settings first")
+}
+
+fn refusal(reason: &str) -> Error {
+    let message = format!("{}; nothing was changed", printable(reason.as_bytes()));
+    Error::new(Kind::ConditionNotMet, message)
 }

@@ -5,25 +5,19 @@ use regex::Regex;
 use super::syntax::{Occurrence, Syntax, first_word, variable, without_comment};
 use super::{FORCE, Settings};
 
+/// In YAML, these markers mean that the value begins on the next line.
+const YAML_BLOCK_MARKERS: [&str; 4] = [">", ">-", "|", "|-"];
+
 impl Settings {
+    /// Finds the occurrences of a setting, ordered by syntax and then by line. If a line repeats
+    /// the setting in one syntax, only the last occurrence counts.
     pub(super) fn occurrences(&self, flag: &str) -> Vec<Occurrence<'_>> {
-        let variable = variable(flag);
-        // etcd also accepts flags with a single dash.
-        let forms = [
-            (Syntax::Flag, format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#)),
-            (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
-            (Syntax::VariableInYaml, format!(r#"^[ \t]*["']?{variable}["']?:[ \t]*"#)),
-            (
-                Syntax::NamedVariable,
-                format!(r#"\bname:[ \t]*["']?{variable}["']?(?:\s*$|,\s*value:\s*)"#),
-            ),
-            (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
-        ];
         let mut occurrences = Vec::new();
-        for (syntax, pattern) in forms {
+        for (syntax, pattern) in name_patterns(flag) {
             let Ok(pattern) = Regex::new(&pattern) else {
                 continue;
             };
+            // This flag takes no value, so the next line is not part of it.
             let is_switch = flag == FORCE && syntax == Syntax::Flag;
             for (line, text) in self.used_lines() {
                 let text = without_comment(text);
@@ -31,7 +25,7 @@ impl Settings {
                     continue;
                 };
                 let mut value = first_word(text.get(name.end()..).unwrap_or_default());
-                let may_continue = ["", ">", ">-", "|", "|-"].contains(&value)
+                let may_continue = (value.is_empty() || YAML_BLOCK_MARKERS.contains(&value))
                     && !is_switch
                     && !name.as_str().contains('=');
                 if may_continue && let Some(later) = self.value_after(line, syntax) {
@@ -56,7 +50,8 @@ impl Settings {
             _ => return None,
         };
         let value = first_word(rest.trim_start());
-        if value.starts_with('-') { None } else { Some(value) }
+        let is_next_flag = value.starts_with('-');
+        if is_next_flag { None } else { Some(value) }
     }
 
     /// Returns the occurrence that takes effect, normally the last one. A variable wins over a
@@ -76,25 +71,20 @@ impl Settings {
     /// Returns the indexes of the lines that set `flag` in any syntax, except lines that certainly
     /// turn it off.
     pub(super) fn lines_that_set(&self, flag: &str) -> Vec<usize> {
-        let loose_pattern = Regex::new(&format!(
-            r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{}\b)",
-            variable(flag)
-        ))
-        .ok();
+        // An overlooked `FORCE` would make the member leave the cluster, so also look for it in
+        // lines that have none of the known syntaxes.
+        let fallback_pattern = if flag == FORCE { loose_pattern(flag) } else { None };
         let occurrences = self.occurrences(flag);
         let mut lines = Vec::new();
         for (line, text) in self.used_lines() {
-            let own: Vec<_> =
+            let in_line: Vec<_> =
                 occurrences.iter().filter(|occurrence| occurrence.line == line).collect();
-            let is_set = if own.is_empty() {
-                // The line has none of the known syntaxes. Fall back to the looser pattern only for
-                // `FORCE`.
-                flag == FORCE
-                    && loose_pattern
-                        .as_ref()
-                        .is_some_and(|pattern| pattern.is_match(without_comment(text)))
+            let is_set = if in_line.is_empty() {
+                fallback_pattern
+                    .as_ref()
+                    .is_some_and(|pattern| pattern.is_match(without_comment(text)))
             } else {
-                own.iter().any(|occurrence| !occurrence.is_off())
+                in_line.iter().any(|occurrence| !occurrence.is_off())
             };
             if is_set {
                 lines.push(line);
@@ -102,4 +92,28 @@ impl Settings {
         }
         lines
     }
+}
+
+/// For each syntax, a regular expression that matches the setting's name and the separator before
+/// its value.
+fn name_patterns(flag: &str) -> [(Syntax, String); 5] {
+    let variable = variable(flag);
+    // etcd also accepts flags with a single dash.
+    [
+        (Syntax::Flag, format!(r#"(?:^|[^\w-])--?{flag}(?:=|["',\s]+|$)"#)),
+        (Syntax::Variable, format!(r"\b{variable}[ \t]*=[ \t]*")),
+        (Syntax::VariableInYaml, format!(r#"^[ \t]*["']?{variable}["']?:[ \t]*"#)),
+        (
+            Syntax::NamedVariable,
+            format!(r#"\bname:[ \t]*["']?{variable}["']?(?:\s*$|,\s*value:\s*)"#),
+        ),
+        (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
+    ]
+}
+
+/// Matches the setting's name as a word, whatever the syntax around it.
+fn loose_pattern(flag: &str) -> Option<Regex> {
+    let variable = variable(flag);
+    let pattern = format!(r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{variable}\b)");
+    Regex::new(&pattern).ok()
 }

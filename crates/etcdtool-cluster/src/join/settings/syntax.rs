@@ -57,19 +57,25 @@ pub(super) fn is_comment(line: &str) -> bool {
     line.trim().is_empty() || line.trim_start().starts_with(['#', ';'])
 }
 
-/// The name of the variable that a line sets.
+/// The name of the variable that a line sets; `None` unless the line is a simple assignment.
 pub(super) fn assignment(line: &str) -> Option<&str> {
     let (left, value) = line.split_once('=')?;
     let name = left.trim().trim_start_matches("export ").trim_start();
     let is_name =
         !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+    if !is_name {
+        return None;
+    }
     // Reject a value that continues on the next line: it has an open quote or ends with a
     // backslash, so splitting fails.
-    let mut others = shlex::split(value.trim_end())?.into_iter().skip(1);
-    // Reject a line with a second variable or a command, because editing the line would lose it.
-    let is_lost =
-        |word: String| name.starts_with("ETCD_") || (word.contains('=') && !word.starts_with('-'));
-    if !is_name || others.any(is_lost) {
+    let words = shlex::split(value.trim_end())?;
+    let extra_words = words.get(1..).unwrap_or_default();
+    // An edit replaces the whole line of an etcd variable, so it would lose any word after the
+    // value. Other variables may hold several words, such as flags, but no second assignment.
+    let would_lose_words = name.starts_with("ETCD_") && !extra_words.is_empty();
+    let has_second_assignment =
+        extra_words.iter().any(|word| word.contains('=') && !word.starts_with('-'));
+    if would_lose_words || has_second_assignment {
         return None;
     }
     Some(name)

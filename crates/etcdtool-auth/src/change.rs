@@ -70,11 +70,15 @@ impl Change {
         let request = match self {
             Self::AddRole(role) => Request::AddRole(role.clone()),
             Self::DeleteRole(role) => Request::DeleteRole(role.clone()),
+            // etcd can revoke only a whole permission, so a partial revocation grants the access
+            // that remains.
             Self::Grant { role, keys, result, .. }
             | Self::Revoke { role, keys, result: Some(result), .. } => {
                 Request::Grant(role.clone(), keys.clone(), *result)
             }
-            Self::Revoke { role, keys, .. } => Request::Revoke(role.clone(), keys.clone()),
+            Self::Revoke { role, keys, result: None, .. } => {
+                Request::Revoke(role.clone(), keys.clone())
+            }
             Self::AddUser(user, None) => Request::AddUser(user.clone(), None),
             Self::AddUser(user, Some(Password::Plain(password))) => {
                 Request::AddUser(user.clone(), Some(password.clone()))

@@ -13,10 +13,16 @@ pub(super) struct Order<'a> {
     pub(super) will_have: &'a dyn Fn(&str, &str) -> bool,
 }
 
+pub(super) struct Sorted {
+    pub(super) changes: Vec<Change>,
+    /// Whether a grant had to come before a change that it waits for.
+    pub(super) has_cycle: bool,
+}
+
 impl Order<'_> {
     /// Sorts the changes so that each follows the ones it waits for. A cycle is broken at a grant,
-    /// because a grant removes no access. Also returns whether there was a cycle.
-    pub(super) fn sort(&self, changes: Vec<Change>) -> (Vec<Change>, bool) {
+    /// because a grant removes no access.
+    pub(super) fn sort(&self, changes: Vec<Change>) -> Sorted {
         let mut rest = VecDeque::from(changes);
         let mut sorted = Vec::new();
         let mut delayed = 0;
@@ -37,7 +43,7 @@ impl Order<'_> {
             delayed = 0;
             sorted.push(change);
         }
-        (sorted, has_cycle)
+        Sorted { changes: sorted, has_cycle }
     }
 
     /// Whether `change` must come after `other`. Every cycle in this relation includes a grant.
@@ -46,26 +52,31 @@ impl Order<'_> {
         match (change, other) {
             // A user that leaves a role must not get its new permissions, and one that joins it
             // must not get its old ones.
-            (Grant { role, .. } | DeleteRole(role), RevokeRole { role: same, .. })
-            | (GrantRole { role, .. }, Revoke { role: same, .. }) => role == same,
+            (Grant { role, .. } | DeleteRole(role), RevokeRole { role: other_role, .. })
+            | (GrantRole { role, .. }, Revoke { role: other_role, .. }) => role == other_role,
             (Grant { role, .. }, DeleteUser(user)) => self.current.has_role(user, role),
             // Grant before revoking. When the access to the same keys changes, as from read to
             // write, the grant sets readwrite and the revocation sets the final access, so the
             // opposite order would leave readwrite.
-            (Revoke { role, .. }, Grant { role: same, .. }) if role == same => true,
+            (Revoke { role, .. }, Grant { role: other_role, .. }) if role == other_role => true,
             // Delete a leftover temporary role first, because the revocation may need its name.
-            (Revoke { role, .. }, DeleteRole(left)) => *left == keeping_role(role),
+            (Revoke { role, .. }, DeleteRole(leftover)) => *leftover == keeping_role(role),
             // Delete the user before its pending role. Otherwise an interruption could leave the
             // user with a random password, and without the role that marks that password as random.
             (DeleteRole(role), DeleteUser(user)) => *role == pending_role(user),
+            // A user gets its new access before it loses the old one, because the two may overlap.
             (RevokeRole { user, .. }, _) => self.gives_access(other, user),
-            (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => self
-                .current
-                .users
-                .iter()
-                .any(|(name, user)| user.roles.contains(role) && self.gives_access(other, name)),
+            (Revoke { role, .. } | DeleteRole(role), Grant { .. } | GrantRole { .. }) => {
+                self.gives_access_to_holder(other, role)
+            }
             _ => false,
         }
+    }
+
+    /// Whether `change` gives access to a user that currently has `role`.
+    fn gives_access_to_holder(&self, change: &Change, role: &str) -> bool {
+        let mut users = self.current.users.iter();
+        users.any(|(name, user)| user.roles.contains(role) && self.gives_access(change, name))
     }
 
     fn gives_access(&self, change: &Change, user: &str) -> bool {

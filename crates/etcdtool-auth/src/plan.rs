@@ -8,7 +8,7 @@ use etcdtool_client::base::printable;
 use etcdtool_client::{Error, Result};
 
 use crate::change::{Change, Password};
-use crate::order::Order;
+use crate::order::{Order, Sorted};
 use crate::scope::likely_mistake;
 use crate::{Access, Definitions, Keys, ROOT, TEMPORARY, keeping_role, pending_role};
 
@@ -83,44 +83,57 @@ struct Planner<'a> {
 }
 
 impl Planner<'_> {
+    /// Lists the grants before the revocations, sorts them with [`Order`], and appends the
+    /// remaining password changes.
     fn plan(&self, mut passwords: BTreeMap<String, Password>) -> AuthPlan {
         let mut changes = Vec::new();
         let mut warnings = Vec::new();
         self.grant_permissions(&mut changes, &mut warnings);
-        let mut needed = self.add_users(&mut passwords, &mut changes);
+        let pending_roles = self.add_users(&mut passwords, &mut changes);
         self.grant_roles(&mut changes);
         self.revoke_roles(&mut changes, &mut warnings);
-        // If a role is not in the file and is not pruned, keep its temporary role. After an
-        // interrupted run, the temporary role may hold the only copy of a permission, and this file
-        // cannot grant that permission again.
-        for role in self.current.roles.keys() {
-            if !self.prunes && !self.wanted.roles.contains_key(role) {
-                needed.insert(keeping_role(role));
-            }
-        }
-        for role in self.current.roles.keys() {
-            if role.starts_with(TEMPORARY) && !needed.contains(role) {
-                changes.push(Change::DeleteRole(role.clone()));
-            }
-        }
+        self.delete_temporary_roles(pending_roles, &mut changes);
         self.revoke_permissions(&mut changes);
         if self.prunes {
             self.prune(&mut changes);
         }
         let order =
             Order { current: self.current, will_have: &|user, role| self.will_have(user, role) };
-        let (mut changes, has_cycle) = order.sort(changes);
+        let Sorted { mut changes, has_cycle } = order.sort(changes);
         if has_cycle {
             warnings.push(Warning::MixedPermissions);
         }
-        // Change the caller's password last, because the command cannot continue after that.
-        let mut passwords = passwords.into_iter().collect::<Vec<_>>();
+        self.set_passwords(passwords, &mut changes);
+        AuthPlan { changes, warnings }
+    }
+
+    /// Deletes the temporary roles that an interrupted run has left, except `pending_roles`.
+    fn delete_temporary_roles(&self, pending_roles: BTreeSet<String>, changes: &mut Vec<Change>) {
+        let mut skipped = pending_roles;
+        // If a role is not in the file and is not pruned, keep its temporary role. After an
+        // interrupted run, the temporary role may hold the only copy of a permission, and this file
+        // cannot grant that permission again.
+        for role in self.current.roles.keys() {
+            if !self.prunes && !self.wanted.roles.contains_key(role) {
+                skipped.insert(keeping_role(role));
+            }
+        }
+        for role in self.current.roles.keys() {
+            if role.starts_with(TEMPORARY) && !skipped.contains(role) {
+                changes.push(Change::DeleteRole(role.clone()));
+            }
+        }
+    }
+
+    /// Changes the caller's password last, because the command cannot continue after that. A token
+    /// may belong to any user with the root role, so those users come after the others.
+    fn set_passwords(&self, passwords: BTreeMap<String, Password>, changes: &mut Vec<Change>) {
+        let mut passwords: Vec<_> = passwords.into_iter().collect();
         passwords
             .sort_by_key(|(user, _)| (self.is_caller(user), self.current.has_role(user, ROOT)));
         for (user, password) in passwords {
             changes.push(Change::SetPassword(user, password));
         }
-        AuthPlan { changes, warnings }
     }
 
     fn is_caller(&self, user: &str) -> bool {
@@ -134,6 +147,8 @@ impl Planner<'_> {
         }
     }
 
+    /// Adds the new roles, and grants each role the access that it has in the file but not yet in
+    /// the cluster.
     fn grant_permissions(&self, changes: &mut Vec<Change>, warnings: &mut Vec<Warning>) {
         for (role, permissions) in &self.wanted.roles {
             if !self.current.roles.contains_key(role) {
@@ -160,8 +175,11 @@ impl Planner<'_> {
     }
 
     /// Adds new users, and sets the real password of users that an interrupted run left with a
-    /// random one. Returns the [`pending_role`] names that the cleanup of temporary roles must
-    /// skip.
+    /// random one. Removes the passwords that it uses from `passwords`.
+    ///
+    /// A [`pending_role`] marks a user's password as random. Returns the pending roles that the
+    /// cleanup of temporary roles must skip: those of new users, which are handled here, and those
+    /// of remaining users whose password is not set here.
     fn add_users(
         &self,
         passwords: &mut BTreeMap<String, Password>,
@@ -197,14 +215,16 @@ impl Planner<'_> {
         pending
     }
 
+    /// Gives the users their new roles. The file may use the root role without defining it, so that
+    /// role is added before its first use.
     fn grant_roles(&self, changes: &mut Vec<Change>) {
-        let mut has_root_role =
+        let mut root_role_exists =
             self.current.roles.contains_key(ROOT) || self.wanted.roles.contains_key(ROOT);
         for (user, wanted) in &self.wanted.users {
             for role in wanted.roles.iter().filter(|role| !self.current.has_role(user, role)) {
-                if role == ROOT && !has_root_role {
+                if role == ROOT && !root_role_exists {
                     changes.push(Change::AddRole(role.clone()));
-                    has_root_role = true;
+                    root_role_exists = true;
                 }
                 changes.push(Change::GrantRole { user: user.clone(), role: role.clone() });
             }
@@ -226,6 +246,7 @@ impl Planner<'_> {
         }
     }
 
+    /// Revokes the access that the file's roles have in the cluster but not in the file.
     fn revoke_permissions(&self, changes: &mut Vec<Change>) {
         for role in self.wanted.roles.keys() {
             for (keys, current) in self.current.roles.get(role).into_iter().flatten() {

@@ -61,19 +61,10 @@ impl KubectlPlan {
         } else {
             Some(Verb::Create)
         };
-        let mut refused = Vec::new();
-        if matches!(verb, Some(Verb::Apply | Verb::Overwrite)) {
-            for object in objects {
-                if let Some(duplicate) = object.manifest.duplicate() {
-                    refused.push(Refused {
-                        name: object.manifest.name(),
-                        duplicate,
-                        is_applied: is_applied(object),
-                        exists: object.exists,
-                    });
-                }
-            }
-        }
+        let refused = match verb {
+            Some(Verb::Apply | Verb::Overwrite) => refused_by_apply(objects),
+            _ => Vec::new(),
+        };
         let existing = objects.iter().filter(|object| object.exists);
         Self {
             verb,
@@ -88,6 +79,22 @@ impl KubectlPlan {
     pub fn needs_create_afterwards(&self) -> bool {
         self.refused.iter().any(|object| !object.exists)
     }
+}
+
+/// The objects that a server-side apply refuses, because one of their lists has a duplicate item.
+fn refused_by_apply(objects: &[Planned]) -> Vec<Refused> {
+    let mut refused = Vec::new();
+    for object in objects {
+        if let Some(duplicate) = object.manifest.duplicate() {
+            refused.push(Refused {
+                name: object.manifest.name(),
+                duplicate,
+                is_applied: is_applied(object),
+                exists: object.exists,
+            });
+        }
+    }
+    refused
 }
 
 fn verb_for_existing(objects: &[Planned], conflicts: &Conflicts) -> Option<Verb> {

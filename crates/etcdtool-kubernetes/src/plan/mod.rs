@@ -107,7 +107,9 @@ impl KubeRestorePlan {
                     break;
                 }
                 match owners.left_out.get(&owner_key) {
+                    // The owner is left out too, so continue with its controller.
                     Some(reason) => owner = reason.controller(name.namespace.as_deref()),
+                    // The owner is neither restored nor left out, so the manifest lacks it.
                     None if owners.read_kinds.contains(&*resource.plural) => {
                         controllers.entry(owner_key).or_default().push(key.clone());
                         break;
@@ -123,6 +125,12 @@ impl KubeRestorePlan {
     /// Adapts the manifests to the cluster's CRDs, falling back to the earlier CRDs. Also warns
     /// about missing volumes and controllers.
     pub fn complete(&mut self, conflicts: &Conflicts) {
+        self.warn_of_missing_volumes(conflicts);
+        self.adapt_manifests(conflicts);
+        self.warn_of_missing_controllers(conflicts);
+    }
+
+    fn warn_of_missing_volumes(&mut self, conflicts: &Conflicts) {
         for name in &conflicts.missing_volumes {
             let key = format!("/persistentvolumes/{name}");
             let volume = match self.objects.iter().find(|object| object.key == key) {
@@ -131,6 +139,10 @@ impl KubeRestorePlan {
             };
             self.warnings.push(fate_of_disk(name, volume));
         }
+    }
+
+    /// Adapts each manifest to its CRD, and warns if its stored version may not be served.
+    fn adapt_manifests(&mut self, conflicts: &Conflicts) {
         for object in &mut self.objects {
             let key = object.definition().unwrap_or_default();
             let definition = conflicts.definitions.get(&key).or_else(|| self.definitions.get(&key));
@@ -151,6 +163,11 @@ impl KubeRestorePlan {
                 ),
             });
         }
+    }
+
+    /// Warns of each controller that neither the manifest nor the cluster has, and records it as
+    /// the reason why its dependents are left out.
+    fn warn_of_missing_controllers(&mut self, conflicts: &Conflicts) {
         self.controllers.retain(|key, _| !conflicts.controllers.contains(key));
         for (key, dependents) in &self.controllers {
             let controller = ObjectName::of_key(key);
@@ -181,6 +198,7 @@ impl KubeRestorePlan {
 /// otherwise recreate it.
 fn in_order(objects: BTreeMap<String, Planned>) -> Vec<Planned> {
     let mut objects: Vec<_> = objects.into_values().collect();
+    // `false` sorts first, so within a rank the objects with an owner come first.
     objects.sort_by_cached_key(|object| (object.manifest.rank(), object.owners.is_empty()));
     objects
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::facts::{Facts, Object, is_volume};
+use super::facts::{Facts, Object, Reference, is_volume};
 use crate::wording::{arguments, policy_command};
 
 impl Facts {
@@ -18,22 +18,28 @@ impl Facts {
 
     /// Why a deletion can destroy this volume's data, if it can. This is the only rule for disks.
     pub(super) fn danger(&self, volume: &Object) -> Option<String> {
+        // Only a destructive reclaim policy endangers the data.
         volume.destructive_policy.as_ref()?;
-        if let Some(claim) = &volume.partner {
-            let is_name_in_use = self.0.contains_key(&claim.key);
-            let state = match self.find(claim) {
-                Some(found) if found.is_deleting => Some("is being deleted"),
-                Some(_) if self.is_ending(&claim.key) => Some("is about to be deleted"),
-                Some(_) => None,
-                None if !self.is_released(volume) => None,
-                None if is_name_in_use => Some("was replaced by a new one"),
-                None => Some("is gone"),
-            };
-            if let Some(state) = state {
-                return Some(format!("{} {state}", arguments(&self.name(&claim.key))));
-            }
+        if let Some(claim) = &volume.partner
+            && let Some(loss) = self.loss_of_claim(volume, claim)
+        {
+            return Some(format!("{} {loss}", arguments(&self.name(&claim.key))));
         }
         volume.is_deleting.then(|| "the volume is being deleted".to_owned())
+    }
+
+    /// How the volume loses its claim, as the end of a sentence. `None` if it does not.
+    fn loss_of_claim(&self, volume: &Object, claim: &Reference) -> Option<&'static str> {
+        let is_name_in_use = self.0.contains_key(&claim.key);
+        match self.find(claim) {
+            Some(found) if found.is_deleting => Some("is being deleted"),
+            Some(_) if self.is_ending(&claim.key) => Some("is about to be deleted"),
+            Some(_) => None,
+            // The volume is only reserved for a future claim.
+            None if !self.is_released(volume) => None,
+            None if is_name_in_use => Some("was replaced by a new one"),
+            None => Some("is gone"),
+        }
     }
 
     pub(super) fn is_disk_in_danger(&self, volume: &Object) -> bool {
@@ -58,7 +64,21 @@ impl Facts {
                 "the disk of {object} is in danger: {reason}; to keep the disk: {retain}"
             ));
         }
-        let unread_key = if volume.name.is_none() {
+        let (unread_key, problem) = self.unreadable_volume_or_claim(key, volume)?;
+        let unread_name = arguments(&self.name(unread_key));
+        Some(format!(
+            "it is unknown whether the disk of {object} is in danger, because {unread_name} cannot be read: {problem}"
+        ))
+    }
+
+    /// The key of the unreadable object that prevents judging a volume, and the reason why it is
+    /// unreadable.
+    fn unreadable_volume_or_claim<'a>(
+        &'a self,
+        key: &'a str,
+        volume: &'a Object,
+    ) -> Option<(&'a str, &'a str)> {
+        let needed = if volume.is_unreadable() {
             key
         } else if volume.destructive_policy.is_some() {
             &volume.partner.as_ref()?.key
@@ -66,12 +86,8 @@ impl Facts {
             // The policy keeps the disk, so an unreadable claim does not matter.
             return None;
         };
-        let unread = self.0.get(unread_key).filter(|object| object.name.is_none())?;
-        let problem = unread.problem.as_ref()?;
-        let unread_name = arguments(&self.name(unread_key));
-        Some(format!(
-            "it is unknown whether the disk of {object} is in danger, because {unread_name} cannot be read: {problem}"
-        ))
+        let unreadable = self.0.get(needed).filter(|object| object.is_unreadable())?;
+        Some((needed, unreadable.problem.as_deref()?))
     }
 
     /// The stopping pods of a namespace that nothing recreates, by key, each with the key of its
@@ -95,9 +111,8 @@ impl Facts {
         lost
     }
 
-    /// A warning for each workload in the namespace that is missing pods, by its key. A ReplicaSet
-    /// does not retry a replacement that a terminating namespace has refused.
-    pub(super) fn pod_warnings(&self, namespace: &str) -> BTreeMap<&str, String> {
+    /// The number of running pods of each direct or indirect owner in the namespace, by its key.
+    fn running_pods(&self, namespace: &str) -> BTreeMap<&str, i64> {
         let mut running = BTreeMap::<&str, i64>::new();
         let pods = self.contents(namespace);
         for (key, _) in pods.filter(|(key, pod)| key.starts_with("/pods/") && !pod.is_deleting) {
@@ -105,6 +120,13 @@ impl Facts {
                 *running.entry(&owner.key).or_default() += 1;
             }
         }
+        running
+    }
+
+    /// A warning for each workload in the namespace that is missing pods, by its key. A ReplicaSet
+    /// does not retry a replacement that a terminating namespace has refused.
+    pub(super) fn pod_warnings(&self, namespace: &str) -> BTreeMap<&str, String> {
+        let running = self.running_pods(namespace);
         let mut warnings = BTreeMap::new();
         for (key, workload) in self.contents(namespace) {
             let Some(wanted) = workload.wanted_pods else {
@@ -118,6 +140,7 @@ impl Facts {
             let remedy = if workload.can_restart {
                 format!("to bring them back: kubectl rollout restart {object}")
             } else if workload.owners.iter().any(|owner| owner.key.starts_with("/deployments/")) {
+                // The Deployment gets the warning, so skip its ReplicaSet.
                 continue;
             } else {
                 "a restart of kube-controller-manager brings them back".to_owned()

@@ -88,9 +88,14 @@ pub(super) struct SetPosition<'a> {
 }
 
 impl Object {
+    /// Whether the value cannot be decoded or is not in etcd.
+    pub(super) fn is_unreadable(&self) -> bool {
+        self.name.is_none()
+    }
+
     /// Whether the object cannot be read and may have a `deletionTimestamp`.
     pub(super) fn is_doubtful(&self) -> bool {
-        self.name.is_none() && !self.is_untouched
+        self.is_unreadable() && !self.is_untouched
     }
 }
 
@@ -152,7 +157,7 @@ impl Facts {
     pub(super) fn find(&self, reference: &Reference) -> Option<&Object> {
         let Reference { key, uid } = reference;
         let object = self.0.get(key)?;
-        let is_same = uid.is_empty() || object.name.is_none() || object.uid == *uid;
+        let is_same = uid.is_empty() || object.is_unreadable() || object.uid == *uid;
         is_same.then_some(object)
     }
 
@@ -166,7 +171,9 @@ impl Facts {
         let partner = object.partner.as_ref()?;
         let is_ours = |back: &Reference| back.key == key && self.find(back).is_some();
         let is_bound = match self.0.get(&partner.key) {
-            Some(other) if is_claim(key) => other.partner.as_ref().is_none_or(is_ours),
+            // A volume that refers to another claim is not bound to this one.
+            Some(volume) if is_claim(key) => volume.partner.as_ref().is_none_or(is_ours),
+            // A new claim with the same name has another UID, so it does not count.
             Some(_) => self.find(partner).is_some(),
             // Without a UID, the volume is only reserved for a future claim.
             None => is_claim(key) || !partner.uid.is_empty(),
@@ -175,7 +182,7 @@ impl Facts {
     }
 
     /// The StatefulSets whose naming scheme matches this pod or claim, each with the ordinal from
-    /// the name.
+    /// the name. A pod is named `SET-ORDINAL`, and a claim `TEMPLATE-SET-ORDINAL`.
     fn positions_in_sets<'a>(&'a self, key: &str) -> impl Iterator<Item = SetPosition<'a>> {
         split_ordinal_key(key).into_iter().flat_map(move |(resource, namespace, stem, ordinal)| {
             let start = format!("/statefulsets/{namespace}/");
@@ -244,14 +251,7 @@ impl Facts {
             let remedy = if is_claim(key) { KEEP_CLAIMS } else { "scale that up again" };
             return Some(format!("it is deleted by the scale-down of {name}: {remedy}"));
         }
-        let retain = match self.partner(key) {
-            Some(partner) if is_volume(partner) => {
-                policy_command(&self.name(partner).name, "Retain") + " && "
-            }
-            _ => String::new(),
-        };
-        let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
-        let disown = format!("{retain}kubectl patch {} {patch}", arguments(&self.name(key)));
+        let disown = self.disown_command(key);
         if object.owners.iter().all(|owner| self.is_gone(owner)) {
             return Some(format!(
                 "its owner {name} is gone, so it will be deleted: run `{disown}`"
@@ -268,6 +268,19 @@ impl Facts {
             "name that, too"
         };
         Some(format!("it is deleted with its owner {name}: {remedy}"))
+    }
+
+    /// The command that removes an object's owner references. For a claim, it first sets the
+    /// volume's policy to Retain.
+    fn disown_command(&self, key: &str) -> String {
+        let retain = match self.partner(key) {
+            Some(partner) if is_volume(partner) => {
+                policy_command(&self.name(partner).name, "Retain") + " && "
+            }
+            _ => String::new(),
+        };
+        let patch = r#"--type merge -p '{"metadata":{"ownerReferences":null}}'"#;
+        format!("{retain}kubectl patch {} {patch}", arguments(&self.name(key)))
     }
 
     /// The references to the owners of an object, to their owners, and so on. A chain ends at an
@@ -299,8 +312,8 @@ impl Facts {
             .map(|owner| owner.key.as_str())
             .chain([key])
             .filter_map(|key| self.0.get_key_value(key));
-        let is_unread =
-            |key: &&String| self.0.get(*key).is_some_and(|object| object.name.is_none());
+        let is_unread = |key: &&String| self.0.get(*key).is_some_and(Object::is_unreadable);
+        // Each of them is also deleted with its namespace or CRD, so check those too.
         let unread = owners_and_object
             .flat_map(|(key, object)| object.parents.iter().chain([key]))
             .find(is_unread)?;
@@ -309,12 +322,13 @@ impl Facts {
         Some(format!("it may be deleted with {name}, which cannot be read: {problem}"))
     }
 
+    /// Whether the object is gone, is being deleted, or will be deleted with another one.
     pub(super) fn is_ending(&self, key: &str) -> bool {
         !self.stays(key, &Cancelled::new(), MAX_OWNERS)
     }
 
     /// The key of the parent, StatefulSet or owner whose deletion also deletes this object. One
-    /// surviving owner is enough to keep it.
+    /// surviving owner is enough to keep it. `depth` is the number of levels left to follow.
     fn deleted_with(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> Option<&str> {
         let object = self.0.get(key)?;
         let depth = depth.checked_sub(1)?;
@@ -332,11 +346,13 @@ impl Facts {
         if has_surviving_owner {
             return None;
         }
+        // Every owner is ending or gone. Prefer an existing one, because it may still be kept.
         let existing_owner = owners().find(|owner| !self.is_gone(owner));
         let owner = existing_owner.or_else(|| owners().next())?;
         Some(&owner.key)
     }
 
+    /// Whether the object survives once the `cancelled` deletions are cancelled.
     fn stays(&self, key: &str, cancelled: &Cancelled<'_>, depth: usize) -> bool {
         let is_gone_or_deleting = self.0.get(key).is_none_or(|object| object.is_deleting);
         let is_deleted = is_gone_or_deleting && !cancelled.contains(key);

@@ -94,6 +94,52 @@ impl Entry {
         self.state = state;
         self.error = Some(error.into());
     }
+
+    /// Updates the entry from the facts after the writes. `old` is the object before them.
+    fn verify(&mut self, key: &str, old: &Object, after: &Facts, skipped: &BTreeSet<String>) {
+        let should_survive = matches!(self.state, State::Planned | State::NotDeleted);
+        let Some(new) = after.0.get(key).filter(|new| new.uid == old.uid) else {
+            self.state = State::Gone;
+            self.replaced_policy = None;
+            if should_survive {
+                self.fail(State::Gone, "Kubernetes has completed its deletion meanwhile");
+            }
+            return;
+        };
+        // The policy is not Retain, so do not report it as replaced.
+        if new.destructive_policy.is_some() {
+            self.replaced_policy = None;
+        }
+        if new.is_doubtful() {
+            if let Some(problem) = &new.problem {
+                self.fail(State::Unknown, problem);
+            }
+            return;
+        }
+        if !should_survive {
+            return;
+        }
+        if new.is_deleting {
+            self.state = State::Terminating;
+        } else if self.state == State::Planned {
+            self.state = State::Cancelled;
+        }
+        let error = if new.is_deleting || after.is_disk_in_danger(new) {
+            let reason = if skipped.contains(key) {
+                "another client has changed it since it was read"
+            } else {
+                "a deletion has reached it meanwhile"
+            };
+            Some(format!("{reason}: run the command again"))
+        } else if new.lacks_finalizer {
+            Some(LOST_NAMESPACE_FINALIZER.to_owned())
+        } else {
+            after.blocker(key, &Cancelled::new()).or_else(|| lost_finalizers(old, new))
+        };
+        if error.is_some() {
+            self.error = error;
+        }
+    }
 }
 
 impl KubeUndeletePlan {
@@ -111,31 +157,47 @@ impl KubeUndeletePlan {
         }
         // Set Retain first, because that is the urgent write.
         plan.steps.sort_by_key(|step| step.change != Change::Retain);
+        let cancelled = plan.cancel_in_order(facts, &selected);
+        plan.report_blockers(facts, &cancelled);
+        plan
+    }
+
+    /// Adds a step for each planned cancellation that would last, and returns their keys.
+    fn cancel_in_order<'a>(
+        &mut self,
+        facts: &Facts,
+        selected: &BTreeSet<&'a str>,
+    ) -> Cancelled<'a> {
         let is_planned =
-            |key: &&str| plan.entries.get(*key).is_some_and(|entry| entry.state == State::Planned);
+            |key: &&str| self.entries.get(*key).is_some_and(|entry| entry.state == State::Planned);
         let mut waiting: Vec<_> = selected.iter().copied().filter(is_planned).collect();
         // Cancel claims first, because a claim protects its volume. Apart from that, each object
         // waits for the parents and owners that would delete it again.
         waiting.sort_by_key(|key| (is_volume(key), !is_claim(key)));
         let mut cancelled = Cancelled::new();
+        // A cancellation can unblock an earlier key, so search from the start each time.
         while let Some(index) =
             waiting.iter().position(|key| try_cancel(facts, key, &mut cancelled))
         {
-            plan.cancel(facts, waiting.remove(index));
+            self.cancel(facts, waiting.remove(index));
         }
-        for (key, entry) in &mut plan.entries {
-            let state = match entry.state {
+        cancelled
+    }
+
+    /// Gives an error to each object that will or may be deleted despite the cancellations.
+    fn report_blockers(&mut self, facts: &Facts, cancelled: &Cancelled<'_>) {
+        for (key, entry) in &mut self.entries {
+            let state_if_blocked = match entry.state {
                 State::Planned => State::Terminating,
                 State::NotDeleted => State::NotDeleted,
                 _ => continue,
             };
-            if let Some(blocker) = facts.blocker(key, &cancelled) {
-                entry.fail(state, blocker);
+            if let Some(blocker) = facts.blocker(key, cancelled) {
+                entry.fail(state_if_blocked, blocker);
             } else if entry.error.is_none() {
                 entry.error = facts.doubt(key);
             }
         }
-        plan
     }
 
     /// The warnings for the disks that this plan does not keep. `facts` are those after its writes,
@@ -167,7 +229,8 @@ impl KubeUndeletePlan {
         }
     }
 
-    /// Adds the entry of an object, and the step that protects its disk.
+    /// Adds the entry of an object, and the step that protects its disk or restores its finalizer.
+    /// Sets the state to `Planned` if the deletion can be cancelled, but adds no step for that.
     fn add(&mut self, facts: &Facts, key: &str) {
         let is_named = self.named.iter().any(|named| named == key);
         let entry = self
@@ -186,10 +249,11 @@ impl KubeUndeletePlan {
             entry.state = State::Terminating;
         }
         if let Some(problem) = &object.problem {
-            if object.name.is_none() {
+            if object.is_unreadable() {
                 entry.fail(State::Unknown, problem);
                 return;
             }
+            // The object is readable but cannot be written, which matters only if it needs a write.
             if object.is_deleting || is_in_danger {
                 entry.fail(entry.state, problem);
                 return;
@@ -219,6 +283,7 @@ impl KubeUndeletePlan {
         }
     }
 
+    /// Adds the step that cancels a deletion and removes the references to owners that are gone.
     fn cancel(&mut self, facts: &Facts, key: &str) {
         let owners = facts.0.get(key).into_iter().flat_map(|object| &object.owners);
         let (gone, existing): (Vec<_>, Vec<_>) = owners.partition(|owner| facts.is_gone(owner));
@@ -234,59 +299,25 @@ impl KubeUndeletePlan {
     /// nothing, because a request that read the earlier value can still delete the object or remove
     /// its finalizer. `skipped` holds the keys that were not written because they had changed.
     pub fn verify(&mut self, before: &Facts, after: &Facts, skipped: &BTreeSet<String>) {
-        // Also check the contents of named namespaces and definitions, because a controller that
-        // has begun to empty one does not stop.
+        self.add_lost_contents(before, after);
+        for (key, entry) in &mut self.entries {
+            if let Some(old) = before.0.get(key)
+                && !old.is_doubtful()
+            {
+                entry.verify(key, old, after, skipped);
+            }
+        }
+    }
+
+    /// Adds an entry for each object of a named namespace or definition that may be lost by now,
+    /// because a controller that has begun to empty one does not stop.
+    fn add_lost_contents(&mut self, before: &Facts, after: &Facts) {
         for (key, old) in self.named.iter().flat_map(|parent| before.contents(parent)) {
             let new = after.0.get(key).filter(|new| new.uid == old.uid);
             let may_be_lost = new.is_none_or(|new| new.is_deleting || new.is_doubtful());
             if !old.is_derived && may_be_lost {
                 let entry = Entry::new(before.name(key), State::NotDeleted);
                 self.entries.entry(key.clone()).or_insert(entry);
-            }
-        }
-        for (key, entry) in &mut self.entries {
-            let Some(old) = before.0.get(key).filter(|old| !old.is_doubtful()) else {
-                continue;
-            };
-            let is_promised = matches!(entry.state, State::Planned | State::NotDeleted);
-            let Some(new) = after.0.get(key).filter(|new| new.uid == old.uid) else {
-                entry.state = State::Gone;
-                entry.replaced_policy = None;
-                if is_promised {
-                    entry.fail(State::Gone, "Kubernetes has completed its deletion meanwhile");
-                }
-                continue;
-            };
-            if new.is_doubtful()
-                && let Some(problem) = &new.problem
-            {
-                entry.fail(State::Unknown, problem);
-            }
-            if new.destructive_policy.is_some() {
-                entry.replaced_policy = None;
-            }
-            if !is_promised || new.is_doubtful() {
-                continue;
-            }
-            if new.is_deleting {
-                entry.state = State::Terminating;
-            } else if entry.state == State::Planned {
-                entry.state = State::Cancelled;
-            }
-            let error = if new.is_deleting || after.is_disk_in_danger(new) {
-                let reason = if skipped.contains(key) {
-                    "another client has changed it since it was read"
-                } else {
-                    "a deletion has reached it meanwhile"
-                };
-                Some(format!("{reason}: run the command again"))
-            } else if new.lacks_finalizer {
-                Some(LOST_NAMESPACE_FINALIZER.to_owned())
-            } else {
-                after.blocker(key, &Cancelled::new()).or_else(|| lost_finalizers(old, new))
-            };
-            if error.is_some() {
-                entry.error = error;
             }
         }
     }
@@ -330,6 +361,7 @@ fn try_cancel<'a>(facts: &Facts, key: &'a str, cancelled: &mut Cancelled<'a>) ->
     stays
 }
 
+/// The error if a controller has removed its finalizer before the cancellation took effect.
 fn lost_finalizers(old: &Object, new: &Object) -> Option<String> {
     if !old.is_deleting {
         return None;

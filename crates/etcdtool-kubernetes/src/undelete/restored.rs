@@ -54,26 +54,7 @@ impl Facts {
             set.scale = Some(scale.clone());
             after.0.insert(key.clone(), set);
         }
-        // A StatefulSet adopts the pods that have its names and no owner, and then deletes the
-        // surplus ones. It can also be faster than the garbage collector for a surplus pod whose
-        // owner is gone.
-        let mut adopted = Vec::new();
-        for (key, pod) in after.0.iter().filter(|(key, _)| key.starts_with("/pods/")) {
-            let is_orphan = pod.owners.iter().all(|owner| after.is_gone(owner));
-            if !is_orphan {
-                continue;
-            }
-            let adopts = |set: &&String| {
-                pod.owners.is_empty()
-                    && after.is_named_after_set(key, |candidate| candidate == *set)
-            };
-            if let Some(set) = restored.sets.keys().find(adopts) {
-                adopted.push((key.clone(), set.clone()));
-            } else if let Some((set, _)) = after.surplus_pod(key) {
-                adopted.push((key.clone(), set.to_owned()));
-            }
-        }
-        for (pod, set) in adopted {
+        for (pod, set) in after.adopted_pods(restored) {
             after.0.entry(pod).or_default().owners =
                 vec![Reference { key: set, uid: String::new() }];
         }
@@ -83,6 +64,30 @@ impl Facts {
             }
         }
         after
+    }
+
+    /// The keys of the orphaned pods that a StatefulSet takes over, each with that set's key.
+    ///
+    /// A StatefulSet adopts the pods that have its names and no owner, and then deletes the surplus
+    /// ones. It can also be faster than the garbage collector for a surplus pod whose owner is
+    /// gone.
+    fn adopted_pods(&self, restored: &Restored) -> Vec<(String, String)> {
+        let mut adopted = Vec::new();
+        for (key, pod) in self.0.iter().filter(|(key, _)| key.starts_with("/pods/")) {
+            let is_orphan = pod.owners.iter().all(|owner| self.is_gone(owner));
+            if !is_orphan {
+                continue;
+            }
+            let adopts = |set: &&String| {
+                pod.owners.is_empty() && self.is_named_after_set(key, |candidate| candidate == *set)
+            };
+            if let Some(set) = restored.sets.keys().find(adopts) {
+                adopted.push((key.clone(), set.clone()));
+            } else if let Some((set, _)) = self.surplus_pod(key) {
+                adopted.push((key.clone(), set.to_owned()));
+            }
+        }
+        adopted
     }
 
     /// Why each volume of the restored objects would be in danger, by its key. `self` is the result
@@ -108,21 +113,8 @@ impl Facts {
 
     /// A warning for each claim of the restored objects that does not get its earlier disk back.
     pub(super) fn new_disks_of(&self, restored: &Restored) -> Vec<String> {
-        let mut old: BTreeMap<_, _> = restored
-            .earlier_volumes
-            .iter()
-            .map(|(claim, volume)| (claim.as_str(), vec![volume.as_str()]))
-            .collect();
-        // The claim can be missing from the restore source, such as a write-ahead log, so also look
-        // for its old volume among the cluster's released volumes.
-        for (claim, volumes) in self.released_volumes() {
-            if self.is_of_restored_set(claim, restored) {
-                old.entry(claim).or_insert(volumes);
-            }
-        }
-        old.retain(|claim, _| !restored.new_claims.contains(*claim));
         let mut warnings = Vec::new();
-        for (claim, volumes) in old {
+        for (claim, volumes) in self.old_volumes_of(restored) {
             let has_manifest = restored.existing_claims.contains(claim);
             for volume in volumes {
                 let Some(mut warning) = self.new_disk_warning(claim, volume) else {
@@ -145,6 +137,24 @@ impl Facts {
             }
         }
         warnings
+    }
+
+    /// The earlier volumes of each claim that the restored objects use but kubectl does not create.
+    fn old_volumes_of<'a>(&'a self, restored: &'a Restored) -> BTreeMap<&'a str, Vec<&'a str>> {
+        let mut old: BTreeMap<_, _> = restored
+            .earlier_volumes
+            .iter()
+            .map(|(claim, volume)| (claim.as_str(), vec![volume.as_str()]))
+            .collect();
+        // The claim can be missing from the restore source, such as a write-ahead log, so also look
+        // for its old volume among the cluster's released volumes.
+        for (claim, volumes) in self.released_volumes() {
+            if self.is_of_restored_set(claim, restored) {
+                old.entry(claim).or_insert(volumes);
+            }
+        }
+        old.retain(|claim, _| !restored.new_claims.contains(*claim));
+        old
     }
 
     /// The claims that a restored StatefulSet needs, and that are about to be deleted.

@@ -50,6 +50,7 @@ impl Estimate {
     /// Checks the estimate against `in_use`, the used database size (0 if unknown). `revisions` is
     /// the length of the history.
     pub(super) fn fit(&self, in_use: u64, revisions: u64) -> Fit {
+        // The most data that the estimate accounts for: the current values plus all writes.
         let explained = self.total.bytes.saturating_add(self.total.written);
         let overhead = FIXED_OVERHEAD + RECORD_OVERHEAD * (self.total.keys + revisions);
         let unexplained = in_use.saturating_sub(explained.saturating_add(overhead));

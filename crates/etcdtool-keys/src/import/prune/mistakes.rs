@@ -40,17 +40,19 @@ fn common_directory(files: &[Inspected]) -> &[u8] {
     common.get(..end).unwrap_or_default()
 }
 
-/// Counts the keys to delete that `is_expected` rejects. `None` if there are none.
-fn unexpected(stale: &StaleKeys, is_expected: impl Fn(&[u8]) -> bool) -> Option<CountedKeys> {
+/// Counts the keys to delete that are outside an area. `None` if all are inside.
+fn deleted_outside(stale: &StaleKeys, is_inside: impl Fn(&[u8]) -> bool) -> Option<CountedKeys> {
     let mut found = CountedKeys::default();
     for key in stale.keys.iter().map(KeyDifference::key) {
-        if !is_expected(key) {
+        if !is_inside(key) {
             found.add(key);
         }
     }
     (found.count > 0).then_some(found)
 }
 
+/// Detects an `--add-prefix` that puts every imported key beside the existing ones, because it
+/// doubles the prefix or lacks its slash.
 fn wrong_added_prefix(
     rewrite: &PrefixRewrite,
     directory: &[u8],
@@ -78,12 +80,13 @@ fn wrong_added_prefix(
     ))
 }
 
+/// Detects a prefix such as `/app` that also prunes `/apple`, although all imports are in `/app/`.
 fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<String> {
     let meant = [prefix, b"/"].concat();
     if !directory.starts_with(&meant) {
         return None;
     }
-    let keys = unexpected(stale, |key| key.starts_with(&meant))?;
+    let keys = deleted_outside(stale, |key| key.starts_with(&meant))?;
     let prefix = printable(prefix);
     if prefix.ends_with('/') {
         return None;
@@ -94,39 +97,50 @@ fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<S
     ))
 }
 
-fn outside_of_export(
-    rewrite: &PrefixRewrite,
-    files: &[Inspected],
-    stale: &StaleKeys,
-) -> Option<String> {
+/// The range that each file was exported from. `None` if a file has no header, because it is then
+/// not an export and its range is unknown.
+fn exported_ranges(files: &[Inspected]) -> Option<Vec<KeyRange>> {
     let mut ranges = Vec::new();
     for file in files {
-        // A file without a header is not an export, so its range is unknown.
         let Range { key, end } = file.header.as_ref()?.range.clone();
         ranges.push(match end {
             Some(end) => KeyRange::between(key, end),
             None => KeyRange::single(key),
         });
     }
-    let original = rewrite.reversed();
-    let keys = unexpected(stale, |key| {
-        let key = original.apply(key);
-        ranges.iter().any(|range| range.contains(&key))
-    })?;
+    Some(ranges)
+}
+
+/// Detects the deletion of keys that the files cannot contain, because no export covered them.
+fn outside_of_export(
+    rewrite: &PrefixRewrite,
+    files: &[Inspected],
+    stale: &StaleKeys,
+) -> Option<String> {
+    let ranges = exported_ranges(files)?;
+    // The ranges refer to the keys in the files, so undo the prefix rewrite before comparing.
+    let undo_rewrite = rewrite.reversed();
+    let is_in_export = |cluster_key: &[u8]| {
+        let file_key = undo_rewrite.apply(cluster_key);
+        ranges.iter().any(|range| range.contains(&file_key))
+    };
+    let keys = deleted_outside(stale, is_in_export)?;
     let start = printable(ranges.iter().map(KeyRange::key).min()?);
     Some(format!(
         "--prune deletes {keys} outside of the exported range, which begins at '{start}': the prefix is probably too short"
     ))
 }
 
+/// Detects the deletion of keys outside the directory that has all imported keys.
 fn outside_of_directory(directory: &[u8], stale: &StaleKeys) -> Option<String> {
-    let keys = unexpected(stale, |key| key.starts_with(directory))?;
+    let keys = deleted_outside(stale, |key| key.starts_with(directory))?;
     let directory = printable(directory);
     Some(format!(
         "--prune deletes {keys} outside of '{directory}', which has all imported keys: the prefix may be too short"
     ))
 }
 
+/// Detects an import that has no key in common with the cluster.
 fn no_key_left(prefix: &[u8], stale: &StaleKeys) -> Option<String> {
     if stale.imported > 0 {
         return None;

@@ -60,6 +60,7 @@ pub fn plan(
     let left_out = files.iter().map(|file| &file.invalid.left_out);
     for keys in left_out.filter(|keys| keys.count > 0) {
         let message = keys.left_out_warning("the file");
+        // The pruning may delete a key only because the file left it out, so that is a risk.
         notices.push(if stale.keys.is_empty() {
             Notice::Warning(message)
         } else {

@@ -106,11 +106,9 @@ pub struct Deletion {
 /// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision
 /// that could change the result.
 pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
+    // Reported only if no deletion is deliberate, in which case the last one had leased keys.
     let last_with_lease = deletions.last().map(|deleted| deleted.revision);
-    while deletions.last().is_some_and(|deleted| !deleted.is_deliberate) {
-        deletions.pop();
-    }
-    deletions.retain(|deleted| deleted.is_deliberate || deleted.is_marked());
+    drop_expiries(&mut deletions);
     let may_be_one_command = |one: &Deleted, next: &Deleted| {
         next.revision - one.revision <= MAX_GAP && one.keys.len().max(next.keys.len()) <= OPERATIONS
     };
@@ -122,31 +120,44 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     };
     let earliest = first.revision;
     let latest = last.revision;
+    // The oldest remaining part continues a command, and the compaction is close enough to have
+    // removed the parts before it.
     let is_start_compacted = compacted > 0
         && earliest - compacted <= MAX_GAP
         && first.is_continuation()
         && (first.is_full() || !is_clear);
     // If the start is uncertain, the result also depends on the earlier transactions.
-    let is_certain = is_clear && !first.is_continuation();
-    let oldest_relevant = if is_certain { first } else { recent.first().unwrap_or(first) };
+    let is_start_known = is_clear && !first.is_continuation();
+    let oldest_relevant = if is_start_known { first } else { recent.first().unwrap_or(first) };
     let depends_on = oldest_relevant.revision - MAX_GAP;
     let found = if is_start_compacted {
         LastDeletion::Compacted(earliest)
     } else if is_clear {
         let own_parts = deletions.split_off(deletions.len() - parts.len());
-        let previous = deletions
-            .chunk_by(|one, next| one.revision + 1 == next.revision)
-            .next_back()
-            .and_then(|run| Some((run.first()?.revision, run.last()?.revision)));
         LastDeletion::Found(Deletion {
             revisions: (earliest, latest),
             keys: own_parts.into_iter().flat_map(|part| part.keys).collect(),
-            previous,
+            previous: last_consecutive_run(&deletions),
         })
     } else {
         LastDeletion::Unclear { earliest, last: latest }
     };
     (found, depends_on)
+}
+
+/// Removes the deletions that are probably lease expiries. One with the key order of a filtered
+/// `del` stays if a deliberate deletion follows, because both can be parts of one command.
+fn drop_expiries(deletions: &mut Vec<Deleted>) {
+    while deletions.last().is_some_and(|deleted| !deleted.is_deliberate) {
+        deletions.pop();
+    }
+    deletions.retain(|deleted| deleted.is_deliberate || deleted.is_marked());
+}
+
+/// The first and last revision of the last run of deletions with consecutive revisions.
+fn last_consecutive_run(deletions: &[Deleted]) -> Option<(i64, i64)> {
+    let run = deletions.chunk_by(|one, next| one.revision + 1 == next.revision).next_back()?;
+    Some((run.first()?.revision, run.last()?.revision))
 }
 
 /// The transactions that may belong to the same command as the last one, and whether that is
@@ -180,15 +191,7 @@ struct CommandStart {
 /// Finds the first transaction of a filtered `del`.
 fn start_of_marked(recent: &[Deleted]) -> CommandStart {
     let Some(beginning) = recent.iter().rposition(Deleted::is_beginning) else {
-        // The first transaction is outside the range, or was split after a conflict, so the start
-        // is only a guess.
-        let first_marked = recent.iter().position(Deleted::is_continuation).unwrap_or(0);
-        let (before, parts) = recent.split_at(first_marked);
-        let may_be_fragment = |earlier: &&Deleted| {
-            earlier.keys.len() < 3 && parts.iter().all(|part| part.is_below(earlier))
-        };
-        let fragments = before.iter().rev().take_while(may_be_fragment).count();
-        return CommandStart { index: first_marked - fragments, is_proven: false };
+        return CommandStart { index: guess_start_of_marked(recent), is_proven: false };
     };
     let mut parts: Vec<_> = recent.iter().skip(beginning).collect();
     let are_all_marked = parts.iter().skip(1).all(|part| part.is_continuation());
@@ -205,6 +208,19 @@ fn start_of_marked(recent: &[Deleted]) -> CommandStart {
     CommandStart { index: first_marked, is_proven: false }
 }
 
+/// Guesses where a filtered `del` starts if no transaction has the order of its first one. That
+/// transaction is then outside the range, or was split after a conflict.
+fn guess_start_of_marked(recent: &[Deleted]) -> usize {
+    let first_marked = recent.iter().position(Deleted::is_continuation).unwrap_or(0);
+    let (before, parts) = recent.split_at(first_marked);
+    // The command deletes the highest keys first, so a fragment's keys are above all later ones.
+    let may_be_fragment = |earlier: &&Deleted| {
+        earlier.keys.len() < 3 && parts.iter().all(|part| part.is_below(earlier))
+    };
+    let fragments = before.iter().rev().take_while(may_be_fragment).count();
+    first_marked - fragments
+}
+
 /// Finds the first transaction of a command that has no special key order, by looking for full or
 /// equally sized transactions.
 fn start_of_unmarked(recent: &[Deleted]) -> usize {
@@ -212,6 +228,7 @@ fn start_of_unmarked(recent: &[Deleted]) -> usize {
         return 0;
     };
     let may_be_part = |deleted: &&Deleted| deleted.keys.len() > 1 && !deleted.is_marked();
+    // Newest first, so that the patterns below begin with the transaction before `last`.
     let earlier: Vec<_> = before.iter().rev().take_while(may_be_part).collect();
     let is_divided = match earlier.as_slice() {
         [previous, ..] if last.repeats(previous) => false,

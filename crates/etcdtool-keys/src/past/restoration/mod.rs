@@ -48,17 +48,18 @@ pub(crate) fn take_unleased(
         if !ended.contains(&old.lease) {
             return true;
         }
-        let current = difference.new.as_ref();
-        let current_lease = current.map_or(0, |new| new.lease);
-        if current.is_some_and(|new| new.value == old.value) {
-            return false;
+        match &difference.new {
+            // Only the ended lease differs, so there is nothing to restore.
+            Some(current) if current.value == old.value => false,
+            Some(current) if current.lease != 0 => {
+                old.lease = current.lease;
+                true
+            }
+            _ => {
+                unleased.push(difference.clone());
+                false
+            }
         }
-        if current_lease == 0 {
-            unleased.push(difference.clone());
-            return false;
-        }
-        old.lease = current_lease;
-        true
     });
     unleased
 }
@@ -90,9 +91,9 @@ pub fn plan(
             Some(Notice::Warning(message))
         }
         EndedLeases::Renew => {
-            let ttl = |key: &KeyDifference| ttls.get_key_value(&key.old.as_ref()?.lease);
-            unleased.retain(|key| ttl(key).is_some());
-            renewals.extend(unleased.iter().filter_map(ttl));
+            let lease_and_ttl = |key: &KeyDifference| ttls.get_key_value(&key.old.as_ref()?.lease);
+            unleased.retain(|key| lease_and_ttl(key).is_some());
+            renewals.extend(unleased.iter().filter_map(lease_and_ttl));
             let without_ttl = total - unleased.len();
             if without_ttl == 0 {
                 None

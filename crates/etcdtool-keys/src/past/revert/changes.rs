@@ -73,6 +73,7 @@ impl<'a> WrittenKeys<'a> {
         let value = is_put.then_some(&*kv.value);
         self.checksum.add(kv.mod_revision, &kv.key, value);
         let is_creation = is_put && kv.create_revision == kv.mod_revision;
+        // A repeated write extends the known change, which keeps its old state.
         if let Some(known) = known
             && matches!(known.later, Later::Untouched)
         {

@@ -47,7 +47,9 @@ pub fn check_is_last(
         key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0)
     };
     // Prefer a decided key, because only that proves a later deletion.
-    let Some(lost) = differences.iter().filter(is_lost).min_by_key(|key| is_undecided(key)) else {
+    let mut lost_keys = differences.iter().filter(is_lost);
+    let decided = lost_keys.clone().find(|key| !is_undecided(key));
+    let Some(lost) = decided.or_else(|| lost_keys.next()) else {
         return Ok(None);
     };
     let key = printable(lost.key());
@@ -101,6 +103,7 @@ pub fn plan<'a>(
         return Err(Error::new(Kind::NotFound, message).hint(LOG.elsewhere));
     }
     let differences = state.changes.differences;
+    // The keys that exist now, but not in the state.
     let existing: Vec<_> =
         differences.iter().filter(|key| key.old.is_none()).map(|key| key.key().to_vec()).collect();
     let state_flag = format!("--until-index {index}");
@@ -113,6 +116,7 @@ pub fn plan<'a>(
         plan.notices.insert(0, Notice::Risk(message));
     }
 
+    // The undecided keys that the restore writes, or would write in another of their states.
     let mut selected = Vec::new();
     for (key, undecided) in &doubts.undecided {
         let is_selected = match undecided.chosen {
@@ -146,6 +150,7 @@ fn may_be_selected(selection: &Selection, key: &[u8], undecided: &Undecided) -> 
     values.any(accepts) || accepts(b"")
 }
 
+/// One warning for each kind of doubt, with the first keys, and then a hint on resolving them.
 fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> Vec<Notice> {
     let guessed = if only_certain {
         "leaving out the undecided value of"

@@ -53,11 +53,12 @@ impl ChosenTimeline {
         let mut of_other_timelines = 0;
         let mut unreadable = 0;
         let kept = known_times.since_last_restore(|backup| {
+            // The base supplies all previous values, so drop the backups before it.
             if has_base {
                 return Ok(false);
             }
             // If the base is left out, the snapshot before it becomes the base.
-            let can_be_base = Some(backup.name) <= base;
+            let can_be_base = base.is_some_and(|base| backup.name <= base);
             let is_needed = match needed {
                 NeededSnapshots::All => true,
                 NeededSnapshots::Base => can_be_base,
@@ -66,6 +67,8 @@ impl ChosenTimeline {
             let membership = match &backup.snapshot {
                 Some(address) if is_needed => add_snapshot(saved, backup.name, address)?,
                 Some(_) => Membership::Own,
+                // Without a snapshot, only the revision can show a restore: it cannot be higher
+                // than that of a later change.
                 None if backup.revision <= saved.oldest_revision() => Membership::Own,
                 None => Membership::OtherTimeline,
             };

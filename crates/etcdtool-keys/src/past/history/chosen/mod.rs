@@ -76,6 +76,12 @@ struct End {
     last_file: Option<ChangeFile>,
 }
 
+impl End {
+    fn at_file(file: ChangeFile) -> Self {
+        Self { second: file.until / 1000, last_file: Some(file) }
+    }
+}
+
 /// Chooses the cluster whose backups are shown. Also returns whether to warn about other clusters'
 /// backups.
 fn choose_cluster(
@@ -93,8 +99,10 @@ fn choose_cluster(
         .or_else(|| cluster_at(&all.spans, connected_id, start.selecting_time()))
         .ok_or_else(|| all.undecided(connected.failure.clone()))?;
     let own = all.of(cluster);
-    let has_start = start.at.is_some() && own.known_times.last_before(start.at).is_some();
-    let is_obvious = all.named.is_some() || (has_start && connected_id == Some(cluster));
+    let has_backup_before_start =
+        start.at.is_some() && own.known_times.last_before(start.at).is_some();
+    let is_obvious =
+        all.named.is_some() || (has_backup_before_start && connected_id == Some(cluster));
     Ok((own, !is_obvious))
 }
 
@@ -127,6 +135,13 @@ fn end_after(
     }
 }
 
+/// The Unix time of the newest backup, if the cluster was restored after it.
+fn restored_after_newest(own: &OwnBackups, connected: &Connected) -> Option<i64> {
+    let newest = own.known_times.times().last()?;
+    let is_abandoned = own.known_times.is_before_restore(newest, connected.position());
+    is_abandoned.then(|| newest.name.time.as_second())
+}
+
 impl ChosenTimeline {
     /// Chooses among one cluster's timelines. `file` is the change file ID from `--last-file`, if
     /// given.
@@ -137,6 +152,7 @@ impl ChosenTimeline {
         mut connected: Connected,
     ) -> Result<Self> {
         let wrong_cluster = connected.current.and_then(|current| own.check_cluster(&current).err());
+        // Another cluster is no evidence about these backups, so continue as if not connected.
         if wrong_cluster.is_some() {
             connected = Connected::default();
         }
@@ -149,9 +165,7 @@ impl ChosenTimeline {
             Some(_) => own.changes.route(target).ok().flatten(),
         };
         let end = if let Some(id) = file {
-            own.changes
-                .file(id)
-                .map(|last| End { second: last.until / 1000, last_file: Some(last) })
+            own.changes.file(id).map(End::at_file)
         } else if let Some(time) = start.selecting_time() {
             end_after(time, &own, route.as_ref(), &connected)
         } else {
@@ -174,13 +188,11 @@ impl ChosenTimeline {
             (None, Some(failure)) => Some(format!("cluster unreachable ({})", failure.reason())),
             (None, None) => wrong_cluster.map(|error| error.message().to_owned()),
         };
-        let mut restored_after = lineage.restored_after();
-        if end.is_none()
-            && let Some(newest) = own.known_times.times().last()
-            && own.known_times.is_before_restore(newest, connected.position())
-        {
-            restored_after = restored_after.max(Some(newest.name.time.as_second()));
-        }
+        let restored_after = match end {
+            Some(_) => lineage.restored_after(),
+            // If both show a restore, the later one begins this timeline.
+            None => lineage.restored_after().max(restored_after_newest(&own, &connected)),
+        };
         let is_route_covered = route.is_some() && at.is_some_and(|at| lineage.reaches(at));
         let mut chosen = Self {
             is_live: connected.current.is_some() && end.is_none(),
@@ -196,6 +208,7 @@ impl ChosenTimeline {
         Ok(chosen)
     }
 
+    /// The last revision before `start`. Without a route, the last backup before it decides.
     fn revision_before(&self, start: Start) -> i64 {
         match (start.at, &self.route) {
             (Some(at), Some(route)) => self.lineage.revision_before(at, route),
@@ -212,7 +225,7 @@ impl ChosenTimeline {
         let known_times = &self.backups.known_times;
         known_times.times().iter().filter(move |backup| {
             !known_times.is_before_restore(backup, None)
-                && Some(backup.name.time.as_second()) > self.restored_after
+                && self.restored_after.is_none_or(|time| backup.name.time.as_second() > time)
         })
     }
 

@@ -83,9 +83,11 @@ impl RetentionPolicy {
         Ok(plan)
     }
 
+    /// Completes a plan: finds the change files to remove, and keeps the snapshots that the other
+    /// change files need.
     fn with_changes(&self, mut backups: Vec<Kept>, listing: &ChangeListing) -> PrunePlan {
         // An archived snapshot can be brought back, so the changes after it are kept like those
-        // after a good one.
+        // after a good one. Clear its problem only in a copy, because the plan must still show it.
         let mut judged = backups.clone();
         for Kept { backup, .. } in judged.iter_mut().filter(|it| it.backup.is_archived()) {
             backup.problem = None;
@@ -103,15 +105,22 @@ impl RetentionPolicy {
 /// Confirms the predecessor of each kept backup that would look like a rollback once the backups
 /// before it are removed.
 fn confirm_new_neighbours(backups: &mut [Kept]) {
-    let kept: Vec<_> =
-        backups.iter_mut().filter(|it| !it.reasons.is_empty()).map(|it| &mut it.backup).collect();
-    let mut last = HashMap::new();
+    let kept: Vec<_> = backups
+        .iter_mut()
+        .filter(|kept| !kept.is_removable())
+        .map(|kept| &mut kept.backup)
+        .collect();
+    // Each kept backup's predecessor in its timeline, once the other backups are gone.
     let mut predecessors = BTreeMap::new();
-    for backup in kept.iter().filter(|it| it.shows_timeline()) {
-        if let Some(previous) = last.insert((backup.name.cluster, backup.timeline), backup.name) {
+    let mut last_by_timeline = HashMap::new();
+    for backup in kept.iter().filter(|backup| backup.shows_timeline()) {
+        let timeline = (backup.name.cluster, backup.timeline);
+        if let Some(previous) = last_by_timeline.insert(timeline, backup.name) {
             predecessors.insert(backup.name, previous);
         }
     }
+    // Number copies of the kept backups as a later run would, because that sets
+    // `confirmed_predecessor` only where it is needed to rule out a rollback.
     let mut renumbered: Vec<_> = kept
         .iter()
         .map(|backup| Backup { recorded_timeline: backup.timeline, ..Backup::clone(backup) })
@@ -141,11 +150,11 @@ fn successors(plan: &[Kept]) -> Vec<BackupName> {
 impl PrunePlan {
     /// The backups to remove, the oldest first.
     pub fn removed(&self) -> impl Iterator<Item = &Backup> {
-        self.backups.iter().filter(|kept| kept.reasons.is_empty()).map(|kept| &kept.backup)
+        self.backups.iter().filter(|kept| kept.is_removable()).map(|kept| &kept.backup)
     }
 
     fn kept(&self) -> impl Iterator<Item = &Backup> {
-        self.backups.iter().filter(|kept| !kept.reasons.is_empty()).map(|kept| &kept.backup)
+        self.backups.iter().filter(|kept| !kept.is_removable()).map(|kept| &kept.backup)
     }
 
     /// The first kept good snapshot that contains the revisions of `file`.

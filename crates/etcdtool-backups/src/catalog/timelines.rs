@@ -11,11 +11,49 @@ use super::{Backup, BackupName, OVERLAP};
 /// What is known about one cluster while its backups are visited in order.
 #[derive(Default)]
 struct Past {
+    /// The number of the current timeline. It never decreases.
     number: u32,
     /// The last backup that shows a revision.
     last: Option<Backup>,
     /// The last backup of each earlier timeline.
     ends: Vec<Backup>,
+}
+
+/// Whether the cluster went back to its data from before a restore between two consecutive backups.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Rollback {
+    /// The positions suggest none, or both the JSON file and other files contradict one.
+    No,
+    /// The positions suggest one, and only other files, such as change files, rule it out.
+    RuledOutByOtherFiles,
+    /// The positions suggest one, and only the backup's JSON file contradicts it. That is no
+    /// proof, because a client can make the same writes in two timelines.
+    Possible,
+    /// The positions suggest one, and nothing contradicts it.
+    Assumed,
+}
+
+impl Past {
+    /// Judges the step from `last` to `backup`. `confirmed_predecessor` is the backup that other
+    /// files connect to `backup`.
+    fn rollback_between(
+        &self,
+        last: &Backup,
+        backup: &Backup,
+        confirmed_predecessor: Option<BackupName>,
+    ) -> Rollback {
+        if !looks_rolled_back(backup, last, &self.ends) {
+            return Rollback::No;
+        }
+        let is_linked_by_json = is_recorded_as_next(backup, last, &self.ends);
+        let is_linked_by_other_files = confirmed_predecessor == Some(last.name);
+        match (is_linked_by_json, is_linked_by_other_files) {
+            (true, true) => Rollback::No,
+            (false, true) => Rollback::RuledOutByOtherFiles,
+            (true, false) => Rollback::Possible,
+            (false, false) => Rollback::Assumed,
+        }
+    }
 }
 
 /// Sets the timeline number of each backup. `backups` must be sorted by name.
@@ -37,18 +75,16 @@ pub(crate) fn number_timelines_with(
         if let Some(last) = &past.last
             && backup.shows_timeline()
         {
-            let is_suspect = looks_rolled_back(backup, last, &past.ends);
-            let is_in_doubt = is_suspect && !is_recorded_as_next(backup, last, &past.ends);
-            let is_confirmed = confirmed_predecessor(backup.name) == Some(last.name);
-            // Retention writes this evidence to the JSON file, so keep it only if it resolves a
-            // doubt.
-            backup.confirmed_predecessor =
-                if is_in_doubt && is_confirmed { Some(last.name) } else { None };
-            let is_new = begins_timeline(backup, last) || (is_in_doubt && !is_confirmed);
-            // A client can make the same writes in two timelines, so a recorded predecessor is no
-            // proof.
-            backup.may_follow_rollback = is_suspect && !is_new && !is_confirmed;
-            if is_new {
+            let rollback = past.rollback_between(last, backup, confirmed_predecessor(backup.name));
+            let is_new_timeline = begins_timeline(backup, last) || rollback == Rollback::Assumed;
+            backup.may_follow_rollback = rollback == Rollback::Possible && !is_new_timeline;
+            // Retention writes this evidence to the JSON file, so keep it only if it decides the
+            // case.
+            backup.confirmed_predecessor = match rollback {
+                Rollback::RuledOutByOtherFiles => Some(last.name),
+                Rollback::No | Rollback::Possible | Rollback::Assumed => None,
+            };
+            if is_new_timeline {
                 past.number = past.number.max(last.timeline.saturating_add(1));
                 past.ends.push(last.clone());
             } else {
@@ -62,6 +98,7 @@ pub(crate) fn number_timelines_with(
     }
 }
 
+/// Whether the recorded numbers or the positions show a restore between `last` and `backup`.
 fn begins_timeline(backup: &Backup, last: &Backup) -> bool {
     let now = backup.position();
     let before = last.position();

@@ -205,7 +205,9 @@ fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFil
     // Two followers that start together also share no file. That is no break, because both chains
     // continue.
     pairs.filter(move |(last, first)| {
-        first.parent == 0 && !parents.contains(&last.id) && !first.resumes(last)
+        let begins_chain = first.parent == 0;
+        let ends_chain = !parents.contains(&last.id);
+        begins_chain && ends_chain && !first.resumes(last)
     })
 }
 
@@ -215,6 +217,7 @@ fn breaks(files: &[ChangeFile]) -> impl Iterator<Item = (&ChangeFile, &ChangeFil
 fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) {
     let count_before =
         |second| backups.partition_point(|backup| backup.name.time.as_second() < second);
+    // The sorted backups form three runs: old, unclear and new. The unclear run can be empty.
     let new_start = count_before(first.until / 1000);
     let unclear_start = count_before(last.until / 1000 + 1).min(new_start);
     let last_old = unclear_start.checked_sub(1).and_then(|index| backups.get(index));
@@ -227,10 +230,13 @@ fn separate(backups: &mut [&mut Backup], last: &ChangeFile, first: &ChangeFile) 
     if !is_missed {
         return;
     }
-    // Without backups in between, the two starts are equal, so the set has only one.
-    for start in BTreeSet::from([unclear_start, new_start]) {
+    let mut begin_timeline_at = |start: usize| {
         for backup in backups.iter_mut().skip(start) {
             backup.timeline = backup.timeline.saturating_add(1);
         }
+    };
+    if unclear_start < new_start {
+        begin_timeline_at(unclear_start);
     }
+    begin_timeline_at(new_start);
 }

@@ -46,71 +46,33 @@ impl<'a> ChosenBackup<'a> {
     /// target is in a gap.
     pub fn plan(&self, changes: &Changes, target: RouteTarget) -> Result<RestorePlan> {
         let name = self.backup.name;
-        let revision = self.backup.revision.unwrap_or_default();
         let route = changes.route(target)?;
-        let is_by_time = target.revision.is_none() && target.file.is_none();
-        let is_by_revision = target.revision.is_some() && target.file.is_none();
-        let is_latest = is_by_time && target.at.is_none();
         let mut warnings = self.catalog.skipped(name, target.at);
         if let Some(named) = target.backup {
             warnings.extend(self.catalog.unusable(named));
         }
         warnings.extend(self.catalog.archived_cluster(name.cluster));
-        if is_latest {
-            warnings.extend(changes.loss());
-        }
-        if is_by_time
-            && let Some(earlier) = self.last_unusable_backup_of_an_earlier_timeline()
-            && Some(earlier.name) > self.before_restore
-        {
-            warnings.push(format!(
-                "the cluster was restored or has started empty after {}: {}",
-                earlier.name,
-                earlier.problem.as_deref().unwrap_or_default()
-            ));
-        }
-        if is_by_time && let Some(before) = self.before_restore {
-            let flag = match changes.last_file_after(before) {
-                Some(file) => format!("--last-file {:016x}", file.id),
-                None => format!("--at {}", before.timestamp()),
-            };
-            warnings.push(format!(
-                "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
-            ));
-        }
-        if is_by_revision
-            && let Some(route) = &route
-            && let Some(last) = changes.last_before_restore(route, None)
-        {
-            warnings.push(format!(
-                "this revision is from before a restore of the cluster; {}",
-                last.choice()
-            ));
-        }
-        // Only warn, because the names do not show whether the snapshot is older than the last
-        // changes or comes from a restored cluster.
-        if is_latest
-            && route.is_none()
-            && let Some(file) = changes.last_file_after(name)
-            && file.last > revision
-        {
-            warnings.push(format!(
-                "the saved changes reach revision {}, and the newest snapshot only {revision}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
-                file.last, file.id
-            ));
-        }
-        // A follower that missed both a restore and its rollback continues its old chain, so point
-        // to those files.
-        if is_latest
-            && route.is_none()
-            && let Some(before) = self.before_restore
-            && let Some(file) = changes.last_file_after(before)
-            && file.until / 1000 > name.time.as_second()
-        {
-            warnings.push(format!(
-                "the previous timeline's changes continue after this backup, as if the restore had been rolled back: {}",
-                file.choice()
-            ));
+        match target {
+            RouteTarget { file: Some(_), .. } => {}
+            RouteTarget { revision: Some(_), .. } => {
+                if let Some(route) = &route
+                    && let Some(last) = changes.last_before_restore(route, None)
+                {
+                    warnings.push(format!(
+                        "this revision is from before a restore of the cluster; {}",
+                        last.choice()
+                    ));
+                }
+            }
+            RouteTarget { at: Some(_), .. } => warnings.extend(self.earlier_restores(changes)),
+            // The target is the latest state.
+            RouteTarget { at: None, .. } => {
+                warnings.extend(changes.loss());
+                warnings.extend(self.earlier_restores(changes));
+                if route.is_none() {
+                    warnings.extend(self.unused_changes(changes));
+                }
+            }
         }
         if let Some(Route { base, .. }) = &route
             && base.etcd_version.as_ref().is_some_and(|version| version.starts_with("3.4."))
@@ -121,6 +83,60 @@ impl<'a> ChosenBackup<'a> {
             ));
         }
         Ok(RestorePlan { route, warnings })
+    }
+
+    /// Warnings about restores of the cluster that precede the chosen backup.
+    fn earlier_restores(&self, changes: &Changes) -> Vec<String> {
+        let mut warnings = Vec::new();
+        if let Some(earlier) = self.last_unusable_backup_of_an_earlier_timeline()
+            && Some(earlier.name) > self.before_restore
+        {
+            warnings.push(format!(
+                "the cluster was restored or has started empty after {}: {}",
+                earlier.name,
+                earlier.problem.as_deref().unwrap_or_default()
+            ));
+        }
+        if let Some(before) = self.before_restore {
+            let flag = match changes.last_file_after(before) {
+                Some(file) => format!("--last-file {:016x}", file.id),
+                None => format!("--at {}", before.timestamp()),
+            };
+            warnings.push(format!(
+                "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
+            ));
+        }
+        warnings
+    }
+
+    /// Warnings about saved changes that may be newer than the chosen backup, which is restored
+    /// without changes.
+    fn unused_changes(&self, changes: &Changes) -> Vec<String> {
+        let name = self.backup.name;
+        let revision = self.backup.revision.unwrap_or_default();
+        let mut warnings = Vec::new();
+        // Only warn, because the names do not show whether the snapshot is older than the last
+        // changes or comes from a restored cluster.
+        if let Some(file) = changes.last_file_after(name)
+            && file.last > revision
+        {
+            warnings.push(format!(
+                "the saved changes reach revision {}, and the newest snapshot only {revision}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
+                file.last, file.id
+            ));
+        }
+        // A follower that missed both a restore and its rollback continues its old chain, so point
+        // to those files.
+        if let Some(before) = self.before_restore
+            && let Some(file) = changes.last_file_after(before)
+            && file.until / 1000 > name.time.as_second()
+        {
+            warnings.push(format!(
+                "the previous timeline's changes continue after this backup, as if the restore had been rolled back: {}",
+                file.choice()
+            ));
+        }
+        warnings
     }
 
     fn last_unusable_backup_of_an_earlier_timeline(&self) -> Option<&'a Backup> {

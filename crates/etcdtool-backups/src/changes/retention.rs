@@ -19,6 +19,17 @@ const GRACE: i64 = 600_000;
 /// Otherwise the kept changes would always start at the same snapshot, and none could be removed.
 const PARTS: i64 = 7;
 
+/// The reasons to keep snapshots, keyed by the index of the change file that names the snapshot.
+type SnapshotReasons = HashMap<usize, &'static str>;
+
+/// The change files to keep, and the snapshots that they need.
+#[derive(Default)]
+struct Needed {
+    /// The indexes of the files.
+    files: HashSet<usize>,
+    snapshots: SnapshotReasons,
+}
+
 impl Changes {
     /// Returns the change files to remove, and updates `plan` to keep the snapshots that the
     /// remaining files need.
@@ -46,26 +57,45 @@ impl Changes {
         old
     }
 
+    /// Like [`Changes::retain`], for the files of one cluster.
     fn removable(
         &self,
         cluster: u64,
         plan: &mut [Kept],
         limit: Option<Duration>,
     ) -> Vec<ChangeFile> {
-        // The limit counts from the latest state that can be restored, so that it never removes
+        let mut plan: Vec<_> =
+            plan.iter_mut().filter(|it| it.backup.name.cluster == cluster).collect();
+        let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
+        let wanted = self.wanted_files(&plan, period);
+        let needed = self.needed_to_restore(&wanted, period);
+        for (index, reason) in needed.snapshots {
+            if let Some(name) = self.node(index).and_then(|node| node.file.snapshot)
+                && let Some(entry) =
+                    plan.iter_mut().find(|entry| entry.is_removable() && entry.backup.name == name)
+            {
+                entry.reasons.push(reason.to_owned());
+            }
+        }
+        self.files_before_first_kept(&needed.files)
+    }
+
+    /// The files whose states must stay restorable, with their indexes, the oldest first. `period`
+    /// is `--keep-changes` in milliseconds.
+    fn wanted_files(&self, plan: &[&mut Kept], period: Option<i64>) -> Vec<(usize, &Node)> {
+        // Keep all files if the store failed to return a backup, because that snapshot may be the
+        // only base for some changes.
+        if self.backups.iter().any(|backup| backup.failure.is_some()) {
+            return self.nodes.iter().enumerate().collect();
+        }
+        // The period counts from the latest state that can be restored, so that it never removes
         // that one.
         let last_restorable = self.nodes.iter().rfind(|node| node.base.is_some());
         let Some(newest) = last_restorable.or(self.nodes.last()) else {
             return Vec::new();
         };
-        let mut plan: Vec<_> =
-            plan.iter_mut().filter(|it| it.backup.name.cluster == cluster).collect();
-        // Keep all files if the store failed to return a backup, because that snapshot may be the
-        // only base for some changes.
-        let is_unclear = self.backups.iter().any(|it| it.failure.is_some());
-        let starts = self.starts(&plan);
-        let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
         let cutoff = period.map(|period| newest.time.saturating_sub(period));
+        let starts = self.starts(plan);
         let parents: HashSet<usize> = self.nodes.iter().filter_map(|node| node.parent).collect();
         // A file covers the time since the previous file's end, so keep the previous file of each
         // recent one too.
@@ -75,66 +105,65 @@ impl Changes {
             .filter(|node| cutoff.is_some_and(|cutoff| node.time > cutoff))
             .filter_map(|node| node.previous)
             .collect();
-        let is_wanted = |index: usize, node: &Node| {
-            let grace = if parents.contains(&index) { 0 } else { GRACE };
+        let mut wanted = Vec::new();
+        for (index, node) in self.nodes.iter().enumerate() {
             let own_start = self.timeline_of(node).and_then(|timeline| starts.get(&timeline));
             let start = own_start.or(starts.values().min()).copied();
-            let is_recent = cutoff.or(start).is_none_or(|since| node.time + grace >= since);
-            is_unclear || is_recent || before_recent.contains(&index)
-        };
-        let mut kept = HashSet::new();
-        let mut restorable = HashSet::new();
-        // The reasons to keep snapshots, keyed by the index of the file that names the snapshot.
-        let mut needed = HashMap::new();
-        for (index, node) in self.nodes.iter().enumerate() {
-            if !is_wanted(index, node) {
-                continue;
+            let keep_since = cutoff.or(start);
+            let grace = if parents.contains(&index) { 0 } else { GRACE };
+            let is_recent = keep_since.is_none_or(|since| node.time + grace >= since);
+            if is_recent || before_recent.contains(&index) {
+                wanted.push((index, node));
             }
-            kept.insert(index);
+        }
+        wanted
+    }
+
+    /// The `wanted` files, plus the earlier files and the snapshots that restoring them requires.
+    fn needed_to_restore(&self, wanted: &[(usize, &Node)], period: Option<i64>) -> Needed {
+        let mut needed = Needed::default();
+        // The wanted files so far that can be restored.
+        let mut restorable = HashSet::new();
+        for &(index, node) in wanted {
+            needed.files.insert(index);
             let Some(base) = node.base else { continue };
             restorable.insert(index);
             if let Some(previous) = node.previous
                 && restorable.contains(&previous)
             {
-                let is_own_base = base == index;
-                if is_own_base
+                // The previous file's snapshot leads to this file too, so a snapshot that this file
+                // names is kept only for other reasons.
+                let names_snapshot = base == index;
+                if names_snapshot
                     && let Some(previous_base) = self.node(previous).and_then(|it| it.base)
                 {
-                    self.keep_further_start(previous_base, index, period, &mut needed);
+                    self.keep_further_start(previous_base, index, period, &mut needed.snapshots);
                 }
-                continue;
-            }
-            let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) else {
-                continue;
-            };
-            // Keep the files back to the one that names the snapshot, and before that all files
-            // with revisions that the snapshot lacks.
-            for (earlier_index, earlier) in self.back_from(Some(index)) {
-                if earlier_index < base && Some(earlier.file.last) <= snapshot.revision {
-                    break;
+            } else if let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) {
+                // This file begins a run of wanted files, so keep its snapshot, the files back to
+                // the one that names it, and before that all files with revisions that it lacks.
+                for (earlier_index, earlier) in self.back_from(Some(index)) {
+                    if earlier_index < base && Some(earlier.file.last) <= snapshot.revision {
+                        break;
+                    }
+                    needed.files.insert(earlier_index);
                 }
-                kept.insert(earlier_index);
-            }
-            needed.insert(base, NEEDED);
-        }
-        for (index, reason) in needed {
-            if let Some(name) = self.node(index).and_then(|node| node.file.snapshot)
-                && let Some(entry) = plan
-                    .iter_mut()
-                    .find(|entry| entry.reasons.is_empty() && entry.backup.name == name)
-            {
-                entry.reasons.push(reason.to_owned());
+                needed.snapshots.insert(base, NEEDED);
             }
         }
-        // Remove only the oldest files of a timeline, because readers would report a hole as a
-        // loss.
-        let mut begun = HashSet::new();
+        needed
+    }
+
+    /// The files that precede the first `kept` file of their timeline. Only these can be removed,
+    /// because readers would report a hole as a loss.
+    fn files_before_first_kept(&self, kept: &HashSet<usize>) -> Vec<ChangeFile> {
+        let mut timelines_with_kept_file = HashSet::new();
         let mut old = Vec::new();
         for (index, node) in self.nodes.iter().enumerate() {
             let timeline = self.timeline_of(node);
             if kept.contains(&index) {
-                begun.insert(timeline);
-            } else if !begun.contains(&timeline) {
+                timelines_with_kept_file.insert(timeline);
+            } else if !timelines_with_kept_file.contains(&timeline) {
                 old.push(node.file);
             }
         }
@@ -149,7 +178,7 @@ impl Changes {
         earlier: usize,
         later: usize,
         period: Option<i64>,
-        needed: &mut HashMap<usize, &str>,
+        needed: &mut SnapshotReasons,
     ) {
         let (Some(before), Some(node)) = (self.node(earlier), self.node(later)) else {
             return;
@@ -169,6 +198,8 @@ impl Changes {
         if recipients(before) != recipients(node) {
             needed.insert(later, KEY);
         }
+        // Keep the last snapshot of each part of the period, so that older changes can be removed
+        // later.
         if period.is_some_and(|period| !is_in_same_part((period / PARTS).max(1))) {
             needed.entry(earlier).or_insert(LATER);
         }

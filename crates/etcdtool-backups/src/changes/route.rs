@@ -90,21 +90,27 @@ impl Changes {
     /// The route to file `end`, starting at the last snapshot that is not beyond the target.
     fn route_to(&self, end: usize, target: RouteTarget) -> Option<Route> {
         let time = target.at.map(|at| at.saturating_mul(1000));
-        if time > Some(self.node(end)?.file.until) {
+        let end_time = self.node(end)?.file.until;
+        if time.is_some_and(|time| time > end_time) {
             return None;
         }
         let jump = self.last_jump(end, target).map(|(index, _)| index);
         let max_revision = target.since.or(target.revision);
-        let bases = self.back_from(Some(end)).filter_map(|(index, node)| {
+        // The snapshots that the route can start at, the newest first.
+        let mut bases = self.back_from(Some(end)).filter_map(|(index, node)| {
             let snapshot = self.snapshot_of(node)?;
+            // Times from before the clock was set back cannot be compared with the target's, so all
+            // of those snapshots count as early enough.
             let is_before_jump = jump.is_some_and(|jump| index < jump);
             let fits_time = is_before_jump || time.is_none_or(|time| node.file.until <= time);
             let fits_revision = max_revision.is_none_or(|max| snapshot.revision <= Some(max));
             (fits_time && fits_revision).then_some(snapshot)
         });
-        let mut routes = bases.map(|base| self.route_from(base, end, target));
-        let mut route = routes.next()??;
-        route.detour = routes.next().flatten().map(Box::new);
+        let base = bases.next()?;
+        let mut route = self.route_from(base, end, target)?;
+        if let Some(fallback_base) = bases.next() {
+            route.detour = self.route_from(fallback_base, end, target).map(Box::new);
+        }
         Some(route)
     }
 
@@ -118,12 +124,13 @@ impl Changes {
     /// A warning if the clock has shown the target's time twice.
     fn repeated_time(&self, end: usize, target: RouteTarget) -> Option<String> {
         let time = target.at?.saturating_mul(1000);
-        let (jump, from, to) = self.nodes.iter().enumerate().rev().find_map(|(index, node)| {
-            let before = self.set_back_from(node)?;
-            (node.file.until..=before).contains(&time).then_some((index, before, node.file.until))
+        // `jump` is the index of the first file after the clock was set back.
+        let (jump, repeated) = self.nodes.iter().enumerate().rev().find_map(|(index, node)| {
+            let repeated = node.file.until..=self.set_back_from(node)?;
+            repeated.contains(&time).then_some((index, repeated))
         })?;
-        let from = date_and_time(from / 1000);
-        let to = date_and_time(to / 1000);
+        let from = date_and_time(repeated.end() / 1000);
+        let to = date_and_time(repeated.start() / 1000);
         let occurrence = if end < jump { "first" } else { "second" };
         let mut warning = format!(
             "the clock of `backup follow` was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
@@ -140,6 +147,8 @@ impl Changes {
         Some(warning)
     }
 
+    /// The route from the snapshot `base` to file `end`, without a fallback. Returns `None` if that
+    /// file ends before the target's revision.
     pub(super) fn route_from(
         &self,
         base: &Backup,
@@ -147,9 +156,10 @@ impl Changes {
         target: RouteTarget,
     ) -> Option<Route> {
         let end_file = self.node(end)?.file;
-        if target.revision > Some(end_file.last) {
+        if target.revision.is_some_and(|revision| revision > end_file.last) {
             return None;
         }
+        // The files with revisions that the snapshot lacks.
         let mut files: Vec<_> = self
             .back_from(Some(end))
             .map(|(_, node)| node.file)
@@ -263,6 +273,8 @@ impl Changes {
         if self.is_abandoned() { None } else { self.problem() }
     }
 
+    /// The index of the file that covers Unix second `at`. Returns `None` if a snapshot alone is
+    /// the best result, and fails if the time is in a gap.
     fn file_with_time(&self, at: i64) -> Result<Option<usize>> {
         let time = at.saturating_mul(1000);
         let spans = self.spans().filter(|(_, it)| (it.from..=it.to).contains(&time));
@@ -287,6 +299,17 @@ impl Changes {
         if let Some(error) = last.and_then(|it| it.failure.clone()) {
             return Err(error);
         }
+        let reason = if time > newest.file.until {
+            "the saved changes end before that time"
+        } else {
+            "the changes of that time are not saved"
+        };
+        let message = format!("{} is in a gap: {reason}", date_and_time(at));
+        Err(self.gap(message, &self.nearest_time_flags(at)))
+    }
+
+    /// The `--at` flags for the closest times before and after `at` that can be restored.
+    fn nearest_time_flags(&self, at: i64) -> Vec<String> {
         let mut seconds = Vec::new();
         for period in self.periods() {
             let (from, to) = period.seconds();
@@ -295,40 +318,38 @@ impl Changes {
             }
         }
         seconds.extend(self.snapshots().map(|(second, _)| second));
-        let flags: Vec<_> =
-            nearest(&seconds, at).map(|second| format!("--at {}", date_and_time(second))).collect();
-        let reason = if time > newest.file.until {
-            "the saved changes end before that time"
-        } else {
-            "the changes of that time are not saved"
-        };
-        let message = format!("{} is in a gap: {reason}", date_and_time(at));
-        Err(self.gap(message, &flags))
+        nearest(&seconds, at).map(|second| format!("--at {}", date_and_time(second))).collect()
     }
 
+    /// The `--rev` flags for the closest revisions below and above `revision` that can be restored.
+    fn nearest_revision_flags(&self, revision: i64) -> Vec<String> {
+        let ends: Vec<_> = self
+            .spans()
+            .filter(|(_, span)| span.first_revision <= span.last_revision)
+            .flat_map(|(_, span)| [span.first_revision, span.last_revision])
+            .collect();
+        nearest(&ends, revision).map(|end| format!("--rev {end}")).collect()
+    }
+
+    /// The index of the last file that leads to `revision`. Fails if there is none, or if the
+    /// revision may exist in two timelines.
     fn file_with_revision(&self, revision: i64) -> Result<usize> {
         let found: Vec<_> = self
             .spans()
             .filter(|(_, span)| (span.first_revision..=span.last_revision).contains(&revision))
             .collect();
         let Some(&(index, last)) = found.last() else {
-            let ends: Vec<_> = self
-                .spans()
-                .filter(|(_, span)| span.first_revision <= span.last_revision)
-                .flat_map(|(_, span)| [span.first_revision, span.last_revision])
-                .collect();
-            let flags: Vec<_> =
-                nearest(&ends, revision).map(|end| format!("--rev {end}")).collect();
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
-            return Err(self.gap(message, &flags));
+            return Err(self.gap(message, &self.nearest_revision_flags(revision)));
         };
         // Several files can contain the revision. If two have no common ancestor file and their
         // times do not overlap, the cluster may have been restored in between, so the user must
         // choose one.
         let root = |index| std::iter::successors(Some(index), |it| self.node(*it)?.parent).last();
-        let Some(&(other_index, other)) =
-            found.iter().find(|(at, span)| span.to < last.from && root(*at) != root(index))
-        else {
+        let conflict = found
+            .iter()
+            .find(|(other_index, other)| other.to < last.from && root(*other_index) != root(index));
+        let Some(&(other_index, other)) = conflict else {
             return Ok(index);
         };
         let choice = |index: usize, span: Period| {

@@ -1,5 +1,6 @@
 //! The verdict of `backup status` on the changes of a cluster.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use etcdtool_client::base::go_duration;
@@ -43,6 +44,14 @@ pub struct ChangeStatus {
     pub warning: Option<String>,
 }
 
+/// A range of Unix milliseconds whose states are not exact. Ranges sort by cause, then by time.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct InexactRange {
+    doubt: Doubt,
+    from: i64,
+    to: i64,
+}
+
 impl Changes {
     /// Evaluates the changes at Unix second `now`. Returns `None` if there are none and `max_lag`
     /// does not require any.
@@ -60,7 +69,9 @@ impl Changes {
         let end = periods.last().map(|period| period.seconds().1);
         let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
         let seconds_ahead = end.and_then(|end| u64::try_from(end - now).ok());
-        let is_far_ahead = seconds_ahead > Some(max_lag.as_secs() + 1);
+        // A time in the future gives a lag of 0, which would hide a stopped follower. So fail if
+        // the time is further ahead than the allowed lag.
+        let is_far_ahead = seconds_ahead.is_some_and(|seconds| seconds > max_lag.as_secs() + 1);
         let ahead = seconds_ahead
             .filter(|seconds| is_far_ahead || *seconds > CLOCK_TOLERANCE)
             .map(Duration::from_secs);
@@ -83,38 +94,64 @@ impl Changes {
         Some(ChangeStatus { periods, inexact, ahead, lag, max_lag, is_ok, is_required, warning })
     }
 
+    /// The value of [`ChangeStatus::inexact`], the oldest first. A range that contains the start of
+    /// no second is left out, because `--at` cannot select it.
     fn inexact_seconds(&self) -> Vec<(i64, i64, Doubt)> {
-        let mut times = Vec::new();
-        // For each file, whether late revisions have arrived since the last confirmed time.
-        let mut in_outage = Vec::with_capacity(self.nodes.len());
-        for node in &self.nodes {
-            let parent = node.parent.and_then(|parent| self.node(parent));
-            let from = parent.map_or(0, |parent| parent.file.until);
-            let to = node.file.until;
-            let is_parent_in_outage =
-                node.parent.and_then(|parent| in_outage.get(parent)) == Some(&true);
-            let is_late = to - from == RECEIVED_LATE || is_parent_in_outage;
-            in_outage.push(is_late && matches!(to - from, UNCONFIRMED | RECEIVED_LATE));
-            if to < from {
-                times.push((Doubt::Clock, to, from));
-            } else if node.base.is_some() && is_late {
-                times.push((Doubt::Outage, from, to));
+        let mut seconds = Vec::new();
+        for range in merge_overlapping(self.inexact_ranges()) {
+            let first_second = (range.from + 999) / 1000;
+            let last_second = range.to / 1000;
+            if first_second <= last_second {
+                seconds.push((first_second, last_second, range.doubt));
             }
         }
-        times.sort_unstable();
-        times.dedup_by(|(next_doubt, next_from, next_to), (doubt, _, to)| {
-            let is_joined = next_doubt == doubt && next_from <= to;
-            if is_joined {
-                *to = (*to).max(*next_to);
-            }
-            is_joined
-        });
-        let mut seconds: Vec<_> = times
-            .into_iter()
-            .map(|(doubt, from, to)| ((from + 999) / 1000, to / 1000, doubt))
-            .filter(|(from, to, _)| from <= to)
-            .collect();
         seconds.sort_unstable();
         seconds
     }
+
+    /// One range for each file whose time since its parent is not exact.
+    ///
+    /// A file's name encodes its status in the distance to its parent's time: [`RECEIVED_LATE`]
+    /// begins an outage, [`UNCONFIRMED`] continues one, and any other distance is a confirmed time.
+    /// The first file with a confirmed time is the last one of the outage.
+    fn inexact_ranges(&self) -> Vec<InexactRange> {
+        let mut ranges = Vec::new();
+        // The indexes of the files after which an outage continues.
+        let mut open_outages = HashSet::new();
+        for (index, node) in self.nodes.iter().enumerate() {
+            let parent = node.parent.and_then(|parent| self.node(parent));
+            let parent_time = parent.map_or(0, |parent| parent.file.until);
+            let time = node.file.until;
+            let distance = time - parent_time;
+            let begins_outage = distance == RECEIVED_LATE;
+            let is_time_confirmed = !matches!(distance, UNCONFIRMED | RECEIVED_LATE);
+            let is_in_outage =
+                begins_outage || node.parent.is_some_and(|parent| open_outages.contains(&parent));
+            if is_in_outage && !is_time_confirmed {
+                open_outages.insert(index);
+            }
+            let is_restorable = node.base.is_some();
+            if time < parent_time {
+                ranges.push(InexactRange { doubt: Doubt::Clock, from: time, to: parent_time });
+            } else if is_restorable && is_in_outage {
+                ranges.push(InexactRange { doubt: Doubt::Outage, from: parent_time, to: time });
+            }
+        }
+        ranges
+    }
+}
+
+/// Merges the ranges that have the same cause and overlap or touch.
+fn merge_overlapping(mut ranges: Vec<InexactRange>) -> Vec<InexactRange> {
+    ranges.sort_unstable();
+    let mut merged = Vec::<InexactRange>::new();
+    for range in ranges {
+        match merged.last_mut() {
+            Some(last) if last.doubt == range.doubt && range.from <= last.to => {
+                last.to = last.to.max(range.to);
+            }
+            _ => merged.push(range),
+        }
+    }
+    merged
 }

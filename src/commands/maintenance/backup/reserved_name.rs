@@ -24,6 +24,8 @@ pub(super) struct ReservedName {
 }
 
 impl ReservedName {
+    /// Tries names until it has locked one that sorts after the cluster's last backup. Without a
+    /// location, it uses the current time.
     pub(super) async fn new(location: Option<&Location>, cluster: u64) -> Result<Self> {
         let Some(location) = location else {
             let name = BackupName::now(cluster);
@@ -32,10 +34,14 @@ impl ReservedName {
         let mut name = BackupName::now(cluster);
         loop {
             if let Some(reserved) = Self::lock(location, name)? {
-                match in_thread(location, move |it| it.last_name(cluster)).await? {
-                    Some(last) if last >= name => name = last,
-                    _ => return Ok(reserved),
+                let Some(last) = in_thread(location, move |it| it.last_name(cluster)).await? else {
+                    return Ok(reserved);
+                };
+                if name > last {
+                    return Ok(reserved);
                 }
+                // The name is not the newest, so release it and continue after the last backup.
+                name = last;
             }
             // Use a future time only if an existing name is already ahead of this clock; otherwise
             // wait for the next second.

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::go_duration;
 
+use super::BackupName;
 use super::backup::{ABANDONED, Backup, Remnant};
 
 /// The number of backups to keep for each period, and the time within which all are kept.
@@ -25,9 +26,13 @@ pub struct RetentionPolicy {
 /// The reason to keep a backup that the policy would remove.
 pub(super) const UNCHECKED: &str = "the next backup was not checked";
 
-/// A retention rule: its name, the number of backups to keep, and the strftime format that maps a
-/// backup to its period.
-type Rule = (&'static str, u32, &'static str);
+/// A rule that keeps the newest backup of each of the last `count` periods.
+struct Rule {
+    name: &'static str,
+    count: u32,
+    /// The strftime format that maps a backup to its period.
+    period_format: &'static str,
+}
 
 /// A backup, and the reasons to keep it. Without any, it can be removed.
 #[derive(Clone, Debug)]
@@ -36,19 +41,36 @@ pub struct Kept {
     pub reasons: Vec<String>,
 }
 
+impl Kept {
+    pub(crate) fn is_removable(&self) -> bool {
+        self.reasons.is_empty()
+    }
+
+    fn make_removable(&mut self) {
+        self.reasons.clear();
+    }
+}
+
+impl Remnant {
+    fn is_at_least_as_useful_as(self, other: Self) -> bool {
+        // The variants are declared from the most useful to the least useful.
+        self <= other
+    }
+}
+
 impl RetentionPolicy {
     pub fn is_empty(&self) -> bool {
-        self.within.is_none() && self.rules().iter().all(|(_, count, _)| *count == 0)
+        self.within.is_none() && self.rules().iter().all(|rule| rule.count == 0)
     }
 
     fn rules(&self) -> [Rule; 6] {
         [
-            ("last", self.last, "%s"),
-            ("hourly", self.hourly, "%F %H:00"),
-            ("daily", self.daily, "%F"),
-            ("weekly", self.weekly, "%G-W%V"),
-            ("monthly", self.monthly, "%Y-%m"),
-            ("yearly", self.yearly, "%Y"),
+            Rule { name: "last", count: self.last, period_format: "%s" },
+            Rule { name: "hourly", count: self.hourly, period_format: "%F %H:00" },
+            Rule { name: "daily", count: self.daily, period_format: "%F" },
+            Rule { name: "weekly", count: self.weekly, period_format: "%G-W%V" },
+            Rule { name: "monthly", count: self.monthly, period_format: "%Y-%m" },
+            Rule { name: "yearly", count: self.yearly, period_format: "%Y" },
         ]
     }
 
@@ -72,8 +94,7 @@ impl RetentionPolicy {
                 .filter(|kept| kept.backup.problem.is_none())
                 .map(|kept| &mut **kept)
                 .collect();
-            self.explain(&mut good);
-            keep_highest_revision(&mut good);
+            self.keep_wanted(&mut good);
             keep_before_unchecked(good);
             let kinds: BTreeSet<_> = series.iter().filter_map(|kept| kept.backup.remnant).collect();
             for kind in kinds {
@@ -86,76 +107,97 @@ impl RetentionPolicy {
     }
 
     /// Makes remnants of one kind removable if a checked backup follows them and the policy would
-    /// remove them even if they were good. They compete only with backups that are at least as
-    /// useful, so they never displace a better one. `series` is sorted newest first.
+    /// remove them even if they were good. `series` is sorted newest first.
     fn release(&self, kind: Remnant, series: &mut [&mut Kept]) {
-        let backups = series.iter().map(|kept| &kept.backup);
-        let newest_checked =
-            backups.clone().find(|backup| backup.problem.is_none() && backup.checked.is_some());
-        let Some(successor) = newest_checked.map(|backup| backup.name.time) else {
+        let newest_checked = series
+            .iter()
+            .find(|kept| kept.backup.problem.is_none() && kept.backup.checked.is_some());
+        let Some(checked_time) = newest_checked.map(|kept| kept.backup.name.time) else {
             return;
         };
-        let is_rival = |backup: &&Backup| {
-            backup.problem.is_none() || backup.remnant.is_some_and(|other| other <= kind)
-        };
-        let mut trial: Vec<_> = backups
-            .filter(is_rival)
-            .map(|backup| Kept { backup: backup.clone(), reasons: Vec::new() })
-            .collect();
-        let mut rivals: Vec<_> = trial.iter_mut().collect();
-        self.explain(&mut rivals);
-        keep_highest_revision(&mut rivals);
-        let unwanted: BTreeSet<_> = trial
-            .iter()
-            .filter(|kept| kept.reasons.is_empty() && kept.backup.remnant == Some(kind))
-            .map(|kept| kept.backup.name)
-            .collect();
+        let unwanted = self.unwanted_remnants(kind, series);
         // Wait before removing a snapshot without a JSON file, because its job may be about to
         // write that file.
         let wait = if kind == Remnant::Snapshot { ABANDONED } else { Duration::ZERO };
-        for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
-            let age = Duration::try_from(successor.duration_since(backup.name.time));
-            if unwanted.contains(&backup.name) && age.is_ok_and(|age| age > wait) {
-                reasons.clear();
+        for kept in series {
+            // The conversion fails for a remnant that is newer than the checked backup.
+            let age = Duration::try_from(checked_time.duration_since(kept.backup.name.time));
+            let is_old_enough = age.is_ok_and(|age| age > wait);
+            if is_old_enough && unwanted.contains(&kept.backup.name) {
+                kept.make_removable();
             }
         }
     }
 
-    /// Records the policy's reasons for keeping each backup. `series` is sorted newest first.
-    fn explain(&self, series: &mut [&mut Kept]) {
-        let newest = series.first().map(|it| it.backup.name.time);
-        let oldest = series.last().map(|it| it.backup.name.time);
-        for (name, count, format) in self.rules() {
-            let mut previous = None;
-            let mut left = count;
-            for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
-                let period = backup.name.time.strftime(format).to_string();
-                let is_new_period = previous.as_ref() != Some(&period);
-                // While a rule has kept fewer backups than it allows, it also keeps the oldest
-                // backup.
-                let is_needed = is_new_period || Some(backup.name.time) == oldest;
-                if left == 0 || !is_needed {
-                    continue;
-                }
-                left -= 1;
-                let reason = if !is_new_period {
-                    format!("oldest {name}")
-                } else if name == "last" {
-                    name.to_owned()
-                } else {
-                    format!("{name} {period}")
-                };
-                reasons.push(reason);
-                previous = Some(period);
+    /// The remnants of one kind that the policy would remove even if they were good, found by a
+    /// trial run on copies. They compete only with backups that are at least as useful, so they
+    /// never displace a better one. `series` is sorted newest first.
+    fn unwanted_remnants(&self, kind: Remnant, series: &[&mut Kept]) -> BTreeSet<BackupName> {
+        let mut trial = Vec::new();
+        for backup in series.iter().map(|kept| &kept.backup) {
+            let competes = backup.problem.is_none()
+                || backup.remnant.is_some_and(|remnant| remnant.is_at_least_as_useful_as(kind));
+            if competes {
+                trial.push(Kept { backup: backup.clone(), reasons: Vec::new() });
             }
         }
-        let (Some(within), Some(newest)) = (self.within, newest) else {
-            return;
+        self.keep_wanted(&mut trial.iter_mut().collect::<Vec<_>>());
+        trial
+            .iter()
+            .filter(|kept| kept.is_removable() && kept.backup.remnant == Some(kind))
+            .map(|kept| kept.backup.name)
+            .collect()
+    }
+
+    /// Keeps the backups that the policy selects, and the one with the highest revision. `series`
+    /// is sorted newest first.
+    fn keep_wanted(&self, series: &mut [&mut Kept]) {
+        for rule in self.rules() {
+            keep_by_rule(&rule, series);
+        }
+        if let Some(within) = self.within {
+            keep_within(within, series);
+        }
+        keep_highest_revision(series);
+    }
+}
+
+/// Keeps the newest backup of each period, up to the rule's count. If there are too few periods, it
+/// also keeps the oldest backup. `series` is sorted newest first.
+fn keep_by_rule(rule: &Rule, series: &mut [&mut Kept]) {
+    let name = rule.name;
+    let oldest = series.last().map(|kept| kept.backup.name.time);
+    let mut previous_period = None;
+    let mut left = rule.count;
+    for kept in series {
+        if left == 0 {
+            break;
+        }
+        let time = kept.backup.name.time;
+        let period = time.strftime(rule.period_format).to_string();
+        let is_new_period = previous_period.as_ref() != Some(&period);
+        let reason = if is_new_period {
+            if name == "last" { name.to_owned() } else { format!("{name} {period}") }
+        } else if Some(time) == oldest {
+            format!("oldest {name}")
+        } else {
+            continue;
         };
-        for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
-            if newest.duration_since(backup.name.time).unsigned_abs() <= within {
-                reasons.push(format!("within {}", go_duration(within)));
-            }
+        kept.reasons.push(reason);
+        previous_period = Some(period);
+        left -= 1;
+    }
+}
+
+/// Keeps the backups that are at most `within` older than the newest one. `series` is sorted newest
+/// first.
+fn keep_within(within: Duration, series: &mut [&mut Kept]) {
+    let Some(newest) = series.first().map(|kept| kept.backup.name.time) else {
+        return;
+    };
+    for kept in series {
+        if newest.duration_since(kept.backup.name.time).unsigned_abs() <= within {
+            kept.reasons.push(format!("within {}", go_duration(within)));
         }
     }
 }
@@ -176,8 +218,9 @@ fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
 /// Keeps the backup with the highest revision, because of two concurrent jobs the earlier name can
 /// have the newer state. `series` is sorted newest first.
 fn keep_highest_revision(series: &mut [&mut Kept]) {
+    // `max_by_key` returns the last of equal items, so reverse the order to prefer the newest.
     if let Some(highest) = series.iter_mut().rev().max_by_key(|kept| kept.backup.revision)
-        && highest.reasons.is_empty()
+        && highest.is_removable()
     {
         highest.reasons.push("highest revision".to_owned());
     }
@@ -188,12 +231,12 @@ fn keep_highest_revision(series: &mut [&mut Kept]) {
 /// sorted newest first.
 fn keep_before_unchecked(series: Vec<&mut Kept>) {
     let mut is_next_checked = false;
-    for Kept { backup, reasons } in series {
-        if reasons.is_empty() && !is_next_checked {
-            reasons.push(UNCHECKED.to_owned());
+    for kept in series {
+        if kept.is_removable() && !is_next_checked {
+            kept.reasons.push(UNCHECKED.to_owned());
         }
-        if !reasons.is_empty() {
-            is_next_checked = backup.checked.is_some() || backup.is_piped;
+        if !kept.is_removable() {
+            is_next_checked = kept.backup.checked.is_some() || kept.backup.is_piped;
         }
     }
 }

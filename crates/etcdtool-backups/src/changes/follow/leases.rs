@@ -28,10 +28,13 @@ impl Leases {
         }
     }
 
+    /// Compares the cluster's lease list with the previous one, to find new and ended leases.
     pub(super) fn list(&mut self, leases: BTreeSet<i64>) {
         for ended in self.listed.difference(&leases) {
-            // Record the end of a lease only if an earlier file has recorded the lease.
-            if !self.new.remove(ended) && self.saved.listed.remove(ended).is_none() {
+            // Record the end of a lease only if an earlier file has recorded the lease. A lease
+            // that still waits for its lookup or for the next file is dropped instead.
+            let was_pending = self.new.remove(ended) || self.saved.listed.remove(ended).is_some();
+            if !was_pending {
                 self.saved.listed.insert(*ended, 0);
             }
         }

@@ -215,23 +215,7 @@ impl FollowState {
             }
             Event::Asked(asked, auth_marker) => {
                 self.check_clock(now)?;
-                self.awaited = Some(Awaited {
-                    asked,
-                    answered: now.time,
-                    snapshot: self.snapshots.complete(),
-                });
-                let interval = self.options.snapshot_interval;
-                if let Some(period) =
-                    self.snapshots.request_if_due(auth_marker, now.uptime, interval)
-                {
-                    self.actions.push(Action::SaveSnapshot { period });
-                }
-                if let Some(period) =
-                    self.snapshots.check_if_due(now.uptime, self.options.check_interval)
-                    && let Some(file) = self.tip
-                {
-                    self.actions.push(Action::CheckChain { period, file });
-                }
+                self.await_position(asked, auth_marker, now);
             }
             Event::Broken { period } if self.snapshots.named_period() == Some(period) => {
                 self.snapshots.begin_period(self.next.last);
@@ -252,6 +236,23 @@ impl FollowState {
         Ok(std::mem::take(&mut self.actions))
     }
 
+    /// Waits for the watch to reach a position, and requests a snapshot or a check if one is due.
+    fn await_position(&mut self, asked: TimedPosition, auth_marker: Option<u64>, now: Now) {
+        self.awaited =
+            Some(Awaited { asked, answered: now.time, snapshot: self.snapshots.complete() });
+        let interval = self.options.snapshot_interval;
+        if let Some(period) = self.snapshots.request_if_due(auth_marker, now.uptime, interval) {
+            self.actions.push(Action::SaveSnapshot { period });
+        }
+        if let Some(period) = self.snapshots.check_if_due(now.uptime, self.options.check_interval)
+            && let Some(file) = self.tip
+        {
+            self.actions.push(Action::CheckChain { period, file });
+        }
+    }
+
+    /// Prepares the next file for a new watch. Unless the watch continues the last file, there is a
+    /// gap, and a new period begins.
     fn start(&mut self, TimedPosition { time, position }: &TimedPosition, start: Start) {
         self.unmarked = None;
         self.awaited = None;
@@ -334,40 +335,47 @@ impl FollowState {
         Ok(())
     }
 
+    /// Adds a revision to the next file, with bounds for the time at which it was written.
     fn receive(&mut self, revision: WatchedRevision, now: Now) -> Result<()> {
         let number = revision.number;
         let last = self.next.last;
         // A watch starts by repeating the previous file's last revision, so do not store that one
         // again.
-        if number != last {
-            if number - 1 != last {
-                let message = format!("the member has sent revision {number} after {last}");
-                return Err(Error::failed(message));
-            }
-            let time = match self.awaited {
-                Some(awaited) if number <= awaited.asked.position.revision => awaited.answered,
-                _ => now.time,
-            };
-            self.time = self.time.max(time);
-            let since = self.timing.made_since(number, now).max(self.next.until);
-            let is_late = timing::is_late(since, self.time)
-                || self.was_set_back
-                || number <= self.made_before;
-            self.has_late |= is_late;
-            let head = ReceivedRevision {
-                revision: number,
-                time: self.time,
-                late_since: if is_late { since } else { 0 },
-                events: Vec::new(),
-            };
-            self.leases.add(revision.leases);
-            self.batch.add(&head, &revision.events);
-            self.next.last = number;
+        if number == last {
+            self.unmarked = Some(revision.events);
+            return Ok(());
         }
+        if number - 1 != last {
+            let message = format!("the member has sent revision {number} after {last}");
+            return Err(Error::failed(message));
+        }
+        // A revision up to the awaited position already existed when that position was returned, so
+        // that time is a closer upper bound.
+        let written_before = match self.awaited {
+            Some(awaited) if number <= awaited.asked.position.revision => awaited.answered,
+            _ => now.time,
+        };
+        self.time = self.time.max(written_before);
+        let written_after = self.timing.made_since(number, now).max(self.next.until);
+        let is_late = timing::is_late(written_after, self.time)
+            || self.was_set_back
+            || number <= self.made_before;
+        self.has_late |= is_late;
+        let head = ReceivedRevision {
+            revision: number,
+            time: self.time,
+            late_since: if is_late { written_after } else { 0 },
+            events: Vec::new(),
+        };
+        self.leases.add(revision.leases);
+        self.batch.add(&head, &revision.events);
+        self.next.last = number;
         self.unmarked = Some(revision.events);
         Ok(())
     }
 
+    /// Writes the next file if the watch has reached the awaited position or the batch is full. The
+    /// TTLs of its leases are looked up first.
     fn seal_if_due(&mut self) -> Result<()> {
         let reached =
             self.awaited.filter(|awaited| awaited.asked.position.revision <= self.next.last);
@@ -417,20 +425,24 @@ impl FollowState {
     fn seal(&mut self) -> Result<()> {
         let mut file = self.next;
         let tip = self.tip.unwrap_or_default();
-        let mut earliest = tip.until;
+        let mut parent_until = tip.until;
         let has_late = std::mem::take(&mut self.has_late);
         let continues_tip = file.parent == tip.id && file.after == tip.last;
         if has_late && continues_tip {
-            earliest += RECEIVED_LATE;
+            // Readers detect late revisions by this exact distance to the parent's time, so a
+            // confirmed time and a snapshot must go into a second file without revisions.
+            parent_until += RECEIVED_LATE;
             self.write(ChangeFile {
-                until: earliest,
+                until: parent_until,
                 snapshot: None,
                 auth_marker: self.snapshots.auth_marker(),
                 ..file
             })?;
-            if file.until <= earliest && file.snapshot.is_none() {
+            let needs_second_file = file.until > parent_until || file.snapshot.is_some();
+            if !needs_second_file {
                 return Ok(());
             }
+            // `write` has made `self.next` the successor of the late file.
             file = ChangeFile {
                 until: file.until,
                 snapshot: file.snapshot,
@@ -438,12 +450,15 @@ impl FollowState {
                 ..self.next
             };
         }
-        if file.until <= earliest + RECEIVED_LATE {
-            file.until = earliest + UNCONFIRMED;
+        // Distances up to `RECEIVED_LATE` are status markers, so a time that close to the parent's
+        // is stored as unconfirmed.
+        if file.until <= parent_until + RECEIVED_LATE {
+            file.until = parent_until + UNCONFIRMED;
         }
         self.write(file)
     }
 
+    /// Puts the batch into `file`, requests that it is stored, and makes it the `tip`.
     fn write(&mut self, mut file: ChangeFile) -> Result<()> {
         let encoding = &self.options.encoding;
         if let Some(events) = self.unmarked.take() {

@@ -28,6 +28,8 @@ pub(super) struct Timing {
 }
 
 impl Timing {
+    /// Records that a poll sent at uptime `sent` returned `revision`. `received` is the watch's
+    /// last revision.
     pub(super) fn add(&mut self, revision: i64, sent: Duration, received: i64) {
         self.reach(received);
         if revision <= received {
@@ -44,6 +46,7 @@ impl Timing {
         age.map_or(0, |age| now.time - age.as_millis() as i64)
     }
 
+    /// Uses the pending poll as the lower bound once the watch has received its revision.
     fn reach(&mut self, received: i64) {
         let reached = self.pending.take_if(|(revision, _)| *revision <= received);
         self.complete = self.complete.max(reached.map(|(_, sent)| sent));

@@ -107,7 +107,8 @@ impl Planner<'_> {
         AuthPlan { changes, warnings }
     }
 
-    /// Deletes the temporary roles that an interrupted run has left, except `pending_roles`.
+    /// Deletes the temporary roles that an interrupted run has left, except `pending_roles` and
+    /// those that may hold the only copy of a permission.
     fn delete_temporary_roles(&self, pending_roles: BTreeSet<String>, changes: &mut Vec<Change>) {
         let mut skipped = pending_roles;
         // If a role is not in the file and is not pruned, keep its temporary role. After an

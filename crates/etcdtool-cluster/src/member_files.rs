@@ -203,24 +203,28 @@ impl MemberFiles {
         match mismatch {
             Ok(None) => State::Sound,
             Ok(Some(mismatch)) => State::Mismatch(mismatch),
-            Err(error) => self.state_after(&error, wal),
+            Err(error) => self.state_for_error(&error, wal),
         }
     }
 
-    fn state_after(&self, error: &FileError, wal: &Path) -> State {
+    fn state_for_error(&self, error: &FileError, wal: &Path) -> State {
         match &error.error {
             etcd_files::Error::Damage(_) if error.path.starts_with(wal) => {
                 State::WalDamaged(error.to_string())
             }
             etcd_files::Error::Damage(_) => State::DatabaseDamaged(error.to_string()),
-            etcd_files::Error::Io(cause)
-                if cause.kind() != ErrorKind::NotFound || error.path != wal =>
-            {
-                unreadable(&error.path, cause)
+            etcd_files::Error::Io(cause) => {
+                let is_wal_missing = cause.kind() == ErrorKind::NotFound && error.path == wal;
+                if !is_wal_missing {
+                    unreadable(&error.path, cause)
+                } else if wal.exists() {
+                    State::NoWalFiles
+                } else if self.data_dir.join("member").exists() {
+                    State::NoWalDir
+                } else {
+                    State::Empty
+                }
             }
-            etcd_files::Error::Io(_) if wal.exists() => State::NoWalFiles,
-            etcd_files::Error::Io(_) if self.data_dir.join("member").exists() => State::NoWalDir,
-            etcd_files::Error::Io(_) => State::Empty,
         }
     }
 }

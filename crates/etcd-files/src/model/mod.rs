@@ -111,12 +111,12 @@ pub enum Reason {
 impl Verdict {
     const APPLIED: Self = Self { applied: Truth::Yes, reason: None };
 
-    /// Adds a precondition of the write. `reason` applies unless it certainly holds.
+    /// Adds a precondition of the write, with the `reason` for its failure.
     fn requiring(self, holds: Truth, reason: Reason) -> Self {
         self.and(Self { applied: holds, reason: (holds != Truth::Yes).then_some(reason) })
     }
 
-    /// The verdict of a write that needs both: the less certain one, or on a tie the one whose
+    /// The verdict of a write that needs both: the less likely one, or on a tie the one whose
     /// reason takes precedence.
     fn and(self, other: Self) -> Self {
         std::cmp::max_by_key(self, other, |it| (!it.applied, it.reason))

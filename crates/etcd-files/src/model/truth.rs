@@ -21,12 +21,12 @@ impl Truth {
         self >= Self::Likely
     }
 
-    /// Whether both statements hold, which is as certain as the weaker one.
+    /// Whether both statements hold, which is as likely as the weaker one.
     pub(super) fn and(self, other: Self) -> Self {
         self.min(other)
     }
 
-    /// Whether either statement holds, which is as certain as the stronger one.
+    /// Whether either statement holds, which is as likely as the stronger one.
     pub(super) fn or(self, other: Self) -> Self {
         self.max(other)
     }

@@ -67,8 +67,8 @@ impl Catalog {
         let backups = self.backups.iter().filter(|backup| {
             let is_usable = backup.unusable_reason().is_none();
             let is_after_archive = Some(backup.name) > last_archived;
-            // A refused backup is ignored only if it is archived, because it could otherwise be the
-            // only sign of a second cluster.
+            // A refused backup is ignored only if it is older than all good ones, because it could
+            // otherwise be the only sign of a second cluster.
             let may_be_good =
                 backup.outage().is_some() || (backup.failure.is_some() && is_after_archive);
             backup.name.is_until(until) && (is_usable || may_be_good)

@@ -143,7 +143,8 @@ impl Changes {
                 // This file begins a run of wanted files, so keep its snapshot, the files back to
                 // the one that names it, and before that all files with revisions that it lacks.
                 for (earlier_index, earlier) in self.back_from(Some(index)) {
-                    if earlier_index < base && Some(earlier.file.last) <= snapshot.revision {
+                    let is_covered_by_snapshot = Some(earlier.file.last) <= snapshot.revision;
+                    if earlier_index < base && is_covered_by_snapshot {
                         break;
                     }
                     needed.files.insert(earlier_index);

@@ -109,7 +109,8 @@ impl Changes {
         seconds
     }
 
-    /// One range for each file whose time since its parent is not exact.
+    /// One range for each file whose time since its parent is not exact. An outage counts only for
+    /// files that can be restored.
     ///
     /// A file's name encodes its status in the distance to its parent's time: [`RECEIVED_LATE`]
     /// begins an outage, [`UNCONFIRMED`] continues one, and any other distance is a confirmed time.

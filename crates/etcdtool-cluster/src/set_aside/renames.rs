@@ -53,7 +53,7 @@ fn rename_all_with(plan: &SetAsidePlan, rename: Rename<'_>) -> Result<()> {
 }
 
 /// Whether the directory is unreadable, or its file system cannot sync directories. Failing for
-/// that would leave no way to move the data.
+/// that would leave no way to move the data. A crash can then undo one rename and keep the other.
 fn is_never_synced(cause: &io::Error) -> bool {
     matches!(
         cause.kind(),

@@ -51,8 +51,10 @@ impl KeySpace {
             SortedKeys::start(connection.clone(), request, timeout, convert).await
         };
         let (mut old, mut new) = tokio::try_join!(read(since, true), read(revision, false))?;
-        let mut prefixes = Prefixes::default();
-        let mut present = Prefixes::default();
+        // Both get the present keys. The old revisions are estimated in the first, and read later
+        // for the second.
+        let mut estimated = Prefixes::default();
+        let mut measured = Prefixes::default();
         let mut estimate = Estimate::default();
         loop {
             old.peek().await?;
@@ -66,21 +68,24 @@ impl KeySpace {
             let writes = now.version - before.map_or(0, |before| before.version);
             let bytes = (now.key.len() + now.value.len()) as u64;
             let sizes = estimate.add(bytes, u64::try_from(writes).unwrap_or(0));
-            prefixes.add(&now.key, sizes);
-            present.add(&now.key, KeySizes { written: 0, ..sizes });
+            estimated.add(&now.key, sizes);
+            measured.add(&now.key, KeySizes { written: 0, ..sizes });
             progress.advance(1);
         }
         drop(progress);
         let status = maintenance::status(&connection.with_command_timeout()).await;
         let in_use = status.map_or(0, |it| it.db_size_in_use.unsigned_abs());
         let fit = estimate.fit(in_use, revision.abs_diff(since));
-        if fit.reads_history && Box::pin(add_history(connection, since, &mut present)).await.is_ok()
-        {
-            prefixes = present;
-        } else if let Some(misfit) = fit.misfit {
+        if fit.reads_history {
+            let read = Box::pin(add_history(connection, since, &mut measured)).await;
+            if read.is_ok() {
+                return Ok(Self::new(revision, since, None, measured));
+            }
+        }
+        if let Some(misfit) = fit.misfit {
             reporter.warn(&warning(misfit));
         }
-        Ok(Self::new(revision, since, None, prefixes))
+        Ok(Self::new(revision, since, None, estimated))
     }
 
     /// Reads a snapshot or the database of a member.

@@ -111,7 +111,7 @@ impl Facts {
         lost
     }
 
-    /// The number of running pods of each direct or indirect owner in the namespace, by its key.
+    /// The number of pods that are not being deleted, by the key of each direct or indirect owner.
     fn running_pods(&self, namespace: &str) -> BTreeMap<&str, i64> {
         let mut running = BTreeMap::<&str, i64>::new();
         let pods = self.contents(namespace);
@@ -140,7 +140,7 @@ impl Facts {
             let remedy = if workload.can_restart {
                 format!("to bring them back: kubectl rollout restart {object}")
             } else if workload.owners.iter().any(|owner| owner.key.starts_with("/deployments/")) {
-                // The Deployment gets the warning, so skip its ReplicaSet.
+                // The Deployment is checked itself, so skip its ReplicaSet.
                 continue;
             } else {
                 "a restart of kube-controller-manager brings them back".to_owned()

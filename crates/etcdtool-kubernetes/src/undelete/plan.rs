@@ -184,7 +184,8 @@ impl KubeUndeletePlan {
         cancelled
     }
 
-    /// Gives an error to each object that will or may be deleted despite the cancellations.
+    /// Gives an error to each planned or undeleted object that will or may be deleted despite the
+    /// cancellations.
     fn report_blockers(&mut self, facts: &Facts, cancelled: &Cancelled<'_>) {
         for (key, entry) in &mut self.entries {
             let state_if_blocked = match entry.state {
@@ -310,7 +311,8 @@ impl KubeUndeletePlan {
     }
 
     /// Adds an entry for each object of a named namespace or definition that may be lost by now,
-    /// because a controller that has begun to empty one does not stop.
+    /// because a controller that has begun to empty one does not stop. Derived objects are left
+    /// out.
     fn add_lost_contents(&mut self, before: &Facts, after: &Facts) {
         for (key, old) in self.named.iter().flat_map(|parent| before.contents(parent)) {
             let new = after.0.get(key).filter(|new| new.uid == old.uid);

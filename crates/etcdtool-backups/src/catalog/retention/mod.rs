@@ -26,7 +26,7 @@ pub struct RetentionPolicy {
 /// The reason to keep a backup that the policy would remove.
 pub(super) const UNCHECKED: &str = "the next backup was not checked";
 
-/// A rule that keeps the newest backup of each of the last `count` periods.
+/// A rule that keeps the newest backup of each of the last `count` periods that have one.
 struct Rule {
     name: &'static str,
     count: u32,

@@ -94,17 +94,20 @@ impl Denied {
         if self.is_destination {
             return "use another --dest-user, or allow more at the destination with 'role grant-permission' and 'user grant-role'".into();
         }
-        let user = self.user.as_ref();
-        let name = user.map(|user| &user.name);
         let as_root = |words| Suggestion::on_cluster(words).for_other_user();
-        if let (Some(name), true) = (name, user.is_some_and(DeniedUser::is_missing)) {
+        if let Some(user) = &self.user
+            && user.is_missing()
+        {
             return message!(
                 "as root, `{}` creates the user, and `{}` grants it a role",
-                as_root("user add").operand(name).words("--no-password"),
-                as_root("user grant-role").operand(name)
+                as_root("user add").operand(&user.name).words("--no-password"),
+                as_root("user grant-role").operand(&user.name)
             );
         }
-        let get = name.iter().fold(Suggestion::on_cluster("user get"), Suggestion::operand);
+        let mut get = Suggestion::on_cluster("user get");
+        if let Some(user) = &self.user {
+            get = get.operand(&user.name);
+        }
         message!(
             "`{}` shows what is allowed; root allows more with `{}` and `{}`",
             get.words("--detail"),

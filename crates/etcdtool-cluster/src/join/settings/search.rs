@@ -17,7 +17,7 @@ impl Settings {
             let Ok(pattern) = Regex::new(&pattern) else {
                 continue;
             };
-            // This flag takes no value, so the next line is not part of it.
+            // This flag takes a value only after `=`, so the next line is not part of it.
             let is_switch = flag == FORCE && syntax == Syntax::Flag;
             for (line, text) in self.used_lines() {
                 let text = without_comment(text);
@@ -111,7 +111,7 @@ fn name_patterns(flag: &str) -> [(Syntax, String); 5] {
     ]
 }
 
-/// Matches the setting's name as a word, whatever the syntax around it.
+/// Matches the setting's variable, or its name with or without dashes before a common separator.
 fn loose_pattern(flag: &str) -> Option<Regex> {
     let variable = variable(flag);
     let pattern = format!(r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{variable}\b)");

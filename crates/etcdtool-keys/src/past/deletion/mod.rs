@@ -104,7 +104,7 @@ pub struct Deletion {
 }
 
 /// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision
-/// that could change the result.
+/// that could change the result, which is 0 if no deliberate deletion was found.
 pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
     // Reported only if no deletion is deliberate, in which case the last one had leased keys.
     let last_with_lease = deletions.last().map(|deleted| deleted.revision);
@@ -134,10 +134,11 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         LastDeletion::Compacted(earliest)
     } else if is_clear {
         let own_parts = deletions.split_off(deletions.len() - parts.len());
+        let earlier = deletions;
         LastDeletion::Found(Deletion {
             revisions: (earliest, latest),
             keys: own_parts.into_iter().flat_map(|part| part.keys).collect(),
-            previous: last_consecutive_run(&deletions),
+            previous: last_consecutive_run(&earlier),
         })
     } else {
         LastDeletion::Unclear { earliest, last: latest }

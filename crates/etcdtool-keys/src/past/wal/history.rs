@@ -286,6 +286,7 @@ impl WriteAheadLog {
         (current.into_iter().chain(earlier).find(is_logged), settings)
     }
 
+    /// Opens a snapshot of this log's cluster. Its index is `None` unless the log continues it.
     fn open_backup(&self, snapshot: &Snapshot, member: Option<&Checkpoint>) -> Result<Backup> {
         let read = |backup: &Backend<'_>| Ok(Position::of(backup)?);
         let (file, position) = snapshot.inspect(Verify::Checksum, read)?.sound()?;
@@ -295,10 +296,11 @@ impl WriteAheadLog {
         }
         let is_compared = self.compare_backup(&file)?;
         let has_gap = position.index < self.content.start_index;
+        let is_same_cluster =
+            position.has_member(self.content.member) || (is_compared && position.revision > 1);
         if !has_gap {
             self.check_continues(&position)?;
-        } else if position.has_member(self.content.member) || (is_compared && position.revision > 1)
-        {
+        } else if is_same_cluster {
             self.reporter.warn_always(&format!(
                 "the snapshot ends with entry {}, and {}: changes between them are missing",
                 position.index,

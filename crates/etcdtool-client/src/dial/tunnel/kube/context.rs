@@ -85,26 +85,28 @@ pub async fn api_server(context: &str) -> ApiServer {
 }
 
 impl KubeRecord {
+    /// Chooses between the recorded context of kubectl and its current one.
     pub(super) async fn choose(&self) -> Choice {
         let Some(recorded) = &self.context else {
             return self.without_record(current_context().await);
         };
-        let found = api_server(recorded).await;
+        let recorded_server = api_server(recorded).await;
+        // The current context matters only if the recorded one is not accepted.
         let mut current = None;
-        if !self.accepts(&found)
+        if !self.accepts(&recorded_server)
             && let Some(name) = current_context().await
         {
             let server = api_server(&name).await;
             current = Some((name, server));
         }
-        let mut choice = self.decide(recorded, &found, current);
-        if self.is_implied && choice.warning.is_none() && current_context().await != choice.context
+        let mut choice = self.decide(recorded, &recorded_server, current);
+        if self.is_implied
+            && choice.warning.is_none()
+            && current_context().await != choice.context
+            && let Some(owner) = &self.owner
+            && let Some(used) = &choice.context
         {
-            let owner = self.owner.as_deref();
-            let used = choice.context.as_deref();
-            choice.warning = owner.zip(used).map(|(owner, used)| {
-                format!("--via uses kubectl's context {used}, as the context {owner} does; --context '' uses kubectl's current one").into()
-            });
+            choice.warning = Some(format!("--via uses kubectl's context {used}, as the context {owner} does; --context '' uses kubectl's current one").into());
         }
         choice
     }

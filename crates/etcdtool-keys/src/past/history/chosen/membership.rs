@@ -68,7 +68,7 @@ impl ChosenTimeline {
                 Some(address) if is_needed => add_snapshot(saved, backup.name, address)?,
                 Some(_) => Membership::Own,
                 // Without a snapshot, only the revision can show a restore: it cannot be higher
-                // than that of a later change.
+                // than the revision of a later state.
                 None if backup.revision <= saved.oldest_revision() => Membership::Own,
                 None => Membership::OtherTimeline,
             };

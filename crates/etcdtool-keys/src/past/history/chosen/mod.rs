@@ -208,7 +208,8 @@ impl ChosenTimeline {
         Ok(chosen)
     }
 
-    /// The last revision before `start`. Without a route, the last backup before it decides.
+    /// The last revision before `start`. For a time without a route, the last backup before it
+    /// decides.
     fn revision_before(&self, start: Start) -> i64 {
         match (start.at, &self.route) {
             (Some(at), Some(route)) => self.lineage.revision_before(at, route),

@@ -447,3 +447,16 @@ fn orphan_of_our_caller_gets_no_warning() {
     let finished = program.started_by(&["setsid", "sh", "-c", caller, "sh"]).run().expect(0);
     assert!(!finished.stderr_text().contains("warning"), "{finished}");
 }
+
+#[test]
+fn orphan_that_has_removed_only_the_variable_of_its_job_is_waited_for() {
+    let folder = folder_with(STEP);
+    let folder = folder.path();
+    let script = "exec >/dev/null 2>&1; sleep 1; (env -u $(env | grep -o '^_ETCDTOOL_JOB[^=]*') sh step &); exec sleep 600";
+    let (running, pid) =
+        start_group(with_job(SERVERS.newest(), "lock unmarked --", script, folder));
+    wait_for_log(folder, "started");
+    Target::Group.send(pid, Signal::TERM);
+    running.end();
+    assert_eq!(log(folder), "started\nended\n");
+}

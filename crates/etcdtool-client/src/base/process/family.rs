@@ -118,19 +118,11 @@ impl Family {
         let known = self.descendants();
         let mut group = running();
         group.retain(|it| it.group == ours.group);
-        // Our own settings are often set for this process alone.
-        let mut inherited = ours.variables();
-        inherited.retain(|name| !name.starts_with("ETCD") && name != "_");
         let mut orphans = Vec::new();
         for process in &group {
             let is_orphan = group.iter().all(|it| it.id != process.parent);
             let is_known = known.iter().any(|it| it.id == process.id);
-            if !is_orphan || is_known || process.start <= start {
-                continue;
-            }
-            // A descendant that had kept all these variables would also have the family's variable.
-            let variables = process.variables();
-            if inherited.is_empty() || inherited.iter().any(|name| !variables.contains(name)) {
+            if is_orphan && !is_known && process.start > start {
                 orphans.push(*process);
             }
         }
@@ -230,6 +222,19 @@ impl Process {
     /// Whether the process has stayed in our session, which a daemon leaves.
     pub(super) fn is_in_our_session(&self) -> bool {
         Self::read(std::process::id()).is_some_and(|ours| ours.session == self.session)
+    }
+
+    /// Whether the process has inherited the same variables as this one, instead of clearing its
+    /// environment. Our own settings do not count, because they are often set for etcdtool alone.
+    pub(super) fn has_our_variables(&self) -> bool {
+        const KEPT_WHEN_CLEARING: [&str; 9] =
+            ["_", "HOME", "LANG", "LOGNAME", "PATH", "PWD", "SHELL", "TERM", "USER"];
+        let mut ours = Self::read(std::process::id()).map(|it| it.variables()).unwrap_or_default();
+        ours.retain(|name| {
+            !name.starts_with("ETCD") && !KEPT_WHEN_CLEARING.contains(&name.as_str())
+        });
+        let variables = self.variables();
+        !ours.is_empty() && ours.iter().all(|name| variables.contains(name))
     }
 
     /// The names of the process's variables; empty for another user's process.

@@ -315,6 +315,9 @@ impl Job {
             time::sleep(POLL_INTERVAL).await;
             orphans.retain(Process::is_running);
         }
+        // A descendant that had kept its environment would have the family's variable, and be
+        // known.
+        orphans.retain(|orphan| !orphan.has_our_variables());
         if !orphans.is_empty() {
             let ids: Vec<String> = orphans.iter().map(|it| it.id.to_string()).collect();
             self.reporter.warn_always(&format!(

@@ -85,6 +85,8 @@ fn force_new_cluster_is_found_in_each_form() {
         ("  - \"--force-new-cluster\"\r\n", true),
         ("command: [\"etcd\", \"--force-new-cluster\", \"--name\", \"m3\"]", true),
         ("etcd --force-new-cluster --name m3", true),
+        ("ARGS=(--force-new-cluster)", true),
+        ("exec etcd --force-new-cluster;", true),
         ("ETCD_FORCE_NEW_CLUSTER=false\nDAEMON_ARGS=--force-new-cluster", true),
         ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'true'", true),
         ("  - value: 'true'\n    name: ETCD_FORCE_NEW_CLUSTER", true),

@@ -114,6 +114,7 @@ fn name_patterns(flag: &str) -> [(Syntax, String); 5] {
 /// Matches the setting's variable, or its name with or without dashes before a common separator.
 fn loose_pattern(flag: &str) -> Option<Regex> {
     let variable = variable(flag);
-    let pattern = format!(r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|{variable}\b)");
+    let pattern =
+        format!(r"(?:^|[^\w-])(?:-{{0,2}}{flag}(?:[=:\s\x22',\]]|$)|--?{flag}[;)&]|{variable}\b)");
     Regex::new(&pattern).ok()
 }

@@ -43,9 +43,15 @@ impl Settings {
         let is_given_as_flag = |flag| {
             self.occurrences(flag).iter().any(|occurrence| occurrence.syntax == Syntax::Flag)
         };
+        // An edit removes only the variable, so the flag in another variable's value would stay.
+        let force = variable(FORCE);
+        let is_force_removable = self.lines_that_set(FORCE).into_iter().all(|index| {
+            self.lines.get(index).is_some_and(|line| assignment(line) == Some(&force))
+        });
         let mut changed = [MEMBERS, STATE].into_iter().chain(CONFLICTING_FLAGS);
         self.used_lines().all(|(_, line)| assignment(line).is_some())
             && !changed.any(is_given_as_flag)
+            && is_force_removable
             && self.lines_that_set("config-file").is_empty()
     }
 

@@ -179,8 +179,8 @@ impl Planner<'_> {
     /// random one. Removes the passwords that it uses from `passwords`.
     ///
     /// A [`pending_role`] marks a user's password as random. Returns the pending roles that the
-    /// cleanup of temporary roles must skip: those of new users, which are handled here, and those
-    /// of remaining users whose password is not set here.
+    /// cleanup of temporary roles must skip: the roles of new users, which are handled here, and
+    /// the roles of remaining users whose password is not set here.
     fn add_users(
         &self,
         passwords: &mut BTreeMap<String, Password>,

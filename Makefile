@@ -14,14 +14,14 @@ etcd: ## Install etcd in target/etcd: all available versions, or ETCD_VERSIONS
 	scripts/get-etcd $(ETCD_VERSIONS)
 
 minio:
-	scripts/get-conda minio minio-server
+	scripts/downloads/get-conda minio minio-server
 
 servers: etcd minio ## Install all that the slow tests run: etcd and kine need Go, the others micromamba
 	scripts/install-tools test-slow
-	scripts/get-conda kubernetes kubernetes-server kubernetes-client
-	scripts/get-conda rclone rclone
-	scripts/get-azurite
-	scripts/get-kine
+	scripts/downloads/get-conda kubernetes kubernetes-server kubernetes-client
+	scripts/downloads/get-conda rclone rclone
+	scripts/downloads/get-azurite
+	scripts/downloads/get-kine
 
 build: build-tools ## Build the release binary
 	cargo build --release
@@ -60,13 +60,13 @@ test-windows: tools ## Run the program for Windows with Wine on a cluster
 
 lint: build-tools ## Check format, lints, documentation and dependencies
 	cargo fmt --check
-	scripts/check-comments
+	scripts/lint/comments
 	cargo clippy --quiet --all-targets -- -D warnings
 	RUSTDOCFLAGS="-D warnings" cargo doc --quiet --workspace --no-deps
 	scripts/deny
 
 lint-workflows: ## Check the workflows for GitHub
-	scripts/lint-workflows
+	scripts/lint/workflows
 
 check-oldest-rust: build-tools ## Check that the code compiles with the oldest supported Rust
 	scripts/check-oldest-rust

@@ -35,7 +35,7 @@ jobs:
             target/etcd
             target/kine
             target/tools
-          key: ${{ matrix.target }}-${{ hashFiles('Cargo.lock', 'tools/**/go.sum', 'scripts/get-*', 'scripts/deny') }}
+          key: ${{ matrix.target }}-${{ hashFiles('Cargo.lock', 'tools/**/go.sum', 'scripts/get-etcd', 'scripts/downloads/*', 'scripts/deny') }}
       - name: Install Go, which builds etcd and kine
         if: matrix.target == 'test-slow'
         uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0

@@ -13,17 +13,17 @@ fn run(script: &str) {
 #[test]
 #[ignore = "slow: Kubernetes"]
 fn deleted_objects_come_back() {
-    run("test-kubernetes");
+    run("kubernetes/test-objects");
 }
 
 #[test]
 #[ignore = "slow: Kubernetes"]
 fn deletions_are_cancelled_and_disks_survive() {
-    run("test-kubernetes-undelete");
+    run("kubernetes/test-undelete");
 }
 
 #[test]
 #[ignore = "slow: Kubernetes"]
 fn broken_cluster_is_repaired() {
-    run("test-kubernetes-check");
+    run("kubernetes/test-check");
 }

@@ -248,7 +248,8 @@ impl Job {
         };
         // A signal to the process group can end the child before the runtime has reported that
         // signal to us.
-        let late_signal = if signal_of(status).is_some() {
+        let has_sentinel_ended = self.sentinel.as_mut().is_some_and(Sentinel::has_ended);
+        let late_signal = if signal_of(status).is_some() || has_sentinel_ended {
             time::timeout(GROUP_SIGNAL_DELAY, signal).await.ok()
         } else {
             tokio::task::yield_now().await;
@@ -294,8 +295,11 @@ impl Job {
     /// Ends the job after this process has received a signal.
     async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
         let reached = self.reached_by(Request::End(signal)).await;
+        // A sentinel that has started just after a signal to the group has missed it. So a child
+        // that has exited without a signal from us may have received that signal, too.
+        let has_exited = self.child.try_wait()?.is_some();
         let status = self.end(signal, reached, GRACE_PERIOD).await?;
-        if reached == Reached::OurGroup {
+        if reached == Reached::OurGroup || has_exited {
             self.is_cut_short = true;
         } else if status.success()
             && let Some(sentinel) = &mut self.sentinel

@@ -33,6 +33,10 @@ impl Sentinel {
         Some(Self { shell, _input })
     }
 
+    pub(super) fn has_ended(&mut self) -> bool {
+        matches!(self.shell.try_wait(), Ok(Some(_)))
+    }
+
     /// Whether the signal that we have just received has also reached the sentinel.
     pub(super) async fn has_been_signalled(&mut self) -> bool {
         time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await.is_ok()

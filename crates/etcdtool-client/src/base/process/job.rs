@@ -241,7 +241,10 @@ impl Job {
                     // Start the sentinel only now, because it would double the cost of the short
                     // commands of a watch.
                     if std::mem::take(&mut needs_sentinel) {
-                        self.sentinel = Sentinel::start();
+                        // A thread blocks its signals while it starts a process. If this thread
+                        // did so, we could learn of a signal only after the child's exit.
+                        let started = tokio::task::spawn_blocking(Sentinel::start).await;
+                        self.sentinel = started.ok().flatten();
                     }
                 }
             }

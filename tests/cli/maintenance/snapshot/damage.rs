@@ -11,7 +11,7 @@ use super::Folder;
 use crate::schema::check;
 use crate::support::{
     EtcdLine, Finished, Program, Running, Version, compressed, every_version, free_url, newest,
-    offline_line, tool_as, wait_for, words,
+    newest_since, offline_line, tool_as, wait_for, words,
 };
 
 const BEFORE: &[u8] = b"Defaulted container \"etcd\" out of: etcd, setup (init)\n";
@@ -329,9 +329,10 @@ fn only_member_with_an_old_database_is_recovered_with_all_keys() {
     assert_eq!(scene.run("count").expect(0).stdout_text().trim(), "13");
 }
 
+/// etcd 3.4 can end with an empty transaction, after which its database looks like a snapshot.
 #[test]
 fn outdated_checksum_in_a_member_is_no_damage() {
-    let scene = Scene::new(&newest());
+    let scene = Scene::new(&newest_since(&[3, 5]));
     let etcd = scene.start("");
     scene.run("put early 1").expect(0);
     scene.run("snapshot save good.db").expect(0);

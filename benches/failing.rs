@@ -1,9 +1,9 @@
 //! The latency of a thousand commands while one of three endpoints is stopped, drops packets or is
-//! frozen. All must succeed, with a 99th percentile close to that of a healthy cluster.
+//! frozen. All must succeed, and the 99th percentile must be about as low as on a healthy cluster.
 
 use crate::faults::{latencies, one_of_three};
 
-/// The maximum 99th percentile, relative to that of a healthy cluster.
+/// The maximum ratio of the 99th percentile to a healthy cluster's 99th percentile.
 const MAX_RATIO: f64 = 1.5;
 
 pub(crate) fn main() {

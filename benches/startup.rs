@@ -6,7 +6,7 @@ use crate::support::{Cluster, Program, etcdctl, newest, tool, words};
 
 const REPETITIONS: usize = 100;
 
-/// The line of etcdtool, and that of etcdctl.
+/// Pairs of equivalent command lines: first for etcdtool, then for etcdctl.
 const LINES: &[(&str, &str)] = &[
     ("get k", "get k"),
     ("put k v", "put k v"),

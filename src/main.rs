@@ -4,8 +4,8 @@ use std::process::ExitCode;
 
 /// Replaces musl's allocator, which would take half of a short command's run time. Each thread has
 /// its own heap in mimalloc: an allocator with one lock for all threads takes a quarter of the CPU
-/// time of `import`. Other builds keep the system's allocator; that of glibc takes about a sixth of
-/// that time.
+/// time of `import`. Other builds keep the system's allocator; glibc's allocator takes about a
+/// sixth of that time.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,5 +1,5 @@
-//! `backup follow` under the fastest writes, a restore of its changes beside that of a snapshot
-//! with the same content, and the readers of a week of files.
+//! `backup follow` under the fastest writes, restoring its changes compared with restoring a
+//! snapshot with the same content, and the readers of a week of files.
 
 mod week;
 

@@ -51,7 +51,7 @@ impl Runs {
         runs
     }
 
-    /// A line with the time, its ratio to that of `other`, and the memory.
+    /// Prints a line with the time, the memory, and the ratio of this time to `other`'s time.
     pub(crate) fn print_beside(&self, name: &str, other: &Self, other_name: &str) {
         let (wall, others) = (self.wall().as_secs_f64(), other.wall().as_secs_f64());
         let (ratio, memory) = (wall / others, self.memory >> 20);

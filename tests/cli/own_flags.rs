@@ -89,7 +89,7 @@ fn conditions_as_etcdctl_are_checked() {
     etcdctl("put a 2 --if-absent").expect(1);
     assert_eq!(etcdctl("get a --exit-code").expect(0).stdout_text(), "a\n1\n");
     assert_eq!(etcdctl("get a --raw").expect(0).stdout_text(), "1");
-    // The exit code stays that of etcdctl.
+    // The exit code still matches etcdctl's exit code.
     let failed = "value(\"a\") = \"2\"\n\nput a 3\n\n\n";
     let file = crate::support::file("own-flags.txn", failed);
     let line = format!("txn --file {}", file.display());

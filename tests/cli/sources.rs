@@ -14,7 +14,7 @@ const FOREIGN: &str = "of-others";
 const SAVED: &str = "as-saved";
 const CHANGED: &str = "as-sXved";
 
-/// The flags of each source. `REVISION` is that of the backup.
+/// The flags of each source. `REVISION` stands for the backup's revision.
 const SOURCES: [&str; 7] = [
     "--rev REVISION",
     "--from intact.db",

@@ -146,7 +146,7 @@ impl Times {
         Self { clock: Instant::now(), processors: processor_time() }
     }
 
-    /// The seconds on the clock, and those of the processors.
+    /// The elapsed wall-clock time and CPU time, in seconds.
     fn elapsed(&self) -> [f64; 2] {
         let processors = processor_time() - self.processors;
         [self.clock.elapsed().as_secs_f64(), processors]

@@ -19,9 +19,9 @@ const MAX_BUFFERED: u64 = 32 << 20;
 
 /// Checks the pages of a snapshot as it streams past, without storing the snapshot.
 ///
-/// The result is that of [`Backend::parse`](crate::Backend::parse),
+/// Gives the same result as [`Backend::parse`](crate::Backend::parse),
 /// [`Summary::read`](crate::Summary::read) and [`Backend::revision`](crate::Backend::revision).
-/// Like these, it ignores the checksum and other bytes after the last page.
+/// Like these functions, the check ignores the checksum and other bytes after the last page.
 ///
 /// # Memory
 ///

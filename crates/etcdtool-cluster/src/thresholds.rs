@@ -1,4 +1,4 @@
-//! Thresholds for the health of a cluster. Most are those of the alerts in etcd's monitoring mixin.
+//! Cluster health thresholds. Most come from the alerts in etcd's monitoring mixin.
 
 /// How bad a value is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

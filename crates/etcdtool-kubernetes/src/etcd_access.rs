@@ -29,8 +29,8 @@ pub struct EtcdAccess {
     pub overrides: Option<String>,
 }
 
-/// The clusters of the running API servers below `root`; if there are none, those of the installed
-/// files.
+/// Finds the etcd clusters that the running API servers below `root` use. If there are none, finds
+/// clusters from the installed files.
 pub fn find(root: &Path) -> Vec<EtcdAccess> {
     find_among(ApiServer::running(root), |pattern| existing(root, pattern))
 }

@@ -42,7 +42,7 @@ impl KeyNames {
 
     /// The object with this key, or the kind and namespace of all keys with this prefix:
     /// `configmap/settings -n shop`, `configmap -n shop`, `configmap`. None for other keys, such as
-    /// those of allocated ports.
+    /// the keys that record allocated ports.
     pub fn arguments(self, key: &[u8]) -> Option<String> {
         let key = str::from_utf8(key).ok()?.strip_prefix(self.prefix)?;
         let ObjectName { kind, namespace, name } = ObjectName::of_key(key);

@@ -187,8 +187,8 @@ impl LoggedObjects {
         Self { reader, ranges: ranges.collect(), is_entry_chosen, is_certain_only }
     }
 
-    /// Adds the objects of the selected namespaces, and if wanted those of the selected
-    /// definitions.
+    /// Adds the objects in the selected namespaces and, if `with_resources` is set, the custom
+    /// resources of the selected definitions.
     #[must_use]
     pub fn with_contents(mut self, with_resources: bool) -> Self {
         const DEFINITIONS: &str = "/apiextensions.k8s.io/customresourcedefinitions/";

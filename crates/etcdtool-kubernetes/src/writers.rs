@@ -9,7 +9,7 @@ use kube_objects::{author, changes, managers};
 use crate::history::{ObjectWrite, each_change};
 use crate::{ObjectRange, ObjectReader, StoredObject};
 
-/// The name for compacted writes, and for those of objects without managers.
+/// The name for compacted writes, and for writes to objects without managers.
 const UNKNOWN: &str = "(unknown)";
 
 /// The writes by the name of their manager.

@@ -26,7 +26,7 @@ struct Typed<'a> {
     command: &'a Grammar,
     /// The unabbreviated command path; empty for the program itself.
     path: String,
-    /// Its own flags, and those of its parents.
+    /// The command's own flags and its parents' flags.
     flags: Vec<&'a Arg>,
 }
 

@@ -28,7 +28,7 @@ fn permissions_have_a_scope() {
         for (grant, scope, key, end) in grants {
             let kind = grant.split(' ').next().unwrap().to_lowercase();
             let expected = json!({"type": kind, "scope": scope, "key": key, "range_end": end});
-            // A range equal to that of a prefix is shown as a prefix.
+            // A range that covers exactly one prefix is shown as a prefix.
             let expected = match scope {
                 "range" => json!({"type": kind, "scope": "prefix", "key": key, "range_end": end}),
                 _ => expected,

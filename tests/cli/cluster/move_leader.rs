@@ -29,7 +29,7 @@ fn move_leader_to_every_member(version: &Version) {
     assert_ne!(before, after);
     assert!(moved.stderr_text().starts_with(&format!("leader: {before} (")), "{moved}");
     assert!(moved.stderr_text().contains(&format!("→ {after} (")), "{moved}");
-    // Through the leader's endpoint and those of the followers.
+    // Through the leader's endpoint and the followers' endpoints.
     for (endpoint, target) in cluster.endpoints.iter().zip(["m1", "m2", "m3"]) {
         let line = format!("move-leader {target} --endpoints {endpoint} -o json");
         let moved = run(&cluster, &line).expect(0).json();

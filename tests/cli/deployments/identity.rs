@@ -164,7 +164,7 @@ fn member_that_accepts_a_connection_and_is_silent_is_not_healthy() {
     let members = Members::start(&newest(), 3, &[]);
     let [first, _, third] = &members.client_urls[..] else { unreachable!() };
     let silent = Proxy::filtering(third, |_, _| Action::Hold).url();
-    // The second limit ends before that of the connection.
+    // In the second run, the command timeout expires before the connection timeout.
     for flags in ["", " --command-timeout 3s"] {
         let line = format!(
             "member remove m2 --dry-run --endpoints {first} --endpoint-map {third}={silent}{flags}"

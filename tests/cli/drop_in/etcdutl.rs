@@ -206,8 +206,8 @@ impl Files {
     }
 }
 
-/// The log lines and the error on stderr, without those of bbolt. Each has its level, its message,
-/// and the values of its fields that are not measured.
+/// The log lines and the error on stderr, without bbolt's log lines. Each line has its level, its
+/// message, and the values of its fields that are not measured.
 fn messages(finished: &Finished) -> Vec<String> {
     let mut messages = Vec::new();
     for line in finished.stderr_text().lines() {

@@ -1,4 +1,4 @@
-//! Protobuf messages as text, to compare those of two clusters.
+//! Formats protobuf messages as text, to compare two clusters' responses.
 
 use std::collections::BTreeMap;
 

@@ -158,7 +158,7 @@ fn interactive() -> Vec<Case> {
         typed("watch w/3\nprogress\n", "progress notify: "),
         typed("watch w/3\nwatch w/1\nprogress\n", "progress notify: 31\nprogress notify: "),
         json("watch w/3\nprogress\n", cancelled),
-        // Flags of the input are used, not those of the command line.
+        // The flags typed on stdin apply, not the command-line flags.
         line("watch -i --prefix --rev=2 --prev-kv")
             .typed("watch w/1 --rev=25\n")
             .until("w/1\neins\n"),

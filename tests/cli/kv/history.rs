@@ -180,7 +180,7 @@ fn backups_have_earlier_changes_and_times() {
         );
         let table = stdout_of(&server, &format!("{line} -o table"));
         assert!(table.contains(&format!("between {monday} and {tuesday}")), "{table}");
-        // Its revisions are not mixed with those of the backups.
+        // Another cluster's revisions are not mixed with the backups' revisions.
         let other = Cluster::deploy(&deployment, &[]);
         let mixed = tool(&other, words(&line)).run().expect(0);
         let message = "only the changes in the backups: the backups are of cluster";

@@ -105,7 +105,7 @@ fn members_that_are_down_degrade_the_cluster_until_the_quorum_is_lost() {
     let plugin = run(&cluster, "health --sample 0 --exit-codes nagios").expect(2);
     let first = plugin.stdout_text().lines().next().unwrap();
     assert!(first.starts_with("unhealthy: the cluster has no "), "{first}");
-    // The requests that failed are those of the command.
+    // Only the command's own requests failed, so there is no finding about requests.
     assert!(findings(&health(""), "requests").is_empty());
     // After the time is up, the state is judged all the same.
     let line = words("health --sample 0 -o json --wait-for-server 1s");

@@ -23,8 +23,7 @@ fn shell(script: &str, folder: &Path) -> Program {
     program.env("PATH", path).in_folder(folder)
 }
 
-/// Three members with TLS between them and for clients. The folder of the members is that of the
-/// CA.
+/// Three members with TLS between them and for clients. The members and the CA share a folder.
 struct TlsCluster(Members);
 
 impl TlsCluster {
@@ -169,7 +168,7 @@ fn certificates_and_their_ca_are_rotated_as_documented() {
     let mut cluster = TlsCluster(members);
     let setup = "for to in tls0 tls1 tls2 .; do mkdir -p $to; cp ca.pem $to/trusted.pem; done";
     cluster.sh(setup).run().expect(0);
-    // These certificates expire sooner than those of the page.
+    // These certificates expire sooner than the certificates in the guide.
     let first = Vec::from_iter(renew[..3].iter().map(|it| it.replace("-days 365", "-days 40")));
     cluster.carry_out(&first);
     (0..3).for_each(|place| cluster.start(place));

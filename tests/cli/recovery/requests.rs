@@ -99,7 +99,7 @@ fn check_later_alarm(logged: &Logged) {
     assert!(history.stdout_text().contains("not applied: alarm"), "{history}");
 }
 
-/// The index of a backup of etcd 3.4 is that of its last write of a key.
+/// With etcd 3.4, a backup's index is the index of the last key write.
 #[test]
 fn a_backup_can_lack_an_alarm_from_before_the_log() {
     for version in versions() {

@@ -1,5 +1,5 @@
-//! After random requests, the keys that a log decides equal those of a watch. `LOG_STEPS` and
-//! `LOG_SEED` select other requests.
+//! After random requests, the keys that a log decides equal the keys that a watch reports.
+//! `LOG_STEPS` and `LOG_SEED` select other requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 

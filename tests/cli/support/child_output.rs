@@ -3,7 +3,8 @@
 use std::io::{BufRead, BufReader};
 use std::process::Command;
 
-/// The default for a child's stdout and stderr, instead of those of the test run.
+/// Captures a child's stdout and stderr by default, so that the child does not inherit the test
+/// run's streams.
 pub(super) fn capture(command: &mut Command) {
     let (reader, writer) = std::io::pipe().unwrap();
     command.stdout(writer.try_clone().unwrap()).stderr(writer);

@@ -167,7 +167,7 @@ impl Site {
         self.members.start_one(place, version, &flags);
     }
 
-    /// Returns the flags of the members and those of the user.
+    /// Returns the members' TLS flags and the user's TLS flags.
     fn certificates(&mut self, layout: Layout) -> (String, String) {
         if !layout.has_tls() {
             return Default::default();

@@ -31,7 +31,7 @@ pub(crate) fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
     entries.map(|entry| entry.unwrap().path())
 }
 
-/// The `src/` of the program, and that of each crate `etcdtool-*`.
+/// The `src/` folders of the program and of each `etcdtool-*` crate.
 pub(crate) fn source_roots() -> Vec<PathBuf> {
     let is_internal = |folder: &PathBuf| {
         let name = folder.file_name().unwrap().to_str().unwrap();

@@ -123,8 +123,8 @@ impl Setup {
         self.has_reason("https://{tls}", reason);
     }
 
-    /// The server's socket under a host name. etcdctl has no flag for the name, but takes that of
-    /// the socket.
+    /// The server's socket under a host name. etcdctl has no flag for the name, but uses the
+    /// socket's file name.
     fn host(&self, name: &str) -> String {
         // Older versions do not serve TLS on a socket with an absolute path.
         require_etcd(&[3, 6]);

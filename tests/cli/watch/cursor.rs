@@ -351,7 +351,7 @@ fn several_prefixes_have_a_cursor_each() {
         assert_eq!(running.signal(Signal::TERM).0, 143);
         assert_eq!(content(&cursor)["key"], json!({"text": "several/a/"}));
 
-        // Changes of one prefix are compacted, those of the other one were seen.
+        // One prefix's changes are compacted; the other prefix's changes were already seen.
         put(server, "several/a/2", "2");
         run(server, "del several/b/1").expect(0);
         run(server, "compaction --latest").expect(0);

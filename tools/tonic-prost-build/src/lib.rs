@@ -10,15 +10,9 @@ use std::{env, fs, io};
 const ETCD_CLIENT: &str = include_str!("../generated/etcd-client-version");
 const GENERATED: &[(&str, &str)] = &[
     ("authpb.rs", include_str!("../generated/authpb.rs")),
-    (
-        "etcdserverpb.rs",
-        include_str!("../generated/etcdserverpb.rs"),
-    ),
+    ("etcdserverpb.rs", include_str!("../generated/etcdserverpb.rs")),
     ("mvccpb.rs", include_str!("../generated/mvccpb.rs")),
-    (
-        "v3electionpb.rs",
-        include_str!("../generated/v3electionpb.rs"),
-    ),
+    ("v3electionpb.rs", include_str!("../generated/v3electionpb.rs")),
     ("v3lockpb.rs", include_str!("../generated/v3lockpb.rs")),
 ];
 
@@ -34,7 +28,7 @@ impl Builder {
     }
 
     pub fn compile_protos(self, _: &[&str], _: &[&str]) -> io::Result<()> {
-        // In a build script, these variables are those of its package.
+        // In a build script, these variables describe the package being built.
         let version = env::var("CARGO_PKG_VERSION").map_err(io::Error::other)?;
         if version != ETCD_CLIENT {
             let message = format!("run scripts/generate-rpcs: etcd-client is {version}");

@@ -44,7 +44,7 @@ impl Mode {
         self == Self::Native
     }
 
-    /// Whether output, exit codes and defaults are those of the original program.
+    /// Whether output, exit codes and defaults match the original program.
     pub fn is_drop_in(self) -> bool {
         !self.is_native()
     }

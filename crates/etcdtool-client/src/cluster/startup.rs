@@ -11,8 +11,8 @@ use crate::{Error, Result};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 
-/// Returns once a member responds and has a leader. When the time is up, the error is that of the
-/// last attempt.
+/// Returns once a member responds and has a leader. When the time is up, returns the last
+/// attempt's error.
 pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     loop {
         let error = match maintenance::status(connection).await {

@@ -346,8 +346,8 @@ mod tests {
         batch
     }
 
-    /// The number that etcd compares with its limit: that of the first level and of the largest
-    /// nested one.
+    /// The operation count that etcd compares with its limit: the top level's count plus the count
+    /// for the largest nested transaction.
     fn counted(txn: &PbTxnRequest) -> usize {
         let nested = txn.success.iter().map(|write| match &write.request {
             Some(PbTxnOpRequest::RequestTxn(txn)) => counted(txn),

@@ -1,4 +1,4 @@
-//! The signature algorithms: those of rustls, and those that only Go accepts.
+//! The signature algorithms that rustls supports, plus the algorithms that only Go accepts.
 
 use std::sync::LazyLock;
 

@@ -43,7 +43,7 @@ use crate::{Error, Result};
 
 #[derive(Clone, Debug, Default)]
 pub struct TlsSettings {
-    /// File with the trusted authorities; `None` for those of the system.
+    /// File with the trusted authorities; `None` to use the system's trust store.
     pub cacert: Option<PathBuf>,
     /// File with the client certificate and its intermediates. Needs `key`.
     pub cert: Option<PathBuf>,

@@ -46,7 +46,7 @@ pub enum LogEvent {
     /// A joining member got no answer from any member of the cluster.
     JoinUnanswered,
     OldStore,
-    /// The database differs from those of the peers.
+    /// The database differs from the peers' databases.
     Inconsistent,
     PortInUse,
     Denied,

@@ -1,4 +1,4 @@
-//! Requests to peers that have failed: those of a start, and transfers of the database.
+//! Failed requests to peers: startup requests and database transfers.
 
 use super::entry::{Entry, has_any};
 use super::peers::MAX_PEERS;

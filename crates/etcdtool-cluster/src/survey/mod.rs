@@ -336,7 +336,7 @@ impl Survey {
             .map(|(endpoint, status)| (endpoint, status))
     }
 
-    /// All alarms that the cluster stores, including those of members that are down.
+    /// All alarms that the cluster stores, including alarms for members that are down.
     pub fn alarms(&self) -> Vec<Alarm> {
         let statuses = self.visible().iter().filter_map(MemberStatus::status);
         alarms(statuses.flat_map(|status| &status.errors))

@@ -29,7 +29,7 @@ pub(super) fn differences(lines: &[&str]) -> Vec<KeyDifference> {
     lines.iter().map(parse).collect()
 }
 
-/// Two states that have no other keys than those of [`differences`].
+/// The changes between two states that contain only the keys in `lines`; see [`differences`].
 pub(super) fn changes(lines: &[&str]) -> Changes {
     let differences = differences(lines);
     let then = differences.iter().filter(|key| key.old.is_some()).count();

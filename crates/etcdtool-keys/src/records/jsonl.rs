@@ -22,7 +22,7 @@ pub(super) struct Jsonl<R> {
     keys: u64,
 }
 
-/// The fields of a record, and those of an export's last line.
+/// The fields that can appear in a record or in an export's last line.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Fields<'a> {

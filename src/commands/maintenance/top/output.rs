@@ -267,7 +267,7 @@ pub fn rate(value: f64) -> String {
 }
 
 impl Output for TopOutput {
-    /// One line, as `key=value` words. Durations are those of the slowest member.
+    /// One line, as `key=value` words. Each duration is the highest among the members.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let shown = |value: Option<f64>, format: fn(f64) -> String| {
             value.map_or_else(|| "-".to_owned(), format)

@@ -1,4 +1,4 @@
-//! The users and roles in the memory of the simulation behave as those of a server.
+//! The simulation's in-memory users and roles behave like a real server's users and roles.
 
 #[path = "../../../../crates/etcdtool-auth/src/simulation/store.rs"]
 mod store;

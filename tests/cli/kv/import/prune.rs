@@ -31,7 +31,7 @@ fn prune_deletes_other_keys_below_the_prefix_and_is_undone() {
         import(server, &undo, "").expect(0);
         assert_eq!(state(server, "pruned"), before);
 
-        // The prefix is that of the written keys, and the history undoes it.
+        // Pruning applies to the added prefix, and the history undoes the import.
         std::fs::write(&keys, "a: new\nb: new\n").unwrap();
         let done = import(server, &keys, "--add-prefix pruned/ --prune").expect(0);
         assert_eq!(stdout_of(server, "get pruned --prefix --keys-only"), left);

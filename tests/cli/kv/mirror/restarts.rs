@@ -157,7 +157,7 @@ fn mirror_compares_all_keys_after_a_restore_of_the_source() {
     for _ in 0..2 {
         let finished = source.tool(prune.clone()).run().expect(5);
         assert!(finished.stderr_text().contains("--prune would delete"), "{finished}");
-        // Before a second run, the revision is higher than that of the checkpoint.
+        // Raise the source's revision above the checkpoint's revision before the next run.
         for key in 0..8 {
             source.tool(["put", "other", &key.to_string()]).run().expect(0);
         }

@@ -1,5 +1,5 @@
-//! `put --keep-alive`: the key exists as long as the command, and never replaces that of another
-//! client.
+//! `put --keep-alive`: the key exists as long as the command, and never replaces another
+//! client's key.
 
 use rustix::process::Signal;
 

@@ -12,8 +12,8 @@ static OTHER: Servers = Servers::new();
 
 const DIFFERENT: &str = "the endpoints belong to different clusters";
 
-/// The endpoints of both clusters. The time for the second response grows with that of the first,
-/// so with these delays a busy machine makes no difference.
+/// The endpoints of both clusters. The timeout for the second response grows with the first
+/// response's latency, so with these delays a busy machine makes no difference.
 fn both(clusters: [&Cluster; 2]) -> String {
     let slow = |it: &Cluster| Proxy::slow(&it.endpoints[0], Duration::from_millis(100)).endpoint();
     clusters.map(slow).join(",")

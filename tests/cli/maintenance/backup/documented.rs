@@ -114,7 +114,7 @@ fn lost_machines_are_restored_with_one_command_and_one_key_file() {
         section("restore", "From a bucket or a directory of backups"),
     ]
     .map(|section| scripts(&section).remove(0));
-    // The variables are those of the store of the test.
+    // The environment variables point to the test's own store.
     let save = [encrypt.lines().next(), upload.lines().last()].map(Option::unwrap);
     let mut steps = [save.join("\n"), restore].into_iter().map(|script| {
         let script = script.replace("s3://backups/etcd", "s3://backups/story");

@@ -37,8 +37,8 @@ impl Scene {
         scene
     }
 
-    /// A new place with a good backup for each of the days. Returns its path, and those of the
-    /// snapshots.
+    /// A new place with a good backup for each of the days. Returns the place's path and the
+    /// snapshot paths.
     fn place<const DAYS: usize>(&self) -> (String, [String; DAYS]) {
         let place = format!("laws/{}", self.places.replace(self.places.get() + 1));
         let snapshots = std::array::from_fn(|day| {

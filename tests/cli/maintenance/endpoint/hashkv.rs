@@ -99,7 +99,7 @@ fn hashkv_compare_names_members_that_differ() {
         let differ = run(&clusters[0], &line).expect(6);
         transcript.record(&format!("endpoint hashkv --compare -o {format}"), &differ);
     }
-    // The names are those of the cluster that answered first, so they differ between runs.
+    // The names come from the cluster that answered first, so they differ between runs.
     let names = transcript.text().replace("http://127.0.0.1:[port]: hash", "[name]: hash");
     let names = names.replace("m1: hash", "[name]: hash").replace("┆ m1   ┆", "┆      ┆");
     let names = names.replace("\"m1\"", "null").replace("name: m1", "name: null");

@@ -104,8 +104,8 @@ fn a_running_members_database_can_be_read() {
         let text = shown.stdout_text();
         assert!(text.contains("etcd is running on the file"), "{shown}");
     }
-    // While etcd writes, each export has the keys of one revision: those of the backup and the new
-    // one. Another test may have been about to delete one of its keys.
+    // While etcd writes, each export has the keys of one revision: the backup's keys and the new
+    // key. Another test may have been about to delete one of its keys.
     let export = |from: &Path| {
         let line = format!("export --prefix status/ --from {}", from.display());
         let exported = offline_line(&line).run().expect(0);

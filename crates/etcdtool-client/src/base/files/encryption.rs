@@ -10,7 +10,7 @@ use age::{DecryptError, Decryptor, Encryptor, IdentityFile, pq, x25519};
 use super::SavedFile;
 use crate::base::error::{Error, Result, Stage};
 
-/// How encrypted files begin: binary ones, and those of `age --armor`.
+/// The first bytes of an encrypted file, in the binary format and in the `age --armor` format.
 const STARTS: [&[u8]; 2] = [b"age-encryption.org/", b"-----BEGIN AGE"];
 
 /// Whether a file with these first bytes is encrypted by age.

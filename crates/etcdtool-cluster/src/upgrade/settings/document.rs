@@ -9,7 +9,8 @@ use super::{EtcdSettings, Form};
 /// The maximum depth of embedded documents, such as a config file in a ConfigMap. Deeper text is
 /// read as plain words.
 const MAX_DEPTH: usize = 3;
-/// The keys whose names and values become flags: those of kubeadm, Talos and k0s, and that of RKE.
+/// The keys whose names and values become flags: `extraArgs` for kubeadm, Talos and k0s, and
+/// `extra_args` for RKE.
 const EXTRA_FLAGS: [&str; 2] = ["extraArgs", "extra_args"];
 /// The keys with which k3s and RKE2 pass arguments to etcd.
 const PASSED: [&str; 2] = ["etcd-arg", "etcd-arg+"];

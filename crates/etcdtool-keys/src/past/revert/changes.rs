@@ -162,7 +162,8 @@ mod tests {
     use super::*;
     use crate::past::fixtures::{assert_fails, kv};
 
-    /// The events of one key. Its states are those of `kv`, at the revisions 1, 2, and so on.
+    /// The events of one key. `states` lists the key's states in `kv`'s format, at revisions 1, 2,
+    /// and so on.
     fn events(states: &str) -> Vec<Event> {
         let states = Vec::from_iter(states.split(' ').map(|state| kv("k", state)));
         let event = |(revision, pair): (i64, &[Option<PbKeyValue>])| {

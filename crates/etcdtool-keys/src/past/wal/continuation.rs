@@ -46,7 +46,7 @@ impl Position {
     }
 }
 
-/// The result of comparing a replayed database with that of the member.
+/// The result of comparing a replayed database with the member's database.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Comparison {
     /// The member has the revision, with the same keys.
@@ -202,7 +202,7 @@ impl WriteAheadLog {
         self.database.as_ref().map(|_| applied.min(self.committed))
     }
 
-    /// Compares a replayed database with that of the member.
+    /// Compares a replayed database with the member's database.
     pub fn compare(&self, replayed: &[u8]) -> Comparison {
         let Some(database) = &self.database else {
             return Comparison::Incomplete("--wal names no data directory".to_owned());

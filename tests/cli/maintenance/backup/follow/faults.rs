@@ -266,7 +266,7 @@ fn changes_after_a_damaged_snapshot_stay_when_the_cluster_starts_empty() {
         it.run("backup check b").expect(6);
         it.member.restart_empty();
         if place == 0 {
-            // The revision is that of the snapshot again, so only the changes show the loss.
+            // The cluster is at the snapshot's revision again, so only the changes show the loss.
             it.write("put k new");
         }
         let second = time::now() + 1;

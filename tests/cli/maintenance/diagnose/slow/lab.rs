@@ -13,7 +13,7 @@ use crate::support::{
     Finished, Members, Program, Proxy, SlowDisk, Version, metric, wait_for, words,
 };
 
-/// Makes the members sync their disks, which those of other tests do not. etcd 3.4 always does.
+/// Makes the members sync their disks, unlike the members in other tests. etcd 3.4 always syncs.
 pub(crate) fn syncs(version: &Version) -> &'static [&'static str] {
     if version.at_least(&[3, 5]) { &["--unsafe-no-fsync=false"] } else { &[] }
 }

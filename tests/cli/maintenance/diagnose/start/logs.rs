@@ -1,4 +1,4 @@
-//! The forms in which people have logs. The lines are those of real members, in
+//! The forms in which people have logs. The lines come from real members and are stored in
 //! `fuzz/corpus/diagnosed_log`.
 
 use std::fs;

@@ -107,7 +107,7 @@ fn data_is_kept_if_the_others_were_restored_with_the_same_ids() {
     assert_keeps_data(&it.cluster_shows("--data-dir m3", "data-of-other-history"));
     it.assert_refused(&m3, "m3", "and the cluster only");
 
-    // The revision and the log of the cluster pass those of m3.
+    // The cluster overtakes m3 in both revision and log index.
     it.repeat("etcdtool bench put --total 100 --clients 1 --yes");
     it.assert_refused(&m3, "m3", "as after a restore");
     it.run("for n in $(seq 20); do etcdtool del nothing; done");

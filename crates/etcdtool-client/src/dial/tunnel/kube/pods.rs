@@ -134,7 +134,7 @@ impl Pod {
         })
     }
 
-    /// Whether the host name begins with the pod's name, and is not that of a pod in another
+    /// Whether the host name begins with the pod's name, and does not refer to a pod in another
     /// namespace.
     fn is_named_by(&self, host: &str) -> bool {
         let labels: Vec<_> = host.split('.').collect();

@@ -291,17 +291,35 @@ fn watch_whose_output_is_blocked_still_ends_after_a_signal() {
 fn cursor_stays_if_a_signal_to_the_group_has_ended_a_step() {
     let server = SERVERS.newest();
     let first = put(server, "group/a", "1");
-    let folder = folder_with("echo started >>log; exec sleep 600");
-    let folder = folder.path();
-    let line = format!("watch group/ --prefix --rev {first} --cursor at.json");
-    let script = "trap : TERM; sh step; exit 0";
-    let (running, pid) = start_group(with_job(server, &format!("{line} --"), script, folder));
-    wait_for_log(folder, "started");
-    Target::Group.send(pid, Signal::TERM);
-    assert_eq!(running.end().0, 143);
     put(server, "group/b", "1");
+    let line = format!("watch group/ --prefix --rev {first} --cursor at.json");
+    // The step sends the signal itself, so that the signal can arrive right after the start.
+    for delay in ["0", "0.02", "0.1"] {
+        for clean_up in [":", "sleep 0.3"] {
+            let folder = folder_with(&format!("sleep {delay}; kill -TERM 0; exec sleep 600"));
+            let folder = folder.path();
+            let script = format!("trap '{clean_up}' TERM; sh step; exit 0");
+            let (running, _) =
+                start_group(with_job(server, &format!("{line} --"), &script, folder));
+            assert_eq!(running.end().0, 143);
+            let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
+            assert_eq!([again.line(), again.line()], ["PUT", "group/a"], "{delay} s, {clean_up}");
+        }
+    }
+}
+
+#[test]
+fn cursor_moves_if_the_command_succeeds_right_after_a_signal_to_the_watch() {
+    let server = SERVERS.newest();
+    let first = put(server, "quick/a", "1");
+    put(server, "quick/b", "1");
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    let line = format!("watch quick/ --prefix --rev {first} --cursor at.json");
+    let script = "trap '' TERM; kill -TERM $PPID; sleep 0.05";
+    with_job(server, &format!("{line} --"), script, folder).run().expect(143);
     let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
-    assert_eq!([again.line(), again.line()], ["PUT", "group/a"]);
+    assert_eq!([again.line(), again.line()], ["PUT", "quick/b"]);
 }
 
 #[test]
@@ -459,4 +477,21 @@ fn orphan_that_has_removed_only_the_variable_of_its_job_is_waited_for() {
     Target::Group.send(pid, Signal::TERM);
     running.end();
     assert_eq!(log(folder), "started\nended\n");
+}
+
+#[test]
+fn orphans_without_an_environment_are_waited_for_after_an_early_signal_to_the_group() {
+    let step = "trap 'sleep 0.5; echo ended >>log; exit' TERM; echo started >>log; kill -TERM 0";
+    // This parent outlives the script, but not its own step.
+    let parent = "trap 'sleep 0.2; exit' TERM; sh step & wait";
+    for first in ["step", "parent"] {
+        for _ in 0..3 {
+            let folder = folder_with(step);
+            let folder = folder.path();
+            fs::write(folder.join("parent"), parent).unwrap();
+            let script = format!("exec >/dev/null 2>&1; env -i PATH=\"$PATH\" sh {first}; :");
+            start_group(with_job(SERVERS.newest(), "lock early --", &script, folder)).0.end();
+            assert_eq!(log(folder), "started\nended\n", "{first}");
+        }
+    }
 }

@@ -5,7 +5,7 @@ use std::io;
 use std::process::{ExitStatus, Stdio};
 
 use etcdtool_client::base::golang::quote::quote;
-use etcdtool_client::base::process::{self, Job, Signal};
+use etcdtool_client::base::process::{self, Job, Signal, SpareSentinel};
 use etcdtool_client::base::{Outcome, Reporter};
 use etcdtool_client::watch::Event;
 use etcdtool_client::{Error, Result};
@@ -57,6 +57,7 @@ pub(super) async fn run(
     outputs: &[&WatchOutput],
     delivery: Delivery,
     mut stop: StopSignal,
+    sentinel: &SpareSentinel,
     reporter: &Reporter,
 ) -> Result<Option<FailedCommand>> {
     let [program, arguments @ ..] = command else {
@@ -78,7 +79,7 @@ pub(super) async fn run(
             };
             check_not_stopped(&stop)?;
             let child = process::command(program, arguments);
-            let ended = run_once(child, watched, event, stdin, &mut stop, reporter).await;
+            let ended = run_once(child, watched, event, stdin, &mut stop, sentinel, reporter).await;
             let status = ended.map_err(|error| {
                 let message = format!("cannot run {}", program.to_string_lossy());
                 Error::failed(message).local_cause(error.to_string())
@@ -119,6 +120,7 @@ async fn run_once(
     event: &Event,
     input: Option<Vec<u8>>,
     stop: &mut StopSignal,
+    sentinel: &SpareSentinel,
     reporter: &Reporter,
 ) -> io::Result<Option<ExitStatus>> {
     let revision = watched.response.header.map_or(0, |header| header.revision);
@@ -132,12 +134,13 @@ async fn run_once(
         // standard input itself.
         return command.stdin(Stdio::null()).status().await.map(Some);
     };
-    let mut job = spawn_within_limits(command.stdin(Stdio::piped()), variables, reporter)?;
+    let mut job =
+        spawn_within_limits(command.stdin(Stdio::piped()), variables, sentinel, reporter)?;
     if let Some(mut stdin) = job.take_stdin() {
         // Write from a separate task, because the command may never read its input.
         tokio::spawn(async move { stdin.write_all(&input).await });
     }
-    job.wait_unless(stop_signal(stop)).await
+    job.wait_unless(stop_signal(stop), sentinel).await
 }
 
 /// Starts the command. If the environment is too large, retries without the key's or the value's
@@ -145,12 +148,13 @@ async fn run_once(
 fn spawn_within_limits(
     command: &mut Command,
     [_, _, key, value]: [(&'static str, String); 4],
+    sentinel: &SpareSentinel,
     reporter: &Reporter,
 ) -> io::Result<Job> {
     let mut optional = vec![key, value];
     optional.sort_by_key(|(_, text)| text.len());
     loop {
-        match (Job::spawn(command, reporter), optional.pop()) {
+        match (Job::spawn_repeated(command, reporter, sentinel), optional.pop()) {
             (Err(error), Some((name, _))) if error.kind() == io::ErrorKind::ArgumentListTooLong => {
                 command.env_remove(name);
                 reporter.warn(&format!(

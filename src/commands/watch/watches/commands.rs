@@ -47,9 +47,10 @@ impl Watches<'_> {
         watch.is_command_running = true;
         let command = watch.command.clone();
         let stop = self.stopper.subscribe();
+        let sentinel = self.sentinel.clone();
         self.commands.push(Box::pin(async move {
             let outputs: Vec<_> = messages.iter().map(|shown| &shown.output).collect();
-            let failed = exec::run(&command, &outputs, delivery, stop, reporter).await?;
+            let failed = exec::run(&command, &outputs, delivery, stop, &sentinel, reporter).await?;
             Ok(Finished { queue, messages, failed })
         }));
         Ok(())

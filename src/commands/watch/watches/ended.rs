@@ -29,6 +29,7 @@ impl Watches<'_> {
         let show = &mut self.show;
         let resync = Resync { connector: cx.connector(), retry_policy, missing };
         let stopper = &self.stopper;
+        let sentinel = &self.sentinel;
         let report = async |response, gap: Option<Gap>| {
             let stop = stopper.subscribe();
             exec::check_not_stopped(&stop)?;
@@ -37,7 +38,7 @@ impl Watches<'_> {
             if gap.is_some() {
                 return Ok(None);
             }
-            exec::run(&watch.command, &[&output], delivery, stop, cx.reporter()).await
+            exec::run(&watch.command, &[&output], delivery, stop, sentinel, cx.reporter()).await
         };
         if let Some(failed) = resync.run(tracker, report).await? {
             return Ok(Some(End::Command(failed)));

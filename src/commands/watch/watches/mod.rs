@@ -24,7 +24,7 @@ use self::commands::Finished;
 use self::queue::Queue;
 pub(super) use self::timeout::not_established;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::process::Signal;
+use etcdtool_client::base::process::{Signal, SpareSentinel};
 use etcdtool_client::watch::{RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher};
 use etcdtool_client::{Deadline, Error, Result};
 use etcdtool_keys::KeyFilter;
@@ -68,6 +68,7 @@ pub(crate) struct Watches<'a> {
     reader_gone: Pin<Box<dyn Future<Output = ()>>>,
     /// Passes the signal that ends the watch to the running commands.
     stopper: watch::Sender<Option<Signal>>,
+    sentinel: SpareSentinel,
 }
 
 struct Watch {
@@ -119,6 +120,7 @@ impl<'a> Watches<'a> {
             missing: VecDeque::new(),
             reader_gone: Box::pin(reader_gone()),
             stopper: watch::Sender::new(None),
+            sentinel: SpareSentinel::default(),
         }
     }
 

@@ -122,7 +122,9 @@ impl Family {
         for process in &group {
             let is_orphan = group.iter().all(|it| it.id != process.parent);
             let is_known = known.iter().any(|it| it.id == process.id);
-            if is_orphan && !is_known && process.start > start {
+            // A clock tick is 10 ms, so order the processes within one tick by their IDs.
+            let is_younger = (process.start, Some(process.id)) > (start, self.child);
+            if is_orphan && !is_known && is_younger {
                 orphans.push(*process);
             }
         }

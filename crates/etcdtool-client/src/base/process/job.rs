@@ -16,7 +16,7 @@ use tokio::time::{self, Instant};
 
 use super::child::{exit_code, signal_of};
 use super::family::{self, Family, Process};
-use super::sentinel::{GROUP_SIGNAL_DELAY, Sentinel};
+use super::sentinel::{GROUP_SIGNAL_DELAY, Sentinel, SpareSentinel};
 use super::signals::{JobSignals, Request, Signal, Signals};
 use crate::base::{Reporter, counted, go_duration};
 
@@ -71,7 +71,7 @@ enum Event {
 
 impl Job {
     /// Starts the command. `reporter` gets the warnings about processes that had to be killed.
-    pub fn spawn(command: &mut Command, reporter: &Reporter) -> io::Result<Self> {
+    pub(super) fn spawn(command: &mut Command, reporter: &Reporter) -> io::Result<Self> {
         let variable = family::new_variable();
         let child = command.env(&variable, "1").spawn()?;
         Ok(Self {
@@ -92,6 +92,17 @@ impl Job {
         let passed_on = Some(JobSignals::listen()?);
         let sentinel = Sentinel::start();
         Ok(Self { sentinel, passed_on, ..Self::spawn(command, reporter)? })
+    }
+
+    /// Like [`Job::spawn`], for one of many jobs that [`Job::wait_unless`] waits for.
+    pub fn spawn_repeated(
+        command: &mut Command,
+        reporter: &Reporter,
+        spare: &SpareSentinel,
+    ) -> io::Result<Self> {
+        // The sentinel must run before the child, or it could miss a signal that the child gets.
+        let sentinel = spare.take_or_start();
+        Ok(Self { sentinel, ..Self::spawn(command, reporter)? })
     }
 
     pub fn take_stdin(&mut self) -> Option<ChildStdin> {
@@ -166,15 +177,17 @@ impl Job {
 
     /// Waits for the job, and stops it if `stop` gives a signal first. Returns `None` if the child
     /// has succeeded although a signal may have ended some of its steps, because a script can
-    /// ignore a failed step.
+    /// ignore a failed step. Leaves the sentinel in `spare` for the next job.
     pub async fn wait_unless(
-        &mut self,
+        mut self,
         stop: impl Future<Output = Signal>,
+        spare: &SpareSentinel,
     ) -> io::Result<Option<ExitStatus>> {
         let status = match self.wait_or(stop).await? {
             Event::Exited(status) => self.finish(status).await?,
             Event::Signal(signal) => self.stop(signal).await?,
         };
+        spare.keep(self.sentinel);
         if status.success() && self.is_cut_short {
             return Ok(None);
         }
@@ -227,7 +240,6 @@ impl Job {
     /// Waits for the child or for `signal`, and keeps track of the descendants meanwhile.
     async fn wait_or(&mut self, signal: impl Future<Output = Signal>) -> io::Result<Event> {
         let mut signal = pin!(signal);
-        let mut needs_sentinel = self.sentinel.is_none();
         let status = loop {
             // Scan most often after the start and after a reload, when most processes are spawned.
             let interval =
@@ -236,17 +248,7 @@ impl Job {
                 biased;
                 signal = &mut signal => return Ok(Event::Signal(signal)),
                 status = self.child.wait() => break status?,
-                () = time::sleep(interval) => {
-                    self.family.track();
-                    // Start the sentinel only now, because it would double the cost of the short
-                    // commands of a watch.
-                    if std::mem::take(&mut needs_sentinel) {
-                        // A thread blocks its signals while it starts a process. If this thread
-                        // did so, we could learn of a signal only after the child's exit.
-                        let started = tokio::task::spawn_blocking(Sentinel::start).await;
-                        self.sentinel = started.ok().flatten();
-                    }
-                }
+                () = time::sleep(interval) => self.family.track(),
             }
         };
         // A signal to the process group can end the child before the runtime has reported that
@@ -298,11 +300,8 @@ impl Job {
     /// Ends the job after this process has received a signal.
     async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
         let reached = self.reached_by(Request::End(signal)).await;
-        // A sentinel that has started just after a signal to the group has missed it. So a child
-        // that has exited without a signal from us may have received that signal, too.
-        let has_exited = self.child.try_wait()?.is_some();
         let status = self.end(signal, reached, GRACE_PERIOD).await?;
-        if reached == Reached::OurGroup || has_exited {
+        if reached == Reached::OurGroup {
             self.is_cut_short = true;
         } else if status.success()
             && let Some(sentinel) = &mut self.sentinel
@@ -320,7 +319,8 @@ impl Job {
         let mut orphans = self.family.unknown_orphans();
         while !orphans.is_empty() && Instant::now() < deadline {
             time::sleep(POLL_INTERVAL).await;
-            orphans.retain(Process::is_running);
+            // Search again, because an orphan that exits can leave its own children as orphans.
+            orphans = self.family.unknown_orphans();
         }
         // A descendant that had kept its environment would have the family's variable, and be
         // known.

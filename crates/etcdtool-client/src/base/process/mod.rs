@@ -23,5 +23,6 @@ pub use job_control::JobControl;
 pub use pipeline::{Pipeline, is_foreground_job};
 pub(crate) use program::is_bare_name;
 pub use program::{check_command, split_command};
+pub use sentinel::SpareSentinel;
 pub(crate) use signals::survive_full_files;
 pub use signals::{Signal, Signals};

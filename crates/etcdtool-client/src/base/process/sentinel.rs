@@ -2,6 +2,7 @@
 //! `timeout`. The job then has it already, and a second one could abort its clean-up.
 
 use std::process::Stdio;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::process::{Child, ChildStdin, Command};
@@ -40,5 +41,28 @@ impl Sentinel {
     /// Whether the signal that we have just received has also reached the sentinel.
     pub(super) async fn has_been_signalled(&mut self) -> bool {
         time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await.is_ok()
+    }
+}
+
+/// Keeps a sentinel from one job to the next, because starting one for each job would double the
+/// cost of a watch's short commands.
+#[derive(Clone, Default)]
+pub struct SpareSentinel(Arc<Mutex<Option<Sentinel>>>);
+
+impl SpareSentinel {
+    pub(super) fn take_or_start(&self) -> Option<Sentinel> {
+        let spare = self.0.lock().ok().and_then(|mut spare| spare.take());
+        if let Some(mut sentinel) = spare
+            && !sentinel.has_ended()
+        {
+            return Some(sentinel);
+        }
+        Sentinel::start()
+    }
+
+    pub(super) fn keep(&self, sentinel: Option<Sentinel>) {
+        if let Ok(mut spare) = self.0.lock() {
+            *spare = sentinel;
+        }
     }
 }

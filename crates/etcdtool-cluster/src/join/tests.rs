@@ -87,6 +87,19 @@ fn force_new_cluster_is_found_in_each_form() {
         ("etcd --force-new-cluster --name m3", true),
         ("ARGS=(--force-new-cluster)", true),
         ("exec etcd --force-new-cluster;", true),
+        ("etcd --force-new-cluster\\\n  --name m3", true),
+        ("etcd --force-new-cluster>log", true),
+        ("etcd ${RECOVER:+--force-new-cluster}", true),
+        ("DAEMON_ARGS=\"${MODE:---force-new-cluster}\"", true),
+        ("echo \"try #2\"; etcd --force-new-cluster", true),
+        ("if x; then etcd --force-new-cluster; else etcd --force-new-cluster=false ; fi", true),
+        (": ${ETCD_FORCE_NEW_CLUSTER:=true}", true),
+        ("  - name: force-new-cluster\n    value: 'true'", true),
+        ("ETCD_FORCE_NEW_CLUSTER=true;OTHER=1", true),
+        ("etcd --force-new-cluster=false;", false),
+        ("etcd --force-new-cluster=0", false),
+        ("etcd # --force-new-cluster", false),
+        ("{\"force-new-cluster\": false}", false),
         ("ETCD_FORCE_NEW_CLUSTER=false\nDAEMON_ARGS=--force-new-cluster", true),
         ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'true'", true),
         ("  - value: 'true'\n    name: ETCD_FORCE_NEW_CLUSTER", true),
@@ -105,7 +118,13 @@ fn force_new_cluster_is_found_in_each_form() {
             changes(&settings).iter().any(|it| settings.instruction(it).starts_with("remove"));
         assert_eq!((is_removed, settings.is_editable()), (is_set, false), "{text}");
     }
-    assert!(Settings::new("DAEMON_ARGS=--initial-cluster-token=a").is_editable());
+    for text in [
+        "DAEMON_ARGS=--initial-cluster-token=a",
+        "NOTE=\"never use force-new-cluster here\"",
+        "OLD=$ETCD_FORCE_NEW_CLUSTER",
+    ] {
+        assert!(Settings::new(text).is_editable(), "{text}");
+    }
 }
 
 #[test]

@@ -26,8 +26,7 @@ impl Occurrence<'_> {
     /// no value, or for a pod's variable, whose value may be elsewhere.
     pub(super) fn is_off(&self) -> bool {
         let is_off_if_empty = !matches!(self.syntax, Syntax::Flag | Syntax::NamedVariable);
-        yaml::boolean(self.value.as_bytes()) == Some(false)
-            || (self.value.is_empty() && is_off_if_empty)
+        is_false(self.value) || (self.value.is_empty() && is_off_if_empty)
     }
 
     /// Whether the value is used as written, with nothing for a shell or systemd to expand.
@@ -47,6 +46,10 @@ impl Syntax {
             Self::Yaml => format!("{flag}: {value}"),
         }
     }
+}
+
+pub(super) fn is_false(value: &str) -> bool {
+    value == "0" || yaml::boolean(value.as_bytes()) == Some(false)
 }
 
 pub(super) fn variable(flag: &str) -> String {
@@ -69,21 +72,31 @@ pub(super) fn assignment(line: &str) -> Option<&str> {
     // Reject a value that continues on the next line: it has an open quote or ends with a
     // backslash, so splitting fails.
     let words = shlex::split(value.trim_end())?;
-    let extra_words = words.get(1..).unwrap_or_default();
     // An edit replaces the whole line of an etcd variable, so it would lose any word after the
     // value. Other variables may hold several words, such as flags, but no second assignment.
-    let would_lose_words = name.starts_with("ETCD_") && !extra_words.is_empty();
+    let would_lose_words = name.starts_with("ETCD_") && words.len() > 1;
+    // In a shell, an unquoted semicolon also separates two assignments.
+    let parts = shlex::split(&value.trim_end().replace(';', " "))?;
     let has_second_assignment =
-        extra_words.iter().any(|word| word.contains('=') && !word.starts_with('-'));
+        parts.iter().skip(1).any(|word| word.contains('=') && !word.starts_with('-'));
     if would_lose_words || has_second_assignment {
         return None;
     }
     Some(name)
 }
 
+/// Cuts the line at a `#` that follows a blank and is outside double quotes. Single quotes do not
+/// count, because they are often apostrophes.
 pub(super) fn without_comment(line: &str) -> &str {
-    let before_space = line.split(" #").next().unwrap_or_default();
-    before_space.split("\t#").next().unwrap_or_default()
+    for (index, _) in line.match_indices('#') {
+        let (before, _) = line.split_at(index);
+        if let Some(code) = before.strip_suffix([' ', '\t'])
+            && code.matches('"').count() % 2 == 0
+        {
+            return code;
+        }
+    }
+    line
 }
 
 /// Returns the first word, without surrounding quotes or trailing commas, closing brackets and

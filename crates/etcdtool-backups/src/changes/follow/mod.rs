@@ -38,7 +38,7 @@ pub struct FollowOptions {
     pub encoding: Encoding,
 }
 
-/// The current time on the wall clock and on the monotonic clock.
+/// A moment on the wall clock and on the monotonic clock.
 #[derive(Clone, Copy, Debug)]
 pub struct Now {
     /// Unix milliseconds. This clock can jump.
@@ -64,9 +64,9 @@ pub enum Event {
     /// The periodic check has run: a position that [`FollowState::is_followed_by`] accepts, and the
     /// [`ChangeFile::auth_marker`] if it is known.
     Asked(TimedPosition, Option<u64>),
-    /// The revision of a linearizable read, and the uptime when the read was sent. Probes run every
+    /// The revision of a linearizable read, and when the read was sent. Probes run every
     /// [`PROBE_INTERVAL`], but only if `--interval` is longer than that.
-    Probed(i64, Duration),
+    Probed(i64, Now),
     /// All leases of the cluster.
     ListedLeases(BTreeSet<i64>),
     /// Leases with their times to live in seconds; 0 or less for one that has ended.

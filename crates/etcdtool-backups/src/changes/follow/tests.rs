@@ -226,7 +226,8 @@ fn revision_is_late_unless_a_probe_shows_that_it_is_new() {
     {
         let mut follower = Follower::started();
         if let Some((revision, second)) = probed {
-            follower.handle(108, Event::Probed(revision, Duration::from_secs(second)));
+            let sent = Now { time: second * 1000, uptime: Duration::from_secs(second as u64) };
+            follower.handle(108, Event::Probed(revision, sent));
         }
         follower.uptime = Duration::from_secs(109);
         follower.receive(109, 3);
@@ -234,6 +235,17 @@ fn revision_is_late_unless_a_probe_shows_that_it_is_new() {
         let received = follower.files[2].1.revisions().next().unwrap();
         assert_eq!(received.late_since, late_since, "{probed:?}");
     }
+}
+
+#[test]
+fn revision_is_late_if_the_machine_was_suspended_after_the_probe() {
+    let mut follower = Follower::started();
+    // The uptime does not advance during a suspension.
+    follower.handle(108, Event::Probed(2, Now { time: 108_000, uptime: follower.uptime }));
+    follower.receive(500, 3);
+    follower.ask(501, 3);
+    let received = follower.files[2].1.revisions().next().unwrap();
+    assert_eq!((received.late_since, received.time), (108_000, 500_000));
 }
 
 #[test]

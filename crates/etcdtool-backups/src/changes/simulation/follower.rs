@@ -36,6 +36,10 @@ pub(super) struct Follower {
     pub outbox: VecDeque<StoredFile>,
 }
 
+fn now(cluster: &Cluster) -> Now {
+    Now { time: cluster.clock.read(), uptime: Duration::from_millis(cluster.clock.real as u64) }
+}
+
 impl Follower {
     pub(super) fn new() -> Self {
         Self::with_snapshots_every(Duration::from_secs(90))
@@ -62,11 +66,7 @@ impl Follower {
     }
 
     fn handle(&mut self, event: Event, cluster: &Cluster) {
-        let now = Now {
-            time: cluster.clock.read(),
-            uptime: Duration::from_millis(cluster.clock.real as u64),
-        };
-        let actions = self.state.handle(event, now).unwrap();
+        let actions = self.state.handle(event, now(cluster)).unwrap();
         // The files for a clock that was set back confirm nothing.
         if actions.iter().any(|action| matches!(action, Action::Warn(_))) {
             self.asked.clear();
@@ -141,8 +141,7 @@ impl Follower {
         let real = cluster.clock.real;
         if self.watch.is_some() && real >= self.next_probe {
             self.next_probe = real + PROBE_INTERVAL.as_millis() as i64;
-            let sent = Duration::from_millis(real as u64);
-            self.handle(Event::Probed(cluster.state().revision, sent), cluster);
+            self.handle(Event::Probed(cluster.state().revision, now(cluster)), cluster);
         }
         if self.watch.is_some() && real >= self.next_tick {
             self.tick(cluster);

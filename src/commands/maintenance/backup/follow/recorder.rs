@@ -95,7 +95,7 @@ impl<'a> Recorder<'a> {
     /// Passes an event to the state machine and performs the resulting actions. Returns whether a
     /// file is waiting for lease lookups.
     pub(super) fn handle(&mut self, event: Event) -> Result<bool> {
-        let now = Now { time: Timestamp::now().as_millisecond(), uptime: self.started.elapsed() };
+        let now = read_clocks(self.started);
         let mut needs_leases = false;
         let is_broken = matches!(event, Event::Broken { .. });
         for action in self.state.handle(event, now)? {
@@ -160,9 +160,9 @@ impl<'a> Recorder<'a> {
             return Ok(());
         };
         failures.end();
+        let started = self.started;
         // Probe only if the interval is long, because short intervals already confirm the time
         // often enough.
-        let started = self.started;
         let needs_probes = self.follower.args.interval > PROBE_INTERVAL;
         let (sender, probes) = channel(1);
         // Poll the probe concurrently: while it is connecting, all other requests wait for it, so
@@ -273,6 +273,10 @@ impl<'a> Recorder<'a> {
     }
 }
 
+fn read_clocks(started: Instant) -> Now {
+    Now { time: Timestamp::now().as_millisecond(), uptime: started.elapsed() }
+}
+
 async fn ask(cluster: &Connection) -> Result<TimedPosition> {
     let time = Timestamp::now().as_millisecond();
     let position = Position::ask(cluster).await?;
@@ -284,7 +288,7 @@ async fn ask(cluster: &Connection) -> Result<TimedPosition> {
 async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) -> Infallible {
     loop {
         sleep(PROBE_INTERVAL).await;
-        let sent = started.elapsed();
+        let sent = read_clocks(started);
         let key = KeyRange::single(HEALTH_KEY);
         if let Ok(now) = watch::now(&cluster.with_command_timeout(), &key).await {
             // Sending cannot fail, because the receiver outlives this loop.

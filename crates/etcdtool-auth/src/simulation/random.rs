@@ -129,6 +129,12 @@ pub(super) fn described_state(before: &Store, file: &Definitions, prunes: bool) 
             after.delete_role(role).unwrap();
         }
     }
+    // An interrupted run may have pruned a role, but not yet its temporary role.
+    for role in ROLES {
+        if !before.roles.contains_key(role) {
+            after.roles.remove(&keeping_role(role));
+        }
+    }
     if prunes {
         after.users = before.users.clone();
         after.users.retain(|name, _| name == ROOT);

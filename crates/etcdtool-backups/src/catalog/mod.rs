@@ -263,7 +263,7 @@ impl Catalog {
             .collect()
     }
 
-    /// The files that belong to no backup and may be snapshots, such as those of other programs.
+    /// The files that belong to no backup and may be snapshots, such as other programs' files.
     /// Their cluster is unknown.
     fn unlisted(&self) -> Vec<&str> {
         let names = names(&self.location, &self.files);

@@ -39,7 +39,7 @@ const DIALECT: Dialect = Dialect {
     advice,
 };
 
-// The names of the Azure CLI come first, then those of `object_store` and restic.
+// The Azure CLI's names come first, then the names that `object_store` and restic use.
 const ACCOUNT: [&str; 3] =
     ["AZURE_STORAGE_ACCOUNT", "AZURE_STORAGE_ACCOUNT_NAME", "AZURE_ACCOUNT_NAME"];
 const KEY: [&str; 3] = ["AZURE_STORAGE_KEY", "AZURE_STORAGE_ACCOUNT_KEY", "AZURE_ACCOUNT_KEY"];

@@ -15,8 +15,8 @@ impl LogOutput {
     /// Scans a block of whole lines, and keeps the relevant ones in `parts` for sorting.
     pub(super) fn scan(&mut self, lines: &[u8], parts: &mut Parts) {
         self.lines += memchr_iter(b'\n', lines).count() as u64;
-        // `untimed` holds the lines after the last one that supplied a timestamp.
         let mut rest = lines;
+        // `untimed` holds the lines after the last one that supplied a timestamp.
         let mut untimed = lines;
         while let Some(offset) = self.next_relevant(rest) {
             let (before, after) = rest.split_at(offset);

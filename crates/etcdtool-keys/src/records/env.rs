@@ -140,8 +140,8 @@ fn closed(text: &str, quote: char) -> Option<(Result<String, &'static str>, &str
         let (value, after) = text.split_once(quote)?;
         return Some((Ok(value.to_owned()), after));
     }
-    // `literal` is the value without escaped characters.
     let mut value = String::new();
+    // `literal` is the value without escaped characters.
     let mut literal = String::new();
     let mut chars = text.chars();
     loop {

@@ -125,7 +125,7 @@ fn is_made_by_cluster(name: &ObjectName, object: &Value) -> bool {
     }
 }
 
-/// Whether a service account has settings that the cluster's default account does not have.
+/// Whether a service account has settings that a newly created default account does not have.
 fn has_settings(account: &Value) -> bool {
     let settings = [
         "/automountServiceAccountToken",

@@ -10,8 +10,8 @@ use super::cluster::Cluster;
 use super::store::{Restored, Store, View};
 use crate::changes::route::RouteTarget;
 
-/// Times on the command line are whole seconds, so the state of one can be that of any moment in
-/// the second before it.
+/// Times on the command line are whole seconds, so a restored state can come from any moment in
+/// the preceding second.
 const SECOND: i64 = 1000;
 const MAX_LAG: i64 = 30;
 
@@ -149,8 +149,8 @@ impl Checks<'_> {
         Ok(restored)
     }
 
-    /// The state is that of a moment at which the clock showed the time. If the files cover several
-    /// such moments, it is that of each.
+    /// The cluster had the state at a moment when the clock showed the time. If the files cover
+    /// several such moments, the cluster had the state at each moment.
     fn check_exact(&self, restored: &Restored, time: i64) {
         let state = restored.state;
         let auth_marker = restored.auth_marker;

@@ -60,9 +60,9 @@ pub(super) struct Restored {
     pub state: State,
     /// None if a warning says that they have changed since.
     pub auth_marker: Option<u64>,
-    /// False if a message says that the state is that of a snapshot.
+    /// False if a message says that the state comes from a snapshot alone.
     pub has_changes: bool,
-    /// Whether a warning says that the state can be that of another time.
+    /// Whether a warning says that the state can come from another time.
     pub is_inexact: bool,
     /// The warnings of newer data that is left out.
     pub warnings: Vec<String>,

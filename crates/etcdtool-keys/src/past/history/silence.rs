@@ -72,8 +72,8 @@ async fn read(
         }
     }
     let mut switch = has_markers.then(|| Instant::now() + COUNTING);
-    // A count can be slow, so the transactions start small.
     let mut next = counted_from;
+    // A count can be slow, so the transactions start small.
     let mut size = 1;
     let mut max_size = OPERATIONS as i64;
     while next < last {

@@ -176,8 +176,8 @@ impl LoggedHistory {
         }
         let mut entries = Entries::default();
         let start = self.later_backup(0).unwrap_or(0);
-        // Whether each key exists after the earlier writes of the same entry.
         let mut entry = 0;
+        // Whether each key exists after the earlier writes of the same entry.
         let mut written = HashMap::new();
         self.each_write(range, until, |write| {
             if !write.is_likely() || write.index <= start {

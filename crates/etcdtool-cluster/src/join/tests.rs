@@ -96,6 +96,13 @@ fn force_new_cluster_is_found_in_each_form() {
         (": ${ETCD_FORCE_NEW_CLUSTER:=true}", true),
         ("  - name: force-new-cluster\n    value: 'true'", true),
         ("ETCD_FORCE_NEW_CLUSTER=true;OTHER=1", true),
+        ("sh -c 'echo member #3; exec etcd --force-new-cluster'", true),
+        ("[Service]\nExecStart=/bin/start-etcd force-new-cluster", true),
+        ("unset ETCD_FORCE_NEW_CLUSTER; etcd --force-new-cluster", true),
+        ("unset ETCD_FORCE_NEW_CLUSTER", false),
+        ("[Service]\nUnsetEnvironment=ETCD_FORCE_NEW_CLUSTER", false),
+        ("  - ./force-new-cluster.sh:/recover.sh", false),
+        ("ARGS=\"--debug \\\n --name=m3\" # no --force-new-cluster here", false),
         ("etcd --force-new-cluster=false;", false),
         ("etcd --force-new-cluster=0", false),
         ("etcd # --force-new-cluster", false),
@@ -122,6 +129,7 @@ fn force_new_cluster_is_found_in_each_form() {
         "DAEMON_ARGS=--initial-cluster-token=a",
         "NOTE=\"never use force-new-cluster here\"",
         "OLD=$ETCD_FORCE_NEW_CLUSTER",
+        "ETCD_LOG_PACKAGE_LEVELS=etcdserver=WARNING;security=DEBUG",
     ] {
         assert!(Settings::new(text).is_editable(), "{text}");
     }

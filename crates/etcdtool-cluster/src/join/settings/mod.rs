@@ -5,11 +5,12 @@
 
 mod changes;
 mod check;
+mod force;
 mod search;
 mod syntax;
 
 pub use self::changes::Change;
-use self::syntax::{Occurrence, Syntax, assignment, is_comment, variable};
+use self::syntax::{Occurrence, Syntax, assignment, is_comment, variable, without_comment};
 use crate::member_url::MemberUrl;
 
 const MEMBERS: &str = "initial-cluster";
@@ -38,6 +39,20 @@ impl Settings {
         self.lines.iter().enumerate().filter(|(_, line)| !is_comment(line))
     }
 
+    fn has_only_variables(&self) -> bool {
+        self.used_lines().all(|(_, line)| assignment(line).is_some())
+    }
+
+    /// Whether a line assigns the setting's variable, and another variable after a semicolon. An
+    /// edit would lose the second assignment.
+    fn shares_a_line(&self, flag: &str) -> bool {
+        let name = variable(flag);
+        self.used_lines().any(|(_, line)| {
+            let (_, rest) = without_comment(line).split_once(';').unwrap_or_default();
+            assignment(line) == Some(&name) && rest.contains('=')
+        })
+    }
+
     /// Whether the file has only variables, and nothing in it overrides them.
     pub fn is_editable(&self) -> bool {
         let is_given_as_flag = |flag| {
@@ -49,8 +64,8 @@ impl Settings {
             self.lines.get(index).is_some_and(|line| assignment(line) == Some(&force))
         });
         let mut changed = [MEMBERS, STATE].into_iter().chain(CONFLICTING_FLAGS);
-        self.used_lines().all(|(_, line)| assignment(line).is_some())
-            && !changed.any(is_given_as_flag)
+        self.has_only_variables()
+            && !changed.any(|flag| is_given_as_flag(flag) || self.shares_a_line(flag))
             && is_force_removable
             && self.lines_that_set("config-file").is_empty()
     }

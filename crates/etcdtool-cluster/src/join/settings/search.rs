@@ -1,24 +1,13 @@
 //! Finds the lines that hold a setting, in any syntax.
 
-use std::sync::LazyLock;
-
 use regex::Regex;
 
-use super::syntax::{
-    Occurrence, Syntax, assignment, first_word, is_false, variable, without_comment,
-};
+use super::force::may_set_force;
+use super::syntax::{Occurrence, Syntax, first_word, variable, without_comment};
 use super::{FORCE, Settings};
 
 /// In YAML, these markers mean that the value begins on the next line.
 const YAML_BLOCK_MARKERS: [&str; 4] = [">", ">-", "|", "|-"];
-
-/// Matches `FORCE` as a flag, as a variable, or without dashes, and a simple value after it.
-static FORCE_MENTION: LazyLock<Option<Regex>> = LazyLock::new(|| {
-    let variable = variable(FORCE);
-    let name = format!(r"\B-{FORCE}|(?:^|[^\w$]){variable}|(?:^|[^\w-])(?<bare>{FORCE})");
-    let value = r#"["']?[ \t]*[=:][ \t]*["']?(?<value>\w+)"#;
-    Regex::new(&format!(r"(?:{name})(?:{value}|[^\w-]|$)")).ok()
-});
 
 impl Settings {
     /// Finds the occurrences of a setting, ordered by syntax and then by line. If a line repeats
@@ -84,12 +73,13 @@ impl Settings {
     /// turn it off.
     pub(super) fn lines_that_set(&self, flag: &str) -> Vec<usize> {
         let occurrences = self.occurrences(flag);
+        let has_only_variables = self.has_only_variables();
         let mut lines = Vec::new();
         for (line, text) in self.used_lines() {
             let in_line: Vec<_> =
                 occurrences.iter().filter(|occurrence| occurrence.line == line).collect();
             let is_set = if flag == FORCE {
-                may_set_force(text, &in_line)
+                may_set_force(text, &in_line, has_only_variables)
             } else {
                 in_line.iter().any(|occurrence| !occurrence.is_off())
             };
@@ -116,24 +106,4 @@ fn name_patterns(flag: &str) -> [(Syntax, String); 5] {
         ),
         (Syntax::Yaml, format!(r"^{flag}:[ \t]*")),
     ]
-}
-
-/// Whether a line may turn on `FORCE`. An overlooked flag would make the member leave the cluster,
-/// so each mention counts unless its value is false, even in an unknown syntax.
-fn may_set_force(line: &str, occurrences: &[&Occurrence<'_>]) -> bool {
-    let mut values = Vec::new();
-    for mention in FORCE_MENTION.iter().flat_map(|it| it.captures_iter(without_comment(line))) {
-        let value = mention.name("value").map(|value| value.as_str());
-        // In a variable's value, the name alone is only a word.
-        let is_word =
-            mention.name("bare").is_some() && value.is_none() && assignment(line).is_some();
-        if !is_word {
-            values.push(value);
-        }
-    }
-    // A known syntax also shows an empty value, or a value on the next line.
-    if values.len() == 1 && occurrences.iter().any(|occurrence| occurrence.is_off()) {
-        return false;
-    }
-    values.into_iter().any(|value| !value.is_some_and(is_false))
 }

@@ -72,27 +72,26 @@ pub(super) fn assignment(line: &str) -> Option<&str> {
     // Reject a value that continues on the next line: it has an open quote or ends with a
     // backslash, so splitting fails.
     let words = shlex::split(value.trim_end())?;
+    let extra_words = words.get(1..).unwrap_or_default();
     // An edit replaces the whole line of an etcd variable, so it would lose any word after the
     // value. Other variables may hold several words, such as flags, but no second assignment.
-    let would_lose_words = name.starts_with("ETCD_") && words.len() > 1;
-    // In a shell, an unquoted semicolon also separates two assignments.
-    let parts = shlex::split(&value.trim_end().replace(';', " "))?;
+    let would_lose_words = name.starts_with("ETCD_") && !extra_words.is_empty();
     let has_second_assignment =
-        parts.iter().skip(1).any(|word| word.contains('=') && !word.starts_with('-'));
+        extra_words.iter().any(|word| word.contains('=') && !word.starts_with('-'));
     if would_lose_words || has_second_assignment {
         return None;
     }
     Some(name)
 }
 
-/// Cuts the line at a `#` that follows a blank and is outside double quotes. Single quotes do not
-/// count, because they are often apostrophes.
+/// Cuts the line at a `#` that follows a blank, unless quotes open before it and close after it.
 pub(super) fn without_comment(line: &str) -> &str {
     for (index, _) in line.match_indices('#') {
-        let (before, _) = line.split_at(index);
-        if let Some(code) = before.strip_suffix([' ', '\t'])
-            && code.matches('"').count() % 2 == 0
-        {
+        let (before, after) = line.split_at(index);
+        let is_quoted = ['"', '\''].into_iter().any(|quote| {
+            before.matches(quote).count() % 2 == 1 && after.matches(quote).count() % 2 == 1
+        });
+        if !is_quoted && let Some(code) = before.strip_suffix([' ', '\t']) {
             return code;
         }
     }

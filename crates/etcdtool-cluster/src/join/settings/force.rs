@@ -1,0 +1,51 @@
+//! Finds `--force-new-cluster` in a line. An overlooked flag would make the member leave the
+//! cluster, so each mention counts unless its value is false, even in an unknown syntax.
+
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+use super::FORCE;
+use super::syntax::{Occurrence, is_false, variable, without_comment};
+
+/// A simple value after a name.
+const VALUE: &str = r#"["']?[ \t]*[=:][ \t]*["']?(?<value>\w+)"#;
+
+/// Matches the flag, or the variable unless a shell only reads it.
+static FLAG_OR_VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    let variable = variable(FORCE);
+    let before_variable = r"(?<unset>\bunset |UnsetEnvironment=)|^|[^\w$]";
+    Regex::new(&format!(r"(?:\B-{FORCE}|(?:{before_variable}){variable})(?:{VALUE}|[^\w-]|$)")).ok()
+});
+
+/// Matches the name without dashes, as a key or as an item of a list, but not in a file name.
+static BARE_NAME: LazyLock<Option<Regex>> =
+    LazyLock::new(|| Regex::new(&format!(r#"(?:^|[^\w-]){FORCE}(?:{VALUE}|[=:\s"',\]]|$)"#)).ok());
+
+/// Whether the line may turn the flag on. `occurrences` are the line's mentions in a known syntax.
+pub(super) fn may_set_force(
+    line: &str,
+    occurrences: &[&Occurrence<'_>],
+    file_has_only_variables: bool,
+) -> bool {
+    let code = without_comment(line);
+    // For each mention, the value that follows it.
+    let mut values = Vec::new();
+    for mention in FLAG_OR_VARIABLE.iter().flat_map(|pattern| pattern.captures_iter(code)) {
+        if mention.name("unset").is_none() {
+            values.push(mention.name("value"));
+        }
+    }
+    for mention in BARE_NAME.iter().flat_map(|pattern| pattern.captures_iter(code)) {
+        let value = mention.name("value");
+        // In a file of variables, the name alone is only a word in some value.
+        if value.is_some() || !file_has_only_variables {
+            values.push(value);
+        }
+    }
+    // A known syntax also shows an empty value, or a value on the next line.
+    if values.len() == 1 && occurrences.iter().any(|occurrence| occurrence.is_off()) {
+        return false;
+    }
+    !values.iter().all(|value| value.is_some_and(|value| is_false(value.as_str())))
+}

@@ -495,3 +495,58 @@ fn orphans_without_an_environment_are_waited_for_after_an_early_signal_to_the_gr
         }
     }
 }
+
+#[test]
+fn orphans_that_our_caller_keeps_starting_do_not_delay_the_release() {
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    // The loop ends after etcdtool, or writes to the log once half of the grace period has passed.
+    let caller = r#"trap : TERM
+        (trap '' TERM; for _ in $(seq 50); do [ -e end ] && exit; (sleep 0.3 &); sleep 0.1; done; echo delayed >>log) &
+        "$@"; touch end; wait"#;
+    let program = with_job(SERVERS.newest(), "lock caller --", "sleep 0.3; kill -TERM 0", folder);
+    program.started_by(&["setsid", "sh", "-c", caller, "sh"]).run().expect(0);
+    assert_eq!(log(folder), "");
+}
+
+#[test]
+fn cursor_of_a_watch_under_a_lock_moves_if_its_stopped_command_succeeds() {
+    let server = SERVERS.newest();
+    let first = put(server, "nested/a", "1");
+    put(server, "nested/b", "1");
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    let line = format!("watch nested/ --prefix --rev {first} --cursor at.json");
+    // Without its environment, the command does not show the lock that it belongs to a watch.
+    let script = "trap 'exit 0' TERM; echo started >>log; while :; do :; done";
+    let watch = with_job(server, &format!("{line} -- env -i"), script, folder);
+    let binary = crate::support::binary();
+    let lock = [binary.to_str().unwrap(), "lock", "watcher", "--", "sh", "-c", "\"$@\"; :", "sh"];
+    let running = Running::start(watch.started_by(&lock));
+    wait_for_log(folder, "started");
+    assert_eq!(running.signal(Signal::TERM).0, 143);
+    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
+    assert_eq!([again.line(), again.line()], ["PUT", "nested/b"]);
+}
+
+#[test]
+#[ignore = "slow: 200 stops"]
+fn command_that_starts_just_after_a_signal_to_the_group_gets_the_signal() {
+    let server = SERVERS.newest();
+    let first = put(server, "busy/a", "1");
+    for _ in 0..200 {
+        put(server, "busy/a", "1");
+    }
+    let line = format!("watch busy/ --prefix --rev {first} --cursor at.json --");
+    let script = "[ -e slow ] && exec sleep 600; echo started >>log";
+    in_parallel(&[(); 200], |()| {
+        let folder = tempfile::tempdir().unwrap();
+        let folder = folder.path();
+        let (running, pid) = start_group(with_job(server, &line, script, folder));
+        wait_for_log(folder, "started");
+        fs::write(folder.join("slow"), "").unwrap();
+        Target::Group.send(pid, Signal::TERM);
+        let (code, _, stderr) = running.end();
+        assert!(code == 143 && !stderr.contains("killed"), "{code}: {stderr}");
+    });
+}

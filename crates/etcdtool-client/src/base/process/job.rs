@@ -44,6 +44,8 @@ pub struct Job {
     /// Whether a signal may have ended a descendant, so that the child's exit code does not show
     /// that its work is done.
     is_cut_short: bool,
+    /// Whether a signal to our process group may have come just before the child existed.
+    may_have_missed_signal: bool,
 }
 
 /// Which processes have received the signal that ends a job.
@@ -82,6 +84,7 @@ impl Job {
             sentinel: None,
             passed_on: None,
             is_cut_short: false,
+            may_have_missed_signal: false,
         })
     }
 
@@ -101,8 +104,10 @@ impl Job {
         spare: &SpareSentinel,
     ) -> io::Result<Self> {
         // The sentinel must run before the child, or it could miss a signal that the child gets.
-        let sentinel = spare.take_or_start();
-        Ok(Self { sentinel, ..Self::spawn(command, reporter)? })
+        let mut sentinel = spare.take_or_start();
+        let job = Self::spawn(command, reporter)?;
+        let may_have_missed_signal = sentinel.as_mut().is_some_and(Sentinel::has_signal);
+        Ok(Self { sentinel, may_have_missed_signal, ..job })
     }
 
     pub fn take_stdin(&mut self) -> Option<ChildStdin> {
@@ -253,8 +258,8 @@ impl Job {
         };
         // A signal to the process group can end the child before the runtime has reported that
         // signal to us.
-        let has_sentinel_ended = self.sentinel.as_mut().is_some_and(Sentinel::has_ended);
-        let late_signal = if signal_of(status).is_some() || has_sentinel_ended {
+        let has_sentinel_signal = self.sentinel.as_mut().is_some_and(Sentinel::has_signal);
+        let late_signal = if signal_of(status).is_some() || has_sentinel_signal {
             time::timeout(GROUP_SIGNAL_DELAY, signal).await.ok()
         } else {
             tokio::task::yield_now().await;
@@ -300,7 +305,8 @@ impl Job {
     /// Ends the job after this process has received a signal.
     async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
         let reached = self.reached_by(Request::End(signal)).await;
-        let status = self.end(signal, reached, GRACE_PERIOD).await?;
+        let reached_in_job = if self.may_have_missed_signal { Reached::NoProcess } else { reached };
+        let status = self.end(signal, reached_in_job, GRACE_PERIOD).await?;
         if reached == Reached::OurGroup {
             self.is_cut_short = true;
         } else if status.success()
@@ -319,8 +325,11 @@ impl Job {
         let mut orphans = self.family.unknown_orphans();
         while !orphans.is_empty() && Instant::now() < deadline {
             time::sleep(POLL_INTERVAL).await;
-            // Search again, because an orphan that exits can leave its own children as orphans.
+            // Search again, because an orphan that exits can leave its own children as orphans. A
+            // new orphan with our variables belongs to our caller, who may keep starting them.
+            let earlier: Vec<u32> = orphans.iter().map(|orphan| orphan.id).collect();
             orphans = self.family.unknown_orphans();
+            orphans.retain(|orphan| earlier.contains(&orphan.id) || !orphan.has_our_variables());
         }
         // A descendant that had kept its environment would have the family's variable, and be
         // known.

@@ -8,6 +8,8 @@ use std::time::Duration;
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::time;
 
+use super::{family, signals};
+
 /// The time within which a signal to the process group reaches all its processes.
 pub(super) const GROUP_SIGNAL_DELAY: Duration = Duration::from_millis(100);
 
@@ -27,15 +29,20 @@ impl Sentinel {
         let mut command = Command::new("sh");
         // The trap keeps SIGQUIT from writing a core file.
         command.args(["-c", "trap exit QUIT; read -r line"]);
-        // The shell needs no variable, and ours can contain passwords.
+        // The shell needs none of our variables, which can contain passwords.
         command.env_clear().stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
+        // With a job's variable, an outer etcdtool sees that the shell is ours, and spares it.
+        command.env(family::new_variable(), "1");
         let mut shell = command.kill_on_drop(true).spawn().ok()?;
         let _input = shell.stdin.take();
         Some(Self { shell, _input })
     }
 
-    pub(super) fn has_ended(&mut self) -> bool {
-        matches!(self.shell.try_wait(), Ok(Some(_)))
+    /// Whether a signal has reached the sentinel so far. On Linux, that includes a pending signal,
+    /// because a busy machine can delay the shell's exit.
+    pub(super) fn has_signal(&mut self) -> bool {
+        let pending = self.shell.id().and_then(|id| signals::mask(id, "ShdPnd"));
+        pending.is_some_and(|mask| mask != 0) || matches!(self.shell.try_wait(), Ok(Some(_)))
     }
 
     /// Whether the signal that we have just received has also reached the sentinel.
@@ -53,7 +60,7 @@ impl SpareSentinel {
     pub(super) fn take_or_start(&self) -> Option<Sentinel> {
         let spare = self.0.lock().ok().and_then(|mut spare| spare.take());
         if let Some(mut sentinel) = spare
-            && !sentinel.has_ended()
+            && !sentinel.has_signal()
         {
             return Some(sentinel);
         }

@@ -1,5 +1,6 @@
 //! Signals that ask the program to end.
 
+use std::fmt::Display;
 use std::io;
 
 use crate::base::error::{Error, Result};
@@ -81,14 +82,18 @@ impl Signals {
     }
 }
 
+/// Reads a set of signals from Linux's `/proc/PROCESS/status`, with a bit for each signal.
+pub(super) fn mask(process: impl Display, field: &str) -> Option<u64> {
+    let status = std::fs::read_to_string(format!("/proc/{process}/status")).ok()?;
+    let mask = status.lines().find_map(|line| line.strip_prefix(field)?.strip_prefix(':'))?;
+    u64::from_str_radix(mask.trim(), 16).ok()
+}
+
 /// Listens for a signal, unless it is ignored, as SIGHUP is under `nohup`. Without a handler, it
 /// stays ignored.
 #[cfg(unix)]
 fn unless_ignored(kind: SignalKind) -> io::Result<Option<Stream>> {
-    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let mask = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));
-    let mask = mask.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
-    if mask.is_some_and(|mask| mask & (1 << (kind.as_raw_value() - 1)) != 0) {
+    if mask("self", "SigIgn").is_some_and(|mask| mask & (1 << (kind.as_raw_value() - 1)) != 0) {
         return Ok(None);
     }
     signal(kind).map(Some)

@@ -189,6 +189,13 @@ fn other_signals_reach_the_job_and_keep_the_lock() {
     assert_eq!(running.signal(Signal::TERM).0, 143);
 }
 
+/// Resumes a watch from its cursor, and returns the key of its first event.
+fn next_key(server: &Cluster, line: &str, folder: &Path) -> String {
+    let mut watch = Running::start(tool(server, words(line)).in_folder(folder));
+    assert_eq!(watch.line(), "PUT");
+    watch.line()
+}
+
 #[test]
 fn cursor_moves_only_if_the_stopped_command_succeeds() {
     let server = SERVERS.newest();
@@ -204,8 +211,7 @@ fn cursor_moves_only_if_the_stopped_command_succeeds() {
         wait_for_log(folder, "started");
         assert_eq!(running.signal(Signal::TERM).0, 143);
         assert_eq!(log(folder), "started\n");
-        let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
-        assert_eq!([again.line(), again.line()], ["PUT", next]);
+        assert_eq!(next_key(server, &line, folder), next);
     }
 }
 
@@ -270,8 +276,7 @@ fn cursor_stays_if_a_step_was_ended_and_its_script_succeeds() {
     wait_for_log(folder, "started");
     assert_eq!(running.signal(Signal::TERM).0, 143);
     put(server, "cut/b", "1");
-    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
-    assert_eq!([again.line(), again.line()], ["PUT", "cut/a"]);
+    assert_eq!(next_key(server, &line, folder), "cut/a");
 }
 
 #[test]
@@ -302,8 +307,7 @@ fn cursor_stays_if_a_signal_to_the_group_has_ended_a_step() {
             let (running, _) =
                 start_group(with_job(server, &format!("{line} --"), &script, folder));
             assert_eq!(running.end().0, 143);
-            let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
-            assert_eq!([again.line(), again.line()], ["PUT", "group/a"], "{delay} s, {clean_up}");
+            assert_eq!(next_key(server, &line, folder), "group/a", "{delay} s, {clean_up}");
         }
     }
 }
@@ -318,8 +322,7 @@ fn cursor_moves_if_the_command_succeeds_right_after_a_signal_to_the_watch() {
     let line = format!("watch quick/ --prefix --rev {first} --cursor at.json");
     let script = "trap '' TERM; kill -TERM $PPID; sleep 0.05";
     with_job(server, &format!("{line} --"), script, folder).run().expect(143);
-    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
-    assert_eq!([again.line(), again.line()], ["PUT", "quick/b"]);
+    assert_eq!(next_key(server, &line, folder), "quick/b");
 }
 
 #[test]
@@ -391,8 +394,7 @@ fn cursor_stays_if_a_second_signal_to_the_group_has_ended_a_step() {
     Target::Group.send(pid, Signal::TERM);
     assert_eq!(running.end().0, 143);
     put(server, "twice/b", "1");
-    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
-    assert_eq!([again.line(), again.line()], ["PUT", "twice/a"]);
+    assert_eq!(next_key(server, &line, folder), "twice/a");
 }
 
 #[test]
@@ -525,8 +527,7 @@ fn cursor_of_a_watch_under_a_lock_moves_if_its_stopped_command_succeeds() {
     let running = Running::start(watch.started_by(&lock));
     wait_for_log(folder, "started");
     assert_eq!(running.signal(Signal::TERM).0, 143);
-    let mut again = Running::start(tool(server, words(&line)).in_folder(folder));
-    assert_eq!([again.line(), again.line()], ["PUT", "nested/b"]);
+    assert_eq!(next_key(server, &line, folder), "nested/b");
 }
 
 #[test]
@@ -548,5 +549,36 @@ fn command_that_starts_just_after_a_signal_to_the_group_gets_the_signal() {
         Target::Group.send(pid, Signal::TERM);
         let (code, _, stderr) = running.end();
         assert!(code == 143 && !stderr.contains("killed"), "{code}: {stderr}");
+    });
+}
+
+#[test]
+#[ignore = "slow: 60 stops"]
+fn command_that_signals_its_group_at_once_gets_one_signal() {
+    let server = SERVERS.newest();
+    let first = put(server, "single/a", "1");
+    let line = format!("watch single/ --prefix --rev {first} --cursor at.json --");
+    let script = "trap 'echo signal >>log' TERM; kill -TERM 0; sleep 0.15; sleep 0.05";
+    in_parallel(&[(); 60], |()| {
+        let folder = tempfile::tempdir().unwrap();
+        start_group(with_job(server, &line, script, folder.path())).0.end();
+        assert_eq!(log(folder.path()), "signal\n");
+    });
+}
+
+#[test]
+#[ignore = "slow: 100 stops"]
+fn process_whose_parent_exits_during_a_scan_is_waited_for() {
+    let runs: Vec<u32> = (0..100).collect();
+    in_parallel(&runs, |run| {
+        let folder = tempfile::tempdir().unwrap();
+        let folder = folder.path();
+        let clean_up =
+            format!("(sleep 0.{:03}; (sleep 0.3; echo ended >>log) &) & exit", 100 + run);
+        let script = format!(
+            "exec >/dev/null 2>&1; trap 'trap \"\" TERM; {clean_up}' TERM; kill $PPID; sleep 600 & wait"
+        );
+        with_job(SERVERS.newest(), &format!("lock forking/{run} --"), &script, folder).run();
+        assert_eq!(log(folder), "ended\n");
     });
 }

@@ -29,6 +29,9 @@ const KILL_TIMEOUT: Duration = Duration::from_secs(2);
 /// all of `/proc`.
 const MAX_TRACKING_INTERVAL: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// How many scans in a row must find no process before a job has ended. If a process forks and
+/// exits during a scan, that scan misses both the parent and the child.
+const EMPTY_SCANS: usize = 3;
 /// Limits the search for new processes before a kill, because another user's processes cannot be
 /// frozen.
 const MAX_FREEZE_ROUNDS: usize = 100;
@@ -305,8 +308,7 @@ impl Job {
     /// Ends the job after this process has received a signal.
     async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
         let reached = self.reached_by(Request::End(signal)).await;
-        let reached_in_job = if self.may_have_missed_signal { Reached::NoProcess } else { reached };
-        let status = self.end(signal, reached_in_job, GRACE_PERIOD).await?;
+        let status = self.end(signal, reached, GRACE_PERIOD).await?;
         if reached == Reached::OurGroup {
             self.is_cut_short = true;
         } else if status.success()
@@ -362,12 +364,18 @@ impl Job {
         if self.child.id().is_some_and(|id| !reached.includes(id)) {
             self.send_to_child(Request::End(signal));
         }
-        if time::timeout(timeout / 2, self.child.wait()).await.is_ok()
-            && reached == Reached::NoProcess
-        {
+        let has_exited = time::timeout(timeout / 2, self.child.wait()).await.is_ok();
+        if has_exited && reached == Reached::NoProcess {
             steps = self.family.descendants();
         }
-        self.send_to_running(&steps, signal, reached);
+        if !has_exited && reached == Reached::OurGroup && self.may_have_missed_signal {
+            // Repeat the signal only now, because a child that did get it may be cleaning up.
+            steps = self.family.descendants();
+            self.send_to_child(Request::End(signal));
+            self.send_to_running(&steps, signal, Reached::NoProcess);
+        } else {
+            self.send_to_running(&steps, signal, reached);
+        }
         // Many services only reload their settings on SIGHUP.
         if signal == Signal::Hangup
             && time::timeout_at(start + timeout / 2, self.all_ended()).await.is_err()
@@ -407,7 +415,12 @@ impl Job {
     async fn all_ended(&mut self) {
         // Ignore an error here, because the caller's final wait returns it.
         let _ = self.child.wait().await;
-        while !self.family.descendants().is_empty() {
+        let mut empty_scans = 0;
+        loop {
+            empty_scans = if self.family.descendants().is_empty() { empty_scans + 1 } else { 0 };
+            if empty_scans == EMPTY_SCANS {
+                return;
+            }
             time::sleep(POLL_INTERVAL).await;
         }
     }

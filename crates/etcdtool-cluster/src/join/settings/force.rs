@@ -11,16 +11,16 @@ use super::syntax::{Occurrence, is_false, variable, without_comment};
 /// A simple value after a name.
 const VALUE: &str = r#"["']?[ \t]*[=:][ \t]*["']?(?<value>\w+)"#;
 
-/// Matches the flag, or the variable unless a shell only reads it.
+/// Matches the flag, or the variable unless it is read as `$NAME`.
 static FLAG_OR_VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
     let variable = variable(FORCE);
-    let before_variable = r"(?<unset>\bunset |UnsetEnvironment=)|^|[^\w$]";
+    let before_variable = r#"(?<unset>(?:\bunset |UnsetEnvironment=)[\w" -]*\b)|^|[^\w$]"#;
     Regex::new(&format!(r"(?:\B-{FORCE}|(?:{before_variable}){variable})(?:{VALUE}|[^\w-]|$)")).ok()
 });
 
 /// Matches the name without dashes, as a key or as an item of a list, but not in a file name.
 static BARE_NAME: LazyLock<Option<Regex>> =
-    LazyLock::new(|| Regex::new(&format!(r#"(?:^|[^\w-]){FORCE}(?:{VALUE}|[=:\s"',\]]|$)"#)).ok());
+    LazyLock::new(|| Regex::new(&format!(r"(?:^|[^\w/-]){FORCE}(?:{VALUE}|[^\w./-]|$)")).ok());
 
 /// Whether the line may turn the flag on. `occurrences` are the line's mentions in a known syntax.
 pub(super) fn may_set_force(

@@ -43,30 +43,29 @@ impl Settings {
         self.used_lines().all(|(_, line)| assignment(line).is_some())
     }
 
-    /// Whether a line assigns the setting's variable, and another variable after a semicolon. An
-    /// edit would lose the second assignment.
-    fn shares_a_line(&self, flag: &str) -> bool {
+    /// Whether the setting appears only as a variable on a line of its own. An edit changes whole
+    /// lines, so it would miss any other occurrence, and lose an assignment after a semicolon.
+    fn has_own_lines(&self, flag: &str) -> bool {
+        if self.occurrences(flag).iter().any(|occurrence| occurrence.syntax == Syntax::Flag) {
+            return false;
+        }
         let name = variable(flag);
-        self.used_lines().any(|(_, line)| {
-            let (_, rest) = without_comment(line).split_once(';').unwrap_or_default();
-            assignment(line) == Some(&name) && rest.contains('=')
+        let setting_lines = self.lines_that_set(flag);
+        self.used_lines().all(|(index, line)| {
+            if assignment(line) == Some(&name) {
+                let (_, rest) = without_comment(line).split_once(';').unwrap_or_default();
+                !rest.contains('=')
+            } else {
+                !setting_lines.contains(&index)
+            }
         })
     }
 
     /// Whether the file has only variables, and nothing in it overrides them.
     pub fn is_editable(&self) -> bool {
-        let is_given_as_flag = |flag| {
-            self.occurrences(flag).iter().any(|occurrence| occurrence.syntax == Syntax::Flag)
-        };
-        // An edit removes only the variable, so the flag in another variable's value would stay.
-        let force = variable(FORCE);
-        let is_force_removable = self.lines_that_set(FORCE).into_iter().all(|index| {
-            self.lines.get(index).is_some_and(|line| assignment(line) == Some(&force))
-        });
         let mut changed = [MEMBERS, STATE].into_iter().chain(CONFLICTING_FLAGS);
         self.has_only_variables()
-            && !changed.any(|flag| is_given_as_flag(flag) || self.shares_a_line(flag))
-            && is_force_removable
+            && changed.all(|flag| self.has_own_lines(flag))
             && self.lines_that_set("config-file").is_empty()
     }
 

@@ -84,15 +84,20 @@ pub(super) fn assignment(line: &str) -> Option<&str> {
     Some(name)
 }
 
-/// Cuts the line at a `#` that follows a blank, unless quotes open before it and close after it.
+/// Cuts the line at a `#` that follows a blank and is outside quotes.
 pub(super) fn without_comment(line: &str) -> &str {
-    for (index, _) in line.match_indices('#') {
-        let (before, after) = line.split_at(index);
-        let is_quoted = ['"', '\''].into_iter().any(|quote| {
-            before.matches(quote).count() % 2 == 1 && after.matches(quote).count() % 2 == 1
-        });
-        if !is_quoted && let Some(code) = before.strip_suffix([' ', '\t']) {
-            return code;
+    let is_continued = line.trim_end().ends_with('\\');
+    let mut open_quote = None;
+    for (index, character) in line.char_indices() {
+        let (before, rest) = line.split_at(index);
+        match (open_quote, character) {
+            (Some(quote), _) if character == quote => open_quote = None,
+            // A quote that never closes is an apostrophe, or ends a string from an earlier line.
+            (None, '"' | '\'') if is_continued || rest.matches(character).nth(1).is_some() => {
+                open_quote = Some(character);
+            }
+            (None, '#') if before.ends_with([' ', '\t']) => return before.trim_end(),
+            _ => {}
         }
     }
     line

@@ -225,9 +225,12 @@ impl DefragTarget {
             connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
         let after = maintenance::status(&connection).await?;
         let unused = after.db_size.saturating_sub(after.db_size_in_use);
-        let is_done = after.db_size < self.status.db_size || unused <= after.db_size / 10;
+        // Without a response, only the size shows success: the file has shrunk, or at most a tenth
+        // of it is unused.
+        let looks_defragmented =
+            after.db_size < self.status.db_size || unused <= after.db_size / 10;
         match lost {
-            Some(error) if !is_done => Err(error),
+            Some(error) if !looks_defragmented => Err(error),
             _ => Ok(after),
         }
     }

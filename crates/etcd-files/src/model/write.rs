@@ -326,9 +326,11 @@ impl Model {
         (keys, has_keys)
     }
 
+    /// Passes a put or a deletion to the callback.
     fn report(&self, step: &Step<'_>, verdict: Verdict, report: &mut Report<'_>) {
         let (key, change) = match *step.operation {
             Operation::Put { key, value, lease } => {
+                // `None` keeps the key's lease, which counts as 0 if it is unknown.
                 let lease = lease.or_else(|| self.keys.get(key).first()?.lease);
                 let lease = lease.unwrap_or(0);
                 (key, Change::Put { value, lease })

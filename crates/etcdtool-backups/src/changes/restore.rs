@@ -88,8 +88,9 @@ impl<'a> ChosenBackup<'a> {
     /// Warnings about restores of the cluster that precede the chosen backup.
     fn earlier_restores(&self, changes: &Changes) -> Vec<String> {
         let mut warnings = Vec::new();
+        // If the last backup before the restore is unusable, report its problem.
         if let Some(earlier) = self.last_unusable_backup_of_an_earlier_timeline()
-            && Some(earlier.name) > self.before_restore
+            && self.before_restore.is_none_or(|good| earlier.name > good)
         {
             warnings.push(format!(
                 "the cluster was restored or has started empty after {}: {}",

@@ -38,7 +38,7 @@ pub struct Route {
     target: RouteTarget,
     /// The last revision before the clock was set back. Times up to this revision cannot be
     /// compared with the target's time.
-    untimed: i64,
+    last_before_clock_reset: i64,
     /// A fallback route from the snapshot before `base`, used if `base` is damaged or has been
     /// removed.
     pub(super) detour: Option<Box<Route>>,
@@ -174,7 +174,9 @@ impl Changes {
         }
         let later = self
             .snapshots()
-            .filter(|(second, snapshot)| snapshot.name > base.name && Some(*second) <= target.at)
+            .filter(|(second, snapshot)| {
+                snapshot.name > base.name && target.at.is_some_and(|at| *second <= at)
+            })
             .map(|(_, snapshot)| snapshot.clone())
             .collect();
         Some(Route {
@@ -185,7 +187,9 @@ impl Changes {
             target,
             detour: None,
             later,
-            untimed: self.last_jump(end, target).map_or(0, |(_, node)| node.file.after),
+            last_before_clock_reset: self
+                .last_jump(end, target)
+                .map_or(0, |(_, node)| node.file.after),
             warnings,
         })
     }
@@ -460,7 +464,7 @@ impl Route {
     pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {
         let RouteTarget { at, revision, .. } = self.target;
         let is_beyond_revision = revision.is_some_and(|revision| received.revision > revision);
-        let is_beyond_time = received.revision > self.untimed
+        let is_beyond_time = received.revision > self.last_before_clock_reset
             && at.is_some_and(|at| received.time >= at.saturating_mul(1000));
         is_beyond_revision || is_beyond_time
     }

@@ -14,7 +14,7 @@ use super::owned::OwnedClaims;
 /// with the policy Retain.
 const DISK_FINALIZERS: &[&str] =
     &["external-provisioner.volume.kubernetes.io/finalizer", "kubernetes.io/pv-controller"];
-const POD: &str = "its containers are already being stopped, and its controller replaces it: the deletion of a pod cannot be cancelled";
+const POD_DELETION_IS_FINAL: &str = "its containers are already being stopped, and its controller replaces it: the deletion of a pod cannot be cancelled";
 const LOST_NAMESPACE_FINALIZER: &str = "it has lost the finalizer kubernetes, so that its next deletion would leave its objects behind: run the command again, which adds the finalizer";
 const POSSIBLY_OWNED: &str = "its owner is gone or cannot be read, and may have belonged to a named object: name the claim to keep it";
 
@@ -276,7 +276,7 @@ impl KubeUndeletePlan {
             return;
         }
         if key.starts_with("/pods/") {
-            entry.error = is_named.then(|| POD.to_owned());
+            entry.error = is_named.then(|| POD_DELETION_IS_FINAL.to_owned());
         } else if object.finalizers.is_empty() {
             entry.error = Some("it waits for no finalizer, so its removal has begun".to_owned());
         } else {

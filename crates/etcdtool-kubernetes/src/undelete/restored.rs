@@ -115,20 +115,24 @@ impl Facts {
     pub(super) fn new_disks_of(&self, restored: &Restored) -> Vec<String> {
         let mut warnings = Vec::new();
         for (claim, volumes) in self.old_volumes_of(restored) {
-            let has_manifest = restored.existing_claims.contains(claim);
+            let is_in_manifest_and_cluster = restored.existing_claims.contains(claim);
+            let is_claim_gone = !self.0.contains_key(claim);
             for volume in volumes {
                 let Some(mut warning) = self.new_disk_warning(claim, volume) else {
                     continue;
                 };
-                if has_manifest && let Some(steps) = self.steps_to_old_disk(claim, volume) {
+                if is_in_manifest_and_cluster
+                    && let Some(steps) = self.steps_to_old_disk(claim, volume)
+                {
                     warning += &format!(". To bring the old PVC back, {steps}");
-                } else if !self.0.contains_key(claim) && self.has_lost_claim(volume) {
+                } else if is_claim_gone && self.has_lost_claim(volume) {
                     warning +=
                         &format!(". To start on that disk, restore {}, too", self.name(claim));
                 }
                 warnings.push(warning);
             }
         }
+        // A claim that kubectl creates gets its earlier volume, but an older one may have the data.
         for (claim, volume) in &restored.earlier_volumes {
             if restored.new_claims.contains(claim)
                 && let Some(warning) = self.older_disk_warning(claim, volume)

@@ -193,6 +193,7 @@ pub(super) async fn retain(
     in_thread(location, move |it| remove_old(it, new, &keep, &reporter)).await
 }
 
+/// Opens the backup location, and removes the files that killed processes have left there.
 pub(super) fn open(address: &Address, cx: &Context) -> Result<Location> {
     let path = address.as_written();
     let location = Location::new(address, &cx.storage())?;

@@ -146,6 +146,8 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
 /// the files.
 pub fn check_writes(files: &MemberFiles) -> Result<&str, Blocker> {
     match &files.write_verdict {
+        // An incomplete comparison has found no missing write, so it does not block. Its evidence
+        // says what was not compared.
         WriteVerdict::Shared(evidence) | WriteVerdict::Incomplete(evidence) => Ok(evidence),
         WriteVerdict::Unconfirmed(reason) => Err(Blocker::new(
             reason,

@@ -90,12 +90,14 @@ impl<'a> Following<'a> {
         }
     }
 
+    /// Copies changes until the source has compacted some that are still needed.
     async fn follow(&mut self) -> Result<()> {
         self.stats().update(|stats| {
             stats.phase = Phase::Following;
             stats.behind_since = None;
         });
         loop {
+            // The checkpoint keeps these two, so that a later run detects a restore of the source.
             self.checkpoint.note_source_surplus(self.watcher.min_surplus());
             self.checkpoint.note_write(self.watcher.witness());
             let within = self.checkpoint.data().within;
@@ -110,7 +112,8 @@ impl<'a> Following<'a> {
                 }
             };
             for message in messages {
-                if self.enqueue(message)? {
+                let is_compacted = self.enqueue(message)?;
+                if is_compacted {
                     return Ok(());
                 }
             }

@@ -49,12 +49,13 @@ impl ChosenTimeline {
     ) -> Result<LeftOut> {
         let base = self.base().map(|backup| backup.name);
         let known_times = &self.backups.known_times;
-        let mut has_base = false;
+        let mut has_reached_base = false;
         let mut of_other_timelines = 0;
         let mut unreadable = 0;
+        // The closure gets the backups newest first, and returns whether to keep each one.
         let kept = known_times.since_last_restore(|backup| {
             // The base supplies all previous values, so drop the backups before it.
-            if has_base {
+            if has_reached_base {
                 return Ok(false);
             }
             // If the base is left out, the snapshot before it becomes the base.
@@ -73,16 +74,17 @@ impl ChosenTimeline {
                 None => Membership::OtherTimeline,
             };
             match membership {
-                Membership::Own => has_base = can_be_base && backup.snapshot.is_some(),
+                Membership::Own => has_reached_base = can_be_base && backup.snapshot.is_some(),
                 Membership::OtherTimeline => of_other_timelines += 1,
                 Membership::Unreadable => unreadable += 1,
             }
             Ok(membership == Membership::Own)
         })?;
-        let left_out = if has_base {
+        let left_out = if has_reached_base {
             // The backups before the base are not needed, so do not count them.
             LeftOut { count: of_other_timelines, start_of_previous: None }
         } else {
+            // The closure has not seen the backups before a known restore, so count by subtraction.
             LeftOut {
                 count: known_times.times().len() - kept.times().len() - unreadable,
                 start_of_previous: known_times.start_of_previous(),

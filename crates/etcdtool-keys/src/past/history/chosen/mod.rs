@@ -63,7 +63,8 @@ struct Connected {
 }
 
 impl Connected {
-    fn position(&self) -> Option<&Position> {
+    /// The cluster's position, or else the position that a single member has reported.
+    fn any_position(&self) -> Option<&Position> {
         let of_member = self.current.as_ref().and_then(|current| current.position.as_ref());
         self.position.as_ref().or(of_member)
     }
@@ -119,11 +120,12 @@ fn end_after(
     let abandoned = known_times
         .last_before(Some(at))
         .map(|choice| choice.chosen)
-        .filter(|backup| known_times.is_before_restore(backup, connected.position()));
+        .filter(|backup| known_times.is_before_restore(backup, connected.any_position()));
     let last_backup_time = abandoned.and_then(|backup| known_times.end_of(backup));
     match route {
         Some(route) => {
             let file = own.changes.last_before_restore(route, connected.position.as_ref())?;
+            // The timeline ends with its last backup or its last change file, whichever is later.
             let second = last_backup_time.unwrap_or(0).max(file.until / 1000);
             Some(End { second, last_file: Some(file) })
         }
@@ -138,7 +140,7 @@ fn end_after(
 /// The Unix time of the newest backup, if the cluster was restored after it.
 fn restored_after_newest(own: &OwnBackups, connected: &Connected) -> Option<i64> {
     let newest = own.known_times.times().last()?;
-    let is_abandoned = own.known_times.is_before_restore(newest, connected.position());
+    let is_abandoned = own.known_times.is_before_restore(newest, connected.any_position());
     is_abandoned.then(|| newest.name.time.as_second())
 }
 

@@ -103,6 +103,8 @@ fn force_new_cluster_is_found_in_each_form() {
         ("sh -c \"echo member #3; etcd --force-new-cluster \\\n --debug\"", true),
         ("for name in debug force-new-cluster; do", true),
         ("echo \"it's up\" # don't add --force-new-cluster", false),
+        ("env --unset OTHER ETCD_FORCE_NEW_CLUSTER=true etcd", true),
+        (r#"sh -c "echo \"member #3\"; etcd --force-new-cluster""#, true),
         ("rm -f /var/lib/etcd/force-new-cluster", false),
         ("unset -v OTHER ETCD_FORCE_NEW_CLUSTER", false),
         ("unset ETCD_FORCE_NEW_CLUSTER", false),

@@ -14,11 +14,13 @@ const VALUE: &str = r#"["']?[ \t]*[=:][ \t]*["']?(?<value>\w+)"#;
 /// Matches the flag, or the variable unless it is read as `$NAME`.
 static FLAG_OR_VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
     let variable = variable(FORCE);
-    let before_variable = r#"(?<unset>(?:\bunset |UnsetEnvironment=)[\w" -]*\b)|^|[^\w$]"#;
+    let before_variable =
+        r#"(?<unset>(?:(?:^|[\s;&(])unset |UnsetEnvironment=)[\w" -]*\b)|^|[^\w$]"#;
     Regex::new(&format!(r"(?:\B-{FORCE}|(?:{before_variable}){variable})(?:{VALUE}|[^\w-]|$)")).ok()
 });
 
-/// Matches the name without dashes, as a key or as an item of a list, but not in a file name.
+/// Matches the name without dashes, as a key or as an item of a list, but not next to a slash or
+/// before an extension.
 static BARE_NAME: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(&format!(r"(?:^|[^\w/-]){FORCE}(?:{VALUE}|[^\w./-]|$)")).ok());
 

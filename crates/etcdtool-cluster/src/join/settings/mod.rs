@@ -43,8 +43,9 @@ impl Settings {
         self.used_lines().all(|(_, line)| assignment(line).is_some())
     }
 
-    /// Whether the setting appears only as a variable on a line of its own. An edit changes whole
-    /// lines, so it would miss any other occurrence, and lose an assignment after a semicolon.
+    /// Whether the setting is never a flag, and each line that sets it assigns only its variable.
+    /// An edit changes whole lines, so it would miss any other occurrence, and lose an assignment
+    /// after a semicolon.
     fn has_own_lines(&self, flag: &str) -> bool {
         if self.occurrences(flag).iter().any(|occurrence| occurrence.syntax == Syntax::Flag) {
             return false;

@@ -91,8 +91,10 @@ pub(super) fn without_comment(line: &str) -> &str {
     for (index, character) in line.char_indices() {
         let (before, rest) = line.split_at(index);
         match (open_quote, character) {
+            (_, '"') if before.ends_with('\\') => {}
             (Some(quote), _) if character == quote => open_quote = None,
-            // A quote that never closes is an apostrophe, or ends a string from an earlier line.
+            // Open a quote only if it closes on this line or the line continues. Otherwise it is an
+            // apostrophe, or ends an earlier line's string.
             (None, '"' | '\'') if is_continued || rest.matches(character).nth(1).is_some() => {
                 open_quote = Some(character);
             }

@@ -484,7 +484,7 @@ fn orphan_that_has_removed_only_the_variable_of_its_job_is_waited_for() {
 #[test]
 fn orphans_without_an_environment_are_waited_for_after_an_early_signal_to_the_group() {
     let step = "trap 'sleep 0.5; echo ended >>log; exit' TERM; echo started >>log; kill -TERM 0";
-    // This parent outlives the script, but not its own step.
+    // This parent exits before its step, so the step becomes an orphan only during the wait.
     let parent = "trap 'sleep 0.2; exit' TERM; sh step & wait";
     for first in ["step", "parent"] {
         for _ in 0..3 {
@@ -519,7 +519,7 @@ fn cursor_of_a_watch_under_a_lock_moves_if_its_stopped_command_succeeds() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
     let line = format!("watch nested/ --prefix --rev {first} --cursor at.json");
-    // Without its environment, the command does not show the lock that it belongs to a watch.
+    // Clear the environment, so that only the sentinel shows `lock` that a watch is running.
     let script = "trap 'exit 0' TERM; echo started >>log; while :; do :; done";
     let watch = with_job(server, &format!("{line} -- env -i"), script, folder);
     let binary = crate::support::binary();

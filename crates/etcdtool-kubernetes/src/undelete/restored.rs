@@ -132,7 +132,7 @@ impl Facts {
                 warnings.push(warning);
             }
         }
-        // A claim that kubectl creates gets its earlier volume, but an older one may have the data.
+        // A new claim gets its earlier volume, but an older volume may have the data, so warn.
         for (claim, volume) in &restored.earlier_volumes {
             if restored.new_claims.contains(claim)
                 && let Some(warning) = self.older_disk_warning(claim, volume)

@@ -91,7 +91,7 @@ impl Job {
         })
     }
 
-    /// Like [`Job::spawn`], for a job that [`Job::supervise`] waits for.
+    /// Starts a job that [`Job::supervise`] waits for.
     pub fn spawn_supervised(command: &mut Command, reporter: &Reporter) -> io::Result<Self> {
         // Listen first, because these signals would otherwise end this process and leave the job
         // running.
@@ -100,7 +100,7 @@ impl Job {
         Ok(Self { sentinel, passed_on, ..Self::spawn(command, reporter)? })
     }
 
-    /// Like [`Job::spawn`], for one of many jobs that [`Job::wait_unless`] waits for.
+    /// Starts one of many jobs that [`Job::wait_unless`] waits for.
     pub fn spawn_repeated(
         command: &mut Command,
         reporter: &Reporter,

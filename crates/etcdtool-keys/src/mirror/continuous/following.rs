@@ -97,7 +97,7 @@ impl<'a> Following<'a> {
             stats.behind_since = None;
         });
         loop {
-            // The checkpoint keeps these two, so that a later run detects a restore of the source.
+            // Save the source's surplus and a known write, so that a later run detects a restore.
             self.checkpoint.note_source_surplus(self.watcher.min_surplus());
             self.checkpoint.note_write(self.watcher.witness());
             let within = self.checkpoint.data().within;

@@ -582,3 +582,14 @@ fn process_whose_parent_exits_during_a_scan_is_waited_for() {
         assert_eq!(log(folder), "ended\n");
     });
 }
+
+#[test]
+fn chain_of_short_processes_is_waited_for() {
+    // Each process starts the next one and exits.
+    let step = "if [ $1 -gt 0 ]; then sh step $(($1 - 1)) & else echo ended >>log; fi";
+    let folder = folder_with(step);
+    let folder = folder.path();
+    let script = "exec >/dev/null 2>&1; trap 'sh step 200; exit' TERM; sleep 0.1; kill -TERM 0";
+    start_group(with_job(SERVERS.newest(), "lock chain --", script, folder)).0.end();
+    assert_eq!(log(folder), "ended\n");
+}

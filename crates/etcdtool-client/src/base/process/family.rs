@@ -15,6 +15,8 @@ use super::signals::{Request, Signal};
 
 /// The beginning of each family's variable. The ID of the process that owns the family follows.
 const VARIABLE_PREFIX: &str = "_ETCDTOOL_JOB_";
+/// Limits how often a scan lists `/proc`, because a busy machine always has new processes.
+const MAX_LISTINGS: usize = 10;
 
 pub(super) struct Family {
     child: Option<u32>,
@@ -136,13 +138,33 @@ impl Family {
             return;
         };
         let known: HashSet<_> = self.processes.iter().map(Process::identity).collect();
-        let mut candidates = running();
-        candidates.retain(|it| it.start >= start);
-        candidates.sort_by_key(|it| (it.start, it.id));
-        let (mut found, mut others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| {
-            known.contains(&it.identity())
-                || finds_orphans && it.variables().contains(&self.variable)
-        });
+        let mut found = Vec::new();
+        let mut others = Vec::new();
+        let mut listed = HashSet::new();
+        // A process can fork and exit after `/proc` was listed, which leaves an unlisted orphan. So
+        // list `/proc` again until there is no new process.
+        let listings = if finds_orphans { MAX_LISTINGS } else { 1 };
+        for _ in 0..listings {
+            let mut ids = process_ids();
+            ids.retain(|id| listed.insert(*id));
+            if ids.is_empty() {
+                break;
+            }
+            for process in ids.into_iter().filter_map(Process::read) {
+                if process.is_zombie || process.start < start {
+                    continue;
+                }
+                let is_ours = known.contains(&process.identity())
+                    || finds_orphans && process.variables().contains(&self.variable);
+                if is_ours {
+                    found.push(process);
+                } else {
+                    others.push(process);
+                }
+            }
+        }
+        found.sort_by_key(|it| (it.start, it.id));
+        others.sort_by_key(|it| (it.start, it.id));
         loop {
             let parents: HashSet<u32> = found.iter().map(|it| it.id).collect();
             let count = found.len();
@@ -176,14 +198,13 @@ pub(super) fn children_of(child: u32) -> Vec<u32> {
     all.iter().filter(|it| is_own && it.parent == child).map(|it| it.id).collect()
 }
 
+fn process_ids() -> Vec<u32> {
+    let entries = fs::read_dir("/proc").into_iter().flatten().flatten();
+    entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect()
+}
+
 fn running() -> Vec<Process> {
-    fs::read_dir("/proc")
-        .into_iter()
-        .flatten()
-        .flatten()
-        .filter_map(|entry| Process::read(entry.file_name().to_str()?.parse().ok()?))
-        .filter(|process| !process.is_zombie)
-        .collect()
+    process_ids().into_iter().filter_map(Process::read).filter(|it| !it.is_zombie).collect()
 }
 
 impl Process {

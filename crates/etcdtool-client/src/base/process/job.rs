@@ -29,8 +29,8 @@ const KILL_TIMEOUT: Duration = Duration::from_secs(2);
 /// all of `/proc`.
 const MAX_TRACKING_INTERVAL: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
-/// How many scans in a row must find no process before a job has ended. If a process forks and
-/// exits during a scan, that scan misses both the parent and the child.
+/// How many scans in a row must find no process before a job has ended. One scan can miss an
+/// orphan, because a process shows no variables while it executes a new program.
 const EMPTY_SCANS: usize = 3;
 /// Limits the search for new processes before a kill, because another user's processes cannot be
 /// frozen.
@@ -415,9 +415,15 @@ impl Job {
     async fn all_ended(&mut self) {
         // Ignore an error here, because the caller's final wait returns it.
         let _ = self.child.wait().await;
+        self.descendants_ended(|_| true).await;
+    }
+
+    /// Waits until none of the selected descendants is running.
+    async fn descendants_ended(&mut self, is_selected: impl Fn(&Process) -> bool) {
         let mut empty_scans = 0;
         loop {
-            empty_scans = if self.family.descendants().is_empty() { empty_scans + 1 } else { 0 };
+            let is_running = self.family.descendants().iter().any(&is_selected);
+            empty_scans = if is_running { 0 } else { empty_scans + 1 };
             if empty_scans == EMPTY_SCANS {
                 return;
             }
@@ -433,23 +439,13 @@ impl Job {
         let mut steps = self.family.descendants();
         steps.retain(is_foreground);
         self.send_to_running(&steps, Signal::Interrupt, reached);
-        let start = Instant::now();
-        let mut is_announced = false;
         // A step may ignore further signals during its clean-up, so a step stays one until it has
         // ended.
-        while self
-            .family
-            .descendants()
-            .iter()
-            .any(|it| is_foreground(it) || steps.iter().any(|step| step.id == it.id))
-        {
-            if !is_announced && start.elapsed() > Duration::from_secs(1) {
-                is_announced = true;
-                self.reporter.status(
-                    "waiting for the remaining processes of the command; SIGTERM ends them",
-                );
-            }
-            time::sleep(POLL_INTERVAL).await;
+        let is_step = |it: &Process| is_foreground(it) || steps.iter().any(|step| step.id == it.id);
+        if time::timeout(Duration::from_secs(1), self.descendants_ended(is_step)).await.is_err() {
+            self.reporter
+                .status("waiting for the remaining processes of the command; SIGTERM ends them");
+            self.descendants_ended(is_step).await;
         }
     }
 

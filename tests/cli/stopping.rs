@@ -593,3 +593,29 @@ fn chain_of_short_processes_is_waited_for() {
     start_group(with_job(SERVERS.newest(), "lock chain --", script, folder)).0.end();
     assert_eq!(log(folder), "ended\n");
 }
+
+#[test]
+fn step_that_ignores_ctrl_c_during_its_clean_up_is_waited_for() {
+    // The first pause lets a scan see the step before the signal.
+    let folder = folder_with(
+        "trap 'trap \"\" INT; touch cleaning; sleep 1; echo ended >>log; exit' INT; sleep 1; kill -INT 0",
+    );
+    let folder = folder.path();
+    // The script exits once the clean-up has begun. `env` keeps the step in the foreground.
+    let script = "exec >/dev/null 2>&1; trap : INT; env --default-signal=INT sh step &
+        until [ -e cleaning ]; do sleep 0.02; done";
+    start_group(with_job(SERVERS.newest(), "lock cleaning --", script, folder)).0.end();
+    assert_eq!(log(folder), "ended\n");
+}
+
+#[test]
+fn step_that_ctrl_c_does_not_reach_is_named() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; timeout 600 sh step & wait";
+    let (running, pid, step) = start_with_step("unreached", script, folder.path());
+    Target::Group.send(pid, Signal::INT);
+    let (_, _, stderr) = running.end();
+    kill_process(step, Signal::KILL).unwrap();
+    let is_named = stderr.contains(&step.as_raw_nonzero().to_string());
+    assert!(stderr.contains("Ctrl-C has not reached") && is_named, "{stderr}");
+}

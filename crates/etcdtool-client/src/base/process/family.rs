@@ -74,6 +74,11 @@ impl Family {
         self.scan(false);
     }
 
+    /// The processes as the last scan has seen them, including the child.
+    pub(super) fn last_seen(&self) -> &[Process] {
+        &self.processes
+    }
+
     /// The running processes other than the child, including those whose parent has died. Parents
     /// come first.
     pub(super) fn descendants(&mut self) -> Vec<Process> {
@@ -280,6 +285,12 @@ impl Process {
             }
         }
         owners
+    }
+
+    /// Whether Ctrl-C reaches the process. A process in the background ignores Ctrl-C, or is in
+    /// another process group.
+    pub(super) fn is_in_foreground(&self) -> bool {
+        is_in_our_group(self.id) && !self.ignores(Signal::Interrupt)
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

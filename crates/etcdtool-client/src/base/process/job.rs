@@ -142,6 +142,9 @@ impl Job {
         let mut steps_at_hangup: Option<Vec<Process>> = None;
         // Which processes Ctrl-C has reached, once it was pressed.
         let mut interrupted = None;
+        // The foreground processes before Ctrl-C. Afterwards, a step that ignores further signals
+        // during its clean-up looks like a background process.
+        let mut interrupted_steps = Vec::new();
         let status = loop {
             let event = tokio::select! {
                 event = self.wait_or(signals.next()) => event?,
@@ -152,6 +155,8 @@ impl Job {
             };
             match (event, interrupted) {
                 (Event::Signal(Signal::Interrupt), _) => {
+                    let seen = self.family.last_seen().iter().copied();
+                    interrupted_steps.extend(seen.filter(Process::is_in_foreground));
                     interrupted = Some(self.pass_on(Request::End(Signal::Interrupt)).await);
                 }
                 (Event::Signal(Signal::Hangup), _) if on_hangup == OnHangup::Forward => {
@@ -169,12 +174,16 @@ impl Job {
                 }
                 (Event::Exited(status), Some(reached)) => {
                     let stopped = tokio::select! {
-                        () = self.foreground_ended(reached) => None,
+                        () = self.foreground_ended(reached, interrupted_steps) => None,
                         signal = next_stop_signal(signals) => Some(signal),
                     };
                     match stopped {
                         Some(signal) => break self.stop(signal).await?,
-                        None => break self.finish(status).await?,
+                        None => {
+                            let status = self.finish(status).await?;
+                            self.warn_of_other_groups();
+                            break status;
+                        }
                     }
                 }
                 (Event::Exited(status), None) => break self.finish(status).await?,
@@ -337,10 +346,9 @@ impl Job {
         // known.
         orphans.retain(|orphan| !orphan.has_our_variables());
         if !orphans.is_empty() {
-            let ids: Vec<String> = orphans.iter().map(|it| it.id.to_string()).collect();
             self.reporter.warn_always(&format!(
                 "these processes are still running, and may belong to the command: {}",
-                ids.join(", ")
+                id_list(&orphans)
             ));
         }
     }
@@ -431,21 +439,34 @@ impl Job {
         }
     }
 
-    /// After Ctrl-C and the child's exit, waits for the processes in the foreground, which may
-    /// still be handling it. The processes in the background ignore Ctrl-C or never receive it.
-    async fn foreground_ended(&mut self, reached: Reached) {
-        let is_foreground =
-            |it: &Process| family::is_in_our_group(it.id) && !it.ignores(Signal::Interrupt);
-        let mut steps = self.family.descendants();
-        steps.retain(is_foreground);
-        self.send_to_running(&steps, Signal::Interrupt, reached);
-        // A step may ignore further signals during its clean-up, so a step stays one until it has
-        // ended.
-        let is_step = |it: &Process| is_foreground(it) || steps.iter().any(|step| step.id == it.id);
+    /// After Ctrl-C and the child's exit, waits for `steps` and for the processes in the
+    /// foreground, which may still be handling Ctrl-C.
+    async fn foreground_ended(&mut self, reached: Reached, mut steps: Vec<Process>) {
+        let mut foreground = self.family.descendants();
+        foreground.retain(Process::is_in_foreground);
+        self.send_to_running(&foreground, Signal::Interrupt, reached);
+        steps.extend(foreground);
+        let is_step = |process: &Process| {
+            process.is_in_foreground()
+                || steps.iter().any(|step| step.identity() == process.identity())
+        };
         if time::timeout(Duration::from_secs(1), self.descendants_ended(is_step)).await.is_err() {
             self.reporter
                 .status("waiting for the remaining processes of the command; SIGTERM ends them");
             self.descendants_ended(is_step).await;
+        }
+    }
+
+    /// Warns of steps that Ctrl-C has missed because they have their own process group, as under
+    /// `timeout`.
+    fn warn_of_other_groups(&mut self) {
+        let mut missed = self.family.descendants();
+        missed.retain(|it| it.is_in_our_session() && !family::is_in_our_group(it.id));
+        if !missed.is_empty() {
+            self.reporter.warn_always(&format!(
+                "Ctrl-C has not reached these processes of the command, which are still running: {}",
+                id_list(&missed)
+            ));
         }
     }
 
@@ -480,6 +501,11 @@ impl Reached {
     fn includes(self, id: u32) -> bool {
         self == Self::OurGroup && family::is_in_our_group(id)
     }
+}
+
+fn id_list(processes: &[Process]) -> String {
+    let ids: Vec<String> = processes.iter().map(|it| it.id.to_string()).collect();
+    ids.join(", ")
 }
 
 /// Whether the child has exited because of a SIGHUP, instead of finishing its work later.

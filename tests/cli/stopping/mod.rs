@@ -322,3 +322,24 @@ fn step_that_ctrl_c_does_not_reach_is_named() {
     let is_named = stderr.contains(&step.as_raw_nonzero().to_string());
     assert!(stderr.contains("Ctrl-C has not reached") && is_named, "{stderr}");
 }
+
+#[test]
+fn step_that_ignores_ctrl_c_from_its_start_is_waited_for() {
+    let folder = folder_with("trap '' INT; kill -INT 0; sleep 1; echo ended >>log");
+    let folder = folder.path();
+    let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; env --default-signal sh step & wait";
+    start_group(with_job(SERVERS.newest(), "lock protected --", script, folder)).0.end();
+    assert_eq!(log(folder), "ended\n");
+}
+
+#[test]
+fn job_that_continues_after_ctrl_c_may_leave_a_later_process_behind() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; trap : INT; kill -INT 0; sleep 2
+        timeout 600 sleep 3 & env --default-signal sh step &";
+    let (running, _, step) = start_with_step("continued", script, folder.path());
+    let (code, _, stderr) = running.end();
+    assert!(is_running(step));
+    kill_process(step, Signal::KILL).unwrap();
+    assert!(code == 0 && !stderr.contains("warning"), "{code}: {stderr}");
+}

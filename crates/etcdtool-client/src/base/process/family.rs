@@ -239,8 +239,12 @@ impl Process {
         })
     }
 
-    pub(super) fn identity(&self) -> (u32, u64) {
+    fn identity(&self) -> (u32, u64) {
         (self.id, self.start)
+    }
+
+    pub(super) fn is_among(&self, processes: &[Self]) -> bool {
+        processes.iter().any(|it| it.identity() == self.identity())
     }
 
     pub(super) fn is_running(&self) -> bool {
@@ -287,10 +291,11 @@ impl Process {
         owners
     }
 
-    /// Whether Ctrl-C reaches the process. A process in the background ignores Ctrl-C, or is in
-    /// another process group.
-    pub(super) fn is_in_foreground(&self) -> bool {
-        is_in_our_group(self.id) && !self.ignores(Signal::Interrupt)
+    /// Whether the process ignores both SIGINT and SIGQUIT, as after a script's `&`. A step that
+    /// only protects itself from Ctrl-C usually ignores just SIGINT.
+    pub(super) fn is_in_background(&self) -> bool {
+        const SIGQUIT_BIT: u64 = 1 << 2;
+        self.ignores(Signal::Interrupt) && self.ignored & SIGQUIT_BIT != 0
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

@@ -163,17 +163,13 @@ impl Job {
         }
     }
 
-    /// After Ctrl-C and the child's exit, waits for `steps` and for the processes in the
-    /// foreground, which may still be handling Ctrl-C.
-    pub(super) async fn foreground_ended(&mut self, reached: Reached, mut steps: Vec<Process>) {
-        let mut foreground = self.family.descendants();
-        foreground.retain(Process::is_in_foreground);
+    /// After Ctrl-C and the child's exit, waits for those `steps` that are in the foreground,
+    /// because they may still be handling Ctrl-C.
+    pub(super) async fn foreground_ended(&mut self, reached: Reached, steps: &[Process]) {
+        let mut foreground = steps.to_vec();
+        foreground.retain(|step| !step.is_in_background() && family::is_in_our_group(step.id));
         self.send_to_running(&foreground, Signal::Interrupt, reached);
-        steps.extend(foreground);
-        let is_step = |process: &Process| {
-            process.is_in_foreground()
-                || steps.iter().any(|step| step.identity() == process.identity())
-        };
+        let is_step = |process: &Process| process.is_among(&foreground);
         if time::timeout(Duration::from_secs(1), self.descendants_ended(is_step)).await.is_err() {
             self.reporter
                 .status("waiting for the remaining processes of the command; SIGTERM ends them");
@@ -181,11 +177,13 @@ impl Job {
         }
     }
 
-    /// Warns of steps that Ctrl-C has missed because they have their own process group, as under
-    /// `timeout`.
-    pub(super) fn warn_of_other_groups(&mut self) {
+    /// Warns of those `steps` that Ctrl-C has missed because they have their own process group, as
+    /// under `timeout`.
+    pub(super) fn warn_of_other_groups(&mut self, steps: &[Process]) {
         let mut missed = self.family.descendants();
-        missed.retain(|it| it.is_in_our_session() && !family::is_in_our_group(it.id));
+        missed.retain(|it| {
+            it.is_among(steps) && it.is_in_our_session() && !family::is_in_our_group(it.id)
+        });
         if !missed.is_empty() {
             self.reporter.warn_always(&format!(
                 "Ctrl-C has not reached these processes of the command, which are still running: {}",
@@ -212,8 +210,7 @@ impl Job {
     /// of a nested etcdtool.
     fn send_to_running(&mut self, steps: &[Process], signal: Signal, reached: Reached) {
         for process in self.family.own_descendants() {
-            let is_step = steps.iter().any(|it| it.identity() == process.identity());
-            if is_step && !reached.includes(process.id) {
+            if process.is_among(steps) && !reached.includes(process.id) {
                 self.is_cut_short |= !process.ignores(signal);
                 family::send(process.id, Request::End(signal));
             }

@@ -134,8 +134,7 @@ impl Job {
         let mut steps_at_hangup: Option<Vec<Process>> = None;
         // Which processes Ctrl-C has reached, once it was pressed.
         let mut interrupted = None;
-        // The foreground processes before Ctrl-C. Afterwards, a step that ignores further signals
-        // during its clean-up looks like a background process.
+        // The processes at each Ctrl-C. The job may leave later ones behind, as after any exit.
         let mut interrupted_steps = Vec::new();
         let status = loop {
             let event = tokio::select! {
@@ -147,8 +146,10 @@ impl Job {
             };
             match (event, interrupted) {
                 (Event::Signal(Signal::Interrupt), _) => {
-                    let seen = self.family.last_seen().iter().copied();
-                    interrupted_steps.extend(seen.filter(Process::is_in_foreground));
+                    // Include the previous scan, because a step that ignores further signals during
+                    // its clean-up can look like a background process by now.
+                    interrupted_steps.extend_from_slice(self.family.last_seen());
+                    interrupted_steps.extend(self.family.descendants());
                     interrupted = Some(self.pass_on(Request::End(Signal::Interrupt)).await);
                 }
                 (Event::Signal(Signal::Hangup), _) if on_hangup == OnHangup::Forward => {
@@ -166,14 +167,14 @@ impl Job {
                 }
                 (Event::Exited(status), Some(reached)) => {
                     let stopped = tokio::select! {
-                        () = self.foreground_ended(reached, interrupted_steps) => None,
+                        () = self.foreground_ended(reached, &interrupted_steps) => None,
                         signal = next_stop_signal(signals) => Some(signal),
                     };
                     match stopped {
                         Some(signal) => break self.stop(signal).await?,
                         None => {
                             let status = self.finish(status).await?;
-                            self.warn_of_other_groups();
+                            self.warn_of_other_groups(&interrupted_steps);
                             break status;
                         }
                     }

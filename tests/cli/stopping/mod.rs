@@ -325,11 +325,19 @@ fn step_that_ctrl_c_does_not_reach_is_named() {
 
 #[test]
 fn step_that_ignores_ctrl_c_from_its_start_is_waited_for() {
-    let folder = folder_with("trap '' INT; kill -INT 0; sleep 1; echo ended >>log");
-    let folder = folder.path();
-    let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; env --default-signal sh step & wait";
-    start_group(with_job(SERVERS.newest(), "lock protected --", script, folder)).0.end();
-    assert_eq!(log(folder), "ended\n");
+    for ignored in ["INT", "HUP INT QUIT TERM"] {
+        let step =
+            format!("trap '' {ignored}; echo $$ >pid; kill -INT 0; sleep 3; echo ended >>log");
+        let folder = folder_with(&step);
+        let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; env --default-signal sh step & wait";
+        let (running, _, step) = start_with_step("protected", script, folder.path());
+        let (_, _, stderr) = running.end();
+        assert_eq!(log(folder.path()), "ended\n", "{ignored}");
+        assert!(
+            stderr.contains(&format!("SIGTERM ends them: {}", step.as_raw_nonzero())),
+            "{stderr}"
+        );
+    }
 }
 
 #[test]

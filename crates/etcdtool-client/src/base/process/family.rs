@@ -291,11 +291,13 @@ impl Process {
         owners
     }
 
-    /// Whether the process ignores both SIGINT and SIGQUIT, as after a script's `&`. A step that
-    /// only protects itself from Ctrl-C usually ignores just SIGINT.
+    /// Whether the process ignores SIGINT and SIGQUIT but not SIGTERM, as after a script's `&`. A
+    /// step that protects itself usually ignores just SIGINT, or SIGTERM too.
     pub(super) fn is_in_background(&self) -> bool {
         const SIGQUIT_BIT: u64 = 1 << 2;
-        self.ignores(Signal::Interrupt) && self.ignored & SIGQUIT_BIT != 0
+        self.ignores(Signal::Interrupt)
+            && self.ignored & SIGQUIT_BIT != 0
+            && !self.ignores(Signal::Terminate)
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

@@ -171,8 +171,12 @@ impl Job {
         self.send_to_running(&foreground, Signal::Interrupt, reached);
         let is_step = |process: &Process| process.is_among(&foreground);
         if time::timeout(Duration::from_secs(1), self.descendants_ended(is_step)).await.is_err() {
-            self.reporter
-                .status("waiting for the remaining processes of the command; SIGTERM ends them");
+            let mut left = self.family.descendants();
+            left.retain(is_step);
+            self.reporter.status(&format!(
+                "waiting for the remaining processes of the command; SIGTERM ends them: {}",
+                id_list(&left)
+            ));
             self.descendants_ended(is_step).await;
         }
     }

@@ -333,10 +333,7 @@ fn step_that_ignores_ctrl_c_from_its_start_is_waited_for() {
         let (running, _, step) = start_with_step("protected", script, folder.path());
         let (_, _, stderr) = running.end();
         assert_eq!(log(folder.path()), "ended\n", "{ignored}");
-        assert!(
-            stderr.contains(&format!("SIGTERM ends them: {}", step.as_raw_nonzero())),
-            "{stderr}"
-        );
+        assert!(stderr.contains(&format!("of the command: {}", step.as_raw_nonzero())), "{stderr}");
     }
 }
 

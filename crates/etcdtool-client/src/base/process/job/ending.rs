@@ -173,10 +173,12 @@ impl Job {
         if time::timeout(Duration::from_secs(1), self.descendants_ended(is_step)).await.is_err() {
             let mut left = self.family.descendants();
             left.retain(is_step);
-            self.reporter.status(&format!(
-                "waiting for the remaining processes of the command; SIGTERM ends them: {}",
-                id_list(&left)
-            ));
+            if !left.is_empty() {
+                self.reporter.status(&format!(
+                    "waiting for these processes of the command: {}; to end them, send SIGTERM to etcdtool",
+                    id_list(&left)
+                ));
+            }
             self.descendants_ended(is_step).await;
         }
     }

@@ -105,6 +105,8 @@ fn force_new_cluster_is_found_in_each_form() {
         ("echo \"it's up\" # don't add --force-new-cluster", false),
         ("env --unset OTHER ETCD_FORCE_NEW_CLUSTER=true etcd", true),
         (r#"sh -c "echo \"member #3\"; etcd --force-new-cluster""#, true),
+        ("sh -c \"\\\n echo \\\"member #3\\\"; etcd --force-new-cluster\"", true),
+        ("sh -c 'unset ETCD_FORCE_NEW_CLUSTER; exec etcd'", false),
         ("rm -f /var/lib/etcd/force-new-cluster", false),
         ("unset -v OTHER ETCD_FORCE_NEW_CLUSTER", false),
         ("unset ETCD_FORCE_NEW_CLUSTER", false),

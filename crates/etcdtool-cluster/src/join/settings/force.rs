@@ -15,7 +15,7 @@ const VALUE: &str = r#"["']?[ \t]*[=:][ \t]*["']?(?<value>\w+)"#;
 static FLAG_OR_VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
     let variable = variable(FORCE);
     let before_variable =
-        r#"(?<unset>(?:(?:^|[\s;&(])unset |UnsetEnvironment=)[\w" -]*\b)|^|[^\w$]"#;
+        r#"(?<unset>(?:(?:^|[\s;&("'])unset |UnsetEnvironment=)[\w" -]*\b)|^|[^\w$]"#;
     Regex::new(&format!(r"(?:\B-{FORCE}|(?:{before_variable}){variable})(?:{VALUE}|[^\w-]|$)")).ok()
 });
 

@@ -91,7 +91,7 @@ pub(super) fn without_comment(line: &str) -> &str {
     for (index, character) in line.char_indices() {
         let (before, rest) = line.split_at(index);
         match (open_quote, character) {
-            (_, '"') if before.ends_with('\\') => {}
+            (Some('"'), '"') if before.ends_with('\\') => {}
             (Some(quote), _) if character == quote => open_quote = None,
             // Open a quote only if it closes on this line or the line continues. Otherwise it is an
             // apostrophe, or ends an earlier line's string.

@@ -122,8 +122,12 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         let subcommands: Vec<_> =
             command.get_subcommands().filter(|it| !it.is_hide_set()).collect();
         text += &format!("{heading}Commands:{heading:#}\n");
-        let width = subcommands.iter().map(|it| it.get_name().len()).max();
-        let width = width.unwrap_or_default().max(NAME_WIDTH);
+        let width = subcommands
+            .iter()
+            .map(|it| it.get_name().len())
+            .max()
+            .unwrap_or_default()
+            .max(NAME_WIDTH);
         let line = |it: &Command| {
             let mut about = it.get_about().map(ToString::to_string).unwrap_or_default();
             if mode.is_native() {

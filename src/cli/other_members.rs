@@ -59,9 +59,10 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
 }
 
 fn is_refused_by(own: &Endpoint, error: &Error) -> bool {
-    let mut causes = error.causes().iter();
     error.kind() == Kind::Unreachable
-        && causes
+        && error
+            .causes()
+            .iter()
             .any(|it| it.stage == Stage::Connect && it.endpoint.as_deref() == Some(own.as_str()))
 }
 

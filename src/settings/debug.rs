@@ -17,8 +17,11 @@ impl Settings {
     /// The debug lines, or none if etcdctl would not print them. Unlike in etcdctl, secrets are
     /// hidden.
     pub fn debug_lines(&self) -> Vec<String> {
-        let debug = self.explained.iter().find(|it| it.setting == "debug");
-        let debug = debug.and_then(|it| boolean::parse(it.value.as_deref()?));
+        let debug = self
+            .explained
+            .iter()
+            .find(|it| it.setting == "debug")
+            .and_then(|it| boolean::parse(it.value.as_deref()?));
         if !self.mode.is_drop_in() || debug != Some(true) {
             return Vec::new();
         }
@@ -30,8 +33,10 @@ impl Settings {
 
     /// The value as Go prints it.
     fn as_go(&self, setting: &Setting) -> String {
-        let default = DEFAULTS.iter().find(|(name, _)| *name == setting.name);
-        let default = default.map_or(setting.default, |(_, default)| default);
+        let default = DEFAULTS
+            .iter()
+            .find(|(name, _)| *name == setting.name)
+            .map_or(setting.default, |(_, default)| default);
         let set = self
             .explained
             .iter()

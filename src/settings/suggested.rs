@@ -25,8 +25,10 @@ impl Settings {
         // cluster.
         let repeats_address = names_cluster && self.connection.tunnel.is_some();
         if repeats_all || repeats_address {
-            let all = self.explained.iter();
-            for explained in all.filter(|it| repeats_all || ADDRESS.contains(&it.setting)) {
+            for explained in &self.explained {
+                if !repeats_all && !ADDRESS.contains(&explained.setting) {
+                    continue;
+                }
                 let is_variable = matches!(explained.origin, Origin::Variable(_));
                 let is_repeated = match explained.setting {
                     // Leave out the endpoints, because as a flag they could override the discovery

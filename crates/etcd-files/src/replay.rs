@@ -122,8 +122,9 @@ impl Replay {
         }
         let mut edit = Edit::new(new.database())?;
         for name in ["members", "members_removed"] {
-            let entries = old.decode(name, |key, value| Some((key.to_vec(), value.to_vec())));
-            let entries = entries.collect::<Result<_, _>>()?;
+            let entries = old
+                .decode(name, |key, value| Some((key.to_vec(), value.to_vec())))
+                .collect::<Result<_, _>>()?;
             edit.update(name, |members| *members = entries)?;
         }
         let marker = Message::default().number(1, END_MARKER).0;

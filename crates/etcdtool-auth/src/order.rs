@@ -75,8 +75,10 @@ impl Order<'_> {
 
     /// Whether `change` gives access to a user that currently has `role`.
     fn gives_access_to_holder(&self, change: &Change, role: &str) -> bool {
-        let mut users = self.current.users.iter();
-        users.any(|(name, user)| user.roles.contains(role) && self.gives_access(change, name))
+        self.current
+            .users
+            .iter()
+            .any(|(name, user)| user.roles.contains(role) && self.gives_access(change, name))
     }
 
     fn gives_access(&self, change: &Change, user: &str) -> bool {

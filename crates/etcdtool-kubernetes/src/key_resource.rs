@@ -21,8 +21,8 @@ impl KeyResource {
             let resources = Resource::built_in();
             resources.map(|it| (it.key(None, None), it)).collect()
         });
-        let built_in = STARTS.iter().find(|(start, _)| key.starts_with(start));
-        let built_in = built_in.map(|(_, resource)| *resource);
+        let built_in =
+            STARTS.iter().find(|(start, _)| key.starts_with(start)).map(|(_, resource)| *resource);
         let mut parts = key.trim_start_matches('/').split('/');
         let first = parts.next().unwrap_or_default();
         let second = parts.next();

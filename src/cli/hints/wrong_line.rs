@@ -137,8 +137,8 @@ impl<'a> Typed<'a> {
     /// The hint for an extra argument, which may be the value of a flag that was left out.
     fn for_superfluous(&self, word: &str) -> Option<String> {
         let is_choice = |flag: &&&Arg| {
-            let mut values = flag.get_possible_values().into_iter();
-            takes_value(flag) && values.any(|it| it.matches(word, true))
+            takes_value(flag)
+                && flag.get_possible_values().into_iter().any(|it| it.matches(word, true))
         };
         let choice = || self.flags.iter().find(is_choice).map(|it| with_help(it));
         let by_kind = || self.synonym(kind_of(word)?);

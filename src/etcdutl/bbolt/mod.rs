@@ -166,8 +166,8 @@ impl BboltCommand {
         Ok(match self {
             Self::Info { .. } => one_line(format!("Page Size: {}", database.page_size())),
             Self::Buckets { .. } => {
-                let buckets = database.buckets().map_err(damaged)?.into_iter();
-                Box::new(buckets.map(|bucket| Ok(bucket.name().to_vec())))
+                let buckets = database.buckets().map_err(damaged)?;
+                Box::new(buckets.into_iter().map(|bucket| Ok(bucket.name().to_vec())))
             }
             Self::Inspect { .. } => one_line(stats::inspect(database).map_err(damaged)?),
             Self::Pages { .. } => {

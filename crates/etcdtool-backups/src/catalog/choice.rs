@@ -12,9 +12,9 @@ impl Catalog {
     /// archive. If they belong to another cluster, that cluster was a predecessor and does not
     /// share the location with the current one.
     fn archived(&self) -> impl Iterator<Item = &Backup> {
-        let oldest = self.backups.iter().position(|it| it.unusable_reason().is_none());
+        let oldest = self.backups.iter().position(|backup| backup.unusable_reason().is_none());
         let older = self.backups.iter().take(oldest.unwrap_or_default());
-        older.filter(|it| it.failure.is_some() && it.outage().is_none())
+        older.filter(|backup| backup.failure.is_some() && backup.outage().is_none())
     }
 
     /// A warning if [`Catalog::restorable`] has ignored the archived backups of another cluster.
@@ -28,7 +28,7 @@ impl Catalog {
     /// A warning if `--at` names a backup that is not a good one of this location. Only the time of
     /// the name counts then.
     pub fn unusable(&self, name: BackupName) -> Option<String> {
-        let problem = match self.backups.iter().find(|it| it.name == name) {
+        let problem = match self.backups.iter().find(|backup| backup.name == name) {
             Some(backup) => backup.problem.as_deref()?,
             None => "there is no such backup",
         };
@@ -55,7 +55,7 @@ impl Catalog {
 
     /// The good backups of a cluster.
     pub fn known_times(&self, cluster: u64) -> KnownTimes {
-        let backups = self.backups.iter().filter(|it| it.name.cluster == cluster);
+        let backups = self.backups.iter().filter(|backup| backup.name.cluster == cluster);
         KnownTimes::new(backups, &self.location)
     }
 

@@ -46,8 +46,8 @@ impl Catalog {
     /// The time span of each cluster that has a backup that may be good, ordered by the cluster's
     /// first backup.
     pub fn spans(&self) -> Vec<ClusterSpan> {
-        let good = self.backups().iter().filter(|it| it.may_be_good());
-        ClusterSpan::of(good.map(|it| (it.name.cluster, it.name.time.as_second())))
+        let good = self.backups().iter().filter(|backup| backup.may_be_good());
+        ClusterSpan::of(good.map(|backup| (backup.name.cluster, backup.name.time.as_second())))
     }
 }
 
@@ -56,7 +56,7 @@ impl ClusterSpan {
     pub fn of(files: impl Iterator<Item = (u64, i64)>) -> Vec<Self> {
         let mut spans = Vec::<Self>::new();
         for (cluster, time) in files {
-            match spans.iter_mut().find(|it| it.cluster == cluster) {
+            match spans.iter_mut().find(|span| span.cluster == cluster) {
                 Some(span) => span.last = time,
                 None => spans.push(Self { cluster, first: time, last: time }),
             }
@@ -123,7 +123,7 @@ impl KnownTimes {
 
     /// The last backup up to a Unix time, or the newest one.
     pub fn last_before(&self, time: Option<i64>) -> Option<Choice<'_>> {
-        let count = self.0.partition_point(|it| it.name.is_until(time));
+        let count = self.0.partition_point(|known| known.name.is_until(time));
         let (before, after) = self.0.split_at(count);
         let (chosen, earlier) = before.split_last()?;
         Some(Choice { chosen, earlier, next: after.first() })
@@ -150,23 +150,26 @@ impl KnownTimes {
 
     /// The Unix second of the last backup in the same timeline as `backup`.
     pub fn end_of(&self, backup: &KnownTime) -> Option<i64> {
-        let last = self.0.iter().rfind(|it| it.timeline == backup.timeline)?;
+        let last = self.0.iter().rfind(|known| known.timeline == backup.timeline)?;
         Some(last.name.time.as_second())
     }
 
     /// The first backup of the timeline before the present one.
     pub fn start_of_previous(&self) -> Option<BackupName> {
         let previous = self.last_before(None)?.last_before_restore()?;
-        let first = self.0.iter().find(|it| it.timeline == previous.timeline)?;
+        let first = self.0.iter().find(|known| known.timeline == previous.timeline)?;
         Some(first.name)
     }
 
     /// For each timeline, the first snapshot at or after `revision`. It contains that revision
     /// unless it was compacted.
     pub fn reaching(&self, revision: i64) -> Vec<&KnownTime> {
-        let mut found: Vec<_> =
-            self.0.iter().filter(|it| it.revision >= revision && it.snapshot.is_some()).collect();
-        found.dedup_by_key(|it| it.timeline);
+        let mut found: Vec<_> = self
+            .0
+            .iter()
+            .filter(|known| known.revision >= revision && known.snapshot.is_some())
+            .collect();
+        found.dedup_by_key(|known| known.timeline);
         found
     }
 
@@ -194,7 +197,7 @@ impl<'a> Choice<'a> {
 
     /// The last backup before a restore that precedes the chosen one.
     pub fn last_before_restore(&self) -> Option<&'a KnownTime> {
-        self.earlier.iter().rfind(|it| it.timeline < self.chosen.timeline)
+        self.earlier.iter().rfind(|known| known.timeline < self.chosen.timeline)
     }
 }
 

@@ -77,8 +77,8 @@ impl Location {
         let directory = match self {
             Self::Directory(directory) => directory,
             Self::Bucket(bucket) => {
-                let objects = bucket.list()?.into_iter();
-                return Ok(objects.map(|(name, size)| (name, Some(size))).collect());
+                let objects = bucket.list()?;
+                return Ok(objects.into_iter().map(|(name, size)| (name, Some(size))).collect());
             }
         };
         let entries = fs::read_dir(directory).and_then(Iterator::collect::<io::Result<Vec<_>>>);

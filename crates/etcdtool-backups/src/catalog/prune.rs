@@ -89,7 +89,7 @@ impl RetentionPolicy {
         // An archived snapshot can be brought back, so the changes after it are kept like those
         // after a good one. Clear its problem only in a copy, because the plan must still show it.
         let mut judged = backups.clone();
-        for Kept { backup, .. } in judged.iter_mut().filter(|it| it.backup.is_archived()) {
+        for Kept { backup, .. } in judged.iter_mut().filter(|kept| kept.backup.is_archived()) {
             backup.problem = None;
             backup.failure = None;
         }

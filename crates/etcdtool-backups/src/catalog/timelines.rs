@@ -69,7 +69,7 @@ pub(crate) fn number_timelines_with(
     confirmed_predecessor: impl Fn(BackupName) -> Option<BackupName>,
 ) {
     let mut clusters = BTreeMap::<u64, Past>::new();
-    for backup in backups.iter_mut().filter(|it| it.has_record || it.shows_timeline()) {
+    for backup in backups.iter_mut().filter(|backup| backup.has_record || backup.shows_timeline()) {
         let past = clusters.entry(backup.name.cluster).or_default();
         past.number = past.number.max(backup.recorded_timeline);
         if let Some(last) = &past.last

@@ -23,7 +23,7 @@ pub struct NextTimeline {
 impl Catalog {
     /// The last backup that shows the cluster's position.
     pub fn last_known(&self) -> Option<&Backup> {
-        self.backups().iter().rfind(|it| is_known(it))
+        self.backups().iter().rfind(|backup| is_known(backup))
     }
 
     /// The newest recorded sample of last writes in the current timeline, and the backup that has
@@ -47,7 +47,7 @@ impl Catalog {
         writes: Option<&LastWrites>,
     ) -> NextTimeline {
         let last = self.last_known();
-        let number = last.map_or(0, |it| it.timeline);
+        let number = last.map_or(0, |backup| backup.timeline);
         let warning = self
             .restore_shown_by_backups(number, now)
             .or_else(|| self.restore_shown_by_changes(last, changes?, now))
@@ -127,7 +127,7 @@ fn is_known(backup: &Backup) -> bool {
 /// What a new backup records about the `last` one, which it continues. `writes` are as in
 /// [`Catalog::next_timeline`].
 fn as_predecessor(last: &Backup, writes: Option<&LastWrites>) -> Option<Predecessor> {
-    let recorded_start = last.predecessor.as_ref().map(|it| it.timeline_start);
+    let recorded_start = last.predecessor.as_ref().map(|predecessor| predecessor.timeline_start);
     let timeline_start = recorded_start.or(last.revision)?;
     let is_confirmed = match (&last.last_writes, writes) {
         (Some(saved), Some(new)) => saved.shares_writes_after(timeline_start, new),

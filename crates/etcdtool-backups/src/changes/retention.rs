@@ -65,7 +65,7 @@ impl Changes {
         limit: Option<Duration>,
     ) -> Vec<ChangeFile> {
         let mut plan: Vec<_> =
-            plan.iter_mut().filter(|it| it.backup.name.cluster == cluster).collect();
+            plan.iter_mut().filter(|kept| kept.backup.name.cluster == cluster).collect();
         let period = limit.map(|limit| i64::try_from(limit.as_millis()).unwrap_or(i64::MAX));
         let wanted = self.wanted_files(&plan, period);
         let needed = self.needed_to_restore(&wanted, period);
@@ -135,11 +135,11 @@ impl Changes {
                 // names is kept only for other reasons.
                 let names_snapshot = base == index;
                 if names_snapshot
-                    && let Some(previous_base) = self.node(previous).and_then(|it| it.base)
+                    && let Some(previous_base) = self.node(previous).and_then(|node| node.base)
                 {
                     self.keep_further_start(previous_base, index, period, &mut needed.snapshots);
                 }
-            } else if let Some(snapshot) = self.node(base).and_then(|it| self.snapshot_of(it)) {
+            } else if let Some(snapshot) = self.node(base).and_then(|node| self.snapshot_of(node)) {
                 // This file begins a run of wanted files, so keep its snapshot, the files back to
                 // the one that names it, and before that all files with revisions that it lacks.
                 for (earlier_index, earlier) in self.back_from(Some(index)) {
@@ -195,7 +195,7 @@ impl Changes {
         }
         // Keep the first snapshot with a new encryption key, so that later changes do not depend on
         // the retired key.
-        let recipients = |node| self.snapshot_of(node).map(|it| &it.recipients);
+        let recipients = |node| self.snapshot_of(node).map(|snapshot| &snapshot.recipients);
         if recipients(before) != recipients(node) {
             needed.insert(later, KEY);
         }
@@ -211,7 +211,7 @@ impl Changes {
         let named: BTreeMap<_, _> =
             self.nodes.iter().filter_map(|node| Some((node.file.snapshot?, node.time))).collect();
         let mut starts = HashMap::new();
-        for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
+        for Kept { backup, reasons } in plan.iter().map(|kept| &**kept) {
             if !reasons.is_empty() && backup.problem.is_none() && !backup.is_piped {
                 let time = named.get(&backup.name).copied();
                 starts
@@ -220,7 +220,7 @@ impl Changes {
             }
         }
         // In a timeline without a good snapshot, the changes are the only copy of its last writes.
-        for Kept { backup, reasons } in plan.iter().map(|it| &**it) {
+        for Kept { backup, reasons } in plan.iter().map(|kept| &**kept) {
             if !reasons.is_empty() && !backup.is_piped {
                 let time = backup.name.time.as_millisecond();
                 starts.entry(backup.timeline).or_insert(time);

@@ -70,11 +70,11 @@ impl Changes {
     /// Finds the snapshot and the files that lead to `target`. Returns `None` if a snapshot alone
     /// is the best result. Fails if the target is in a gap.
     pub fn route(&self, target: RouteTarget) -> Result<Option<Route>> {
-        if self.snapshots().any(|(_, it)| Some(it.name) == target.backup) {
+        if self.snapshots().any(|(_, backup)| Some(backup.name) == target.backup) {
             return Ok(None);
         }
         let end = match (target.file, target.revision, target.at) {
-            (Some(id), _, _) => self.nodes.iter().position(|it| it.file.id == id),
+            (Some(id), _, _) => self.nodes.iter().position(|node| node.file.id == id),
             (None, Some(revision), _) => Some(self.file_with_revision(revision)?),
             (None, None, Some(at)) => self.file_with_time(at)?,
             (None, None, None) => self.newest_file(),
@@ -281,10 +281,10 @@ impl Changes {
     /// the best result, and fails if the time is in a gap.
     fn file_with_time(&self, at: i64) -> Result<Option<usize>> {
         let time = at.saturating_mul(1000);
-        let spans = self.spans().filter(|(_, it)| (it.from..=it.to).contains(&time));
+        let spans = self.spans().filter(|(_, span)| (span.from..=span.to).contains(&time));
         // If two followers cover the time, prefer the shorter span, because the other follower may
         // have had an outage.
-        if let Some((index, _)) = spans.min_by_key(|(_, it)| it.to - it.from) {
+        if let Some((index, _)) = spans.min_by_key(|(_, span)| span.to - span.from) {
             return Ok(Some(index));
         }
         let (Some(oldest), Some(newest)) = (self.nodes.first(), self.nodes.last()) else {
@@ -299,8 +299,8 @@ impl Changes {
         }
         // If the store failed to return the last backup, report that error, because it is no proof
         // of a gap.
-        let last = self.backups.iter().rfind(|it| it.name.is_until(Some(at)));
-        if let Some(error) = last.and_then(|it| it.failure.clone()) {
+        let last = self.backups.iter().rfind(|backup| backup.name.is_until(Some(at)));
+        if let Some(error) = last.and_then(|backup| backup.failure.clone()) {
             return Err(error);
         }
         let reason = if time > newest.file.until {
@@ -349,7 +349,8 @@ impl Changes {
         // Several files can contain the revision. If two have no common ancestor file and their
         // times do not overlap, the cluster may have been restored in between, so the user must
         // choose one.
-        let root = |index| std::iter::successors(Some(index), |it| self.node(*it)?.parent).last();
+        let root =
+            |index| std::iter::successors(Some(index), |child| self.node(*child)?.parent).last();
         let conflict = found
             .iter()
             .find(|(other_index, other)| other.to < last.from && root(*other_index) != root(index));
@@ -448,8 +449,8 @@ impl Route {
         if error.kind() != Kind::Unhealthy {
             return error;
         }
-        let intact = self.files.iter().rfind(|it| it.last <= revision);
-        let time = intact.map_or(self.base.name.time.as_second(), |it| it.until / 1000);
+        let intact = self.files.iter().rfind(|file| file.last <= revision);
+        let time = intact.map_or(self.base.name.time.as_second(), |file| file.until / 1000);
         error.hint(format!(
             "use --at {} to select a state before this file, or --rev {revision} for the latest state before it",
             date_and_time(time)
@@ -458,7 +459,7 @@ impl Route {
 
     /// The IDs of the files that [`Route::build`] reads for a revision.
     pub(super) fn files_up_to_target(&self) -> impl Iterator<Item = u64> {
-        self.files.iter().filter(|it| Some(it.after) < self.target.revision).map(|it| it.id)
+        self.files.iter().filter(|file| Some(file.after) < self.target.revision).map(|file| file.id)
     }
 
     pub(super) fn is_beyond(&self, received: &ReceivedRevision) -> bool {

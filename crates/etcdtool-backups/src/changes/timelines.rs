@@ -81,8 +81,9 @@ impl Changes {
     fn is_rollback_assumed(&self, last: &Node, first: &Node) -> bool {
         let before = last.file.position();
         let after = first.file.start();
-        let mut ends = self.abandoned_positions().into_iter();
-        !after.has_left(&before) && ends.any(|end| before.has_left(&end) && !after.has_left(&end))
+        let ends = self.abandoned_positions();
+        !after.has_left(&before)
+            && ends.into_iter().any(|end| before.has_left(&end) && !after.has_left(&end))
     }
 
     /// Whether the backups put two files into different timelines.

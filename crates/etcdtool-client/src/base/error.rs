@@ -359,9 +359,8 @@ impl Error {
 
     /// Whether the settings kept the program from contacting any endpoint.
     pub fn is_untried(&self) -> bool {
-        let mut causes = self.0.causes.iter();
         let is_unreachable = self.0.kind == Kind::Unreachable && !self.0.causes.is_empty();
-        is_unreachable && causes.all(|cause| cause.stage == Stage::Settings)
+        is_unreachable && self.0.causes.iter().all(|cause| cause.stage == Stage::Settings)
     }
 
     pub fn hint_message(&self) -> Option<&Message> {

@@ -45,9 +45,12 @@ impl Resolver {
     /// machine.
     fn of_config(text: &[u8]) -> Self {
         let (config, _) = resolv_conf::Config::parse_with_errors(text);
-        let servers = config.get_nameservers_or_local().into_iter();
         Self {
-            servers: servers.map(|ip| SocketAddr::new(ip.into(), PORT)).collect(),
+            servers: config
+                .get_nameservers_or_local()
+                .into_iter()
+                .map(|ip| SocketAddr::new(ip.into(), PORT))
+                .collect(),
             is_tcp_only: config.use_vc,
         }
     }

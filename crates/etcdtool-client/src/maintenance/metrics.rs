@@ -49,8 +49,8 @@ impl Connection {
     }
 
     pub(crate) async fn defragmentation_at(&self, name: &str) {
-        let mut endpoints = self.shared.endpoints.iter();
-        if let Some(endpoint) = endpoints.find(|endpoint| endpoint.as_str() == name)
+        if let Some(endpoint) =
+            self.shared.endpoints.iter().find(|endpoint| endpoint.as_str() == name)
             && let Ok(metrics) = self.metrics_at(endpoint).await
             && metrics.text.lines().any(|line| line == DEFRAGMENTS)
         {

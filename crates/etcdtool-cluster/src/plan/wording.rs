@@ -250,8 +250,7 @@ impl MembershipPlan {
     }
 
     pub fn role(&self, id: u64) -> &'static str {
-        let mut peers = self.survey.peers(self.member.id).into_iter();
-        match peers.find(|peer| peer.id == id) {
+        match self.survey.peers(self.member.id).into_iter().find(|peer| peer.id == id) {
             Some(peer) if peer.leads => "leader",
             Some(peer) if !peer.votes => "learner",
             _ => "voter",

@@ -289,8 +289,8 @@ impl OwnBackups {
         let Some(last) = self.catalog.last_snapshot(at) else {
             return error;
         };
-        let mut backups = self.catalog.backups().iter();
-        match backups.rfind(|it| it.name.is_until(Some(at)) && it.problem.is_none()) {
+        let backups = self.catalog.backups();
+        match backups.iter().rfind(|it| it.name.is_until(Some(at)) && it.problem.is_none()) {
             Some(other) if other.name.cluster != self.cluster => error.hint(format!(
                 "--cluster-id {:x} selects the cluster of the last backup before that time; a cluster gets a new ID when it is restored",
                 other.name.cluster

@@ -70,14 +70,13 @@ impl<R: BufRead> Csv<R> {
         let mut rows = Rows::open(input)?;
         let first = rows.next()?.unwrap_or_default();
         let line = first.line.max(1);
-        let mut cells = first.cells.iter();
-        let columns = if is_binary {
-            Ok(())
-        } else {
-            cells.try_for_each(|cell| check_encoding("first row", cell))
+        let file_error = |reason| RecordError::file(line, reason);
+        if !is_binary {
+            for cell in &first.cells {
+                check_encoding("first row", cell).map_err(file_error)?;
+            }
         }
-        .and_then(|()| Columns::find(&first, names));
-        let columns = columns.map_err(|reason| RecordError::file(line, reason))?;
+        let columns = Columns::find(&first, names).map_err(file_error)?;
         rows.skips_blanks = first.has_blanks;
         Ok(Self { rows, columns, is_binary })
     }

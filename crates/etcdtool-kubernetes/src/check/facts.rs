@@ -264,8 +264,7 @@ impl Facts {
                 self.insert(Fact::Aggregated(text(json, "/spec/group")));
             }
             "endpoints" => {
-                let mut subsets = list(json, "/subsets").iter();
-                if subsets.any(|it| has_items(it, "/addresses")) {
+                if list(json, "/subsets").iter().any(|it| has_items(it, "/addresses")) {
                     self.insert(Fact::ReachableService(namespace, name));
                 }
             }

@@ -50,9 +50,12 @@ struct Owners {
 
 impl Owners {
     fn of(plan: &KubeRestorePlan) -> Self {
-        let left_out = plan.left_out.iter();
         Self {
-            left_out: left_out.map(|(key, (_, reason))| (key.clone(), reason.clone())).collect(),
+            left_out: plan
+                .left_out
+                .iter()
+                .map(|(key, (_, reason))| (key.clone(), reason.clone()))
+                .collect(),
             read_kinds: BTreeSet::new(),
         }
     }

@@ -47,14 +47,14 @@ impl Kinds {
         if is_namespace {
             finalizers.extend(list(json, "/spec/finalizers"));
         }
-        let owners = list(json, "/metadata/ownerReferences").iter();
+        let owners = list(json, "/metadata/ownerReferences");
         Object {
             name: Some(stored.name.clone()),
             uid: text(json, "/metadata/uid").to_owned(),
             is_deleting: is_terminating(stored),
             finalizers: finalizers.iter().map(|it| text(it, "").to_owned()).collect(),
             parents,
-            owners: owners.map(|it| self.owner(it, namespace, facts)).collect(),
+            owners: owners.iter().map(|it| self.owner(it, namespace, facts)).collect(),
             partner: partner(key, json),
             is_bound_by_controller: json
                 .pointer("/metadata/annotations/pv.kubernetes.io~1bound-by-controller")
@@ -157,10 +157,13 @@ pub(super) fn scale(set: &Value) -> Scale {
     let first = number(set, "/spec/ordinals/start").unwrap_or(0);
     let replicas = number(set, "/spec/replicas").unwrap_or(1);
     let policy = text(set, "/spec/persistentVolumeClaimRetentionPolicy/whenScaled");
-    let templates = list(set, "/spec/volumeClaimTemplates").iter();
+    let templates = list(set, "/spec/volumeClaimTemplates");
     Scale {
         ordinals: first..first.saturating_add(replicas),
-        templates: templates.map(|template| text(template, "/metadata/name").to_owned()).collect(),
+        templates: templates
+            .iter()
+            .map(|template| text(template, "/metadata/name").to_owned())
+            .collect(),
         deletes_claims: policy == "Delete",
     }
 }

@@ -87,9 +87,12 @@ impl Outlook {
             preliminary.0.keys().filter_map(|key| preliminary.surplus_pod(key)).map(|(_, pod)| pod);
         reading.read_related(cluster, pods.collect()).await?;
         let after = reading.facts.after(&restored);
-        let dangers = after.dangers_of(&restored).into_iter();
+        let dangers = after.dangers_of(&restored);
         Ok(Self {
-            dangers: dangers.map(|(key, reason)| (after.name(key).name, reason)).collect(),
+            dangers: dangers
+                .into_iter()
+                .map(|(key, reason)| (after.name(key).name, reason))
+                .collect(),
             new_disks: after.new_disks_of(&restored),
             ending_claims: after.ending_claims_of(&restored),
         })

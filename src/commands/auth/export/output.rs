@@ -103,11 +103,9 @@ impl AuthExportOutput {
                 _ => None,
             },
         };
-        let roles = definitions.roles.iter();
-        let users = definitions.users.iter();
         Self {
-            roles: roles.map(|(name, it)| (name.clone(), role(it))).collect(),
-            users: users.map(|(name, it)| (name.clone(), user(it))).collect(),
+            roles: definitions.roles.iter().map(|(name, it)| (name.clone(), role(it))).collect(),
+            users: definitions.users.iter().map(|(name, it)| (name.clone(), user(it))).collect(),
         }
     }
 

@@ -80,11 +80,10 @@ impl<'a> From<&'a Option<PbTxnOpResponse>> for OperationView<'a> {
 
 impl View for TxnOutput {
     fn view(&self) -> TxnDocument<'_> {
-        let responses = self.response.responses.iter();
         TxnDocument {
             header: (&self.response.header).into(),
             succeeded: self.response.succeeded,
-            responses: responses.map(|one| (&one.response).into()).collect(),
+            responses: self.response.responses.iter().map(|one| (&one.response).into()).collect(),
         }
     }
 }

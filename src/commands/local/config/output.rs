@@ -200,8 +200,9 @@ impl Output for ConfigViewOutput {
     }
 
     fn table(&self) -> Table {
-        let contexts = self.contexts.iter();
-        let settings = contexts
+        let settings = self
+            .contexts
+            .iter()
             .flat_map(|context| context.settings.iter().map(|setting| (&context.name, setting)));
         let table = table!(settings, |(context, setting)| {
             "CONTEXT" => context,

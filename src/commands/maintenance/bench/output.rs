@@ -127,8 +127,7 @@ fn histogram(measured: &Measured) -> Vec<Bucket> {
 /// Each bucket's bound, count and bar.
 fn bars(measured: &Measured) -> impl Iterator<Item = (String, u64, String)> {
     let buckets = measured.buckets();
-    let highest = buckets.iter().map(|(_, count)| *count).max();
-    let highest = highest.unwrap_or_default().max(1);
+    let highest = buckets.iter().map(|(_, count)| *count).max().unwrap_or_default().max(1);
     buckets.into_iter().map(move |(below_seconds, count)| {
         let length = count.saturating_mul(BAR_LENGTH).div_ceil(highest);
         let bar = "#".repeat(usize::try_from(length).unwrap_or_default());

@@ -112,8 +112,7 @@ async fn ready(connection: &Connection) -> Probed {
         }
         // Like etcd's own /readyz, fail on any member's CORRUPT alarm, because the whole cluster
         // then refuses writes.
-        let mut alarms = alarms(&status.errors).into_iter();
-        if alarms.any(|alarm| alarm.kind == AlarmKind::Corrupt) {
+        if alarms(&status.errors).into_iter().any(|alarm| alarm.kind == AlarmKind::Corrupt) {
             return Err("the alarm CORRUPT is raised".to_owned());
         }
         has_status = true;

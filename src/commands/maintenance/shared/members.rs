@@ -52,8 +52,7 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
         Some(member.name.clone()).filter(|name| !name.is_empty())
     });
     let names = Names(names.collect());
-    let answers = answers.into_iter();
-    (answers.map(|(endpoint, (answer, _))| (endpoint, answer)).collect(), names)
+    (answers.into_iter().map(|(endpoint, (answer, _))| (endpoint, answer)).collect(), names)
 }
 
 /// Whether a member's client URL is this endpoint. For a person, the spelling may differ, as

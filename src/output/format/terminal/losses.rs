@@ -26,8 +26,8 @@ impl Losses {
         } else if self.cut_values > 0 {
             parts.push(counted(self.cut_values, "value is cut", "values are cut"));
         }
-        let hidden = self.hidden_columns.iter();
-        let names: Vec<&str> = hidden.filter_map(|it| header.get(*it).copied()).collect();
+        let names: Vec<&str> =
+            self.hidden_columns.iter().filter_map(|it| header.get(*it).copied()).collect();
         match names.as_slice() {
             [] => {}
             [name] => parts.push(format!("{name} is hidden")),

@@ -206,7 +206,7 @@ fn keep_within(within: Duration, series: &mut [&mut Kept]) {
 /// last with the restored cluster's writes. `series` is sorted newest first.
 fn keep_before_possible_rollback(series: &mut [&mut Kept]) {
     let mut is_needed = false;
-    for Kept { backup, reasons } in series.iter_mut().map(|it| &mut **it) {
+    for Kept { backup, reasons } in series.iter_mut().map(|kept| &mut **kept) {
         if is_needed && backup.problem.is_none() {
             reasons.push("a rollback may have followed".to_owned());
             is_needed = false;

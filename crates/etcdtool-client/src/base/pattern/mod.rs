@@ -67,8 +67,9 @@ fn characters(bytes: &[u8]) -> Cow<'_, str> {
     let mut text = String::with_capacity(2 * bytes.len());
     for chunk in bytes.utf8_chunks() {
         text += chunk.valid();
-        let invalid = chunk.invalid().iter();
-        text.extend(invalid.filter_map(|byte| char::from_u32(INVALID_BYTES + u32::from(*byte))));
+        for byte in chunk.invalid() {
+            text.extend(char::from_u32(INVALID_BYTES + u32::from(*byte)));
+        }
     }
     text.into()
 }

@@ -46,9 +46,8 @@ pub struct OldDataView {
 
 impl OldDataView {
     pub fn of(old: &OldData) -> Self {
-        let directories = old.directories.iter();
         Self {
-            directories: directories.map(|it| it.display().to_string()).collect(),
+            directories: old.directories.iter().map(|it| it.display().to_string()).collect(),
             undo_command: old.undo.clone(),
         }
     }

@@ -7,7 +7,7 @@ use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbMember};
 use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::cluster;
-use etcdtool_client::maintenance;
+use etcdtool_client::maintenance::{self, AlarmKind};
 use etcdtool_cluster::naming;
 
 use self::output::AlarmOutput;
@@ -65,9 +65,18 @@ pub struct DisarmArgs {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum AlarmType {
     /// The quota is used up
-    Nospace = 1,
+    Nospace,
     /// The member's data differs
-    Corrupt = 2,
+    Corrupt,
+}
+
+impl From<AlarmType> for AlarmKind {
+    fn from(value: AlarmType) -> Self {
+        match value {
+            AlarmType::Nospace => Self::NoSpace,
+            AlarmType::Corrupt => Self::Corrupt,
+        }
+    }
 }
 
 impl AlarmCommand {
@@ -95,8 +104,8 @@ impl AlarmCommand {
             if response.alarms.is_empty() {
                 cx.reporter().status("nothing to disarm");
             }
-            let space = AlarmType::Nospace as i32;
-            if response.alarms.iter().any(|it| it.alarm == space) {
+            if response.alarms.iter().any(|it| AlarmKind::of_number(it.alarm) == AlarmKind::NoSpace)
+            {
                 warn_of_full_members(cx).await;
             }
         }
@@ -151,7 +160,9 @@ impl DisarmArgs {
             let id = naming::find(&known, name)?.id;
             alarms.retain(|alarm| alarm.member_id == id);
         }
-        alarms.retain(|alarm| self.kind.is_none_or(|kind| kind as i32 == alarm.alarm));
+        if let Some(kind) = self.kind {
+            alarms.retain(|alarm| AlarmKind::of_number(alarm.alarm) == AlarmKind::from(kind));
+        }
         Ok(alarms)
     }
 }

@@ -66,7 +66,7 @@ pub use page_set::PageSet;
 pub use raft_snapshot::RaftSnapshot;
 pub use record::{Record, Revision};
 pub use replay::{Replay, ReplayProgress};
-pub use request::{Action, Condition, Operation, Request, Target};
+pub use request::{Action, Condition, ConditionTarget, Operation, Request};
 pub use restore::{EarlyCopy, Restore, RestoreError};
 pub use salvage::{Loss, Salvage};
 pub use stream_check::StreamCheck;

@@ -87,7 +87,7 @@ pub struct Condition<'a> {
     /// The key after the last one; empty for a single key, and `\0` for no limit.
     pub end: &'a [u8],
     /// The compared property, and the operand.
-    pub target: Target<'a>,
+    pub target: ConditionTarget<'a>,
     /// Whether the condition holds when the property is less than, equal to, or greater than the
     /// operand.
     pub accepts: [bool; 3],
@@ -95,7 +95,7 @@ pub struct Condition<'a> {
 
 /// A property of a key, with the operand of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target<'a> {
+pub enum ConditionTarget<'a> {
     /// The number of writes since the creation.
     Version(i64),
     /// The revision of the creation.
@@ -251,13 +251,13 @@ impl<'a> Fields<'a> {
         };
         let [_, accepts_equal, _] = accepts;
         let (target, accepts) = match self.number(2) {
-            0 => (Target::Version(number(4)), accepts),
-            1 => (Target::Created(number(5)), accepts),
-            2 => (Target::Modified(number(6)), accepts),
-            3 => (Target::Value(self.bytes(7)), accepts),
-            4 => (Target::Lease(number(8)), accepts),
+            0 => (ConditionTarget::Version(number(4)), accepts),
+            1 => (ConditionTarget::Created(number(5)), accepts),
+            2 => (ConditionTarget::Modified(number(6)), accepts),
+            3 => (ConditionTarget::Value(self.bytes(7)), accepts),
+            4 => (ConditionTarget::Lease(number(8)), accepts),
             // etcd treats an unknown property as equal to any operand.
-            _ => (Target::Version(0), [accepts_equal; 3]),
+            _ => (ConditionTarget::Version(0), [accepts_equal; 3]),
         };
         Condition { key: self.bytes(3), end: self.bytes(64), target, accepts }
     }

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 use std::sync::Arc;
 
 use super::truth::{Span, Truth};
-use crate::{Condition, Record, Target};
+use crate::{Condition, ConditionTarget, Record};
 
 /// Beyond this many candidates per key, new ones are merged into existing ones, which loses their
 /// values.
@@ -115,20 +115,26 @@ impl Candidate {
         };
         let mut new = self.clone();
         match condition.target {
-            Target::Version(operand) => new.version = self.version.accepted(accepts, operand)?,
-            Target::Created(operand) => new.created = self.created.accepted(accepts, operand)?,
-            Target::Modified(operand) if self.exists => {
+            ConditionTarget::Version(operand) => {
+                new.version = self.version.accepted(accepts, operand)?
+            }
+            ConditionTarget::Created(operand) => {
+                new.created = self.created.accepted(accepts, operand)?
+            }
+            ConditionTarget::Modified(operand) if self.exists => {
                 new.modified = self.modified.accepted(accepts, operand)?;
             }
             // `modified` still has a deleted key's last put, but etcd compares with 0.
-            Target::Modified(operand) => return is_accepted(0.cmp(&operand)).then_some(new),
+            ConditionTarget::Modified(operand) => {
+                return is_accepted(0.cmp(&operand)).then_some(new);
+            }
             // In etcd, every value comparison fails on a missing key.
-            Target::Value(_) if !self.exists => return (!holds).then_some(new),
-            Target::Value(operand) => {
+            ConditionTarget::Value(_) if !self.exists => return (!holds).then_some(new),
+            ConditionTarget::Value(operand) => {
                 let order = self.value.as_deref().map(|value| value.cmp(operand));
                 return order.is_none_or(is_accepted).then_some(new);
             }
-            Target::Lease(operand) => {
+            ConditionTarget::Lease(operand) => {
                 let order = self.lease.map(|lease| lease.cmp(&operand));
                 return order.is_none_or(is_accepted).then_some(new);
             }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use super::base::Base;
 use super::candidate::{Candidate, judge};
 use super::truth::Truth;
-use crate::{Condition, Target};
+use crate::{Condition, ConditionTarget};
 
 /// The possible states (candidates) of every key. Methods take a range as a start key and a range
 /// end, as in etcd's API.
@@ -206,7 +206,7 @@ impl Keys {
 pub fn expected_revision(condition: &Condition<'_>) -> Option<i64> {
     let is_equality = condition.accepts == Condition::EQUAL && condition.end.is_empty();
     match condition.target {
-        Target::Modified(revision @ 1..) if is_equality => Some(revision),
+        ConditionTarget::Modified(revision @ 1..) if is_equality => Some(revision),
         _ => None,
     }
 }

@@ -237,13 +237,15 @@ impl LogOutput {
             return;
         };
         let times = self.end.zip(earlier.end);
-        let is_recent = times.is_none_or(|(end, earlier)| end - earlier <= RETRY);
+        let is_recent = times.is_none_or(|(end, earlier_end)| end - earlier_end <= RETRY);
         // If an info-level log shows no restart, the later lines come from another member, so the
         // failure still applies. A crash is the exception: etcd kept logging, so it was another
         // program that crashed.
         let is_crash = earlier.get(LogEvent::Fatal).is_some_and(|it| entry::is_crash(&it.text));
-        let is_unsolved = self.has(LogEvent::Start) || (self.has_info && !is_crash);
-        if is_recent && is_unsolved && !has_result {
+        let is_rest_from_other_member = self.has_info && !is_crash;
+        let has_restarted = self.has(LogEvent::Start);
+        let failure_still_applies = has_restarted || is_rest_from_other_member;
+        if is_recent && failure_still_applies && !has_result {
             earlier.expire(earlier.end, CURRENT, RETRY);
             earlier.incidents = std::mem::take(&mut self.incidents);
             earlier.source = std::mem::take(&mut self.source);

@@ -2,7 +2,7 @@
 
 use etcd_files::{Action, Backend, LogContent, MappedFile, Request, V2Data};
 
-use super::tail::{LoggedWrites, NewestRecords, Tail};
+use super::tail::{LogStart, LoggedWrites, NewestRecords, Tail};
 use crate::member_files::{MemberFiles, State};
 
 /// Reads the member's newest writes. Returns `None` if neither the database nor the write-ahead log
@@ -31,7 +31,7 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     // a full history.
     let is_continuous = log.start_index <= after && (after > 0 || log.restore_index().is_none());
     let may_refuse = database.is_some_and(|it| it.has_auth) || !files.alarms.is_empty();
-    let mut writes = LoggedWrites::new(revision, is_continuous, may_refuse);
+    let mut writes = LoggedWrites::new(LogStart { revision, is_continuous, may_refuse });
     let read = log.entries_after(after, |entry| match Request::decode(entry.request) {
         Some(request) => writes.add(&request, entry.index <= log.commit_index),
         None => {

@@ -170,10 +170,19 @@ pub(super) struct LoggedWrites {
     may_refuse: bool,
 }
 
+/// What is known about the state before the first entry of a log.
+#[derive(Clone, Copy)]
+pub(super) struct LogStart {
+    /// The database's revision, or 0 without a database.
+    pub(super) revision: i64,
+    /// False if there may be unseen revisions between `revision` and the first entry.
+    pub(super) is_continuous: bool,
+    /// Whether the database has an alarm or authentication.
+    pub(super) may_refuse: bool,
+}
+
 impl LoggedWrites {
-    /// Starts at the database's `revision`, or at 0 without a database. `is_continuous` is false if
-    /// there may be unseen revisions between `revision` and the first entry.
-    pub(super) fn new(revision: i64, is_continuous: bool, may_refuse: bool) -> Self {
+    pub(super) fn new(LogStart { revision, is_continuous, may_refuse }: LogStart) -> Self {
         // A new cluster has revision 1.
         let revision = revision.max(1);
         Self {

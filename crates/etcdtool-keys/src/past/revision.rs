@@ -126,6 +126,8 @@ impl Request<'_> {
         Ok(())
     }
 
+    /// Chooses a cluster among the backups, and opens its state at the revision. Warns if that
+    /// state is not in the connected cluster's timeline.
     async fn open_saved(&self, current: Result<CurrentCluster>) -> Result<KeySource> {
         let all = AllBackups::read(self.backups, None, self.access)?;
         // Ask for the position after listing, so that no listed file is newer than the position.
@@ -133,52 +135,41 @@ impl Request<'_> {
             Ok(_) => Position::ask(&self.brief_connection()).await.ok(),
             Err(_) => None,
         };
-        let id = current.as_ref().ok().map(|it| it.id);
+        let connected_id = current.as_ref().ok().map(|it| it.id);
         let candidates: Vec<_> =
             all.spans.iter().map(|it| all.of(it.cluster)).filter(|it| self.may_have(it)).collect();
-        // Prefer clusters whose change files have the revision, because their names prove it. A
-        // later snapshot only might have it.
-        let with_changes: Vec<_> = candidates
-            .iter()
-            .filter(|it| it.changes.has_revision(self.revision))
-            .map(|it| it.cluster)
-            .collect();
         let clusters: Vec<_> = candidates.iter().map(|it| it.cluster).collect();
-        let only_candidate = match (with_changes.as_slice(), clusters.as_slice()) {
-            ([only], _) | ([], [only]) => Some(*only),
-            _ => None,
-        };
         let is_shown = self.purpose != Purpose::Restore;
-        let is_connected_candidate = id.is_some_and(|id| clusters.contains(&id));
+        let is_connected_candidate = connected_id.is_some_and(|id| clusters.contains(&id));
         let cluster = if let Some(obvious) = all.obvious_cluster()? {
             obvious
-        } else if let Some(only) = only_candidate
+        } else if let Some(only) = self.only_candidate(&candidates)
             && is_shown
             && !is_connected_candidate
         {
             only
-        } else if let Some(id) = id
+        } else if let Some(id) = connected_id
             && all.spans.iter().any(|it| it.cluster == id)
         {
             id
         } else {
             return Err(all.undecided(current.err()));
         };
-        let others =
+        let other_clusters_hint =
             all.choices(|it| all.named.is_none() && it != cluster && clusters.contains(&it));
         let own = all.of(cluster);
         let position = position.filter(|it| it.cluster == cluster);
         let (snapshot, known) =
-            self.build(&own, position.as_ref()).map_err(|error| match &others {
-                Some(others) if error.kind() == Kind::NotFound => error.hint(others.clone()),
+            self.build(&own, position.as_ref()).map_err(|error| match &other_clusters_hint {
+                Some(hint) if error.kind() == Kind::NotFound => error.hint(hint.clone()),
                 _ => error,
             })?;
-        self.warn_of_other(others);
+        self.warn_of_other(other_clusters_hint);
         if let Ok(current) = current {
-            let other = known.and_then(|it| own.check_timeline(it, &current).err());
+            let timeline_error = known.and_then(|it| own.check_timeline(it, &current).err());
             let is_earlier = current.position.is_some_and(|it| it.revision < self.revision);
-            if let Some(other) = other {
-                self.access.warn(other.message(), self.purpose);
+            if let Some(error) = timeline_error {
+                self.access.warn(error.message(), self.purpose);
             } else if is_earlier && self.backups.file.is_none() {
                 let message = format!("revision {} is {BEFORE_RESTORE}", self.revision);
                 self.access.warn(&message, self.purpose);
@@ -186,6 +177,18 @@ impl Request<'_> {
         }
         all.name_timelines(known, Selection::File, self.access.storage.reporter());
         Ok(KeyFile::new(snapshot, self.purpose).into())
+    }
+
+    /// The cluster that has the revision, if there is only one. Change files count first, because
+    /// their names prove that they have the revision. A later snapshot only might have it.
+    fn only_candidate(&self, candidates: &[OwnBackups]) -> Option<u64> {
+        let with_changes: Vec<_> =
+            candidates.iter().filter(|it| it.changes.has_revision(self.revision)).collect();
+        match (with_changes.as_slice(), candidates) {
+            ([only], _) => Some(only.cluster),
+            ([], [only]) => Some(only.cluster),
+            _ => None,
+        }
     }
 
     /// Returns a database that has the revision, and the backup it is based on.

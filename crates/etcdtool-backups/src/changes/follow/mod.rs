@@ -123,9 +123,8 @@ pub struct FollowState {
     next: ChangeFile,
     batch: Batch,
     /// The last revision's events, kept until a change file records their fingerprint.
-    unmarked: Option<EncodedEvents>,
-    /// The last revision that was written before the watch began.
-    made_before: i64,
+    events_to_fingerprint: Option<EncodedEvents>,
+    last_revision_before_watch: i64,
     awaited: Option<Awaited>,
     /// The highest time in a file or in `batch` since the clock was last set back.
     time: i64,
@@ -151,8 +150,8 @@ impl FollowState {
             digest: None,
             next: ChangeFile::default(),
             batch: Batch::default(),
-            unmarked: None,
-            made_before: 0,
+            events_to_fingerprint: None,
+            last_revision_before_watch: 0,
             awaited: None,
             time: 0,
             order: 0,
@@ -254,11 +253,11 @@ impl FollowState {
     /// Prepares the next file for a new watch. Unless the watch continues the last file, there is a
     /// gap, and a new period begins.
     fn start(&mut self, TimedPosition { time, position }: &TimedPosition, start: Start) {
-        self.unmarked = None;
+        self.events_to_fingerprint = None;
         self.awaited = None;
         self.timing = Timing::default();
         let revision = position.revision;
-        self.made_before = revision;
+        self.last_revision_before_watch = revision;
         let tip = self.tip.unwrap_or_default();
         if start == Start::Continued {
             self.next = successor(&tip);
@@ -342,7 +341,7 @@ impl FollowState {
         // A watch starts by repeating the previous file's last revision, so do not store that one
         // again.
         if number == last {
-            self.unmarked = Some(revision.events);
+            self.events_to_fingerprint = Some(revision.events);
             return Ok(());
         }
         if number - 1 != last {
@@ -359,7 +358,7 @@ impl FollowState {
         let written_after = self.timing.made_since(number, now).max(self.next.until);
         let is_late = timing::is_late(written_after, self.time)
             || self.was_set_back
-            || number <= self.made_before;
+            || number <= self.last_revision_before_watch;
         self.has_late |= is_late;
         let head = ReceivedRevision {
             revision: number,
@@ -370,7 +369,7 @@ impl FollowState {
         self.leases.add(revision.leases);
         self.batch.add(&head, &revision.events);
         self.next.last = number;
-        self.unmarked = Some(revision.events);
+        self.events_to_fingerprint = Some(revision.events);
         Ok(())
     }
 
@@ -461,7 +460,7 @@ impl FollowState {
     /// Puts the batch into `file`, requests that it is stored, and makes it the `tip`.
     fn write(&mut self, mut file: ChangeFile) -> Result<()> {
         let encoding = &self.options.encoding;
-        if let Some(events) = self.unmarked.take() {
+        if let Some(events) = self.events_to_fingerprint.take() {
             file.fingerprint = events.fingerprint(encoding.form());
             self.digest = Some(events.fingerprint(Form::PLAIN));
         }

@@ -45,9 +45,15 @@ pub(super) fn may_set_force(
             values.push(value);
         }
     }
-    // A known syntax also shows an empty value, or a value on the next line.
-    if values.len() == 1 && occurrences.iter().any(|occurrence| occurrence.is_off()) {
+    // Ask the known syntaxes too, because they also see an empty value, or one on the next line.
+    let is_only_mention_off =
+        values.len() == 1 && occurrences.iter().any(|occurrence| occurrence.is_off());
+    if is_only_mention_off {
         return false;
     }
-    !values.iter().all(|value| value.is_some_and(|value| is_false(value.as_str())))
+    values.iter().any(|value| match value {
+        Some(value) => !is_false(value.as_str()),
+        // A flag without a value is on.
+        None => true,
+    })
 }

@@ -9,12 +9,12 @@ mod released;
 
 use std::collections::BTreeMap;
 
-use etcd_files::{Action, Condition, Operation, Record, Request, Revision, Target};
+use etcd_files::{Action, Condition, ConditionTarget, Operation, Record, Request, Revision};
 use etcdtool_client::base::simulation::for_each_seed;
 use fastrand::Rng;
 
 use super::comparison::{KeyState, Reading, Readings, earlier_revision};
-use super::tail::{LoggedWrites, NewestRecords, Tail, Write, hash};
+use super::tail::{LogStart, LoggedWrites, NewestRecords, Tail, Write, hash};
 use super::verdict::{self, Position};
 use crate::member_files::WriteVerdict;
 
@@ -76,7 +76,9 @@ impl Store {
             Operation::Txn { conditions, success, failure } => {
                 let holds = conditions.iter().all(|condition| {
                     let found = self.get(condition.key, self.revision);
-                    found.is_some_and(|record| Target::Value(record.value) == condition.target)
+                    found.is_some_and(|record| {
+                        ConditionTarget::Value(record.value) == condition.target
+                    })
                 });
                 let branch = if holds { success } else { failure };
                 branch.iter().for_each(|operation| self.write(operation));
@@ -147,7 +149,7 @@ fn random_entry(rng: &mut Rng) -> Action<'static> {
             conditions: vec![Condition {
                 key,
                 end: b"",
-                target: Target::Value(rng.choice(VALUES).unwrap()),
+                target: ConditionTarget::Value(rng.choice(VALUES).unwrap()),
                 accepts: [false, true, false],
             }],
             success: vec![put(key, value)],
@@ -211,7 +213,11 @@ impl Files {
             database.changes.iter().for_each(|(_, record)| records.add(*record));
             records.finish(&mut tail);
         }
-        let mut writes = LoggedWrites::new(tail.revision, self.purged <= applied, false);
+        let mut writes = LoggedWrites::new(LogStart {
+            revision: tail.revision,
+            is_continuous: self.purged <= applied,
+            may_refuse: false,
+        });
         for place in applied.max(self.purged)..self.readable {
             let action = self.entries[place].clone();
             writes.add(&Request { action, ..Request::default() }, place < self.committed);

@@ -61,6 +61,8 @@ pub(super) async fn etcd_if_needed<'a>(
     Ok(Some(Etcd { spec, reporter }))
 }
 
+/// Applies the survivor's log up to entry `end`, and writes the result as the data of a new
+/// cluster. Returns the steps that start this cluster.
 pub(super) async fn run(
     files: SurvivorFiles,
     etcd: Option<Etcd<'_>>,
@@ -85,8 +87,8 @@ pub(super) async fn run(
         .first()
         .cloned()
         .ok_or_else(|| Error::failed("the cluster has no member"))?;
-    let database = replayed.as_ref().map_or(&*files.database, |it| &it.file);
-    let content = Content::of(database, old.data_dir, cx.reporter())?;
+    let source = replayed.as_ref().map_or(&*files.database, |it| &it.file);
+    let content = Content::of(source, old.data_dir, cx.reporter())?;
     let bump = Bump::rising(content.revision).revisions;
     let (named, unnamed): (Vec<_>, Vec<_>) =
         files.others().cloned().partition(|it| !it.name.is_empty());
@@ -97,18 +99,18 @@ pub(super) async fn run(
     let steps = site.steps(owner.as_ref());
     let service_steps = site.service_steps(recovery::settings_file(), owner.as_ref());
     let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
-    let mut manual_notes = Vec::new();
-    if let Some(owner) = owner {
-        let note = format!(
+    let user_note = owner.map(|owner| {
+        format!(
             "the etcd commands run as {}, the owner of the old data, so that a service can open their files",
             owner.user
-        );
-        notes.push(Message::from(note.clone()));
-        manual_notes.push(note);
-    }
-    manual_notes.push(TLS_FLAGS.to_owned());
-    if service_steps.iter().any(|step| step.starts_etcd) {
-        manual_notes.clear();
+        )
+    });
+    notes.extend(user_note.clone().map(Message::from));
+    let mut manual_notes = Vec::new();
+    let service_starts_etcd = service_steps.iter().any(|step| step.starts_etcd);
+    if !service_starts_etcd {
+        manual_notes.extend(user_note);
+        manual_notes.push(TLS_FLAGS.to_owned());
     }
     if data_dir != old.data_dir {
         notes.push(
@@ -137,6 +139,7 @@ pub(super) async fn run(
             return write(&path, None).map(|()| None);
         };
         in_place.stage(|data_dir, wal_dir| write(data_dir, Some(wal_dir)))?;
+        // Close the old database, so that it is neither mapped nor locked during the swap.
         drop(database);
         in_place.swap()
     })

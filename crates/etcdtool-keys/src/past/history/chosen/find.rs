@@ -28,7 +28,7 @@ impl ChosenTimeline {
             all.warn_of_others(own.cluster, reporter);
         }
         let chosen = Self::choose(own, backups.file, start, connected)?;
-        if let Some(reason) = &chosen.why_alone {
+        if let Some(reason) = &chosen.backups_only_reason {
             reporter.warn_always(&format!("reading only the changes in the backups: {reason}"));
         }
         chosen.lineage.warn(chosen.after, chosen.route.is_some(), reporter);

@@ -49,7 +49,7 @@ pub struct ChosenTimeline {
     at: Option<i64>,
     /// Why the live cluster's changes are left out. `None` if they are included, or if
     /// `--last-file` excluded them.
-    why_alone: Option<String>,
+    backups_only_reason: Option<String>,
 }
 
 /// What the live cluster reported. Empty with `--last-file`, because the cluster is not contacted
@@ -166,6 +166,7 @@ impl ChosenTimeline {
             // This time only limits the changes, so it may be in a gap.
             Some(_) => own.changes.route(target).ok().flatten(),
         };
+        // `None` selects the present timeline, which has not ended.
         let end = if let Some(id) = file {
             own.changes.file(id).map(End::at_file)
         } else if let Some(time) = start.selecting_time() {
@@ -181,7 +182,7 @@ impl ChosenTimeline {
             }
             None => own.changes.present_lineage(connected.position.as_ref()),
         };
-        let why_alone = match (&end, &connected.failure) {
+        let backups_only_reason = match (&end, &connected.failure) {
             (Some(_), _) if file.is_some() => None,
             (Some(end), _) => Some(format!(
                 "the cluster was restored or replaced after {}; a later --at, or none, selects the next history",
@@ -198,13 +199,14 @@ impl ChosenTimeline {
         let is_route_covered = route.is_some() && at.is_some_and(|at| lineage.reaches(at));
         let mut chosen = Self {
             is_live: connected.current.is_some() && end.is_none(),
+            // Set below, because `revision_before` needs the other fields.
             after: 0,
             route: if is_route_covered { route } else { None },
             restored_after,
             backups: own,
             lineage,
             at,
-            why_alone,
+            backups_only_reason,
         };
         chosen.after = chosen.revision_before(start);
         Ok(chosen)

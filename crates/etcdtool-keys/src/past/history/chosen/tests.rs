@@ -67,7 +67,7 @@ fn revisions(chosen: &ChosenTimeline) -> Vec<i64> {
 fn present_timeline_continues_in_the_cluster() {
     for (start, after) in [(PRESENT, 0), (at(3), 5)] {
         let chosen = choose(RESTORED, start, connected(0xa, 9));
-        assert!(chosen.is_live && chosen.why_alone.is_none());
+        assert!(chosen.is_live && chosen.backups_only_reason.is_none());
         assert_eq!((revisions(&chosen), chosen.after), (vec![5, 8], after));
     }
 }
@@ -77,7 +77,7 @@ fn time_before_a_restore_selects_the_timeline_that_has_ended() {
     let chosen = choose(RESTORED, at(1), connected(0xa, 9));
     assert_eq!((revisions(&chosen), chosen.after), (vec![10, 20], 10));
     assert!(!chosen.is_live);
-    let reason = chosen.why_alone.unwrap();
+    let reason = chosen.backups_only_reason.unwrap();
     assert!(reason.contains("after 1970-01-01T02:00:00Z"), "{reason}");
 }
 
@@ -101,7 +101,7 @@ fn backups_alone_are_read_without_their_cluster() {
     for (connected, reason) in [(unreachable(), "unreachable"), (connected(0xb, 1), "this is b")] {
         let chosen = choose("01:a:10 02:a:20", at(1), connected);
         assert_eq!((chosen.is_live, revisions(&chosen)), (false, vec![10, 20]));
-        assert!(chosen.why_alone.unwrap().contains(reason), "{reason}");
+        assert!(chosen.backups_only_reason.unwrap().contains(reason), "{reason}");
     }
 }
 

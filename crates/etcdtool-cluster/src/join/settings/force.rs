@@ -30,15 +30,20 @@ pub(super) fn may_set_force(
     occurrences: &[&Occurrence<'_>],
     file_has_only_variables: bool,
 ) -> bool {
-    let code = without_comment(line);
+    // A unit's description is only text.
+    if line.starts_with("Description=") {
+        return false;
+    }
+    // `sed 's/--FLAG//'` removes the flag, so advice to delete that command would be dangerous.
+    let code = without_comment(line).replace(&format!("{FORCE}//"), "");
     // For each mention, the value that follows it.
     let mut values = Vec::new();
-    for mention in FLAG_OR_VARIABLE.iter().flat_map(|pattern| pattern.captures_iter(code)) {
+    for mention in FLAG_OR_VARIABLE.iter().flat_map(|pattern| pattern.captures_iter(&code)) {
         if mention.name("unset").is_none() {
             values.push(mention.name("value"));
         }
     }
-    for mention in BARE_NAME.iter().flat_map(|pattern| pattern.captures_iter(code)) {
+    for mention in BARE_NAME.iter().flat_map(|pattern| pattern.captures_iter(&code)) {
         let value = mention.name("value");
         // In a file of variables, the name alone is only a word in some value.
         if value.is_some() || !file_has_only_variables {

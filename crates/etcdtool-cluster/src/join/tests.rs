@@ -78,6 +78,15 @@ fn flags_are_found_and_not_edited() {
 }
 
 #[test]
+fn only_a_variable_without_a_value_is_inherited() {
+    for (value, is_inherited) in [("", true), (" # off\r", true), (" ''", false), (" false", false)]
+    {
+        let settings = Settings::new(&format!("  ETCD_FORCE_NEW_CLUSTER:{value}\n"));
+        assert_eq!(settings.inherits_force(), is_inherited, "{value}");
+    }
+}
+
+#[test]
 fn force_new_cluster_is_found_in_each_form() {
     for (text, is_set) in [
         ("DAEMON_ARGS=\"--force-new-cluster\"", true),

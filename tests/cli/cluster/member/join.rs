@@ -55,6 +55,7 @@ fn wrong_machine_changes_nothing() {
     site.write("own", "ETCD_NAME=m3\n");
     let real = site.0.folder().join("m3");
     site.write("yaml", &format!("name: m3\ndata-dir: {}\n", real.display()));
+    site.write("compose", "environment:\n  ETCD_NAME: m3\n  ETCD_FORCE_NEW_CLUSTER:\n");
     site.write("with-log", "name: m3\nwal-dir: /var/lib/wal\n");
     site.write(
         "stranger",
@@ -84,6 +85,7 @@ fn wrong_machine_changes_nothing() {
         ("m3 --data-dir m3 -- true", 2, "needs --data-dir and --settings"),
         ("m3 --data-dir m3 --settings own -- ./missing", 2, "cannot run"),
         ("m3 --data-dir m3 --settings own --dry-run -- false", 0, "member.old"),
+        ("m3 --data-dir m3 --settings compose --dry-run", 0, "Compose takes it from your shell"),
         ("--dry-run -- m3", 0, ""),
     ] {
         let way_forward = if code == 0 { "" } else { "hint:" };

@@ -70,6 +70,13 @@ impl Settings {
             && self.lines_that_set("config-file").is_empty()
     }
 
+    /// Whether a Compose file names the variable of `--force-new-cluster` without a value. Compose
+    /// then takes the value from its own environment.
+    pub fn inherits_force(&self) -> bool {
+        let key = format!("{}:", variable(FORCE));
+        self.used_lines().any(|(_, line)| without_comment(line).trim() == key)
+    }
+
     /// Returns the setting's value, or `None` if it is missing, empty, or expanded by a shell or
     /// systemd.
     pub fn value(&self, flag: &str) -> Option<&str> {

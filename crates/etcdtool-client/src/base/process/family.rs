@@ -31,13 +31,15 @@ pub(super) struct Family {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Process {
     pub(super) id: u32,
-    parent: u32,
-    group: u32,
+    pub(super) parent: u32,
+    pub(super) group: u32,
     session: u32,
     /// The start time, which distinguishes a later process with the same ID.
     start: u64,
     /// A bit for each signal that the process ignores.
     ignored: u64,
+    /// A bit for each signal for which the process has a handler.
+    caught: u64,
     is_zombie: bool,
 }
 
@@ -67,6 +69,11 @@ impl Family {
     #[cfg(unix)]
     pub(super) fn variable(&self) -> &str {
         &self.variable
+    }
+
+    /// The ID of the child, even after its exit.
+    pub(super) fn child(&self) -> Option<u32> {
+        self.child
     }
 
     /// Adds the new children of known processes, and removes the processes that have ended.
@@ -236,6 +243,7 @@ impl Process {
             session: field(6)?.parse().ok()?,
             start: field(22)?.parse().ok()?,
             ignored: field(33)?.parse().ok()?,
+            caught: field(34)?.parse().ok()?,
         })
     }
 
@@ -292,11 +300,12 @@ impl Process {
     }
 
     /// Whether the process ignores SIGINT and SIGQUIT but not SIGTERM, as after a script's `&`. A
-    /// step that protects itself usually ignores just SIGINT, or SIGTERM too.
+    /// step that protects itself usually ignores just SIGINT, or SIGTERM too. A handler for SIGQUIT
+    /// also counts, because Go and Java install one even if the signal was ignored.
     pub(super) fn is_in_background(&self) -> bool {
         const SIGQUIT_BIT: u64 = 1 << 2;
         self.ignores(Signal::Interrupt)
-            && self.ignored & SIGQUIT_BIT != 0
+            && (self.ignored | self.caught) & SIGQUIT_BIT != 0
             && !self.ignores(Signal::Terminate)
     }
 

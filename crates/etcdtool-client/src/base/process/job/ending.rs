@@ -124,14 +124,17 @@ impl Job {
     async fn all_ended(&mut self) {
         // Ignore an error here, because the caller's final wait returns it.
         let _ = self.child.wait().await;
-        self.descendants_ended(|_| true).await;
+        self.descendants_ended(|all| all).await;
     }
 
     /// Waits until none of the selected descendants is running.
-    async fn descendants_ended(&mut self, is_selected: impl Fn(&Process) -> bool) {
+    pub(super) async fn descendants_ended(
+        &mut self,
+        select: impl Fn(Vec<Process>) -> Vec<Process>,
+    ) {
         let mut empty_scans = 0;
         loop {
-            let is_running = self.family.descendants().iter().any(&is_selected);
+            let is_running = !select(self.family.descendants()).is_empty();
             empty_scans = if is_running { 0 } else { empty_scans + 1 };
             if empty_scans == EMPTY_SCANS {
                 return;
@@ -163,41 +166,6 @@ impl Job {
         }
     }
 
-    /// After Ctrl-C and the child's exit, waits for those `steps` that are in the foreground,
-    /// because they may still be handling Ctrl-C.
-    pub(super) async fn foreground_ended(&mut self, reached: Reached, steps: &[Process]) {
-        let mut foreground = steps.to_vec();
-        foreground.retain(|step| !step.is_in_background() && family::is_in_our_group(step.id));
-        self.send_to_running(&foreground, Signal::Interrupt, reached);
-        let is_step = |process: &Process| process.is_among(&foreground);
-        if time::timeout(Duration::from_secs(1), self.descendants_ended(is_step)).await.is_err() {
-            let mut left = self.family.descendants();
-            left.retain(is_step);
-            if !left.is_empty() {
-                self.reporter.status(&format!(
-                    "waiting for these processes of the command: {}; to end them, send SIGTERM to etcdtool",
-                    id_list(&left)
-                ));
-            }
-            self.descendants_ended(is_step).await;
-        }
-    }
-
-    /// Warns of those `steps` that Ctrl-C has missed because they have their own process group, as
-    /// under `timeout`.
-    pub(super) fn warn_of_other_groups(&mut self, steps: &[Process]) {
-        let mut missed = self.family.descendants();
-        missed.retain(|it| {
-            it.is_among(steps) && it.is_in_our_session() && !family::is_in_our_group(it.id)
-        });
-        if !missed.is_empty() {
-            self.reporter.warn_always(&format!(
-                "Ctrl-C has not reached these processes of the command, which are still running: {}",
-                id_list(&missed)
-            ));
-        }
-    }
-
     /// Does nothing once the child has been waited for, because its ID may have been reused.
     pub(super) fn send_to_child(&self, request: Request) {
         if let Some(id) = self.child.id() {
@@ -214,7 +182,7 @@ impl Job {
 
     /// Sends the signal to each step that is still running and has not received it. Skips the steps
     /// of a nested etcdtool.
-    fn send_to_running(&mut self, steps: &[Process], signal: Signal, reached: Reached) {
+    pub(super) fn send_to_running(&mut self, steps: &[Process], signal: Signal, reached: Reached) {
         for process in self.family.own_descendants() {
             if process.is_among(steps) && !reached.includes(process.id) {
                 self.is_cut_short |= !process.ignores(signal);
@@ -224,7 +192,7 @@ impl Job {
     }
 }
 
-fn id_list(processes: &[Process]) -> String {
+pub(super) fn id_list(processes: &[Process]) -> String {
     let ids: Vec<String> = processes.iter().map(|it| it.id.to_string()).collect();
     ids.join(", ")
 }

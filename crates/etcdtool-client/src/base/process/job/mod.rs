@@ -5,6 +5,7 @@
 //! kills, has ended only when all its processes have ended.
 
 mod ending;
+mod interrupt;
 
 use std::io::{self, IsTerminal};
 use std::pin::pin;
@@ -132,10 +133,7 @@ impl Job {
         };
         // The steps at the time of the last SIGHUP that was only passed on. A daemon is no step.
         let mut steps_at_hangup: Option<Vec<Process>> = None;
-        // Which processes Ctrl-C has reached, once it was pressed.
         let mut interrupted = None;
-        // The processes at each Ctrl-C. The job may leave later ones behind, as after any exit.
-        let mut interrupted_steps = Vec::new();
         let status = loop {
             let event = tokio::select! {
                 event = self.wait_or(signals.next()) => event?,
@@ -144,13 +142,9 @@ impl Job {
                     continue;
                 }
             };
-            match (event, interrupted) {
+            match (event, &interrupted) {
                 (Event::Signal(Signal::Interrupt), _) => {
-                    // Include the previous scan, because a step that ignores further signals during
-                    // its clean-up can look like a background process by now.
-                    interrupted_steps.extend_from_slice(self.family.last_seen());
-                    interrupted_steps.extend(self.family.descendants());
-                    interrupted = Some(self.pass_on(Request::End(Signal::Interrupt)).await);
+                    interrupted = Some(self.interrupt(interrupted).await);
                 }
                 (Event::Signal(Signal::Hangup), _) if on_hangup == OnHangup::Forward => {
                     let mut steps = self.family.descendants();
@@ -165,16 +159,16 @@ impl Job {
                 {
                     break self.end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD).await?;
                 }
-                (Event::Exited(status), Some(reached)) => {
+                (Event::Exited(status), Some(interrupt)) => {
                     let stopped = tokio::select! {
-                        () = self.foreground_ended(reached, &interrupted_steps) => None,
+                        () = self.foreground_ended(interrupt, status) => None,
                         signal = next_stop_signal(signals) => Some(signal),
                     };
                     match stopped {
                         Some(signal) => break self.stop(signal).await?,
                         None => {
                             let status = self.finish(status).await?;
-                            self.warn_of_other_groups(&interrupted_steps);
+                            self.warn_of_other_groups(interrupt);
                             break status;
                         }
                     }

@@ -98,6 +98,29 @@ fn watch_gives_up_after_the_given_time() {
 }
 
 #[test]
+fn hint_after_giving_up_skips_no_event_that_the_command_has_not_handled() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let first = put(&cluster, "k", "v");
+    let mut watches = Vec::new();
+    for (command, next) in [
+        ("-- sleep 600", first),
+        ("--debounce 1h -- false", first),
+        ("--debounce 1h -- true", first + 1),
+    ] {
+        let line = format!("watch k --rev {first} --give-up-after 1s {command}");
+        let mut running = Running::start(tool(&cluster, words(&line)));
+        expect(&mut running, &["PUT", "k", "v"]);
+        watches.push((running, next));
+    }
+    signal(cluster.pids[0], Signal::KILL);
+    for (running, next) in watches {
+        let (code, _, stderr) = running.end();
+        assert_eq!(code, 3, "{stderr}");
+        assert!(stderr.contains(&format!("continue with --rev {next}\n")), "{stderr}");
+    }
+}
+
+#[test]
 fn watch_gives_up_on_a_frozen_member_in_time() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let first = put(&cluster, "k", "v");

@@ -45,6 +45,11 @@ impl Watches<'_> {
             return Ok(());
         };
         watch.is_command_running = true;
+        watch.unhandled_revision = messages
+            .iter()
+            .filter_map(|shown| shown.output.response.events.first()?.kv.as_ref())
+            .map(|kv| kv.mod_revision)
+            .min();
         let command = watch.command.clone();
         let stop = self.stopper.subscribe();
         let sentinel = self.sentinel.clone();
@@ -68,6 +73,7 @@ impl Watches<'_> {
         }
         if let Some(watch) = self.watches.get_mut(finished.queue) {
             watch.is_command_running = false;
+            watch.unhandled_revision = None;
         }
         self.show_waiting(finished.queue)
     }

@@ -77,6 +77,8 @@ struct Watch {
     queue: WatchNumber,
     command: Vec<OsString>,
     is_command_running: bool,
+    /// The revision of the first event that the running or failed command was started for.
+    unhandled_revision: Option<i64>,
     waiting: Queue,
 }
 
@@ -137,6 +139,7 @@ impl<'a> Watches<'a> {
                 queue,
                 command: command.to_vec(),
                 is_command_running: false,
+                unhandled_revision: None,
                 waiting: Queue::default(),
             });
             self.watcher.add(request);
@@ -190,7 +193,8 @@ impl<'a> Watches<'a> {
     }
 
     /// Fails with the watcher's error. Runs the command for the collected events first, because the
-    /// error suggests resuming after them.
+    /// error suggests resuming after them. If a command has not succeeded yet, the hint names its
+    /// first event instead.
     async fn fail(&mut self, error: Error) -> Result<Option<End>> {
         self.flush()?;
         if self.has_burst() {
@@ -198,6 +202,14 @@ impl<'a> Watches<'a> {
             if let Some(finished) = self.commands.next().await {
                 self.command_finished(finished?)?;
             }
+        }
+        let unhandled = self.watches.iter().filter_map(|watch| watch.unhandled_revision).min();
+        if let Some(revision) = unhandled
+            && self.watcher.has_suggested_resuming()
+        {
+            return Err(error.hint(format!(
+                "the command may not have handled revision {revision} and later ones: continue with --rev {revision}"
+            )));
         }
         Err(error)
     }

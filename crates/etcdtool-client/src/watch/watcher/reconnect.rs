@@ -182,7 +182,13 @@ impl Watcher {
         }
     }
 
-    fn give_up(&self, error: CallError) -> Error {
+    /// Whether the watcher has failed with a hint to continue after its last message. A caller that
+    /// has not handled all messages must replace that hint.
+    pub fn has_suggested_resuming(&self) -> bool {
+        self.has_suggested_resuming
+    }
+
+    fn give_up(&mut self, error: CallError) -> Error {
         if error.wrong_cluster().is_some() {
             return Error::from(error).hint(
                 "was the cluster restored or recreated? If so, read the keys again: its revisions do not match the ones already seen",
@@ -198,6 +204,7 @@ impl Watcher {
             && let Some(revision @ 1..) = revisions.next()
             && revisions.next().is_none()
         {
+            self.has_suggested_resuming = true;
             return error.hint(format!(
                 "no event before revision {revision} was missed: continue with --rev {revision}"
             ));

@@ -24,7 +24,8 @@ fn conditions_and_leases_are_not_judged_on_outdated_data() {
     at(leader, "put owner second --ttl 1h").run().expect(0);
 
     let undecided = owner_is("first", "--command-timeout 1s");
-    assert!(undecided.code != 0 && undecided.stdout.is_empty(), "{undecided}");
+    assert!(undecided.code == 3 && undecided.stdout.is_empty(), "{undecided}");
+    assert!(!undecided.stderr_text().contains("applied"), "{undecided}");
     let listed = at(lagging, "lease list --command-timeout 1s").run().expect(0);
     assert!(listed.stderr_text().contains("may be outdated"), "{listed}");
 

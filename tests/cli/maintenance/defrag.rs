@@ -8,7 +8,8 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Action, Cluster, Members, Proxy, Running, Servers, newest, run, signal, tool, wait_for, words,
+    Action, Cluster, Members, Proxy, Running, Servers, free_url, newest, run, signal, tool,
+    wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -235,4 +236,12 @@ fn single_member_is_defragmented_with_a_warning_if_the_quorum_needs_it() {
         let defragmented = defrag(&members);
         defragmented.code == 0 && defragmented.stderr_text().contains(warning)
     });
+}
+
+#[test]
+fn member_that_only_this_client_cannot_reach_does_not_count_as_down() {
+    let members = Members::start(&newest(), 3, &["--advertise-client-urls", &free_url()]);
+    let defrag = members.tool(["defrag"]).env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]);
+    let defragmented = defrag.run().expect(0);
+    assert!(!defragmented.stderr_text().contains("no quorum"), "{defragmented}");
 }

@@ -1,9 +1,10 @@
 //! Import of several files, such as the parts of an export.
 
+use std::io::Write;
 use std::path::Path;
 
 use super::{SERVERS, count, data, fill, import, lines, state};
-use crate::support::{Cluster, Finished, file, run, tool};
+use crate::support::{Cluster, Finished, Running, count_keys, file, run, tool, wait_for};
 
 /// Imports several files with one command.
 fn import_all(server: &Cluster, files: &[&Path], flags: &str) -> Finished {
@@ -113,4 +114,18 @@ fn overridden_values_are_never_written_with_skip_equal_or_prune() {
     let leased = file("layers-leased.jsonl", r#"{"key":"layers/db","value":"x","lease":"12"}"#);
     import_all(server, &[&base, &leased], "--skip-equal --skip-leased").expect(0);
     assert_eq!(run(server, "get layers/db --raw").stdout_text(), "dev");
+}
+
+#[test]
+fn skip_equal_writes_keys_before_standard_input_ends() {
+    let server = SERVERS.newest();
+    let (import, mut stdin) =
+        Running::start_with_stdin(tool(server, ["import", "-", "--skip-equal"]));
+    let value = "v".repeat(500);
+    for number in 0..5000 {
+        writeln!(stdin, r#"{{"key":"streamed/{number}","value":"{value}"}}"#).unwrap();
+    }
+    wait_for("the first keys", || count_keys(server, "streamed/") > 0);
+    drop(stdin);
+    assert_eq!(import.end().0, 0);
 }

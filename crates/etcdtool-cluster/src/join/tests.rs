@@ -117,7 +117,7 @@ fn force_new_cluster_is_found_in_each_form() {
         ("sh -c \"\\\n echo \\\"member #3\\\"; etcd --force-new-cluster\"", true),
         ("sh -c 'unset ETCD_FORCE_NEW_CLUSTER; exec etcd'", false),
         ("[Unit]\nDescription=etcd (without --force-new-cluster)", false),
-        ("ExecStartPost=/bin/sed -i 's/ --force-new-cluster//' /etc/default/etcd", false),
+        ("[Service]\nExecStartPost=sed -i 's/ --force-new-cluster//' /etc/default/etcd", false),
         ("sed -i 's/ --force-new-cluster//' unit; etcd --force-new-cluster", true),
         ("sed -i 's/^etcd/etcd --force-new-cluster/' start", true),
         ("rm -f /var/lib/etcd/force-new-cluster", false),

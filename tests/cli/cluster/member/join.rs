@@ -85,7 +85,7 @@ fn wrong_machine_changes_nothing() {
         ("m3 --data-dir m3 -- true", 2, "needs --data-dir and --settings"),
         ("m3 --data-dir m3 --settings own -- ./missing", 2, "cannot run"),
         ("m3 --data-dir m3 --settings own --dry-run -- false", 0, "member.old"),
-        ("m3 --data-dir m3 --settings compose --dry-run", 0, "Compose takes it from your shell"),
+        ("m3 --data-dir m3 --settings compose", 5, "Compose takes it from your shell"),
         ("--dry-run -- m3", 0, ""),
     ] {
         let way_forward = if code == 0 { "" } else { "hint:" };

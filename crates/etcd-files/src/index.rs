@@ -321,15 +321,19 @@ impl<'a> Builder<'a> {
                 let end = start + same.len();
                 match same {
                     [] | [_] => {}
+                    // The length in the lowest byte shows that the keys continue after the head.
                     [first, ..] if first.head as u8 > HEAD as u8 => {
                         let known = common_length(same, file, known + HEAD);
                         set_heads(same, known);
                         parts.push((start, end, known));
                     }
+                    // The keys are equal. An entry starts with its revision, so the newest sorts
+                    // first. Give the others length 0, so that `retain` removes them below.
                     _ => {
                         same.sort_unstable_by_key(|it| Reverse(it.location.entry(file)));
-                        let older = same.iter_mut().skip(1);
-                        older.for_each(|it| it.location.length = 0);
+                        for older in same.iter_mut().skip(1) {
+                            older.location.length = 0;
+                        }
                     }
                 }
                 start = end;

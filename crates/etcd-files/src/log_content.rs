@@ -267,6 +267,8 @@ fn read_records(
     let mut checksum = 0;
     let mut early_end = None;
     for (file_number, path) in (1..).zip(files) {
+        let is_last = file_number == files.len();
+        // Returns the checksum that the next file continues.
         let mut read = || -> Result<u32, Error> {
             let mut copy = Vec::new();
             let mut map = None;
@@ -275,9 +277,9 @@ fn read_records(
                 Access::Map => map = Some(MappedFile::of_temporary(fs::File::open(path)?)?),
             }
             let file = map.as_deref().unwrap_or(&copy);
-            let mut records = Log::continuing(file, checksum, file_number == files.len());
+            let mut records = Log::continuing(file, checksum, is_last);
             records.try_for_each(|record| visit(record?))?;
-            if file_number == files.len() && records.has_later_records() {
+            if is_last && records.has_later_records() {
                 let problem =
                     "zeros or a broken record interrupt the log, and intact records follow";
                 early_end = Some(FileError::new(path, Damage::of_file(problem).into()));
@@ -286,14 +288,13 @@ fn read_records(
             if let Some(map) = &map {
                 map.check_complete()?;
             }
-            match records.checksum() {
-                // A valid file starts with the member and cluster IDs, so an unchanged checksum
-                // means damage.
-                unchanged if unchanged == checksum => {
-                    Err(Damage::of_file("the file of the log has no records").into())
-                }
-                checksum => Ok(checksum),
+            let new_checksum = records.checksum();
+            // A valid file starts with the member and cluster IDs, so an unchanged checksum means
+            // damage.
+            if new_checksum == checksum {
+                return Err(Damage::of_file("the file of the log has no records").into());
             }
+            Ok(new_checksum)
         };
         checksum = read().map_err(|error| FileError::new(path, error))?;
     }

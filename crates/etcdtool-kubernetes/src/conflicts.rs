@@ -117,7 +117,7 @@ pub async fn resolve(
     });
     read.await?;
     conflicts.check_nodes(cluster, objects).await?;
-    conflicts.check_addresses(cluster, objects).await?;
+    conflicts.release_taken_addresses(cluster, objects).await?;
     // Protect the disks first, so that the Retain commands come before any command that waits for a
     // deletion.
     conflicts.protect_disks(cluster, objects, &terminating).await?;
@@ -338,7 +338,8 @@ impl Conflicts {
         Ok(())
     }
 
-    async fn check_addresses(
+    /// Removes the addresses that another Service uses, and adds a note for each.
+    async fn release_taken_addresses(
         &mut self,
         cluster: &ObjectReader,
         objects: &mut [Planned],
@@ -354,6 +355,7 @@ impl Conflicts {
             for address in asked.iter().filter(|it| owner(*it).is_some()) {
                 manifest.release_address(address);
             }
+            // Releasing the first cluster IP also releases the second, so read the addresses again.
             let kept = manifest.addresses();
             for address in asked.iter().filter(|it| !kept.contains(it)) {
                 let reason = match owner(address) {

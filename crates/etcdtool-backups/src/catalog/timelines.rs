@@ -124,8 +124,8 @@ fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
         // After a rollback, the cluster would still have the last writes of the old timeline, so
         // different writes rule one out.
         if let Some(own) = &backup.last_writes
-            && let Some(old) = &end.last_writes
-            && own.contradicts(old)
+            && let Some(old_writes) = &end.last_writes
+            && own.contradicts(old_writes)
         {
             continue;
         }
@@ -134,8 +134,10 @@ fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
         if old.term.is_none() && old.max_surplus.is_none() {
             continue;
         }
-        let has_overtaken = before.has_left(&old) && now.continues(&old) == Continuity::Yes;
-        let may_have_higher_term = now.term.zip(old.term).is_none_or(|(now, old)| now > old);
+        let was_behind = before.has_left(&old);
+        let has_overtaken = was_behind && now.continues(&old) == Continuity::Yes;
+        let may_have_higher_term =
+            now.term.zip(old.term).is_none_or(|(term, old_term)| term > old_term);
         if has_overtaken && may_have_higher_term {
             return true;
         }

@@ -7,7 +7,7 @@ use super::{ChangeFile, ChangeListing, Changes, Node};
 use crate::catalog::Kept;
 
 const NEEDED: &str = "kept changes begin with it";
-const LATER: &str = "kept changes will begin with it";
+const FUTURE_START: &str = "kept changes will begin with it";
 const KEY: &str = "the encryption key has changed";
 const USERS: &str = "users or roles have changed";
 /// In milliseconds.
@@ -137,7 +137,12 @@ impl Changes {
                 if names_snapshot
                     && let Some(previous_base) = self.node(previous).and_then(|node| node.base)
                 {
-                    self.keep_further_start(previous_base, index, period, &mut needed.snapshots);
+                    self.update_snapshot_reasons(
+                        previous_base,
+                        index,
+                        period,
+                        &mut needed.snapshots,
+                    );
                 }
             } else if let Some(snapshot) = self.node(base).and_then(|node| self.snapshot_of(node)) {
                 // This file begins a run of wanted files, so keep its snapshot, the files back to
@@ -171,24 +176,25 @@ impl Changes {
         old
     }
 
-    /// Given two consecutive snapshots with kept change files between them, adds any reasons to
-    /// keep them to `needed`. `earlier` and `later` are the indexes of the change files that name
+    /// Given two consecutive snapshots with kept change files between them, updates the reasons to
+    /// keep them in `needed`. `earlier` and `later` are the indexes of the change files that name
     /// the two snapshots.
-    fn keep_further_start(
+    fn update_snapshot_reasons(
         &self,
         earlier: usize,
         later: usize,
         period: Option<i64>,
         needed: &mut SnapshotReasons,
     ) {
-        let (Some(before), Some(node)) = (self.node(earlier), self.node(later)) else {
+        let (Some(earlier_node), Some(later_node)) = (self.node(earlier), self.node(later)) else {
             return;
         };
-        let is_in_same_part = |part: i64| before.file.until / part == node.file.until / part;
+        let is_in_same_interval =
+            |millis: i64| earlier_node.file.until / millis == later_node.file.until / millis;
         // Change files do not contain users and roles, so keep a snapshot when they change, but at
         // most one per hour to limit space.
-        if before.file.auth_marker != node.file.auth_marker {
-            if is_in_same_part(HOUR) && needed.get(&earlier) == Some(&USERS) {
+        if earlier_node.file.auth_marker != later_node.file.auth_marker {
+            if is_in_same_interval(HOUR) && needed.get(&earlier) == Some(&USERS) {
                 needed.remove(&earlier);
             }
             needed.insert(later, USERS);
@@ -196,13 +202,13 @@ impl Changes {
         // Keep the first snapshot with a new encryption key, so that later changes do not depend on
         // the retired key.
         let recipients = |node| self.snapshot_of(node).map(|snapshot| &snapshot.recipients);
-        if recipients(before) != recipients(node) {
+        if recipients(earlier_node) != recipients(later_node) {
             needed.insert(later, KEY);
         }
         // Keep the last snapshot of each part of the period, so that older changes can be removed
         // later.
-        if period.is_some_and(|period| !is_in_same_part((period / PARTS).max(1))) {
-            needed.entry(earlier).or_insert(LATER);
+        if period.is_some_and(|period| !is_in_same_interval((period / PARTS).max(1))) {
+            needed.entry(earlier).or_insert(FUTURE_START);
         }
     }
 

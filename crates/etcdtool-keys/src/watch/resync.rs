@@ -53,11 +53,11 @@ impl Resync<'_> {
         tracker: &mut Tracker,
         mut report: impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
     ) -> Result<Option<T>> {
-        let deletes_known = tracker.keys.is_some();
+        let has_previous_keys = tracker.keys.is_some();
         let mut known = tracker.keys.take().unwrap_or_default();
         loop {
             let mut listed = Keys::new();
-            let list = self.list(tracker, deletes_known, &mut known, &mut listed, &mut report);
+            let list = self.list(tracker, has_previous_keys, &mut known, &mut listed, &mut report);
             match list.await {
                 Err(error) if error.is(ServerError::Compacted) => known.append(&mut listed),
                 Err(error) => return Err(error),
@@ -70,11 +70,12 @@ impl Resync<'_> {
         }
     }
 
+    /// Scans the range, and reports the gap and then synthetic events for changed and deleted keys.
     /// Moves the keys that still exist from `known` to `listed`.
     async fn list<T>(
         &self,
         tracker: &Tracker,
-        deletes_known: bool,
+        has_previous_keys: bool,
         known: &mut Keys,
         listed: &mut Keys,
         report: &mut impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
@@ -94,7 +95,7 @@ impl Resync<'_> {
             from_revision: self.missing.from,
             to_revision: revision,
             compact_revision: self.missing.oldest,
-            deletes_known,
+            deletes_known: has_previous_keys,
         };
         if let Some(end) = report(response(Vec::new()), Some(gap)).await? {
             return Ok(Listed::Ended(end));
@@ -111,7 +112,7 @@ impl Resync<'_> {
                 let key = known.take(pair.key);
                 // Report an unknown key even if it is old, because it must come from another
                 // timeline.
-                let is_unseen = deletes_known && key.is_none();
+                let is_unseen = has_previous_keys && key.is_none();
                 listed.insert(key.unwrap_or_else(|| pair.key.into()));
                 if is_unseen || pair.mod_revision >= self.missing.from {
                     events.push(Event { kv: Some(pair.into()), ..Event::default() });

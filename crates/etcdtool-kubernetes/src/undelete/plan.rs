@@ -153,7 +153,7 @@ impl KubeUndeletePlan {
             plan.add(facts, key);
         }
         for claim in claims.possible.iter().filter(|claim| !selected.contains(*claim)) {
-            plan.add_possible(facts, claim);
+            plan.add_possibly_owned_claim(facts, claim);
         }
         // Set Retain first, because that is the urgent write.
         plan.steps.sort_by_key(|step| step.change != Change::Retain);
@@ -213,7 +213,8 @@ impl KubeUndeletePlan {
 
     /// Protects the disk of a claim that may belong to a named object. No deletion is cancelled on
     /// a guess.
-    fn add_possible(&mut self, facts: &Facts, claim: &str) {
+    fn add_possibly_owned_claim(&mut self, facts: &Facts, claim: &str) {
+        // `add` protects the disk, but also marks the deletion as cancellable, so reset the state.
         if let Some(volume) = facts.partner(claim) {
             self.add(facts, volume);
             if let Some(entry) = self.entries.get_mut(volume)

@@ -62,8 +62,9 @@ impl Position {
         after: Option<&PbStatusResponse>,
     ) -> Self {
         let surplus = |index: u64| index.cast_signed().saturating_sub(read.revision);
-        // A member under load always has unapplied entries, so also trust its term if it has caught
-        // up with `before` meanwhile.
+        // A member reports the term of its last applied entry, so trust that term if all entries
+        // are applied. Under load that never happens, so also trust the term if the member has
+        // caught up with `before` meanwhile.
         let has_current_term = |after: &PbStatusResponse| {
             let applied = after.raft_applied_index;
             let has_applied_all = applied >= after.raft_index;

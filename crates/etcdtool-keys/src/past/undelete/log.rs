@@ -53,7 +53,9 @@ pub fn check_is_last(
         return Ok(None);
     };
     let key = printable(lost.key());
-    let before = deletion.revisions.0 - 1;
+    // For a write-ahead log, `revisions` holds entry indexes.
+    let (first_index, _) = deletion.revisions;
+    let before = first_index - 1;
     let choice = format!(
         "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the write-ahead log's last one"
     );

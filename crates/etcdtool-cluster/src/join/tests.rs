@@ -79,11 +79,13 @@ fn flags_are_found_and_not_edited() {
 
 #[test]
 fn only_a_variable_without_a_value_is_inherited() {
-    for (value, is_inherited) in [("", true), (" # off\r", true), (" ''", false), (" false", false)]
+    for (value, is_inherited) in
+        [("", true), (" # off\r", true), (" ''", false), (" false", false), ("\n    false", false)]
     {
         let settings = Settings::new(&format!("  ETCD_FORCE_NEW_CLUSTER:{value}\n"));
         assert_eq!(settings.inherits_force(), is_inherited, "{value}");
     }
+    assert!(Settings::new("  \"ETCD_FORCE_NEW_CLUSTER\":\n").inherits_force());
 }
 
 #[test]
@@ -120,6 +122,9 @@ fn force_new_cluster_is_found_in_each_form() {
         ("[Service]\nExecStartPost=sed -i 's/ --force-new-cluster//' /etc/default/etcd", false),
         ("sed -i 's/ --force-new-cluster//' unit; etcd --force-new-cluster", true),
         ("sed -i 's/^etcd/etcd --force-new-cluster/' start", true),
+        ("sed -i '/--force-new-cluster/d' start", false),
+        ("sed -i 's| --force-new-cluster||' start", false),
+        ("etcd --force-new-cluster||exit", true),
         ("rm -f /var/lib/etcd/force-new-cluster", false),
         ("unset -v OTHER ETCD_FORCE_NEW_CLUSTER", false),
         ("unset ETCD_FORCE_NEW_CLUSTER", false),

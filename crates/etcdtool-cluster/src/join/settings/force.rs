@@ -34,8 +34,11 @@ pub(super) fn may_set_force(
     if line.starts_with("Description=") {
         return false;
     }
-    // `sed 's/--FLAG//'` removes the flag, so advice to delete that command would be dangerous.
-    let code = without_comment(line).replace(&format!("{FORCE}//"), "");
+    // Skip a sed command that removes the flag, because advice to delete it would be dangerous.
+    let mut code = without_comment(line).to_owned();
+    for removal in ["//", "||'", "/d"] {
+        code = code.replace(&format!("{FORCE}{removal}"), "");
+    }
     // For each mention, the value that follows it.
     let mut values = Vec::new();
     for mention in FLAG_OR_VARIABLE.iter().flat_map(|pattern| pattern.captures_iter(&code)) {

@@ -73,8 +73,13 @@ impl Settings {
     /// Whether a Compose file names the variable of `--force-new-cluster` without a value. Compose
     /// then takes the value from its own environment.
     pub fn inherits_force(&self) -> bool {
-        let key = format!("{}:", variable(FORCE));
-        self.used_lines().any(|(_, line)| without_comment(line).trim() == key)
+        self.occurrences(FORCE).iter().any(|occurrence| {
+            let line = self.lines.get(occurrence.line).map_or("", |line| without_comment(line));
+            // Check the line too, because an empty string in quotes is a value.
+            occurrence.syntax == Syntax::VariableInYaml
+                && occurrence.value.is_empty()
+                && line.trim_end().ends_with(':')
+        })
     }
 
     /// Returns the setting's value, or `None` if it is missing, empty, or expanded by a shell or

@@ -6,6 +6,7 @@ use super::{
     SERVERS, Target, folder_with, is_running, log, start_group, start_with_step, wait_for_log,
     with_job,
 };
+use crate::support::Terminal;
 
 #[test]
 fn ctrl_c_that_kills_a_script_also_ends_its_background_steps() {
@@ -40,7 +41,7 @@ fn step_that_ctrl_c_does_not_reach_is_named() {
     let (_, _, stderr) = running.end();
     kill_process(step, Signal::KILL).unwrap();
     let is_named = stderr.contains(&step.as_raw_nonzero().to_string());
-    assert!(stderr.contains("Ctrl-C has not reached") && is_named, "{stderr}");
+    assert!(stderr.contains("still running after Ctrl-C") && is_named, "{stderr}");
 }
 
 #[test]
@@ -104,4 +105,34 @@ fn job_under_timeout_finishes_its_clean_up() {
     Target::Group.send(pid, Signal::INT);
     running.end();
     assert_eq!(log(folder), "started\nended\n");
+}
+
+#[test]
+fn protected_bash_script_that_reads_the_terminal_is_waited_for() {
+    // bash ignores SIGQUIT by itself, so only its input shows that it is in the foreground.
+    let folder = folder_with(
+        "trap '' INT; sleep 1; echo started >>log; sleep 0.5; sleep 1; echo ended >>log",
+    );
+    let folder = folder.path();
+    let script = "exec flock file bash step";
+    let terminal = Terminal::start(with_job(SERVERS.newest(), "lock bash --", script, folder));
+    wait_for_log(folder, "started");
+    Target::Group.send(terminal.foreground(), Signal::INT);
+    terminal.end();
+    assert_eq!(log(folder), "started\nended\n");
+}
+
+#[test]
+#[ignore = "slow: waits for the grace period"]
+fn service_that_a_rollback_restarts_is_named_and_keeps_running() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; trap : INT; kill -INT 0; sleep 2
+        env --default-signal sh step &
+        until [ -e pid ]; do sleep 0.02; done; exit 1";
+    let (running, _, service) = start_with_step("restarted", script, folder.path());
+    let (code, _, stderr) = running.end();
+    assert!(is_running(service));
+    kill_process(service, Signal::KILL).unwrap();
+    let warning = format!("still running after Ctrl-C: {}", service.as_raw_nonzero());
+    assert!(code == 1 && stderr.contains(&warning), "{code}: {stderr}");
 }

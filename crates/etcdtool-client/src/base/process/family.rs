@@ -8,6 +8,7 @@
 
 use std::collections::HashSet;
 use std::fs;
+use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -307,6 +308,17 @@ impl Process {
         self.ignores(Signal::Interrupt)
             && (self.ignored | self.caught) & SIGQUIT_BIT != 0
             && !self.ignores(Signal::Terminate)
+            && !self.shares_our_input()
+    }
+
+    /// Whether the process has inherited our standard input. That rules out a script's `&`, which
+    /// replaces the input with `/dev/null`.
+    fn shares_our_input(&self) -> bool {
+        let Ok(input) = fs::read_link(format!("/proc/{}/fd/0", self.id)) else {
+            return false;
+        };
+        input != Path::new("/dev/null")
+            && fs::read_link("/proc/self/fd/0").is_ok_and(|ours| ours == input)
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

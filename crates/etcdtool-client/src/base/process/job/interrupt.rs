@@ -1,5 +1,5 @@
 //! The steps that are left when a job's child exits after Ctrl-C. They may still be cleaning up, so
-//! they get neither a deadline nor a second signal.
+//! they are waited for instead of getting a second signal.
 
 use std::collections::HashSet;
 use std::process::ExitStatus;
@@ -8,7 +8,7 @@ use std::time::Duration;
 use tokio::time::{self, Instant};
 
 use super::ending::id_list;
-use super::{Job, Reached};
+use super::{GRACE_PERIOD, Job, Reached};
 use crate::base::process::family::{self, Process};
 use crate::base::process::signals::{Request, Signal};
 
@@ -72,19 +72,14 @@ impl Job {
         Interrupt { time, reached, steps, child: self.family.child() }
     }
 
-    /// Waits for the foreground steps after the child has exited with `status`. If the child has
-    /// given up, steps that began after Ctrl-C count too, because they are its clean-up. Otherwise
-    /// the child may leave them behind, as after any exit.
-    pub(super) async fn foreground_ended(&mut self, interrupt: &Interrupt, status: ExitStatus) {
-        let has_given_up = !status.success() || interrupt.time.elapsed() < PROMPT_EXIT;
+    /// Waits for the foreground steps that were running at Ctrl-C, without a deadline.
+    async fn interrupted_steps_ended(&mut self, interrupt: &Interrupt) {
         let steps = interrupt.foreground_steps();
         let in_our_group: Vec<Process> =
             steps.iter().filter(|step| family::is_in_our_group(step.id)).copied().collect();
         self.send_to_running(&in_our_group, Signal::Interrupt, interrupt.reached);
         let awaited = |mut running: Vec<Process>| {
-            let clean_up =
-                if has_given_up { interrupt.current_foreground(&running) } else { Vec::new() };
-            running.retain(|process| process.is_among(&steps) || process.is_among(&clean_up));
+            running.retain(|process| process.is_among(&steps));
             running
         };
         if time::timeout(SILENT_WAIT, self.descendants_ended(awaited)).await.is_ok() {
@@ -100,19 +95,37 @@ impl Job {
         self.descendants_ended(awaited).await;
     }
 
-    /// Warns of the steps that Ctrl-C has missed because they have their own process group, as when
-    /// a script runs them under `timeout`.
-    pub(super) fn warn_of_other_groups(&mut self, interrupt: &Interrupt) {
-        let mut missed = self.family.descendants();
-        missed.retain(|process| {
-            process.is_among(&interrupt.steps)
-                && process.is_in_our_session()
-                && !interrupt.reaches_group_of(process)
-        });
-        if !missed.is_empty() {
+    /// Waits for the foreground steps after the child has exited with `status`. Returns the
+    /// processes that are left although they may be unfinished work.
+    pub(super) async fn foreground_ended(
+        &mut self,
+        interrupt: &Interrupt,
+        status: ExitStatus,
+    ) -> Vec<Process> {
+        let has_given_up = !status.success() || interrupt.time.elapsed() < PROMPT_EXIT;
+        self.interrupted_steps_ended(interrupt).await;
+        if has_given_up {
+            // A later step is probably the clean-up. But the clean-up may also have restarted a
+            // service, so this wait needs a deadline.
+            let clean_up = self.descendants_ended(|running| interrupt.current_foreground(&running));
+            let _ = time::timeout(GRACE_PERIOD, clean_up).await;
+        }
+        let mut left = self.family.descendants();
+        left.retain(Process::is_in_our_session);
+        if !has_given_up {
+            // A child that has finished its work may leave later processes, as after any exit.
+            left.retain(|process| process.is_among(&interrupt.steps));
+        }
+        left
+    }
+
+    /// Names the processes that are still running, because the next job can overlap them.
+    pub(super) fn warn_of_unfinished(&self, mut processes: Vec<Process>) {
+        processes.retain(Process::is_running);
+        if !processes.is_empty() {
             self.reporter.warn_always(&format!(
-                "Ctrl-C has not reached these processes of the command, which are still running: {}",
-                id_list(&missed)
+                "these processes of the command are still running after Ctrl-C: {}",
+                id_list(&processes)
             ));
         }
     }

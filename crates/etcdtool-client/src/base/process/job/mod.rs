@@ -160,18 +160,13 @@ impl Job {
                     break self.end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD).await?;
                 }
                 (Event::Exited(status), Some(interrupt)) => {
-                    let stopped = tokio::select! {
-                        () = self.foreground_ended(interrupt, status) => None,
-                        signal = next_stop_signal(signals) => Some(signal),
+                    let left = tokio::select! {
+                        left = self.foreground_ended(interrupt, status) => left,
+                        signal = next_stop_signal(signals) => break self.stop(signal).await?,
                     };
-                    match stopped {
-                        Some(signal) => break self.stop(signal).await?,
-                        None => {
-                            let status = self.finish(status).await?;
-                            self.warn_of_other_groups(interrupt);
-                            break status;
-                        }
-                    }
+                    let status = self.finish(status).await?;
+                    self.warn_of_unfinished(left);
+                    break status;
                 }
                 (Event::Exited(status), None) => break self.finish(status).await?,
             }

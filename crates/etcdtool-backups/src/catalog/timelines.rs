@@ -134,8 +134,8 @@ fn looks_rolled_back(backup: &Backup, last: &Backup, ends: &[Backup]) -> bool {
         if old.term.is_none() && old.max_surplus.is_none() {
             continue;
         }
-        let was_behind = before.has_left(&old);
-        let has_overtaken = was_behind && now.continues(&old) == Continuity::Yes;
+        let had_left_old = before.has_left(&old);
+        let has_overtaken = had_left_old && now.continues(&old) == Continuity::Yes;
         let may_have_higher_term =
             now.term.zip(old.term).is_none_or(|(term, old_term)| term > old_term);
         if has_overtaken && may_have_higher_term {

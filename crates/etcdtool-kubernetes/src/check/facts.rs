@@ -264,7 +264,8 @@ impl Facts {
                 self.insert(Fact::Aggregated(text(json, "/spec/group")));
             }
             "endpoints" => {
-                if list(json, "/subsets").iter().any(|it| has_items(it, "/addresses")) {
+                let subsets = list(json, "/subsets");
+                if subsets.iter().any(|it| has_items(it, "/addresses")) {
                     self.insert(Fact::ReachableService(namespace, name));
                 }
             }

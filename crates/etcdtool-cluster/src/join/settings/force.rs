@@ -34,7 +34,7 @@ pub(super) fn may_set_force(
     if line.starts_with("Description=") {
         return false;
     }
-    // Skip a sed command that removes the flag, because advice to delete it would be dangerous.
+    // Skip the usual sed commands that remove the flag, because they are safeguards.
     let mut code = without_comment(line).to_owned();
     for removal in ["//", "||'", "/d"] {
         code = code.replace(&format!("{FORCE}{removal}"), "");

@@ -34,14 +34,16 @@ fn step_that_ignores_ctrl_c_during_its_clean_up_is_waited_for() {
 
 #[test]
 fn step_that_ctrl_c_does_not_reach_is_named() {
-    let folder = folder_with("echo $$ >pid; exec sleep 600");
-    let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; timeout 600 sh step & wait";
-    let (running, pid, step) = start_with_step("unreached", script, folder.path());
-    Target::Group.send(pid, Signal::INT);
-    let (_, _, stderr) = running.end();
-    kill_process(step, Signal::KILL).unwrap();
-    let is_named = stderr.contains(&step.as_raw_nonzero().to_string());
-    assert!(stderr.contains("still running after Ctrl-C") && is_named, "{stderr}");
+    for wrapper in ["timeout 600", "setsid"] {
+        let folder = folder_with("echo $$ >pid; exec sleep 600");
+        let script = format!("exec >/dev/null 2>&1; trap 'exit 1' INT; {wrapper} sh step & wait");
+        let (running, pid, step) = start_with_step("unreached", &script, folder.path());
+        Target::Group.send(pid, Signal::INT);
+        let (_, _, stderr) = running.end();
+        kill_process(step, Signal::KILL).unwrap();
+        let is_named = stderr.contains(&step.as_raw_nonzero().to_string());
+        assert!(stderr.contains("still running after Ctrl-C") && is_named, "{stderr}");
+    }
 }
 
 #[test]
@@ -135,4 +137,30 @@ fn service_that_a_rollback_restarts_is_named_and_keeps_running() {
     kill_process(service, Signal::KILL).unwrap();
     let warning = format!("still running after Ctrl-C: {}", service.as_raw_nonzero());
     assert!(code == 1 && stderr.contains(&warning), "{code}: {stderr}");
+}
+
+#[test]
+#[ignore = "slow: outlasts the grace period"]
+fn rollback_of_a_killed_script_has_no_deadline() {
+    let folder = folder_with("touch cleaning; sleep 12; echo ended >>log");
+    let folder = folder.path();
+    let script = "exec >/dev/null 2>&1; trap : INT; kill -INT 0; sleep 2
+        env --default-signal sh step &
+        until [ -e cleaning ]; do sleep 0.02; done; trap - INT; kill -INT $$";
+    let (running, _) = start_group(with_job(SERVERS.newest(), "lock long --", script, folder));
+    assert_eq!(running.end().0, 130);
+    assert_eq!(log(folder), "ended\n");
+}
+
+#[test]
+#[ignore = "slow: waits for the grace period"]
+fn background_pipeline_that_keeps_the_terminal_is_ended() {
+    let folder = folder_with("sleep 600 | cat & sleep 1; echo started >>log; exec sleep 600");
+    let folder = folder.path();
+    let terminal =
+        Terminal::start(with_job(SERVERS.newest(), "lock pipeline --", "exec bash step", folder));
+    wait_for_log(folder, "started");
+    Target::Group.send(terminal.foreground(), Signal::INT);
+    let (screen, code) = terminal.end();
+    assert!(code == 130 && screen.contains("the command was killed"), "{code}: {screen}");
 }

@@ -308,12 +308,10 @@ impl Process {
         self.ignores(Signal::Interrupt)
             && (self.ignored | self.caught) & SIGQUIT_BIT != 0
             && !self.ignores(Signal::Terminate)
-            && !self.shares_our_input()
     }
 
-    /// Whether the process has inherited our standard input. That rules out a script's `&`, which
-    /// replaces the input with `/dev/null`.
-    fn shares_our_input(&self) -> bool {
+    /// Whether the process has inherited our standard input, unless that is `/dev/null`.
+    pub(super) fn shares_our_input(&self) -> bool {
         let Ok(input) = fs::read_link(format!("/proc/{}/fd/0", self.id)) else {
             return false;
         };

@@ -1,5 +1,5 @@
 //! The steps that are left when a job's child exits after Ctrl-C. They may still be cleaning up, so
-//! they are waited for instead of getting a second signal.
+//! the foreground steps are waited for, and the others are named.
 
 use std::collections::HashSet;
 use std::process::ExitStatus;
@@ -9,6 +9,7 @@ use tokio::time::{self, Instant};
 
 use super::ending::id_list;
 use super::{GRACE_PERIOD, Job, Reached};
+use crate::base::process::child::signal_of;
 use crate::base::process::family::{self, Process};
 use crate::base::process::signals::{Request, Signal};
 
@@ -39,23 +40,11 @@ impl Interrupt {
         !process.is_in_background() && self.reaches_group_of(process)
     }
 
-    fn foreground_steps(&self) -> Vec<Process> {
-        self.steps.iter().filter(|step| self.is_foreground(step)).copied().collect()
-    }
-
-    /// The foreground processes among `running`, in which parents must come first. Leaves out the
-    /// descendants of other processes, because a background loop can start new ones forever.
-    fn current_foreground(&self, running: &[Process]) -> Vec<Process> {
-        let mut foreground = Vec::new();
-        let mut others = HashSet::new();
-        for process in running {
-            if self.is_foreground(process) && !others.contains(&process.parent) {
-                foreground.push(*process);
-            } else {
-                others.insert(process.id);
-            }
-        }
-        foreground
+    /// Also accepts a background process that has our input, because `&` usually replaces the input
+    /// with `/dev/null`. After `trap '' INT`, bash, Go and Java look like background processes.
+    fn may_be_foreground(&self, process: &Process) -> bool {
+        (!process.is_in_background() || process.shares_our_input())
+            && self.reaches_group_of(process)
     }
 }
 
@@ -72,29 +61,6 @@ impl Job {
         Interrupt { time, reached, steps, child: self.family.child() }
     }
 
-    /// Waits for the foreground steps that were running at Ctrl-C, without a deadline.
-    async fn interrupted_steps_ended(&mut self, interrupt: &Interrupt) {
-        let steps = interrupt.foreground_steps();
-        let in_our_group: Vec<Process> =
-            steps.iter().filter(|step| family::is_in_our_group(step.id)).copied().collect();
-        self.send_to_running(&in_our_group, Signal::Interrupt, interrupt.reached);
-        let awaited = |mut running: Vec<Process>| {
-            running.retain(|process| process.is_among(&steps));
-            running
-        };
-        if time::timeout(SILENT_WAIT, self.descendants_ended(awaited)).await.is_ok() {
-            return;
-        }
-        let left = awaited(self.family.descendants());
-        if !left.is_empty() {
-            self.reporter.status(&format!(
-                "waiting for these processes of the command: {}; to end them, send SIGTERM to etcdtool",
-                id_list(&left)
-            ));
-        }
-        self.descendants_ended(awaited).await;
-    }
-
     /// Waits for the foreground steps after the child has exited with `status`. Returns the
     /// processes that are left although they may be unfinished work.
     pub(super) async fn foreground_ended(
@@ -103,30 +69,71 @@ impl Job {
         status: ExitStatus,
     ) -> Vec<Process> {
         let has_given_up = !status.success() || interrupt.time.elapsed() < PROMPT_EXIT;
-        self.interrupted_steps_ended(interrupt).await;
-        if has_given_up {
-            // A later step is probably the clean-up. But the clean-up may also have restarted a
-            // service, so this wait needs a deadline.
-            let clean_up = self.descendants_ended(|running| interrupt.current_foreground(&running));
-            let _ = time::timeout(GRACE_PERIOD, clean_up).await;
-        }
-        let mut left = self.family.descendants();
-        left.retain(Process::is_in_our_session);
+        let is_foreground = |process: &Process| interrupt.is_foreground(process);
+        let steps: Vec<Process> = interrupt.steps.iter().copied().filter(is_foreground).collect();
+        let in_our_group: Vec<Process> =
+            steps.iter().filter(|step| family::is_in_our_group(step.id)).copied().collect();
+        self.send_to_running(&in_our_group, Signal::Interrupt, interrupt.reached);
+        self.steps_ended(|running| running.into_iter().filter(|it| it.is_among(&steps)).collect())
+            .await;
         if !has_given_up {
-            // A child that has finished its work may leave later processes, as after any exit.
-            left.retain(|process| process.is_among(&interrupt.steps));
+            // A child that has finished its work may leave daemons and later processes behind.
+            let mut left = self.family.descendants();
+            left.retain(|it| it.is_in_our_session() && it.is_among(&interrupt.steps));
+            return left;
         }
-        left
+        if signal_of(status).is_some() {
+            // Whatever is left will be ended, so give a clean-up all the time that it needs.
+            self.steps_ended(|running| select_trees(running, is_foreground)).await;
+        }
+        // This wait needs a deadline, because a later step may be a service that the clean-up has
+        // restarted, and a doubtful one may be in the background after all.
+        let may_be_foreground = |process: &Process| interrupt.may_be_foreground(process);
+        let doubtful = self.steps_ended(|running| select_trees(running, may_be_foreground));
+        let _ = time::timeout(GRACE_PERIOD, doubtful).await;
+        self.family.descendants()
     }
 
-    /// Names the processes that are still running, because the next job can overlap them.
-    pub(super) fn warn_of_unfinished(&self, mut processes: Vec<Process>) {
-        processes.retain(Process::is_running);
-        if !processes.is_empty() {
-            self.reporter.warn_always(&format!(
-                "these processes of the command are still running after Ctrl-C: {}",
-                id_list(&processes)
+    /// Waits until none of the selected descendants is running, and names them if that takes long.
+    async fn steps_ended(&mut self, select: impl Fn(Vec<Process>) -> Vec<Process>) {
+        if time::timeout(SILENT_WAIT, self.descendants_ended(&select)).await.is_ok() {
+            return;
+        }
+        let left = select(self.family.descendants());
+        if !left.is_empty() {
+            self.reporter.status(&format!(
+                "waiting for these processes of the command: {}; to end them, send SIGTERM to etcdtool",
+                id_list(&left)
             ));
         }
+        self.descendants_ended(select).await;
     }
+
+    /// Names the processes that are `left`, because they are either cut short or can overlap the
+    /// next job.
+    pub(super) fn warn_of_unfinished(&self, left: &[Process], status: ExitStatus) {
+        if left.is_empty() {
+            return;
+        }
+        let message = match signal_of(status) {
+            Some(_) => "the command was killed, so its remaining processes get SIGTERM",
+            None => "these processes of the command are still running after Ctrl-C",
+        };
+        self.reporter.warn_always(&format!("{message}: {}", id_list(left)));
+    }
+}
+
+/// The selected processes among `running`, in which parents must come first. Leaves out the
+/// descendants of other processes, because a background loop can start new ones forever.
+fn select_trees(running: Vec<Process>, is_selected: impl Fn(&Process) -> bool) -> Vec<Process> {
+    let mut selected = Vec::new();
+    let mut others = HashSet::new();
+    for process in running {
+        if is_selected(&process) && !others.contains(&process.parent) {
+            selected.push(process);
+        } else {
+            others.insert(process.id);
+        }
+    }
+    selected
 }

@@ -164,9 +164,8 @@ impl Job {
                         left = self.foreground_ended(interrupt, status) => left,
                         signal = next_stop_signal(signals) => break self.stop(signal).await?,
                     };
-                    let status = self.finish(status).await?;
-                    self.warn_of_unfinished(left);
-                    break status;
+                    self.warn_of_unfinished(&left, status);
+                    break self.finish(status).await?;
                 }
                 (Event::Exited(status), None) => break self.finish(status).await?,
             }

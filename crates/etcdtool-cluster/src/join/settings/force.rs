@@ -1,5 +1,5 @@
 //! Finds `--force-new-cluster` in a line. An overlooked flag would make the member leave the
-//! cluster, so each mention counts unless its value is false, even in an unknown syntax.
+//! cluster, so each mention counts, even in an unknown syntax, unless it is clearly harmless.
 
 use std::sync::LazyLock;
 
@@ -10,6 +10,12 @@ use super::syntax::{Occurrence, is_false, variable, without_comment};
 
 /// A simple value after a name.
 const VALUE: &str = r#"["']?[ \t]*[=:][ \t]*["']?(?<value>\w+)"#;
+
+/// Matches the name in a search pattern, as in `sed 's/--NAME//'`. The name is then followed by a
+/// delimiter that does not end the command, or by more of a regular expression.
+static IN_PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    Regex::new(&format!(r#"{FORCE}(?:[/#@%~!][^g'"]|\|\|g?['"]|[\[(]|\.\*|\$/|\\[sb])"#)).ok()
+});
 
 /// Matches the flag, or the variable unless it is read as `$NAME`.
 static FLAG_OR_VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
@@ -34,10 +40,10 @@ pub(super) fn may_set_force(
     if line.starts_with("Description=") {
         return false;
     }
-    // Skip the usual sed commands that remove the flag, because they are safeguards.
     let mut code = without_comment(line).to_owned();
-    for removal in ["//", "||'", "/d"] {
-        code = code.replace(&format!("{FORCE}{removal}"), "");
+    // A command that searches for the flag is usually a safeguard that removes it.
+    if let Some(pattern) = &*IN_PATTERN {
+        code = pattern.replace_all(&code, "").into_owned();
     }
     // For each mention, the value that follows it.
     let mut values = Vec::new();

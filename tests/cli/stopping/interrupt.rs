@@ -10,7 +10,8 @@ use crate::support::Terminal;
 
 #[test]
 fn ctrl_c_that_kills_a_script_also_ends_its_background_steps() {
-    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    // The pause lets a scan see the step after it has begun to ignore SIGINT.
+    let folder = folder_with("sleep 1; echo $$ >pid; exec sleep 600");
     let script = "exec >/dev/null 2>&1; sh step & wait";
     let (running, pid, step) = start_with_step("background", script, folder.path());
     Target::Group.send(pid, Signal::INT);
@@ -85,8 +86,9 @@ fn clean_up_that_begins_after_ctrl_c_is_waited_for() {
 
 #[test]
 fn background_step_with_a_handler_for_sigquit_is_ended() {
-    // The step's children do not ignore SIGQUIT, so they look like foreground processes.
-    let folder = folder_with("trap : QUIT; echo $$ >pid; while :; do sleep 0.3; done");
+    // The step's children do not ignore SIGQUIT, so they look like foreground processes. So does
+    // the step until it has its trap, and the pause lets a later scan correct that.
+    let folder = folder_with("trap : QUIT; sleep 1; echo $$ >pid; while :; do sleep 0.3; done");
     let script = "exec >/dev/null 2>&1; env --default-signal=QUIT sh step & wait";
     let (running, pid, step) = start_with_step("like-go", script, folder.path());
     Target::Group.send(pid, Signal::INT);
@@ -163,4 +165,17 @@ fn background_pipeline_that_keeps_the_terminal_is_ended() {
     Target::Group.send(terminal.foreground(), Signal::INT);
     let (screen, code) = terminal.end();
     assert!(code == 130 && screen.contains("the command was killed"), "{code}: {screen}");
+}
+
+#[test]
+fn step_that_sigterm_ends_after_a_successful_exit_gets_a_warning() {
+    let folder = folder_with("trap '' INT; echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; trap 'exit 0' INT; env --default-signal sh step & wait";
+    let (mut running, pid, step) = start_with_step("cut-short", script, folder.path());
+    Target::Group.send(pid, Signal::INT);
+    running.wait_for_stderr("waiting for these processes");
+    running.send(Signal::TERM);
+    running.wait_for_stderr("their work may be incomplete");
+    assert_eq!(running.end().0, 0);
+    assert!(!is_running(step));
 }

@@ -162,7 +162,13 @@ impl Job {
                 (Event::Exited(status), Some(interrupt)) => {
                     let left = tokio::select! {
                         left = self.foreground_ended(interrupt, status) => left,
-                        signal = next_stop_signal(signals) => break self.stop(signal).await?,
+                        signal = next_stop_signal(signals) => {
+                            // The child's exit code can be 0, which would hide the unfinished work.
+                            self.reporter.warn_always(
+                                "ending the command's remaining processes; their work may be incomplete",
+                            );
+                            break self.stop(signal).await?;
+                        }
                     };
                     self.warn_of_unfinished(&left, status);
                     break self.finish(status).await?;

@@ -170,7 +170,7 @@ pub(super) struct LoggedWrites {
     may_refuse: bool,
 }
 
-/// What is known about the state before the first entry of a log.
+/// The member's state before the first entry of its write-ahead log.
 #[derive(Clone, Copy)]
 pub(super) struct LogStart {
     /// The database's revision, or 0 without a database.

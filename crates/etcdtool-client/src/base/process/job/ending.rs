@@ -150,7 +150,7 @@ impl Job {
         while !orphans.is_empty() && Instant::now() < deadline {
             time::sleep(POLL_INTERVAL).await;
             // Search again, because an orphan that exits can leave its own children as orphans. A
-            // new orphan with our variables belongs to our caller, who may keep starting them.
+            // new orphan with our variables comes from the calling script, which may start more.
             let earlier: Vec<u32> = orphans.iter().map(|orphan| orphan.id).collect();
             orphans = self.family.unknown_orphans();
             orphans.retain(|orphan| earlier.contains(&orphan.id) || !orphan.has_our_variables());

@@ -18,7 +18,7 @@ const PROMPT_EXIT: Duration = Duration::from_secs(1);
 /// How long to wait for the steps before naming them.
 const SILENT_WAIT: Duration = Duration::from_secs(1);
 
-/// What is known about a job once Ctrl-C was pressed.
+/// A job's state at Ctrl-C, which decides which of its steps are waited for.
 pub(super) struct Interrupt {
     /// When Ctrl-C was last pressed.
     time: Instant,
@@ -40,8 +40,8 @@ impl Interrupt {
         !process.is_in_background() && self.reaches_group_of(process)
     }
 
-    /// Also accepts a background process that has our input, because `&` usually replaces the input
-    /// with `/dev/null`. After `trap '' INT`, bash, Go and Java look like background processes.
+    /// Like `is_foreground`, but also accepts a process that shares our input, because `&` usually
+    /// replaces the input with `/dev/null`. That finds bash, Go and Java after `trap '' INT`.
     fn may_be_foreground(&self, process: &Process) -> bool {
         (!process.is_in_background() || process.shares_our_input())
             && self.reaches_group_of(process)
@@ -83,14 +83,14 @@ impl Job {
             return left;
         }
         if signal_of(status).is_some() {
-            // Whatever is left will be ended, so give a clean-up all the time that it needs.
+            // The remaining processes get SIGTERM afterwards, so let a clean-up finish first.
             self.steps_ended(|running| select_trees(running, is_foreground)).await;
         }
         // This wait needs a deadline, because a later step may be a service that the clean-up has
-        // restarted, and a doubtful one may be in the background after all.
+        // restarted, and bash also leaves our input to a background pipeline.
         let may_be_foreground = |process: &Process| interrupt.may_be_foreground(process);
-        let doubtful = self.steps_ended(|running| select_trees(running, may_be_foreground));
-        let _ = time::timeout(GRACE_PERIOD, doubtful).await;
+        let ended = self.steps_ended(|running| select_trees(running, may_be_foreground));
+        let _ = time::timeout(GRACE_PERIOD, ended).await;
         self.family.descendants()
     }
 

@@ -11,10 +11,12 @@ use super::syntax::{Occurrence, is_false, variable, without_comment};
 /// A simple value after a name.
 const VALUE: &str = r#"["']?[ \t]*[=:][ \t]*["']?(?<value>\w+)"#;
 
-/// Matches the name in a search pattern, as in `sed 's/--NAME//'`. The name is then followed by a
-/// delimiter that does not end the command, or by more of a regular expression.
+/// Matches the name in a search pattern, as in `sed 's/--NAME//'` or `${ARGS/--NAME/}`.
 static IN_PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| {
-    Regex::new(&format!(r#"{FORCE}(?:[/#@%~!][^g'"]|\|\|g?['"]|[\[(]|\.\*|\$/|\\[sb])"#)).ok()
+    let removal = r#"/ ?[/d]|##|@@|%%|~~|!!|\|\|g?['"]"#;
+    let more_of_the_pattern = r"[\[(]|\.\*|\$/|\\[sb]";
+    let in_expansion = format!(r"\$\{{\w+[/%#]+ ?-*{FORCE}");
+    Regex::new(&format!("{in_expansion}|{FORCE}(?:{removal}|{more_of_the_pattern})")).ok()
 });
 
 /// Matches the flag, or the variable unless it is read as `$NAME`.
@@ -26,9 +28,10 @@ static FLAG_OR_VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
 });
 
 /// Matches the name without dashes, as a key or as an item of a list, but not next to a slash or
-/// before an extension.
-static BARE_NAME: LazyLock<Option<Regex>> =
-    LazyLock::new(|| Regex::new(&format!(r"(?:^|[^\w/-]){FORCE}(?:{VALUE}|[^\w./-]|$)")).ok());
+/// before an extension. The exception is a key that sed sets to true.
+static BARE_NAME: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    Regex::new(&format!(r"(?:^|[^\w/-]){FORCE}(?:{VALUE}|[^\w./-]|$)|/{FORCE}: true")).ok()
+});
 
 /// Whether the line may turn the flag on. `occurrences` are the line's mentions in a known syntax.
 pub(super) fn may_set_force(

@@ -14,7 +14,7 @@ mod nearest;
 mod outcome;
 pub mod pattern;
 mod plural;
-mod printable;
+pub mod printable;
 pub mod process;
 mod progress;
 mod prometheus;

@@ -65,9 +65,40 @@ pub fn printable_lines(text: impl Into<String>) -> String {
     text.split('\n').map(|line| printable(line.as_bytes())).collect::<Vec<_>>().join("\n")
 }
 
+/// Whether a value is not text: invalid UTF-8, or with control characters other than tabs, line
+/// ends and colour codes. A short protobuf message, for example, is often valid UTF-8.
+pub fn is_binary(value: &[u8]) -> bool {
+    let Ok(text) = std::str::from_utf8(value) else {
+        return true;
+    };
+
+    text.match_indices(char::is_control).any(|(index, control)| {
+        !matches!(control, "\t" | "\n" | "\r") && !text.get(index..).is_some_and(starts_with_color)
+    })
+}
+
+fn starts_with_color(text: &str) -> bool {
+    let Some(code) = text.strip_prefix("\x1b[") else {
+        return false;
+    };
+
+    // grep and gcc follow each colour with `K`, which fills the rest of the line.
+    code.trim_start_matches(|c| matches!(c, '0'..='9' | ';' | ':')).starts_with(['m', 'K'])
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn control_characters_make_a_value_binary() {
+        for text in ["", "a\tb\r\n", "é\u{202e}", "\x1b[1;31m\x1b[Kred\x1b[m"] {
+            assert!(!is_binary(text.as_bytes()), "{text:?}");
+        }
+        for value in [&b"\n\x04host\x12\x01/"[..], b"a\0", b"\xff", b"\x1b[2J", b"\x1b", b"\x7f"] {
+            assert!(is_binary(value), "{value:?}");
+        }
+    }
 
     #[test]
     fn control_characters_are_escaped() {

@@ -1,6 +1,7 @@
 //! From an endpoint to a stream of bytes: discovery, host name lookup, proxies, tunnels and
 //! sockets.
 
+mod addresses;
 pub(crate) mod dialer;
 pub(crate) mod discovery;
 pub(crate) mod dns;

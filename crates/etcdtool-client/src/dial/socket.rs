@@ -4,6 +4,7 @@ use std::net::{Ipv6Addr, SocketAddr};
 
 use tokio::net::TcpStream;
 
+use super::addresses::connect_to_any;
 use super::proxy::{Proxy, Route};
 use super::stream::Stream;
 use super::trace::{ConnectionStep, Trace};
@@ -114,7 +115,7 @@ async fn tcp(
     let late = || Err(timeout(limit, Stage::Dns, " from the name server", NO_NAME));
     trace.addresses = limit.limit(lookup).await.unwrap_or_else(late)?;
     trace.begin(ConnectionStep::Connect);
-    let connect = TcpStream::connect(trace.addresses.as_slice());
+    let connect = connect_to_any(&trace.addresses, limit.left().unwrap_or(limit.allowed()));
     let late = || timeout(limit, Stage::Connect, "", UNREACHABLE);
     let stream = limit.limit(connect).await.ok_or_else(late)?;
     let stream = stream.map_err(connect_error)?;

@@ -26,7 +26,7 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::{DialError, MAX_CLOSED};
 use crate::dial::trace::Trace;
 use crate::rpc::{self, Access, Rpc};
-use crate::{Error, Result};
+use crate::{Deadline, Error, Result};
 
 /// The command timeout is divided by this to get the time after which a request is also sent to
 /// another member.
@@ -55,13 +55,22 @@ impl Connection {
         let chosen = self.shared.endpoints.iter().filter(|one| endpoints.contains(one.as_str()));
         let avoided = self.shared.avoided.as_deref();
         let (last, first): (Vec<_>, Vec<_>) = chosen.partition(|one| Some(one.as_str()) == avoided);
+
+        // The drop-in's attempts outlast --dial-timeout. Without this limit, silent endpoints would
+        // keep a call from the avoided one for that long.
+        let head_start = if self.shared.settings.redials && !last.is_empty() {
+            Deadline::after(self.dial_timeout())
+        } else {
+            Deadline::never()
+        };
+
         // Boxed to keep the future small, because most calls find an open session.
-        match Box::pin(self.open_any(rpc, &first)).await {
-            Err(error) if error.is_unreachable() && !last.is_empty() => {
-                Box::pin(self.open_any(rpc, &last)).await
-            }
-            opened => opened,
-        }
+        let remaining = match head_start.limit(Box::pin(self.open_any(rpc, &first))).await {
+            Some(Err(error)) if error.is_unreachable() && !last.is_empty() => last,
+            Some(opened) => return opened,
+            None => [first, last].concat(),
+        };
+        Box::pin(self.open_any(rpc, &remaining)).await
     }
 
     /// Connects to all of these endpoints at the same time, and returns the first that is ready.

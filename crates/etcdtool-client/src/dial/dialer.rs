@@ -31,6 +31,9 @@ const ALL_WINDOWS: u32 = 512 << 20;
 /// Minimum keepalive interval, as in Go's client. Servers close a connection that pings more often.
 const MIN_PING_INTERVAL: Duration = Duration::from_secs(10);
 
+/// How long gRPC's Go client gives each attempt to connect, whatever `--dial-timeout` is.
+const ETCDCTL_ATTEMPT: Duration = Duration::from_secs(20);
+
 pub(crate) struct Dialer {
     pub(crate) settings: Arc<ConnectionSettings>,
     pub(crate) cluster: Arc<ExpectedCluster>,
@@ -43,7 +46,7 @@ impl Dialer {
         endpoint: &Endpoint,
         trace: &mut Trace,
     ) -> Result<Session, DialError> {
-        let limit = Deadline::after(self.settings.dial_timeout);
+        let limit = self.attempt_limit();
         let tls = if endpoint.is_tls() { self.tls.as_ref() } else { None };
         let opened = self.open(endpoint, tls, limit, trace).await;
         trace.end();
@@ -68,6 +71,11 @@ impl Dialer {
             Err(error) if self.settings.is_destination => Err(error.of_destination().at(endpoint)),
             opened => opened.map_err(|error| error.at(endpoint)),
         }
+    }
+
+    fn attempt_limit(&self) -> Deadline {
+        let timeout = self.settings.dial_timeout;
+        Deadline::after(if self.settings.redials { timeout.max(ETCDCTL_ATTEMPT) } else { timeout })
     }
 
     /// Adds why renewed files were not used, which can be the reason for a refusal.

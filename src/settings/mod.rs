@@ -206,7 +206,7 @@ fn explain_proxy(settings: &ConnectionSettings, environment: &Environment) -> Ve
     let (Some(proxy), Some(found)) = (&settings.proxy, environment.https_proxy()) else {
         return Vec::new();
     };
-    let shown = proxy.address().map(str::to_owned);
+    let shown = proxy.address();
     let problem = shown.is_none().then(|| "it is not the address of a supported proxy".to_owned());
     let mut explained = vec![Explained {
         setting: "https-proxy",

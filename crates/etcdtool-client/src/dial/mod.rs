@@ -12,6 +12,7 @@ pub(crate) mod first_byte;
 pub(crate) mod host_path;
 pub mod http1;
 pub(crate) mod http_socket;
+mod no_proxy;
 pub(crate) mod packets;
 pub(crate) mod proxy;
 pub(crate) mod read_ahead;

@@ -1,17 +1,19 @@
 //! The HTTP proxy for endpoints, set by `HTTPS_PROXY` and `NO_PROXY` as for all gRPC clients.
 
 use std::fmt;
-use std::net::IpAddr;
-use std::sync::Arc;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
+use http::Request;
 use http::header::{HOST, HeaderValue, PROXY_AUTHORIZATION};
-use http::{Request, Uri};
 use http_body_util::Empty;
-use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
+use percent_encoding::percent_decode_str;
 use tokio::net::TcpStream;
+use url::{Position, Url};
 
+use super::no_proxy::is_exempt;
 use super::stream::Stream;
 use crate::base::error::Stage;
 use crate::dial::error::{DialError, root_cause};
@@ -24,89 +26,91 @@ const CREDENTIALS: &str = "set HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT";
 
 /// The proxy, and the endpoints that are reached without it: those on this machine and in
 /// `NO_PROXY`.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct Proxy {
-    matcher: Arc<Matcher>,
-    /// The proxy's address; `None` if the variable is invalid.
-    address: Option<String>,
+    /// `None` if the variable is invalid, which is an error only for endpoints that need the proxy.
+    route: Option<Route>,
+    except: String,
 }
 
-pub(crate) struct Route(Intercept);
+#[derive(Clone, Debug)]
+pub(crate) struct Route {
+    host: String,
+    port: u16,
+    /// Marked as sensitive, so that `Debug` hides it.
+    credentials: Option<HeaderValue>,
+}
 
 impl Proxy {
     /// `proxy` may begin with `http://`; `except` lists names, domains, addresses and networks.
     pub fn new(proxy: &str, except: &str) -> Self {
-        let address = address_of(proxy);
-        // Use a placeholder for an invalid proxy, so that it causes an error only for endpoints
-        // that would use it.
-        let proxy = match address {
-            Some(_) => proxy,
-            None => "http://unreadable.invalid",
-        };
-        let except: Vec<_> = except.split(',').map(domain).collect();
-        let matcher = Matcher::builder().https(proxy).no(except.join(","));
-        Self { matcher: Arc::new(matcher.build()), address }
+        Self { route: Route::parse(proxy), except: except.to_owned() }
     }
 
     /// The address without user and password; `None` if the proxy is invalid.
-    pub fn address(&self) -> Option<&str> {
-        self.address.as_deref()
+    pub fn address(&self) -> Option<String> {
+        self.route.as_ref().map(Route::to_string)
     }
 
     /// The proxy for this host; `None` for a direct connection.
-    pub(crate) fn route(&self, host: &str, port: u16) -> Result<Option<Route>, DialError> {
-        let is_loopback = host.parse().is_ok_and(|address: IpAddr| address.is_loopback());
-        if is_loopback || host.eq_ignore_ascii_case("localhost") {
+    pub(crate) fn route(&self, host: &str, port: u16) -> Result<Option<&Route>, DialError> {
+        if is_exempt(&self.except, host, port) {
             return Ok(None);
         }
-        let target = format!("https://{}", authority(host, port)).parse().ok();
-        let found = target.and_then(|target| self.matcher.intercept(&target));
-        if found.is_some() && self.address.is_none() {
+
+        if self.route.is_none() {
             let message = "HTTPS_PROXY is not the address of a supported proxy";
             return Err(DialError::new(Stage::Settings, message).hint(
                 "set HTTPS_PROXY=http://HOST:PORT, or NO_PROXY=HOST to connect without a proxy",
             ));
         }
-        Ok(found.map(Route))
+        Ok(self.route.as_ref())
     }
-}
-
-fn address_of(proxy: &str) -> Option<String> {
-    let target = Uri::from_static("https://etcd.invalid");
-    let route = Matcher::builder().https(proxy).build().intercept(&target)?;
-    (route.uri().scheme_str() == Some("http")).then(|| Route(route).to_string())
 }
 
 fn authority(host: &str, port: u16) -> String {
     if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") }
 }
 
-/// Normalizes a `NO_PROXY` entry: as in Go, `*.example.org` means `.example.org`.
-fn domain(name: &str) -> &str {
-    let name = name.trim();
-    let below = name.strip_prefix('*');
-    below.filter(|it| it.starts_with('.')).unwrap_or(name)
-}
-
-/// Prints no fields, because the matcher may contain a password.
-impl fmt::Debug for Proxy {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Proxy").finish_non_exhaustive()
+/// The `Proxy-Authorization` header for the URL's user and password, if it has any.
+fn credentials(url: &Url) -> Option<HeaderValue> {
+    if url.username().is_empty() && url.password().is_none() {
+        return None;
     }
+
+    let pair = format!("{}:{}", url.username(), url.password().unwrap_or_default());
+    let pair: Vec<u8> = percent_decode_str(&pair).collect();
+    let mut header = HeaderValue::try_from(format!("Basic {}", STANDARD.encode(pair))).ok()?;
+    header.set_sensitive(true);
+    Some(header)
 }
 
 impl fmt::Display for Route {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (host, port) = self.address();
-        f.write_str(&authority(host, port))
+        f.write_str(&authority(&self.host, self.port))
     }
 }
 
 impl Route {
+    /// Parses a URL, or `HOST[:PORT]`.
+    fn parse(proxy: &str) -> Option<Self> {
+        let scheme = if proxy.contains("://") { "" } else { "http://" };
+        let url = Url::parse(&format!("{scheme}{proxy}")).ok()?;
+
+        // After an unescaped `/` in a password, a part of the password would pass for the address.
+        if url.scheme() != "http" || url[Position::BeforePath..].contains('@') {
+            return None;
+        }
+
+        Some(Self {
+            host: url.host_str()?.trim_matches(['[', ']']).to_owned(),
+            port: url.port().unwrap_or(DEFAULT_PORT),
+            credentials: credentials(&url),
+        })
+    }
+
     pub(crate) fn address(&self) -> (&str, u16) {
-        let uri = self.0.uri();
-        let host = uri.host().unwrap_or_default().trim_matches(['[', ']']);
-        (host, uri.port_u16().unwrap_or(DEFAULT_PORT))
+        (&self.host, self.port)
     }
 
     /// Opens a tunnel to `host` through the proxy at the other end of `stream`.
@@ -137,7 +141,7 @@ impl Route {
     fn request(&self, host: &str, port: u16) -> Option<Request<Empty<Bytes>>> {
         let target = authority(host, port);
         let request = Request::connect(&target).header(HOST, HeaderValue::from_str(&target).ok()?);
-        let request = match self.0.basic_auth() {
+        let request = match &self.credentials {
             Some(proof) => request.header(PROXY_AUTHORIZATION, proof),
             None => request,
         };
@@ -171,32 +175,33 @@ mod tests {
         }
     }
 
-    fn route(proxy: &str, except: &str, host: &str) -> Option<String> {
-        let route = Proxy::new(proxy, except).route(host, 2379);
-        route.ok().flatten().map(|route| route.to_string())
+    #[test]
+    fn proxy_is_a_url_or_a_host() {
+        for (proxy, address) in [
+            ("http://proxy:3128/", Some("proxy:3128")),
+            ("HTTP://proxy", Some("proxy:80")),
+            ("proxy:3128", Some("proxy:3128")),
+            ("user:secret@proxy", Some("proxy:80")),
+            ("http://[::2]", Some("[::2]:80")),
+            ("https://proxy", None),
+            ("socks5://proxy", None),
+            ("http://user:123/456@proxy", None),
+        ] {
+            assert_eq!(Proxy::new(proxy, "").address().as_deref(), address, "{proxy}");
+        }
     }
 
     #[test]
-    fn loopback_and_no_proxy_are_reached_directly() {
-        let all = |host| route("http://proxy:3128", "", host);
-        for host in ["etcd.example", "10.0.0.1", "2001:db8::1"] {
-            assert_eq!(all(host).as_deref(), Some("proxy:3128"), "{host}");
+    fn credentials_end_at_the_last_at_sign() {
+        for (written, sent) in [
+            ("ops:p@ss", "ops:p@ss"),
+            ("ops@corp:a:b", "ops@corp:a:b"),
+            ("corp%5Cops:%2f+", "corp\\ops:/+"),
+            ("ops", "ops:"),
+        ] {
+            let route = Route::parse(&format!("http://{written}@proxy")).unwrap();
+            assert_eq!(route.credentials.unwrap(), format!("Basic {}", STANDARD.encode(sent)));
         }
-        for host in ["localhost", "127.0.0.1", "127.9.9.9", "::1"] {
-            assert_eq!(all(host), None, "{host}");
-        }
-        let some = |host| route("proxy:3128", "example.org, 10.0.0.0/8,2001:db8::1", host);
-        for host in ["example.org", "a.example.org", "10.1.2.3", "2001:db8::1"] {
-            assert_eq!(some(host), None, "{host}");
-        }
-        for host in ["notexample.org", "11.0.0.1", "2001:db8::2"] {
-            assert!(some(host).is_some(), "{host}");
-        }
-        for all in ["*", " *", "*.example"] {
-            assert_eq!(route("proxy", all, "etcd.example"), None, "{all}");
-            assert_eq!(Proxy::new("proxy", all).address(), Some("proxy:80"));
-        }
-        assert_eq!(route("http://[::2]", "", "a").as_deref(), Some("[::2]:80"));
     }
 
     #[test]
@@ -208,6 +213,6 @@ mod tests {
         assert_eq!(request.uri(), "[::2]:2379");
         // user:secret!
         assert_eq!(request.headers()[PROXY_AUTHORIZATION], "Basic dXNlcjpzZWNyZXQh");
-        assert!(!format!("{request:?}").contains("dXNlcjpzZWNyZXQh"));
+        assert!(!format!("{proxy:?} {request:?}").contains("dXNlcjpzZWNyZXQh"));
     }
 }

@@ -65,7 +65,7 @@ pub(crate) async fn connect(
             match route.flatten() {
                 None => Ok(buffered(tcp(host, *port, limit, trace).await?)),
                 Some(route) => {
-                    let stream = tunnel(&route, (host, *port), limit, trace).await?;
+                    let stream = tunnel(route, (host, *port), limit, trace).await?;
                     Ok(buffered(stream))
                 }
             }

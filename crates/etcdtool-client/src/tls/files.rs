@@ -5,8 +5,8 @@ use std::path::Path;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use memchr::memmem;
+use tokio_rustls::rustls::pki_types::CertificateDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
-use tokio_rustls::rustls::pki_types::{CertificateDer, pem};
 
 use super::unusable;
 use crate::base::files::SavedFile;
@@ -46,7 +46,7 @@ fn cleaned(text: &str) -> Vec<u8> {
     })
 }
 
-pub(super) fn from_base64(text: &str) -> Option<Vec<u8>> {
+fn from_base64(text: &str) -> Option<Vec<u8>> {
     let text: String = text.split_whitespace().collect();
     STANDARD.decode(text).ok()
 }
@@ -65,18 +65,9 @@ pub fn certificates_in(file: &Path, bytes: &[u8]) -> Result<Vec<CertificateDer<'
     }
 }
 
-/// The first section of this type, if the file is PEM and has one.
-pub(super) fn section<T: PemObject>(file: &Path, bytes: &[u8]) -> Result<Option<T>> {
-    match T::from_pem_slice(bytes) {
-        Ok(section) => Ok(Some(section)),
-        Err(pem::Error::NoItemsFound) => Ok(None),
-        Err(_) => Err(damaged(file)),
-    }
-}
-
 /// The error for invalid PEM. The parser's own error is dropped, because it quotes a line that may
 /// be part of a key.
-fn damaged(file: &Path) -> Error {
+pub(super) fn damaged(file: &Path) -> Error {
     unreadable(file, "a PEM section is incomplete or damaged")
 }
 

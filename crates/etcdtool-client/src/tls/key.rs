@@ -3,11 +3,13 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use pkcs8::der::Decode;
+use pkcs8::der::asn1::AnyRef;
+use pkcs8::der::{Decode, Tag, Tagged};
 use pkcs8::pkcs5::EncryptionScheme;
 use pkcs8::{DecodePrivateKey, EncodePrivateKey, EncryptedPrivateKeyInfoRef, PrivateKeyInfoRef};
 use secrecy::{ExposeSecret, SecretString};
 use tokio_rustls::rustls::crypto::ring::sign::any_supported_type;
+use tokio_rustls::rustls::pki_types::pem::{self, PemObject};
 use tokio_rustls::rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 use tokio_rustls::rustls::sign::SigningKey;
 
@@ -27,16 +29,19 @@ pub fn private_key_in(
     bytes: &[u8],
     passphrase: Option<&SecretString>,
 ) -> Result<Arc<dyn SigningKey>> {
-    let key = match encrypted(bytes) {
-        Some(der) => decrypt(file, &der, passphrase)?,
-        // Reject legacy PEM encryption, whose key derivation is a single round of MD5.
-        None if String::from_utf8_lossy(bytes).contains("Proc-Type: 4,ENCRYPTED") => {
-            return Err(unsupported_encryption(file));
-        }
-        None => files::section(file, bytes)?
-            .or_else(|| Some(PrivateKeyDer::try_from(bytes).ok()?.clone_key()))
-            .ok_or_else(|| unreadable(file, "it holds no private key in PEM or DER"))?,
+    // Reject legacy PEM encryption, whose key derivation is a single round of MD5.
+    if String::from_utf8_lossy(bytes).contains("Proc-Type: 4,ENCRYPTED") {
+        return Err(unsupported_encryption(file));
+    }
+
+    let der = key_der(bytes).ok_or_else(|| files::damaged(file))?;
+    let key = if is_encrypted(&der) {
+        decrypt(file, &der, passphrase)?
+    } else {
+        PrivateKeyDer::try_from(der)
+            .map_err(|_| unreadable(file, "it holds no private key in PEM or DER"))?
     };
+
     let signing_key = p521::signing_key(&key)
         .or_else(|| any_supported_type(&key).ok())
         .or_else(|| any_supported_type(&with_public_part(&key)?).ok());
@@ -50,17 +55,35 @@ pub fn private_key_in(
 
 /// Whether the key can be read with a passphrase, and not without.
 pub(super) fn needs_passphrase(bytes: &[u8]) -> bool {
-    encrypted(bytes).is_some_and(|der| decryptable(&der).is_some())
+    key_der(bytes).is_some_and(|der| decryptable(&der).is_some())
 }
 
-/// The DER of an encrypted PKCS#8 key. The PEM parser of rustls skips its section.
-fn encrypted(bytes: &[u8]) -> Option<Vec<u8>> {
+/// The content of the first PEM section whose label ends in `PRIVATE KEY`, or else the whole file.
+/// Returns `None` for damaged PEM.
+fn key_der(bytes: &[u8]) -> Option<Vec<u8>> {
+    // Programs invent labels and mix them up, so give all keys one label that the parser accepts.
     let text = String::from_utf8_lossy(bytes);
-    let Some((_, rest)) = text.split_once("-----BEGIN ENCRYPTED PRIVATE KEY-----") else {
-        let is_encrypted = EncryptedPrivateKeyInfoRef::from_der(bytes).is_ok();
-        return is_encrypted.then(|| bytes.to_vec());
-    };
-    files::from_base64(rest.split_once("-----END")?.0)
+    let parts: Vec<_> = text.split("-----").map(with_plain_label).collect();
+
+    match PrivatePkcs8KeyDer::from_pem_slice(parts.join("-----").as_bytes()) {
+        Ok(section) => Some(section.secret_pkcs8_der().to_vec()),
+        Err(pem::Error::NoItemsFound) => Some(bytes.to_vec()),
+        Err(_) => None,
+    }
+}
+
+fn with_plain_label(part: &str) -> &str {
+    match part.split_once(' ') {
+        Some(("BEGIN", label)) if label.ends_with("PRIVATE KEY") => "BEGIN PRIVATE KEY",
+        Some(("END", label)) if label.ends_with("PRIVATE KEY") => "END PRIVATE KEY",
+        _ => part,
+    }
+}
+
+/// Whether the key is encrypted PKCS#8: an algorithm, which may be unsupported, and then the data.
+fn is_encrypted(der: &[u8]) -> bool {
+    let fields = Vec::<AnyRef<'_>>::from_der(der).unwrap_or_default();
+    fields.iter().map(Tagged::tag).eq([Tag::Sequence, Tag::OctetString])
 }
 
 /// Parses an encrypted key if it uses PBKDF2. scrypt is refused, because the file would control how

@@ -244,6 +244,22 @@ fn wildcard_may_have_one_label_after_it() {
 }
 
 #[test]
+fn constraint_that_cannot_be_checked_is_not_called_violated() {
+    let setup = Setup::new("uncheckable", &[]);
+    setup.root(
+        P256,
+        "-addext nameConstraints=permitted;URI:a.test,permitted;email:a.test,permitted;DNS:a.test",
+    );
+    for name in ["URI:spiffe://a.test/etcd", "email:ops@a.test"] {
+        setup.serve("ca", &format!("{ADDRESS},{name}"));
+        setup.is_accepted_only_by_the_original("cannot check against the name constraints");
+    }
+
+    setup.serve("ca", &format!("{ADDRESS},DNS:b.test"));
+    setup.has_reason("https://{tls}", "must not sign");
+}
+
+#[test]
 fn host_name_may_end_in_a_number() {
     let setup = Setup::new("digits", &[]);
     setup.serve("ca", "subjectAltName=DNS:1811400001,DNS:etcd.1,DNS:127.0.0.1");

@@ -9,7 +9,7 @@ use x509_cert::der::Decode;
 use x509_cert::der::asn1::{AnyRef, ObjectIdentifier, UintRef};
 use x509_cert::ext::pkix::name::GeneralName;
 use x509_cert::ext::pkix::{
-    AuthorityKeyIdentifier, ExtendedKeyUsage, SubjectAltName, SubjectKeyIdentifier,
+    AuthorityKeyIdentifier, ExtendedKeyUsage, NameConstraints, SubjectAltName, SubjectKeyIdentifier,
 };
 use x509_cert::name::Name;
 use x509_cert::time::Time;
@@ -44,6 +44,10 @@ pub struct CertificateFields {
     pub(super) issuer_key_id: Option<Vec<u8>>,
     /// The size of the key, if it is RSA.
     pub(super) rsa_bits: Option<usize>,
+    /// The types of the certificate's names that cannot be checked against name constraints.
+    pub(super) uncheckable_names: Vec<&'static str>,
+    /// The types of names that the certificate constrains, and that cannot be checked.
+    pub(super) uncheckable_constraints: Vec<&'static str>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,7 +129,19 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
     let issuer = certificate.get_extension::<AuthorityKeyIdentifier>();
     let issuer_key_id = issuer.ok().flatten().and_then(|(_, it)| it.key_identifier);
     let key = &certificate.subject_public_key_info().subject_public_key;
+
+    let mut subtrees = Vec::new();
+    if let Ok(Some((_, constraints))) = certificate.get_extension::<NameConstraints>() {
+        subtrees.extend(constraints.permitted_subtrees.unwrap_or_default());
+        subtrees.extend(constraints.excluded_subtrees.unwrap_or_default());
+    }
+
     Ok(CertificateFields {
+        uncheckable_names: names.iter().filter_map(uncheckable_type).collect(),
+        uncheckable_constraints: subtrees
+            .iter()
+            .filter_map(|it| uncheckable_type(&it.base))
+            .collect(),
         key_id: key_id.ok().flatten().map(|(_, id)| id.0.as_bytes().to_vec()),
         issuer_key_id: issuer_key_id.map(|id| id.as_bytes().to_vec()),
         rsa_bits: rsa_bits(key.raw_bytes(), 0),
@@ -148,6 +164,15 @@ pub(super) fn rsa_bits(key: &[u8], index: usize) -> Option<usize> {
     let modulus = fields.get(index)?.decode_as::<UintRef<'_>>().ok()?;
     let modulus = modulus.as_bytes();
     Some(modulus.len() * 8 - modulus.first()?.leading_zeros() as usize)
+}
+
+/// The type of a name for which webpki treats every name constraint as violated.
+fn uncheckable_type(name: &GeneralName) -> Option<&'static str> {
+    match name {
+        GeneralName::UniformResourceIdentifier(_) => Some("a URI"),
+        GeneralName::Rfc822Name(_) => Some("an e-mail address"),
+        _ => None,
+    }
 }
 
 /// A host name or an address; other names do not matter for servers.

@@ -70,7 +70,11 @@ fn refusal(message: String, hint: &'static str) -> Error {
 
 /// Adds the name of the authority that caused a chain error, if any, because rustls does not report
 /// which certificate failed.
-pub(super) fn with_authority(error: Error, authorities: &[Certificate]) -> Error {
+pub(super) fn with_authority(
+    error: Error,
+    server: &Certificate,
+    authorities: &[Certificate],
+) -> Error {
     let Error::InvalidCertificate(reason) = &error else {
         return error;
     };
@@ -85,11 +89,32 @@ pub(super) fn with_authority(error: Error, authorities: &[Certificate]) -> Error
                 let bits = it.rsa_bits.filter(|bits| *bits < RSA_BITS)?;
                 format!("has not signed it in a way that is supported for RSA with {bits} bits: PKCS#1 v1.5 with SHA-256 or SHA-512, from 1024 bits on")
             }
+            CertificateError::Other(other)
+                if matches!(other.0.downcast_ref(), Some(webpki::Error::NameConstraintViolation)) =>
+            {
+                return uncheckable_constraint(server, it);
+            }
             _ => return None,
         };
         Some(of_authority(&it.subject, &fault))
     });
     found.unwrap_or(error)
+}
+
+/// The error if the authority constrains a type of name that the server has, and that cannot be
+/// checked. The name may well be allowed.
+fn uncheckable_constraint(server: &Certificate, authority: &CertificateFields) -> Option<Error> {
+    let names = &server.contents.as_ref().ok()?.uncheckable_names;
+    let name = names.iter().find(|it| authority.uncheckable_constraints.contains(it))?;
+
+    let message = format!(
+        "the server's certificate has {name}, which etcdtool cannot check against the name constraints of the authority '{}'",
+        authority.subject
+    );
+    Some(refusal(
+        message,
+        "use a server certificate with only host names and IP addresses; --insecure-skip-tls-verify connects without checking it",
+    ))
 }
 
 pub(super) fn of_authority(name: &str, fault: &str) -> Error {

@@ -116,7 +116,8 @@ impl Verifier {
         } else {
             verify_chain(&server, intermediates, roots, now).map_err(|error| {
                 let chain = [std::slice::from_ref(certificate), intermediates].concat();
-                explain::with_authority(error, &authorities::path(&chain, &self.trusted))
+                let authorities = authorities::path(&chain, &roots.certificates);
+                explain::with_authority(error, &certificate.into(), &authorities)
             })?;
         }
         names::verify(&server.der, name)

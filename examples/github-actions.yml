@@ -1,4 +1,5 @@
 # A workflow for .github/workflows/: waits until an etcd cluster is healthy, and otherwise fails with the cause.
+# Set --members below to the size of your cluster.
 #
 # Variables of the repository:
 #   ETCD_ENDPOINTS   the client URLs of all members, separated by commas
@@ -49,7 +50,7 @@ jobs:
           echo "$KEY_PEM" > client-key.pem
           export ETCDTOOL_CACERT=ca.pem ETCDTOOL_CERT=client.pem ETCDTOOL_KEY=client-key.pem
           # Without --exclude, an old etcd version would fail the check until you upgrade.
-          report=$(etcdtool health --wait 5m --exclude versions) || {
+          report=$(etcdtool health --members 3 --wait 5m --exclude versions) || {
             code=$?
             # diagnose exits with code 0 if it has found no cause to add.
             cause=$(etcdtool diagnose 2>&1) || echo "$cause"

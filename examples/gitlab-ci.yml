@@ -1,4 +1,5 @@
 # A job for .gitlab-ci.yml: waits until an etcd cluster is healthy, and otherwise fails with the cause.
+# Set --members below to the size of your cluster.
 #
 # CI/CD variables of the project:
 #   ETCDTOOL_ENDPOINTS   the client URLs of all members, separated by commas
@@ -23,7 +24,7 @@ etcd-health:
       # Without endpoints, etcdtool would check the runner's own machine.
       : "${ETCDTOOL_ENDPOINTS:?set this variable}"
       # Without --exclude, an old etcd version would fail the check until you upgrade.
-      report=$(etcdtool health --wait 5m --exclude versions) || {
+      report=$(etcdtool health --members 3 --wait 5m --exclude versions) || {
         code=$?
         # diagnose exits with code 0 if it has found no cause to add.
         cause=$(etcdtool diagnose 2>&1) || echo "$cause"

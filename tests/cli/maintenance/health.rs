@@ -10,6 +10,7 @@ mod metrics;
 mod probes;
 mod slowness;
 mod unusual;
+mod voters;
 
 use rustix::process::Signal;
 use serde_json::Value;

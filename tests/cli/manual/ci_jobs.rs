@@ -123,7 +123,8 @@ fn ci_jobs_end_with_the_finding_if_there_is_no_cause() {
     let cluster = Cluster::start(&newest(), 2, &["--tls"]);
     let folder = tempfile::tempdir().unwrap();
     let release = release(folder.path());
-    for job in [github(&cluster, &release), gitlab(&cluster, &release)] {
+    for mut job in [github(&cluster, &release), gitlab(&cluster, &release)] {
+        job.script = job.script.replace("--members 3", "--members 2");
         let failed = job.program("1s", folder.path()).run().expect(6);
         assert!(!failed.stdout_text().contains("nothing found"), "{failed}");
         assert!(last_line(&failed).contains("add a third member"), "{failed}");

@@ -49,6 +49,30 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     findings
 }
 
+/// Compares the number of voters with the number that the user expects. The finding belongs to the
+/// quorum, so that it cannot be excluded, and so that an unknown number fails the check.
+pub(super) fn check_voters(seen: &Observation, expected: usize) -> Option<Finding> {
+    // A failure to list the members has its own finding.
+    let members = seen.members.as_ref().ok()?;
+    if seen.is_kine || seen.proxy.is_some() {
+        let server = if seen.is_kine { "kine" } else { "the gRPC proxy" };
+        let message = format!("--members cannot be checked, because {server} lists no voters");
+        return Some(Finding::new(Level::Unknown, QUORUM, message));
+    }
+
+    let voters = members.iter().filter(|member| !member.is_learner).count();
+    if voters == expected {
+        return None;
+    }
+
+    let voters = counted(voters, "voter", "voters");
+    let message = format!("the cluster has {voters}, but --members expects {expected}");
+    Some(
+        Finding::new(Level::Critical, QUORUM, message)
+            .command(Suggestion::on_cluster("member list")),
+    )
+}
+
 /// Returns the finding for a cluster whose members could not be listed.
 fn unlisted(problem: &Problem) -> Finding {
     let reason = &problem.reason;

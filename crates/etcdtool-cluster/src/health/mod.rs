@@ -81,6 +81,12 @@ pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> 
     findings
 }
 
+/// Adds a finding unless the cluster is known to have exactly `expected` voters.
+pub fn expect_voters(seen: &Observation, expected: usize, findings: &mut Vec<Finding>) {
+    findings.extend(availability::check_voters(seen, expected));
+    findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
+}
+
 /// Summarizes what was checked, as in `3 members: quorum, leader`. Counts the members that
 /// responded, and lists the checks that completed and are not `excluded`.
 pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {

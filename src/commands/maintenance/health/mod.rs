@@ -34,7 +34,7 @@ Examples:
   etcdtool health
   etcdtool health --fail-on critical -o json
   etcdtool health -o table             # all checks with their values
-  etcdtool health --wait 5m --exclude versions   # in CI, also on an old etcd
+  etcdtool health --members 3 --wait 5m --exclude versions   # in CI
   etcdtool health --sample 0           # faster, without rates and percentiles
   etcdtool health -o metrics > etcd.prom
   etcdtool health --exit-codes nagios
@@ -62,6 +62,12 @@ pub struct HealthArgs {
     /// cannot be excluded.
     #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = excludable_check(), hide_possible_values = true)]
     exclude: Vec<String>,
+    /// Fail unless the cluster has exactly N voting members
+    ///
+    /// Without this flag, a cluster that has shrunk to one member is healthy. Learners do not
+    /// count.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..))]
+    members: Option<u8>,
     /// Meaning of the exit codes
     #[arg(long, value_name = "CODES", default_value = "etcdtool")]
     exit_codes: ExitCodes,
@@ -90,7 +96,7 @@ pub struct HealthArgs {
     /// Check only that one member responds, for a liveness probe
     ///
     /// It also passes without a quorum, and while the member defragments its database.
-    #[arg(long, conflicts_with_all = ["ready", "fail_on", "exclude", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
+    #[arg(long, conflicts_with_all = ["ready", "fail_on", "exclude", "members", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     live: bool,
     /// Peer URL of the member, for --live [default: port 2380 if the endpoint has 2379]
     ///
@@ -100,7 +106,7 @@ pub struct HealthArgs {
     /// Check only that one member serves requests, for a readiness probe
     ///
     /// The member must serve linearizable reads, and the alarm CORRUPT must not be raised.
-    #[arg(long, conflicts_with_all = ["fail_on", "exclude", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
+    #[arg(long, conflicts_with_all = ["fail_on", "exclude", "members", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
     ready: bool,
 }
 
@@ -141,6 +147,14 @@ impl HealthArgs {
 
     pub fn is_probe(&self) -> bool {
         self.live || self.ready
+    }
+
+    fn judge(&self, seen: &Observation) -> Vec<Finding> {
+        let mut findings = health::judge_excluding(seen, &self.exclude);
+        if let Some(expected) = self.members {
+            health::expect_voters(seen, expected.into(), &mut findings);
+        }
+        findings
     }
 
     fn nagios_code(&self, findings: &[Finding]) -> u8 {
@@ -193,7 +207,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         Some(file) => health::load(file)?,
         None => observe(args, cx).await?,
     };
-    let mut findings = health::judge_excluding(&seen, &args.exclude);
+    let mut findings = args.judge(&seen);
     let is_for_person =
         checked::is_read_by_person(printer) || printer.is_terminal_table::<HealthOutput>();
     // Don't point to `diagnose` behind a gRPC proxy, because it cannot reach the members there.
@@ -250,7 +264,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     let mut warned = HashSet::new();
     let seen = loop {
         let seen = health::collect(&scope, cx.connector()).await?;
-        let findings = health::judge_excluding(&seen, &args.exclude);
+        let findings = args.judge(&seen);
         warn_of_new_failures(&seen, &mut warned, cx);
         if args.nagios_code(&findings) == nagios::OK || start.elapsed() >= limit {
             break seen;

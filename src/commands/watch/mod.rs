@@ -236,7 +236,7 @@ async fn start_trackers(
         let connection = cx.endless_connection();
         let start = Box::pin(Tracker::start(cursor, args.resync, &mut request, &connection));
         let Some(started) = deadline.limit(start).await else {
-            return Err(not_established(&deadline));
+            return Err(not_established(&deadline, None));
         };
         tracked.push((started?, request));
     }

@@ -73,13 +73,13 @@ impl Watches<'_> {
         let limit = self.deadline.allowed().max(MIN_CHECK).min(self.cx.command_timeout());
         let current = self.watcher.current_revision(limit).await;
         let is_behind = match current {
-            Some(current) => match self.catch_up(current).await? {
+            Some(Ok(current)) => match self.catch_up(current).await? {
                 ControlFlow::Break(end) => return Ok(self.outcome(end)),
                 ControlFlow::Continue(is_behind) => is_behind,
             },
-            None => false,
+            Some(Err(_)) | None => false,
         };
-        let is_established = current.is_some() && self.watcher.is_confirmed();
+        let is_established = matches!(current, Some(Ok(_))) && self.watcher.is_confirmed();
         let mut has_backlog = false;
         for watch in &mut self.watches {
             for message in watch.waiting.drain() {
@@ -99,7 +99,8 @@ impl Watches<'_> {
             }
         }
         if !is_established {
-            return Ok(Err(not_established(&self.deadline)));
+            let failure = current.and_then(Result::err).or(self.watcher.last_failure());
+            return Ok(Err(not_established(&self.deadline, failure)));
         }
         if !has_backlog && self.missing.is_empty() {
             self.advance_cursors();
@@ -158,11 +159,24 @@ impl Watches<'_> {
     }
 }
 
-/// The error if no member serves the watch when the time is up.
-pub(in crate::commands::watch) fn not_established(deadline: &Deadline) -> Error {
+/// The error if no member serves the watch when the time is up, with the last failure if there was
+/// one.
+pub(in crate::commands::watch) fn not_established(
+    deadline: &Deadline,
+    failure: Option<Error>,
+) -> Error {
     let after = go_duration(deadline.allowed());
     let message =
         format!("timed out after {after} without a working watch: changes may have been missed");
-    Error::new(Kind::Unreachable, message)
-        .hint("the member is down or lags behind, or the timeout is too short to connect")
+    let error = Error::new(Kind::Unreachable, message);
+
+    let Some(failure) = failure else {
+        return error
+            .hint("the member is down or lags behind, or the timeout is too short to connect");
+    };
+    let error = error.because(&failure);
+    match failure.hint_message() {
+        Some(hint) => error.hint(hint.clone()),
+        None => error,
+    }
 }

@@ -86,17 +86,23 @@ impl Watcher {
     }
 
     /// The cluster's revision, if one member serves all watches and applies that revision before
-    /// `within` has passed.
-    pub async fn current_revision(&self, within: Duration) -> Option<i64> {
+    /// `within` has passed. The error is the failure of the read.
+    pub async fn current_revision(&self, within: Duration) -> Option<Result<i64>> {
         let watch = self.watches.iter().flatten().next()?;
         let check = async {
             // Check this member first, because the read could fail over to another one.
             if !self.is_confirmed() || !self.connection.has_leader(within).await {
                 return None;
             }
-            super::now(&self.connection, &watch.request.range).await.ok()
+            let header = super::now(&self.connection, &watch.request.range).await;
+            Some(header.map(|header| header.revision))
         };
-        Some(Deadline::after(within).limit(check).await??.revision)
+        Deadline::after(within).limit(check).await?
+    }
+
+    /// The last failure, if a stream was lost and has not been replaced yet.
+    pub fn last_failure(&self) -> Option<Error> {
+        self.loss.as_ref().map(|loss| loss.error.clone().into())
     }
 
     pub(super) async fn reconnect(&mut self, error: CallError) -> Result<()> {

@@ -85,6 +85,8 @@ pub struct OutputSettings {
     /// Print bytes as hex, in etcdctl's formats.
     pub hex: bool,
     pub color: ColorChoice,
+    /// Format the output in a pipe as on a terminal.
+    pub force_tty: bool,
     /// Print only errors on stderr.
     pub quiet: bool,
     pub verbose: u8,
@@ -122,6 +124,7 @@ impl Settings {
             format_rank: values.rank("output").max(values.rank("write-out")),
             hex: values.is_on("hex"),
             color: connection::color(&values, environment),
+            force_tty: values.is_on("force-tty"),
             quiet: options.quiet,
             verbose: if debug { 2 } else { options.verbose },
         };

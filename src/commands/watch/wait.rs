@@ -133,6 +133,7 @@ pub async fn run(args: &WaitArgs, cx: &Context, printer: &mut Printer) -> Result
             printer.allow_controls();
             printer.chunk(&kv.value)?;
         } else {
+            printer.keep_piped_bytes();
             printer.text(|out| write_key_value(out, &kv, true))?;
         }
     }

@@ -70,7 +70,9 @@ impl Printer {
     pub fn list<L: List>(&mut self) -> Result<ShowList<'_, L>> {
         self.check_write_out(L::WRITE_OUT)?;
         let format = match self.format {
-            Format::Ours(choice) => Format::Ours(decided(choice, L::AUTO, self.is_terminal)),
+            Format::Ours(choice) => {
+                Format::Ours(decided(choice, L::AUTO, self.has_terminal_layout()))
+            }
             format => format,
         };
         Ok(ShowList { output: self, format, items: 0, table: None, list: PhantomData })
@@ -134,7 +136,8 @@ impl<L: List> ShowList<'_, L> {
             return table.add(list.table([item]), &mut self.output.out).map_err(as_cut_off);
         }
         let hex = self.output.hex;
-        let is_terminal = self.output.is_terminal;
+        let is_terminal = self.output.has_terminal_layout();
+        let audience = self.output.audience();
         let decodes = self.output.decodes();
         let color = self.output.color && is_terminal;
         let out = &mut self.output.out;
@@ -147,7 +150,8 @@ impl<L: List> ShowList<'_, L> {
             Format::Ours(OutputChoice::Yaml) => yaml::list_item(out, &list.view(item), is_first),
             Format::Ours(OutputChoice::Jsonl) => Lines(out).list_item(&list.view(item)),
             Format::Ours(_) => {
-                let mut text = Text::new(out, hex).in_color(color).decoding(decodes);
+                let mut text =
+                    Text::new(out, hex).in_color(color).decoding(decodes).read_by(audience);
                 if is_first
                     && is_terminal
                     && let Some(heading) = list.heading()

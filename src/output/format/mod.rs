@@ -1,5 +1,6 @@
 //! The formats of standard output, and of errors on stderr.
 
+mod audience;
 mod bordered;
 mod cell;
 mod drawing;
@@ -17,6 +18,7 @@ mod terminal;
 mod tone;
 mod yaml;
 
+pub use audience::Audience;
 pub use cell::Cell;
 pub use json::Lines;
 pub use list::{List, ListPart, ShowList};

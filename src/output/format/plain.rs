@@ -4,12 +4,11 @@ use std::io::{self, Write};
 
 use etcdtool_client::base::printable;
 use etcdtool_client::base::wrap::{fill, words, wrap_message};
-use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::TableStyle;
 use super::terminal::TerminalTable;
-use super::{Sink, Table, Tone};
+use super::{Audience, Sink, Table, Tone};
 use crate::output::with_human_durations;
 
 /// A writer for text.
@@ -19,11 +18,12 @@ pub struct Text<'a> {
     pub hex: bool,
     color: bool,
     decodes: bool,
+    audience: Audience,
 }
 
 impl<'a> Text<'a> {
     pub(crate) fn new(out: &'a mut Sink, hex: bool) -> Self {
-        Self { out, hex, color: false, decodes: false }
+        Self { out, hex, color: false, decodes: false, audience: Audience::Script }
     }
 
     /// Turns colours on or off.
@@ -41,22 +41,18 @@ impl<'a> Text<'a> {
         self.decodes
     }
 
-    /// Whether a person reads the text.
-    pub fn is_terminal(&self) -> bool {
-        self.out.escapes_controls()
+    pub(super) fn read_by(self, audience: Audience) -> Self {
+        Self { audience, ..self }
     }
 
-    /// Whether the text is human-readable output on a terminal, which need not match etcdctl's `-w`
-    /// byte for byte.
-    pub fn is_human_readable(&self) -> bool {
-        // On a terminal, `decodes` is false only for etcdctl's formats, so it excludes them here.
-        self.is_terminal() && self.decodes
+    pub fn audience(&self) -> Audience {
+        self.audience
     }
 
     /// Writes a sentence and a line break. On a terminal, wraps it and makes its durations
     /// human-readable.
     pub fn sentence(&mut self, text: &str) -> io::Result<()> {
-        if !self.is_human_readable() {
+        if !self.audience.is_person() {
             return writeln!(self, "{text}");
         }
         let text = wrap_message(&with_human_durations(text), self.columns());
@@ -67,7 +63,7 @@ impl<'a> Text<'a> {
     /// line up.
     pub fn item(&mut self, label: &str, tone: Tone, text: &str) -> io::Result<()> {
         self.in_tone(tone, |out| write!(out, "{label}"))?;
-        if !self.is_human_readable() {
+        if !self.audience.is_person() {
             return writeln!(self, " {text}");
         }
         let margin = " ".repeat(label.width());
@@ -88,12 +84,12 @@ impl<'a> Text<'a> {
     }
 
     fn table_style(&self) -> TableStyle {
-        TableStyle { color: self.color, columns: terminal_columns(), is_wide: false }
+        TableStyle { color: self.color, columns: self.out.columns(), is_wide: false }
     }
 
     /// The width of the terminal; unlimited if it is unknown.
     pub fn columns(&self) -> usize {
-        terminal_columns().unwrap_or(usize::MAX)
+        self.out.columns().unwrap_or(usize::MAX)
     }
 
     /// A key for a cell of [`Text::table`], as [`Text::key`] writes it.
@@ -107,7 +103,7 @@ impl<'a> Text<'a> {
 
     /// Writes the line with the names of columns.
     pub fn heading(&mut self, names: &str) -> io::Result<()> {
-        let tone = if self.is_human_readable() { Tone::Heading } else { Tone::Plain };
+        let tone = if self.audience.is_person() { Tone::Heading } else { Tone::Plain };
         self.in_tone(tone, |out| write!(out, "{names}"))?;
         writeln!(self)
     }
@@ -149,10 +145,6 @@ impl<'a> Text<'a> {
         }
         bytes.iter().try_for_each(|byte| write!(self.out, "\\x{byte:02x}"))
     }
-}
-
-fn terminal_columns() -> Option<usize> {
-    terminal_size().map(|(Width(width), _)| width.into())
 }
 
 impl Write for Text<'_> {

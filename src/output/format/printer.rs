@@ -8,12 +8,11 @@ use clap::ValueEnum as _;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Reporter, exit};
 use etcdtool_client::{Error, Result};
-use terminal_size::Width;
 
 use super::drawing::LongTable;
 use super::layout::TableStyle;
 use super::sink::Notes;
-use super::{Auto, Lines, Output, Sink, Table, Text, json, yaml};
+use super::{Audience, Auto, Lines, Output, Sink, Table, Text, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
 
@@ -23,7 +22,7 @@ pub struct Printer {
     pub(super) format: Format,
     pub(super) hex: bool,
     pub(super) color: bool,
-    pub(super) is_terminal: bool,
+    is_terminal: bool,
     /// `-o wide`. The format is then a table.
     is_wide: bool,
     /// `--decode`.
@@ -54,6 +53,21 @@ impl Printer {
             decodes: false,
             fallback: None,
             checks_late: false,
+        }
+    }
+
+    /// Applies `--force-tty`. The formats for scripts stay as they are.
+    pub fn force_terminal(&mut self, columns: Option<usize>) {
+        if matches!(self.format, Format::Ours(OutputChoice::Auto | OutputChoice::Table)) {
+            self.out.force_terminal(columns);
+        }
+    }
+
+    /// Undoes `--force-tty` for data, such as an export or a bare value, which escaping would
+    /// corrupt.
+    pub fn keep_piped_bytes(&mut self) {
+        if !self.is_terminal {
+            self.allow_controls();
         }
     }
 
@@ -101,27 +115,18 @@ impl Printer {
     pub fn is_plain<O: Output>(&self) -> bool {
         match self.format {
             Format::Ours(choice) => {
-                decided(choice, O::AUTO, self.is_terminal) == OutputChoice::Plain
+                decided(choice, O::AUTO, self.has_terminal_layout()) == OutputChoice::Plain
             }
             Format::Etcdctl(_) => true,
         }
     }
 
-    /// Whether an output of this type is printed as a table on a terminal, which can have more
-    /// columns than in a pipe.
-    pub fn is_terminal_table<O: Output>(&self) -> bool {
-        let is_table = |choice| decided(choice, O::AUTO, true) == OutputChoice::Table;
-        self.is_terminal && matches!(self.format, Format::Ours(choice) if is_table(choice))
-    }
-
-    /// Whether a person reads the output, and has not chosen a format.
-    pub fn is_auto_on_terminal(&self) -> bool {
-        self.is_human_readable() && self.format == Format::Ours(OutputChoice::Auto)
-    }
-
-    /// Whether a person reads the output, and has asked for a table.
-    pub fn is_table_on_terminal(&self) -> bool {
-        self.is_human_readable() && self.format == Format::Ours(OutputChoice::Table)
+    /// The reader of the output.
+    pub fn audience(&self) -> Audience {
+        match self.format {
+            Format::Ours(choice) if self.out.escapes_controls() => Audience::Person(choice),
+            _ => Audience::Script,
+        }
     }
 
     /// Whether `-o wide` was given.
@@ -144,20 +149,20 @@ impl Printer {
         self.color
     }
 
+    /// Whether standard output really is a terminal, as a full screen needs. For the look of the
+    /// output, use [`Printer::audience`].
     pub fn is_terminal(&self) -> bool {
         self.is_terminal
     }
 
-    /// Whether the output is human-readable text on a terminal, which need not match etcdctl byte
-    /// for byte.
-    pub fn is_human_readable(&self) -> bool {
-        self.out.escapes_controls()
+    /// Whether there is a terminal or `--force-tty`.
+    pub(super) fn has_terminal_layout(&self) -> bool {
+        self.is_terminal || self.out.escapes_controls()
     }
 
     /// The width of the terminal, if there is one.
     pub fn columns(&self) -> Option<usize> {
-        let size = self.is_terminal.then(terminal_size::terminal_size)?;
-        size.map(|(Width(width), _)| width.into())
+        if self.has_terminal_layout() { self.out.columns() } else { None }
     }
 
     pub(super) fn table_style(&self) -> TableStyle {
@@ -182,7 +187,7 @@ impl Printer {
 
     /// Whether plain text has Kubernetes objects as YAML. etcdctl prints their bytes.
     pub(super) fn decodes(&self) -> bool {
-        (self.decodes || self.is_terminal) && matches!(self.format, Format::Ours(_))
+        (self.decodes || self.has_terminal_layout()) && matches!(self.format, Format::Ours(_))
     }
 
     /// Stops escaping control characters, so that the output can control a terminal.
@@ -225,7 +230,7 @@ impl Printer {
     fn write<O: Output>(&mut self, output: &O) -> io::Result<()> {
         let style = self.table_style();
         let choice = match self.format {
-            Format::Ours(choice) => Some(decided(choice, O::AUTO, self.is_terminal)),
+            Format::Ours(choice) => Some(decided(choice, O::AUTO, self.has_terminal_layout())),
             Format::Etcdctl(_) => None,
         };
         match choice {
@@ -298,8 +303,9 @@ impl Printer {
         write: impl FnOnce(&mut Text<'_>) -> io::Result<()>,
     ) -> io::Result<()> {
         let decodes = self.decodes();
+        let audience = self.audience();
         let out = Text::new(&mut self.out, self.hex);
-        let mut out = out.in_color(self.color).decoding(decodes);
+        let mut out = out.in_color(self.color).decoding(decodes).read_by(audience);
         write(&mut out).and_then(|()| out.flush())
     }
 
@@ -309,6 +315,7 @@ impl Printer {
     }
 
     fn write_bytes(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.keep_piped_bytes();
         self.out.write_all(bytes).and_then(|()| self.out.flush())
     }
 
@@ -457,10 +464,11 @@ impl Printer {
     /// Writes an output in a format that is the same for a single output and in a stream.
     fn write_text<O: Output>(&mut self, output: &O) -> io::Result<()> {
         let decodes = self.decodes();
+        let audience = self.audience();
         // `--hex` is for etcdctl's lines of keys and values, so it keeps them on a terminal.
-        let is_for_person = self.is_auto_on_terminal() && !self.hex;
+        let is_for_person = audience.is_person_with(&[OutputChoice::Auto]) && !self.hex;
         let text = Text::new(&mut self.out, self.hex);
-        let mut text = text.in_color(self.color).decoding(decodes);
+        let mut text = text.in_color(self.color).decoding(decodes).read_by(audience);
         match self.format {
             Format::Etcdctl(format) => output.write_out(format, &mut text),
             Format::Ours(OutputChoice::Jsonl) => output.lines(&mut Lines(&mut self.out)),

@@ -4,15 +4,19 @@
 use std::io::{self, BufWriter, Write};
 
 use etcdtool_client::base::{Reporter, without_controls};
+use terminal_size::{Width, terminal_size};
 
 use super::Tone;
 
 const BUFFER_SIZE: usize = 1 << 16;
+const DEFAULT_COLUMNS: usize = 80;
 
 /// The buffered writer. It is a concrete type, so that small writes avoid dynamic dispatch.
 pub(crate) struct Sink {
     out: BufWriter<Box<dyn Write + Send>>,
     escapes_controls: bool,
+    /// The width for `--force-tty`.
+    forced_columns: Option<usize>,
     pub(super) notes: Option<Notes>,
 }
 
@@ -28,8 +32,21 @@ impl Sink {
         Self {
             out: BufWriter::with_capacity(BUFFER_SIZE, out),
             escapes_controls: is_terminal,
+            forced_columns: None,
             notes: None,
         }
+    }
+
+    /// Treats the output as a terminal with this width, or else with the width of another stream's
+    /// terminal.
+    pub(super) fn force_terminal(&mut self, columns: Option<usize>) {
+        self.escapes_controls = true;
+        self.forced_columns = columns.or(self.columns()).or(Some(DEFAULT_COLUMNS));
+    }
+
+    /// The width of the terminal, if it is known.
+    pub(super) fn columns(&self) -> Option<usize> {
+        self.forced_columns.or_else(|| terminal_size().map(|(Width(width), _)| width.into()))
     }
 
     /// Writes everything byte for byte from now on, also on a terminal.

@@ -18,8 +18,7 @@ use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::{ConnectionFlags, Reporter};
 use etcdtool_keys::past::Access;
 
-use crate::settings::options::OutputChoice;
-use crate::settings::{Format, Settings};
+use crate::settings::Settings;
 
 /// Which standard streams are terminals.
 #[derive(Clone, Copy, Debug, Default)]
@@ -106,13 +105,6 @@ impl Context {
     /// Whether both standard input and stderr are terminals.
     pub fn is_interactive(&self) -> bool {
         self.terminals.stdin && self.terminals.stderr
-    }
-
-    /// Whether standard output is a terminal that shows tables in our own format.
-    pub fn shows_terminal_tables(&self) -> bool {
-        use OutputChoice::{Auto, Table, Wide};
-        self.terminals.stdout
-            && matches!(self.settings.output.format, Format::Ours(Auto | Table | Wide))
     }
 
     /// Whether standard input is a terminal.

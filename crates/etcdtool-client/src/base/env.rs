@@ -69,8 +69,8 @@ pub const OF_COMMANDS: [Variable; 5] =
     [WATCH_KEY, WATCH_RANGE_END, DEST_USER, DEST_PASSWORD, COMPLETION_TIMEOUT];
 
 /// Variables that do not select a cluster or credentials.
-const WITHOUT_CLUSTER: [&str; 7] =
-    ["DEBUG", "WRITE_OUT", "HEX", "OUTPUT", "COLOR", "CONFIG", "IDENTITY"];
+const WITHOUT_CLUSTER: [&str; 8] =
+    ["DEBUG", "WRITE_OUT", "HEX", "OUTPUT", "COLOR", "FORCE_TTY", "CONFIG", "IDENTITY"];
 
 /// Set for a command that runs under a lock or a leadership: the key that holds it.
 pub const LOCK_KEY: &str = "ETCD_LOCK_KEY";
@@ -90,6 +90,9 @@ const NO_COLOR: &str = "NO_COLOR";
 const CLICOLOR_FORCE: &str = "CLICOLOR_FORCE";
 /// `dumb` has no colours.
 const TERM: &str = "TERM";
+
+/// The width for `--force-tty`. watch(1) sets it.
+const COLUMNS: &str = "COLUMNS";
 
 /// Set by CI systems.
 const CI: &str = "CI";
@@ -300,6 +303,12 @@ impl Environment {
             return Some(true);
         }
         (self.plain(TERM) == Some("dumb")).then_some(false)
+    }
+
+    /// The width in `COLUMNS`, unless it is missing or invalid.
+    pub fn columns(&self) -> Option<usize> {
+        let columns: u16 = self.plain(COLUMNS)?.parse().ok()?;
+        (columns > 0).then_some(columns.into())
     }
 
     fn plain(&self, name: &str) -> Option<&str> {

@@ -261,6 +261,9 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     if !(printer.is_terminal() && (args.raw || args.null)) {
         scan = scan.with_progress(cx.reporter());
     }
+    if args.print_value_only {
+        printer.keep_piped_bytes();
+    }
     let mut leases = LeaseLookup::new(&source, revision);
     let printed = if args.lists_values() && printer.is_auto_on_terminal() && !printer.is_hex() {
         Box::pin(terminal::show_entries(&mut scan, &mut leases, printer)).await

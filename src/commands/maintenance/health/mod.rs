@@ -27,6 +27,7 @@ use crate::commands::shared::checked;
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::{Printer, go_duration};
 use crate::settings::context::Context;
+use crate::settings::options::OutputChoice::{Auto, Plain, Table};
 use crate::settings::options::{MetricsOptions, location, not_negative};
 
 const EXAMPLES: &str = "\
@@ -208,8 +209,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         None => observe(args, cx).await?,
     };
     let mut findings = args.judge(&seen);
-    let is_for_person =
-        checked::is_read_by_person(printer) || printer.is_terminal_table::<HealthOutput>();
+    let is_for_person = printer.audience().is_person_with(&[Auto, Plain, Table]);
     // Don't point to `diagnose` behind a gRPC proxy, because it cannot reach the members there.
     if is_for_person && seen.proxy.is_none() {
         output::reduce_commands(&mut findings);

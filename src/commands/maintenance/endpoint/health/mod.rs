@@ -47,7 +47,7 @@ pub(super) async fn run(
         // These formats show no member names, so skip the lookup.
         (cx.connector().ask_each(&endpoints, check).await, Names::default())
     } else {
-        members::ask_each(&endpoints, cx, check).await
+        members::ask_each(&endpoints, cx, printer.audience(), check).await
     };
     let answers = answers.into_iter().enumerate().map(|(index, (endpoint, health))| {
         EndpointHealth { name: names.get(index).map(str::to_owned), endpoint, ..health }

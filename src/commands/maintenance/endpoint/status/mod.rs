@@ -39,7 +39,7 @@ pub(super) async fn run(
     printer.check::<EndpointStatusOutput>()?;
     let endpoints = args.endpoints(cx).await?;
     let ask = async |connection: Connection| maintenance::status(&connection).await;
-    let (answers, names) = members::ask_each(&endpoints, cx, ask).await;
+    let (answers, names) = members::ask_each(&endpoints, cx, printer.audience(), ask).await;
     let mut statuses = EndpointStatusOutput { endpoints: answers, names };
     if printer.is_terminal_table::<EndpointStatusOutput>() {
         let deadline = Deadline::after(cx.command_timeout() / 5);

@@ -268,15 +268,17 @@ pub(crate) fn table<'a>(
         table.row(cells);
     }
     let table = match times {
-        Some(_) => table.details(["LEASE", "VERSION", "CREATED"]).expendable(["MODIFIED", "TTL"]),
+        Some(_) => table
+            .details(["LEASE", "VERSION", "CREATED"])
+            .expendable(["MODIFIED", "TTL"])
+            .only_on_terminal("TTL")
+            .optional("TTL"),
         None => table
             .details(["VERSION", "CREATED"])
             .expendable(["VERSION", "CREATED", "MODIFIED", "LEASE"]),
     };
     table
-        .only_on_terminal("TTL")
         .optional("LEASE")
-        .optional("TTL")
         .renamed("CREATED", "CREATED REV")
         .renamed("MODIFIED", "REV")
         // The commands say on stderr that there are no keys.

@@ -57,24 +57,30 @@ impl Table {
         }
     }
 
+    /// Returns the heading. A misspelled one would have no effect, so it panics in the tests.
+    fn existing(&self, column: &'static str) -> &'static str {
+        debug_assert!(self.header.contains(&column), "no column {column} in {:?}", self.header);
+        column
+    }
+
     /// Sets the columns that a narrow terminal hides, the least important first.
     #[must_use]
     pub fn expendable(mut self, columns: impl IntoIterator<Item = &'static str>) -> Self {
-        self.expendable = columns.into_iter().collect();
+        self.expendable = columns.into_iter().map(|column| self.existing(column)).collect();
         self
     }
 
     /// Sets the columns that a terminal hides before it cuts any value, the least important first.
     #[must_use]
     pub fn details(mut self, columns: impl IntoIterator<Item = &'static str>) -> Self {
-        self.details = columns.into_iter().collect();
+        self.details = columns.into_iter().map(|column| self.existing(column)).collect();
         self
     }
 
     /// Marks a column that is left out in a pipe.
     #[must_use]
     pub fn only_on_terminal(mut self, column: &'static str) -> Self {
-        self.only_on_terminal.push(column);
+        self.only_on_terminal.push(self.existing(column));
         self
     }
 
@@ -82,7 +88,7 @@ impl Table {
     /// room for it.
     #[must_use]
     pub fn optional(mut self, column: &'static str) -> Self {
-        self.optional.push(column);
+        self.optional.push(self.existing(column));
         self
     }
 
@@ -90,7 +96,7 @@ impl Table {
     /// may depend on it.
     #[must_use]
     pub fn renamed(mut self, column: &'static str, heading: &'static str) -> Self {
-        self.renamed.push((column, heading));
+        self.renamed.push((self.existing(column), heading));
         self
     }
 
@@ -153,5 +159,14 @@ impl Table {
             }
         }
         header
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    #[should_panic(expected = "no column NMAE")]
+    fn misspelled_column_fails() {
+        let _ = table!("NAME" => "m1").expendable(["NMAE"]);
     }
 }

@@ -1,28 +1,32 @@
-//! A key on a terminal as a headline, with its whole value beside or below it. `get`, `watch` and
-//! `txn` share this form.
+//! A key and its whole value as text. On a terminal, the key is a headline, with the value beside
+//! or below it.
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::counted;
+use etcdtool_client::base::printable::is_binary;
 use etcdtool_client::kv::Pair;
 use unicode_width::UnicodeWidthStr;
 
-use super::key_value::{object_as_yaml, write_json};
-use super::{Text, json_text, literal};
+use super::json_text::{self, Token};
+use super::key_value::object_as_yaml;
+use super::{Text, Tone, literal};
+use crate::settings::options::OutputChoice;
 
 const INDENT: &str = "  ";
 /// Begins each line of a value that has line breaks, so that no line looks like a key or an event.
 const BAR: &str = "│";
 
 /// Whether a value is text of one line, which a table or a headline can show as well as a block.
-pub(crate) fn is_one_line(kv: Pair<'_>) -> bool {
-    let text = kv.value.strip_suffix(b"\n").unwrap_or(kv.value);
-    !literal::is_binary(kv.value) && !text.contains(&b'\n')
+pub(crate) fn is_one_line(value: &[u8]) -> bool {
+    let text = value.strip_suffix(b"\n").unwrap_or(value);
+    !is_binary(value) && !text.contains(&b'\n')
 }
 
 /// Ends a headline that is `used` columns wide: with the value if it fits, and otherwise with the
 /// value on the following lines.
 pub(crate) fn write_value(out: &mut Text<'_>, used: usize, kv: Pair<'_>) -> io::Result<()> {
-    if is_one_line(kv) {
+    if is_one_line(kv.value) {
         let value = literal::value(kv.value);
         if used + INDENT.len() + value.width() <= out.columns() {
             return writeln!(out, "{INDENT}{value}");
@@ -35,7 +39,7 @@ pub(crate) fn write_value(out: &mut Text<'_>, used: usize, kv: Pair<'_>) -> io::
 /// Writes a previous value below a headline.
 pub(crate) fn write_previous(out: &mut Text<'_>, kv: Pair<'_>) -> io::Result<()> {
     let label = format!("{INDENT}was:");
-    if is_one_line(kv) {
+    if is_one_line(kv.value) {
         let line = format!("{label} {}", literal::value(kv.value));
         if line.width() <= out.columns() {
             return writeln!(out, "{line}");
@@ -50,8 +54,7 @@ pub(crate) fn write_below(out: &mut Text<'_>, kv: Pair<'_>) -> io::Result<()> {
     write_block(out, INDENT, kv)
 }
 
-/// Writes a whole value with `indent` before each line: a Kubernetes object as YAML, and JSON with
-/// one field on each line.
+/// Writes a whole value with `indent` before each line, and a Kubernetes object as YAML.
 fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()> {
     if let Some(yaml) = object_as_yaml(kv.value, kv.mod_revision) {
         for line in yaml.lines() {
@@ -59,31 +62,108 @@ fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()>
         }
         return Ok(());
     }
-    if literal::is_binary(kv.value) {
+
+    if is_binary(kv.value) {
         let label = literal::binary_label(kv.value.len());
         return writeln!(out, "{indent}{label} {}", literal::value(kv.value));
     }
+
     let text = String::from_utf8_lossy(kv.value);
     // Indenting JSON would hide its outer spaces.
     let has_outer_spaces = text.trim_matches(' ') != text;
-    if !has_outer_spaces && let Some(json) = json_text::indented(&text) {
+    if is_one_line(kv.value)
+        && !has_outer_spaces
+        && let Some(json) = json_text::indented(&text)
+    {
         for line in json.lines() {
             write!(out, "{indent}")?;
             write_json(out, line)?;
             writeln!(out)?;
         }
+        return write_stored_spacing(out, indent, &text);
+    }
+    write_text(out, indent, &text)
+}
+
+/// Mentions the white space between the tokens of stored JSON, which indenting has hidden.
+fn write_stored_spacing(out: &mut Text<'_>, indent: &str, json: &str) -> io::Result<()> {
+    let line = json.strip_suffix('\n').unwrap_or(json);
+    let spaces = json_text::tokens(line).filter(|(token, _)| *token == Token::Space);
+    let spaces: usize = spaces.map(|(_, text)| text.len()).sum();
+
+    let mut hidden = Vec::new();
+    if spaces > 0 {
+        hidden.push(counted(spaces, "space", "spaces"));
+    }
+    if line != json {
+        hidden.push("a final line break".to_owned());
+    }
+    if hidden.is_empty() {
         return Ok(());
     }
-    if is_one_line(kv) {
-        return writeln!(out, "{indent}{}", literal::value(kv.value));
+
+    let hidden = hidden.join(" and ");
+    out.in_tone(Tone::Dim, |out| write!(out, "{indent}(stored as one line, with {hidden})"))?;
+    writeln!(out)
+}
+
+/// Writes text in the lines in which it is stored. Without an indent there is no bar, so that a
+/// single value can be copied from the screen.
+pub(super) fn write_text(out: &mut Text<'_>, indent: &str, text: &str) -> io::Result<()> {
+    if is_one_line(text.as_bytes()) {
+        return writeln!(out, "{indent}{}", literal::value(text.as_bytes()));
     }
+
     // A final line break gives a last, empty line, so that the value differs from one without that
     // break.
-    for line in text.split('\n') {
-        match line {
-            "" => writeln!(out, "{indent}{BAR}")?,
-            line => writeln!(out, "{indent}{BAR} {line}")?,
+    for line in text.split('\n').map(literal::line) {
+        if indent.is_empty() {
+            writeln!(out, "{line}")?;
+        } else if line.is_empty() {
+            writeln!(out, "{indent}{BAR}")?;
+        } else {
+            writeln!(out, "{indent}{BAR} {line}")?;
         }
     }
     Ok(())
+}
+
+/// Writes a line with the key, unless only values are wanted, and then the value.
+pub(crate) fn write_key_value<'a>(
+    out: &mut Text<'_>,
+    kv: impl Into<Pair<'a>>,
+    value_only: bool,
+) -> io::Result<()> {
+    let kv = kv.into();
+    if !value_only {
+        out.key(kv.key)?;
+        out.write_all(b"\n")?;
+        if out.audience().is_person_with(&[OutputChoice::Auto]) && !out.hex {
+            return write_block(out, "", kv);
+        }
+    }
+
+    let object = out.decodes().then(|| object_as_yaml(kv.value, kv.mod_revision));
+    if let Some(yaml) = object.flatten() {
+        return out.write_all(yaml.as_bytes());
+    }
+
+    let is_read = out.audience().is_person() && !out.hex;
+    let text = is_read.then(|| str::from_utf8(kv.value).ok()).flatten();
+    match text.and_then(json_text::indented) {
+        Some(json) => write_json(out, &json)?,
+        None => out.bytes(kv.value)?,
+    }
+    out.write_all(b"\n")
+}
+
+fn write_json(out: &mut Text<'_>, json: &str) -> io::Result<()> {
+    json_text::tokens(json).try_for_each(|(token, text)| {
+        let tone = match token {
+            Token::Name => Tone::Name,
+            Token::String => Tone::Quoted,
+            Token::Literal | Token::Punctuation | Token::Space => Tone::Plain,
+        };
+        out.in_tone(tone, |out| out.write_all(text.as_bytes()))
+    })
 }

@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 use std::collections::HashMap;
-use std::io::{self, Write};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -12,8 +11,7 @@ use etcdtool_client::lease::hex_id;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
 
-use super::json_text::{self, Token};
-use super::{Cell, Table, Text, Tone, human_duration};
+use super::{Cell, Table, human_duration};
 
 /// The YAML of a Kubernetes object; none for other values, and for encrypted objects.
 pub fn object_as_yaml(value: &[u8], revision: i64) -> Option<String> {
@@ -164,41 +162,6 @@ pub(crate) fn text_or_base64(bytes: &[u8]) -> (Option<&str>, Option<String>) {
 
 pub(crate) fn lease_id(lease: i64) -> Option<String> {
     (lease != 0).then(|| hex_id(lease))
-}
-
-/// Writes a line with the key, unless only values are wanted, and one with the value.
-pub fn write_key_value<'a>(
-    out: &mut Text<'_>,
-    kv: impl Into<Pair<'a>>,
-    value_only: bool,
-) -> io::Result<()> {
-    let kv = kv.into();
-    if !value_only {
-        out.key(kv.key)?;
-        out.write_all(b"\n")?;
-    }
-    let object = out.decodes().then(|| object_as_yaml(kv.value, kv.mod_revision));
-    if let Some(yaml) = object.flatten() {
-        return out.write_all(yaml.as_bytes());
-    }
-    let is_read = out.decodes() && out.is_terminal() && !out.hex;
-    let text = is_read.then(|| str::from_utf8(kv.value).ok()).flatten();
-    match text.and_then(json_text::indented) {
-        Some(json) => write_json(out, &json)?,
-        None => out.bytes(kv.value)?,
-    }
-    out.write_all(b"\n")
-}
-
-pub(super) fn write_json(out: &mut Text<'_>, json: &str) -> io::Result<()> {
-    json_text::tokens(json).try_for_each(|(token, text)| {
-        let tone = match token {
-            Token::Name => Tone::Name,
-            Token::String => Tone::Quoted,
-            Token::Literal | Token::Punctuation | Token::Space => Tone::Plain,
-        };
-        out.in_tone(tone, |out| out.write_all(text.as_bytes()))
-    })
 }
 
 /// The remaining time of leases in seconds, as far as it was looked up.

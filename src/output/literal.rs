@@ -4,9 +4,14 @@
 use std::borrow::Cow;
 
 use etcdtool_client::base::golang::quote::quote;
-use etcdtool_client::base::printable;
+use etcdtool_client::base::printable::{is_binary, printable};
+use etcdtool_client::base::to_hex;
+use sha2::{Digest, Sha256};
 
 use super::readable_size;
+
+/// The size up to which [`summary`] shows the bytes of a binary value.
+const MAX_SHOWN_BINARY: usize = 64;
 
 /// The key, quoted if it has escapes, or spaces that would be invisible or look like the gap before
 /// a value.
@@ -39,9 +44,27 @@ fn is_ambiguous(text: &str) -> bool {
     text.starts_with([' ', '"', '(', '│']) || text.ends_with([' ', '…']) || text == "-"
 }
 
-/// Whether a value is not text.
-pub(crate) fn is_binary(value: &[u8]) -> bool {
-    value.contains(&0) || str::from_utf8(value).is_err()
+/// One line of a longer value, quoted if it has escapes or a final space, or looks quoted.
+pub(crate) fn line(line: &str) -> Cow<'_, str> {
+    let looks_quoted = line.starts_with('"') && line.ends_with('"');
+    match printable(line.as_bytes()) {
+        Cow::Borrowed(text) if !looks_quoted && !text.ends_with(' ') => text.into(),
+        _ => quote(line.as_bytes()).into(),
+    }
+}
+
+/// Like [`value`], but with a label before a binary value. A long binary value is replaced by the
+/// start of its hash, which is enough to tell two values apart.
+pub(crate) fn summary(bytes: &[u8]) -> Cow<'_, str> {
+    if !is_binary(bytes) {
+        return value(bytes);
+    }
+
+    let label = binary_label(bytes.len());
+    if bytes.len() <= MAX_SHOWN_BINARY {
+        return format!("{label} {}", value(bytes)).into();
+    }
+    format!("{label} sha256:{:.12}", to_hex(&Sha256::digest(bytes))).into()
 }
 
 /// The label for a binary value of `size` bytes.

@@ -10,8 +10,9 @@ use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 use unicode_width::UnicodeWidthStr;
 
+use crate::output::entry::write_key_value;
 use crate::output::etcdctl::{self, fields};
-use crate::output::key_value::{KeyValue, write_key_value};
+use crate::output::key_value::KeyValue;
 use crate::output::{Cell, Header, Lines, Output, Table, Text, Tone, View, entry, literal};
 use crate::settings::options::WriteOut;
 

@@ -19,7 +19,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::commands::kv::shared::missing::mention_prefix;
-use crate::output::key_value::{self, OwnedKeyValue, Values, write_key_value};
+use crate::output::entry::write_key_value;
+use crate::output::key_value::{self, OwnedKeyValue, Values};
 use crate::output::{Header, Output, Printer, Table, Text, go_duration, table};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, bytes_of};

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use std::time::Duration;
 
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::printable::is_binary;
 use etcdtool_client::lease::hex_id;
 use etcdtool_keys::diff::KeyDifference;
 use serde::Serialize;
@@ -12,9 +13,9 @@ use serde_json::value::RawValue;
 use similar::{ChangeTag, TextDiff};
 
 use crate::output::key_value::object_as_yaml;
-use crate::output::{Text, Tone, readable_size};
+use crate::output::{Text, Tone, entry, literal, readable_size};
 
-const INDENT: &[u8] = b"    ";
+const INDENT: &str = "    ";
 /// The number of equal lines around a change.
 const CONTEXT: usize = 3;
 /// The time limit for the diff algorithm. After it, the diff is still correct but may not be
@@ -23,14 +24,17 @@ const TIMEOUT: Duration = Duration::from_millis(200);
 
 /// Writes the lines of a text, or the size of a binary value.
 pub(crate) fn write_value(value: &[u8], out: &mut Text<'_>) -> io::Result<()> {
+    if out.audience().is_person() {
+        if is_binary(value) {
+            return writeln!(out, "{INDENT}{}", literal::summary(value));
+        }
+        return entry::write_text(out, INDENT, &String::from_utf8_lossy(value));
+    }
+
     let Ok(text) = std::str::from_utf8(value) else {
-        out.write_all(INDENT)?;
-        return writeln!(out, "binary value: {}", readable_size(value.len() as u64));
+        return writeln!(out, "{INDENT}binary value: {}", readable_size(value.len() as u64));
     };
-    text.lines().try_for_each(|line| {
-        out.write_all(INDENT)?;
-        writeln!(out, "{line}")
-    })
+    text.lines().try_for_each(|line| writeln!(out, "{INDENT}{line}"))
 }
 
 /// Writes how the values differ.
@@ -41,28 +45,50 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
     {
         return write_metadata(old, new, out);
     }
-    let value = |kv: &Option<PbKeyValue>| {
-        let Some(kv) = kv else {
-            return Vec::new();
-        };
-        // Do not convert JSON to YAML, because `write_lines` indents it.
-        let is_json = kv.value.starts_with(b"{");
-        if !is_json && let Some(yaml) = object_as_yaml(&kv.value, kv.mod_revision) {
-            return yaml.into_bytes();
-        }
-        kv.value.clone()
-    };
-    match (String::from_utf8(value(old)), String::from_utf8(value(new))) {
-        (Ok(old), Ok(new)) => write_lines(&old, &new, out),
-        _ => {
-            let size = |kv: &Option<PbKeyValue>| match kv {
-                Some(kv) => readable_size(kv.value.len() as u64),
-                None => "none".to_owned(),
-            };
-            out.write_all(INDENT)?;
-            writeln!(out, "binary value: {} -> {}", size(old), size(new))
-        }
+
+    let old_value = old.as_ref().map(comparable).unwrap_or_default();
+    let new_value = new.as_ref().map(comparable).unwrap_or_default();
+    let texts = str::from_utf8(&old_value).ok().zip(str::from_utf8(&new_value).ok());
+    if let Some((old, new)) = texts.and_then(|(old, new)| indented(old, new)) {
+        return write_lines(&old, &new, out);
     }
+
+    let is_short = entry::is_one_line(&old_value) && entry::is_one_line(&new_value);
+    if out.audience().is_person() && (is_short || texts.is_none()) {
+        if let Some(old) = old {
+            write_line(ChangeTag::Delete, &literal::summary(&old.value), out)?;
+        }
+        if let Some(new) = new {
+            write_line(ChangeTag::Insert, &literal::summary(&new.value), out)?;
+        }
+        return Ok(());
+    }
+
+    if let Some((old, new)) = texts {
+        if out.audience().is_person() && (is_binary(&old_value) || is_binary(&new_value)) {
+            write_sizes(difference, out)?;
+        }
+        return write_lines(old, new, out);
+    }
+    write_sizes(difference, out)
+}
+
+fn write_sizes(KeyDifference { old, new }: &KeyDifference, out: &mut Text<'_>) -> io::Result<()> {
+    let size = |kv: &Option<PbKeyValue>| match kv {
+        Some(kv) => readable_size(kv.value.len() as u64),
+        None => "none".to_owned(),
+    };
+    writeln!(out, "{INDENT}binary value: {} -> {}", size(old), size(new))
+}
+
+/// The value, or the YAML of a Kubernetes object in protobuf. JSON stays, because it is indented.
+fn comparable(kv: &PbKeyValue) -> Vec<u8> {
+    if !kv.value.starts_with(b"{")
+        && let Some(yaml) = object_as_yaml(&kv.value, kv.mod_revision)
+    {
+        return yaml.into_bytes();
+    }
+    kv.value.clone()
 }
 
 /// Writes the metadata that differs between equal values, as can happen between members of one
@@ -80,47 +106,46 @@ fn write_metadata(old: &PbKeyValue, new: &PbKeyValue, out: &mut Text<'_>) -> io:
     let unknown = if new.mod_revision == 0 { 3 } else { 0 };
     let fields = fields(old).into_iter().zip(fields(new)).skip(unknown);
     for ((name, old), (_, new)) in fields.filter(|(old, new)| old != new) {
-        out.write_all(INDENT)?;
-        writeln!(out, "{name}: {old} -> {new}")?;
+        writeln!(out, "{INDENT}{name}: {old} -> {new}")?;
     }
     Ok(())
 }
 
 fn write_lines(old: &str, new: &str, out: &mut Text<'_>) -> io::Result<()> {
-    let indented = indented(old, new);
-    let (old, new) = match &indented {
-        Some((old, new)) => (old.as_str(), new.as_str()),
-        None => (old, new),
-    };
+    let is_for_person = out.audience().is_person();
     let has_other_end = old.ends_with('\n') != new.ends_with('\n');
     let is_change = !old.is_empty() && !new.is_empty();
+    let marks_missing_end = if is_change { has_other_end } else { is_for_person };
+
     let diff = TextDiff::configure().timeout(TIMEOUT).diff_lines(old, new);
     let mut unified = diff.unified_diff();
     for hunk in unified.context_radius(CONTEXT).iter_hunks() {
         // The header is needed only if lines are left out before the hunk.
         if hunk.ops().first().is_some_and(|op| op.old_range().start > 0) {
-            out.write_all(INDENT)?;
-            writeln!(out, "{}", hunk.header())?;
+            writeln!(out, "{INDENT}{}", hunk.header())?;
         }
         for change in hunk.iter_changes() {
-            let (sign, tone) = match change.tag() {
-                ChangeTag::Insert => ("+", Tone::Good),
-                ChangeTag::Delete => ("-", Tone::Bad),
-                ChangeTag::Equal => (" ", Tone::Plain),
-            };
-            let line = change.value();
-            out.write_all(INDENT)?;
-            out.in_tone(tone, |out| {
-                write!(out, "{sign}{}", line.strip_suffix('\n').unwrap_or(line))
-            })?;
-            out.write_all(b"\n")?;
-            if is_change && has_other_end && !line.ends_with('\n') {
-                out.write_all(INDENT)?;
-                out.write_all(b"\\ No newline at end of value\n")?;
+            let line = change.value().strip_suffix('\n').unwrap_or(change.value());
+            let line = if is_for_person { literal::line(line) } else { line.into() };
+            write_line(change.tag(), &line, out)?;
+            if marks_missing_end && !change.value().ends_with('\n') {
+                writeln!(out, "{INDENT}\\ No newline at end of value")?;
             }
         }
     }
     Ok(())
+}
+
+fn write_line(tag: ChangeTag, line: &str, out: &mut Text<'_>) -> io::Result<()> {
+    let (sign, tone) = match tag {
+        ChangeTag::Insert => ("+", Tone::Good),
+        ChangeTag::Delete => ("-", Tone::Bad),
+        ChangeTag::Equal => (" ", Tone::Plain),
+    };
+
+    write!(out, "{INDENT}")?;
+    out.in_tone(tone, |out| write!(out, "{sign}{line}"))?;
+    writeln!(out)
 }
 
 /// Pretty-prints two JSON objects or arrays, so that the diff shows only changed fields. Returns

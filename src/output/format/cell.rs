@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 
 use etcdtool_client::Endpoint;
+use etcdtool_client::base::printable::is_binary;
 use etcdtool_client::base::{printable, printable_lines};
 use unicode_width::UnicodeWidthStr;
 
@@ -82,11 +83,7 @@ impl Cell {
 
     /// The value of a key, on one line.
     pub fn value(value: &[u8]) -> Self {
-        let kind = if literal::is_binary(value) {
-            Kind::Binary { size: value.len() }
-        } else {
-            Kind::Value
-        };
+        let kind = if is_binary(value) { Kind::Binary { size: value.len() } } else { Kind::Value };
         Self::of_kind(printable(value), kind).on_terminal_if_changed(literal::value(value))
     }
 

@@ -7,9 +7,10 @@ use etcdtool_client::base::counted;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::output::entry::{write_key_value, write_previous};
 use crate::output::etcdctl::{self, fields};
-use crate::output::key_value::{self, OwnedKeyValue, Values, write_key_value};
-use crate::output::{Header, Output, Table, Text, table};
+use crate::output::key_value::{self, OwnedKeyValue, Values};
+use crate::output::{Header, Output, Table, Text, Tone, literal, table};
 use crate::settings::options::WriteOut;
 
 /// The output of `del`.
@@ -50,6 +51,16 @@ impl Output for DelOutput {
         write_text(&self.response(), out)
     }
 
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        write_count(self.deleted, out)?;
+        for OwnedKeyValue(kv) in &self.prev_kvs {
+            out.in_tone(Tone::Heading, |out| write!(out, "{}", literal::key(&kv.key)))?;
+            writeln!(out)?;
+            write_previous(out, kv.into())?;
+        }
+        Ok(())
+    }
+
     fn table(&self) -> Table {
         if self.prev_kvs.is_empty() {
             table!("DELETED" => self.deleted)
@@ -68,12 +79,16 @@ impl Output for DelOutput {
     }
 }
 
-pub(crate) fn write_text(response: &PbDeleteResponse, out: &mut Text<'_>) -> io::Result<()> {
-    if out.is_human_readable() {
-        writeln!(out, "deleted {}", counted(response.deleted, "key", "keys"))?;
+fn write_count(deleted: i64, out: &mut Text<'_>) -> io::Result<()> {
+    if out.audience().is_person() {
+        writeln!(out, "deleted {}", counted(deleted, "key", "keys"))
     } else {
-        writeln!(out, "{}", response.deleted)?;
+        writeln!(out, "{deleted}")
     }
+}
+
+pub(crate) fn write_text(response: &PbDeleteResponse, out: &mut Text<'_>) -> io::Result<()> {
+    write_count(response.deleted, out)?;
     response.prev_kvs.iter().try_for_each(|kv| write_key_value(out, kv, false))
 }
 

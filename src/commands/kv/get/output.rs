@@ -8,10 +8,9 @@ use prost::Message;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::output::entry::write_key_value;
 use crate::output::etcdctl::{self, fields, json};
-use crate::output::key_value::{
-    self, KeyValue, LeaseTimes, OwnedKeyValue, Values, write_key_value,
-};
+use crate::output::key_value::{self, KeyValue, LeaseTimes, OwnedKeyValue, Values};
 use crate::output::{Header, Lines, List, ListPart, Output, Table, Text, table};
 use crate::settings::options::WriteOut;
 

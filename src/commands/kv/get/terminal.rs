@@ -123,7 +123,7 @@ fn write_complete(kvs: &[PbKeyValue], times: &LeaseTimes, out: &mut Text<'_>) ->
         "VALUE" => Cell::value(&kv.value),
     });
     let table = table.optional("TTL").if_empty("");
-    if kvs.iter().all(|kv| entry::is_one_line(kv.into())) && out.fits_whole(&table) {
+    if kvs.iter().all(|kv| entry::is_one_line(&kv.value)) && out.fits_whole(&table) {
         out.table(table)
     } else {
         write_entries(kvs, times, out)

@@ -6,8 +6,9 @@ use etcd_client::proto::{PbKeyValue, PbPutResponse, PbResponseHeader};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::output::entry::write_key_value;
 use crate::output::etcdctl::{self, fields};
-use crate::output::key_value::{self, OwnedKeyValue, Values, write_key_value};
+use crate::output::key_value::{self, OwnedKeyValue, Values};
 use crate::output::{Cell, Header, Output, Table, Text, entry, table};
 use crate::settings::options::WriteOut;
 

@@ -153,7 +153,7 @@ impl<'a> Line<'a> {
     fn is_one_line(&self) -> bool {
         match self.result {
             LineResult::Sentence(_) => true,
-            LineResult::Value(kv) => entry::is_one_line(kv.into()),
+            LineResult::Value(kv) => entry::is_one_line(&kv.value),
         }
     }
 

@@ -6,14 +6,15 @@ pub mod permission;
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
-use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
-use self::output::{RoleDetails, RoleGetOutput, RoleListOutput};
+use self::output::{RoleDetails, RoleGetOutput, RoleListOutput, RoleView};
 use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
 use super::user::output::UserListOutput;
-use super::{CONCURRENT, connect, if_quick, with_roles};
+use super::{CONCURRENT, ROOT, connect, if_quick, with_roles};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions};
@@ -152,8 +153,16 @@ fn deletion_prompt(role: &str, users: &[String]) -> String {
 
 async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<RoleGetOutput>()?;
-    let response = connect(cx).await?.role_get(&*args.role).await?.0;
-    printer.print(&RoleGetOutput::new(&args.role, response))?;
+
+    let stored = match connect(cx).await?.role_get(&*args.role).await.map_err(Error::from) {
+        // This stays an error, because scripts use it to decide whether to add the role.
+        Err(error) if error.kind() == Kind::NotFound && args.role == ROOT => {
+            return Err(error.hint("users with the role root have all permissions, even though the role was never added"));
+        }
+        response => response?.0,
+    };
+
+    printer.print(&RoleView::of(printer.audience()).role(&args.role, stored))?;
     Ok(Outcome::DONE)
 }
 
@@ -161,7 +170,7 @@ async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<RoleListOutput>()?;
     let mut auth = connect(cx).await?;
     let mut roles = RoleListOutput::from(auth.role_list().await?.0);
-    if printer.is_terminal_table::<RoleListOutput>() && printer.is_human_readable() {
+    if RoleView::of(printer.audience()) == RoleView::Effective {
         roles.details = if_quick(read_details(&roles.roles, &mut auth)).await;
     }
     printer.print(&roles)?;
@@ -171,8 +180,15 @@ async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
 /// Reads the permissions of the roles, and which users have them.
 async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<RoleDetails>> {
     let users = with_roles(&auth.user_list().await?.0.users, auth).await?;
+
+    // Users can have the role root even if it was never added.
+    let mut roles = roles.to_vec();
+    roles.extend(users.iter().flat_map(|(_, held)| held).find(|role| *role == ROOT).cloned());
+    roles.sort();
+    roles.dedup();
+
     let mut details = Vec::new();
-    for role in read_roles(roles, auth).await? {
+    for role in read_roles(&roles, RoleView::Effective, auth).await? {
         let users = users
             .iter()
             .filter(|(_, held)| held.iter().any(|it| it == role.name()))
@@ -184,8 +200,15 @@ async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<Rol
 }
 
 /// Reads the permissions of each role.
-pub(super) async fn read_roles(roles: &[String], auth: &AuthClient) -> Result<Vec<RoleGetOutput>> {
+pub(super) async fn read_roles(
+    roles: &[String],
+    view: RoleView,
+    auth: &AuthClient,
+) -> Result<Vec<RoleGetOutput>> {
     let requests = roles.iter().map(async |role| {
+        if view.ignores_stored(role) {
+            return Ok(RoleGetOutput::root());
+        }
         let response = auth.clone().role_get(role.as_str()).await?.0;
         Ok(RoleGetOutput::new(role, response))
     });

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use etcd_client::PermissionType;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthRoleListResponse};
+use etcdtool_auth::ROOT;
 use etcdtool_auth::scope::Scope;
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::kv::KeyRange;
@@ -13,10 +14,40 @@ use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::text_or_base64;
-use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
-use crate::settings::options::WriteOut;
+use crate::output::{Audience, Auto, Cell, Header, Lines, Output, Table, Text, table};
+use crate::settings::options::{OutputChoice, WriteOut};
 
 const NO_PERMISSIONS: &str = "no permissions";
+
+/// Which permissions of a role to show. They differ only for the role root.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::commands::auth) enum RoleView {
+    Stored,
+    Effective,
+}
+
+impl RoleView {
+    pub(in crate::commands::auth) fn of(audience: Audience) -> Self {
+        let is_table = audience.is_person_with(&[OutputChoice::Auto, OutputChoice::Table]);
+        if is_table { Self::Effective } else { Self::Stored }
+    }
+
+    pub(in crate::commands::auth) fn role(
+        self,
+        role: &str,
+        stored: PbAuthRoleGetResponse,
+    ) -> RoleGetOutput {
+        if self.ignores_stored(role) {
+            RoleGetOutput::root()
+        } else {
+            RoleGetOutput::new(role, stored)
+        }
+    }
+
+    pub(super) fn ignores_stored(self, role: &str) -> bool {
+        self == Self::Effective && role == ROOT
+    }
+}
 
 /// The output of `role get`. With jsonl each permission is a line.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -93,6 +124,12 @@ impl RoleGetOutput {
         Self { header: response.header.into(), role: role.to_owned(), permissions, response }
     }
 
+    /// The role root as etcd applies it: with access to all keys, whatever is stored for the role,
+    /// and even if it was never added.
+    pub(in crate::commands::auth) fn root() -> Self {
+        Self::new(ROOT, PbAuthRoleGetResponse::default())
+    }
+
     pub(super) fn name(&self) -> &str {
         &self.role
     }
@@ -105,7 +142,7 @@ impl RoleGetOutput {
 
 /// Whether this is the root role, whose permissions etcd does not list.
 fn is_root(role: &str, response: &PbAuthRoleGetResponse) -> bool {
-    role == "root" && response.perm.is_empty()
+    role == ROOT && response.perm.is_empty()
 }
 
 /// A table of the roles' permissions.

@@ -10,6 +10,7 @@ use secrecy::{ExposeSecret, SecretString};
 use super::account::{AccessOptions, Account};
 use super::new_password::{NewPasswordOptions, check_not_empty};
 use super::output::UserDetailOutput;
+use crate::commands::auth::role::output::RoleView;
 use crate::commands::auth::{ROOT, connect};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
@@ -56,7 +57,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         printer.check::<UserDetailOutput>()?;
         let account = plan(args, cx).await?;
         cx.reporter().status("this user would be added");
-        printer.print(&account.preview())?;
+        printer.print(&account.preview(RoleView::of(printer.audience())))?;
         return Ok(Outcome::DONE);
     }
     if !args.access.is_empty() {

@@ -13,6 +13,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput};
+use super::role::output::RoleView;
 use super::role::read_roles;
 use super::{connect, if_quick, with_roles};
 use crate::output::{DoneOutput, Printer};
@@ -172,10 +173,12 @@ async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     }
     let mut auth = connect(cx).await?;
     let user = read(&args.name, &mut auth).await?;
+
+    let view = RoleView::of(printer.audience());
     let roles = if args.detail {
-        Some(read_roles(&user.roles, &auth).await?)
-    } else if printer.is_terminal_table::<UserGetOutput>() && printer.is_human_readable() {
-        if_quick(read_roles(&user.roles, &auth)).await
+        Some(read_roles(&user.roles, view, &auth).await?)
+    } else if view == RoleView::Effective {
+        if_quick(read_roles(&user.roles, view, &auth)).await
     } else {
         None
     };

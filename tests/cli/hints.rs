@@ -373,3 +373,22 @@ fn hint_about_new_passwords_does_not_replace_another_one() {
     let error = stderr_of(in_folder(add), 2);
     assert!(error.contains("--confirm-context") && !error.contains("--new-password"), "{error}");
 }
+
+#[test]
+fn guessed_flags_get_the_way_to_do_the_job() {
+    for (line, hint) in [
+        ("watch k --once", "`etcdtool wait`"),
+        ("get k --default v", "--exit-code"),
+        ("lease list --keys", "the first keys of each lease"),
+    ] {
+        let unknown = offline_line(line).run().expect_unknown(2);
+        assert!(unknown.stderr_text().contains(hint), "{unknown}");
+    }
+}
+
+#[test]
+fn star_in_the_prefix_of_a_new_user_gets_advice_without_a_flag() {
+    let line = "user add shop --write shop/* --no-password --dry-run";
+    let warning = stderr_of(tool(SERVERS.newest(), words(line)), 0);
+    assert!(warning.contains("with this prefix, use shop/\n"), "{warning}");
+}

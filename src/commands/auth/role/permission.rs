@@ -248,8 +248,9 @@ impl PermissionOptions {
             let length = key.iter().rposition(|it| *it != b'*').map_or(0, |it| it + 1);
             let start = shell_bytes(key.get(..length).unwrap_or_default());
             let part = if self.prefix { "prefix" } else { "key" };
+            let flag = if self.prefix { "" } else { " --prefix" };
             return Some(format!(
-                "the * in '{shown}' is part of the {part}, not a wildcard: for all keys with this prefix, use {start} --prefix"
+                "the * in '{shown}' is part of the {part}, not a wildcard: for all keys with this prefix, use {start}{flag}"
             ));
         }
         if let Some(word) = [&key, &end].into_iter().find(|it| it.contains(&b'*')) {

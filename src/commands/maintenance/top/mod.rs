@@ -24,6 +24,7 @@ use etcdtool_client::{Error, Result};
 use self::collect::{Collector, Options};
 use self::draw::Styles;
 use self::output::TopOutput;
+use self::screen::End;
 use crate::commands::shared::screen::cluster_name;
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::Format;
@@ -80,7 +81,11 @@ pub async fn run(args: &TopArgs, cx: &Context, printer: &mut Printer) -> Result<
     let ended = if is_live {
         let cluster = cluster_name(cx);
         let flags = cx.connection_flags();
-        screen::run(collector, options, args.count, styles, &cluster, flags).await
+        match screen::run(collector, options, args.count, styles, &cluster, flags).await {
+            Ok(End::Counted(text)) => printer.raw(text.as_bytes()).map(|()| Outcome::DONE),
+            Ok(End::Quit(outcome)) => Ok(outcome),
+            Err(error) => Err(error),
+        }
     } else {
         print(collector, options, args.count, show, cx.reporter()).await
     };

@@ -37,6 +37,8 @@ fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
     let bare = members.client_urls.join(",").replace("http://", "");
     let health = members.tool(words("endpoint health")).env("ETCDTOOL_ENDPOINTS", bare);
     assert!(screen(health, 80).contains(NAMES[2]));
+    let compared = members.tool(words("endpoint hashkv --compare")).run();
+    assert!(compared.stderr_text().contains(&format!("no hash from {}", NAMES[2])), "{compared}");
     for (line, kept) in [
         ("member list", "STATUS"),
         ("endpoint status", "SIZE"),

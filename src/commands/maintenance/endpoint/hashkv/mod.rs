@@ -120,13 +120,28 @@ async fn compare(
     };
     let error = match &found {
         Some(found) => Error::new(kind, found.sentence()).hint(found.hint()),
-        None => Error::new(kind, verdict.words()),
+        None => Error::new(kind, describe_failure(verdict, &hashes)),
     };
     printer.print(&HashkvCompareOutput { hashes, verdict, found })?;
     match verdict {
         Verdict::Equal => Ok(Outcome::DONE),
         _ => Err(error),
     }
+}
+
+/// The verdict, and the names of the members without a hash.
+fn describe_failure(verdict: Verdict, hashes: &Hashes) -> String {
+    let mut missing = Vec::new();
+    for (index, (_, hash)) in hashes.endpoints.iter().enumerate() {
+        if hash.is_err() {
+            missing.push(hashes.label(index));
+        }
+    }
+
+    if missing.is_empty() {
+        return verdict.words().to_owned();
+    }
+    format!("{}: no hash from {}", verdict.words(), missing.join(", "))
 }
 
 /// Returns the members at --endpoints, or all members if the endpoints lead to only one, so that a

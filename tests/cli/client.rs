@@ -1,5 +1,6 @@
 //! Connections and log-ins, which all commands share.
 
+mod dialing;
 mod discovery;
 mod https_proxy;
 mod identity;

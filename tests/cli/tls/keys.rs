@@ -174,3 +174,20 @@ fn unusable_certificate_files_are_usage_errors() {
         }
     }
 }
+
+#[test]
+fn content_of_a_key_counts_and_not_its_label() {
+    let server = TlsServer::start(&newest(), "labels", true, &[]);
+    for (line, label, wrong_label) in [
+        ("genpkey -algorithm ED25519 -out {key}", "PRIVATE KEY", "Ed25519 PRIVATE KEY"),
+        ("genpkey -algorithm ED25519 -out {key}", "PRIVATE KEY", "ENCRYPTED PRIVATE KEY"),
+        ("ecparam -name prime256v1 -genkey -out {key}", "EC PRIVATE KEY", "RSA PRIVATE KEY"),
+        ("genrsa -traditional -out {key} 2048", "RSA PRIVATE KEY", "PRIVATE KEY"),
+    ] {
+        let pair = signed(&server, "labelled", line);
+        let key = std::fs::read_to_string(&pair.key).unwrap();
+        std::fs::write(&pair.key, key.replace(label, wrong_label)).unwrap();
+
+        server.get(&format!("--endpoints {{tls}} {{ca}} {}", pair.flags())).run().expect(0);
+    }
+}

@@ -3,6 +3,7 @@
 use rustix::process::Signal;
 
 use super::SERVERS;
+use crate::auth::as_user;
 use crate::support::{
     Cluster, Member, Running, newest, newest_since, put, run, tool, words, write_revisions,
 };
@@ -162,4 +163,24 @@ fn oldest_event_of_a_second_prefix_is_not_starved() {
     // take 20 seconds.
     let position = (0..600).position(|_| watch.line() == "b/oldest");
     assert!(position.is_some_and(|line| line < 300), "{position:?}");
+}
+
+#[test]
+#[ignore = "timed: the password must change within the timeout"]
+fn changed_password_is_not_blamed_on_the_member() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    for line in ["put k v", "user add root:old --role root", "auth enable"] {
+        run(&cluster, line).expect(0);
+    }
+    let mut watch = Running::start(as_user(&cluster, "root:old", "watch k --rev 1 --timeout 4s"));
+    assert_eq!(watch.line(), "PUT");
+
+    as_user(&cluster, "root:old", "user passwd root --new-password-stdin")
+        .stdin("new")
+        .run()
+        .expect(0);
+
+    let (code, _, stderr) = watch.end();
+    assert_eq!(code, 3, "{stderr}");
+    assert!(stderr.contains("authentication") && !stderr.contains("is down"), "{stderr}");
 }

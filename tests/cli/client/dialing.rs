@@ -1,0 +1,75 @@
+//! Addresses that are dead or slow.
+
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::time::Duration;
+use std::{io, thread};
+
+use tokio::net::TcpSocket;
+
+use crate::support::{
+    Cluster, Servers, block_on, file, free_ports, offline_line, require_namespaces, tool_as, words,
+};
+
+static SERVERS: Servers = Servers::new();
+
+/// Fills a listener's queue, so that it drops packets like a machine that is off, for as long as
+/// the result lives.
+fn drop_packets_at(address: SocketAddr) -> (TcpListener, Vec<TcpStream>) {
+    let socket = TcpSocket::new_v4().unwrap();
+    socket.bind(address).unwrap();
+    let listener = block_on(async { socket.listen(0).unwrap().into_std().unwrap() });
+
+    let connect = || TcpStream::connect_timeout(&address, Duration::from_millis(300)).ok();
+    (listener, std::iter::from_fn(connect).collect())
+}
+
+/// Forwards the listener's connections to the server, each after `delay`.
+fn relay(listener: TcpListener, server: &Cluster, delay: Duration) {
+    let member = server.endpoints[0].replace("http://", "");
+    thread::spawn(move || {
+        for client in listener.incoming().flatten() {
+            thread::sleep(delay);
+            let member = TcpStream::connect(&member).unwrap();
+            for (from, to) in [(&client, &member), (&member, &client)] {
+                let mut from = from.try_clone().unwrap();
+                let mut to = to.try_clone().unwrap();
+                thread::spawn(move || io::copy(&mut from, &mut to));
+            }
+        }
+    });
+}
+
+#[test]
+fn name_leads_past_a_silent_and_a_refusing_address() {
+    require_namespaces(&["unshare", "-rm"]);
+    let port = free_ports(1);
+    let _silent = drop_packets_at(([127, 0, 0, 4], port).into());
+    relay(TcpListener::bind(("127.0.0.6", port)).unwrap(), SERVERS.newest(), Duration::ZERO);
+
+    // The resolver would sort 127.0.0.1 first, so none of the addresses is that one.
+    let hosts =
+        file("dialing-hosts", "127.0.0.4 etcd.test\n127.0.0.5 etcd.test\n127.0.0.6 etcd.test\n");
+    let options = file("dialing-host.conf", "multi on\n");
+    let mount = r#"mount --bind "$0" /etc/hosts && exec "$@""#;
+    let with_hosts = ["unshare", "-rm", "sh", "-c", mount, hosts.to_str().unwrap()];
+
+    let line = format!("member list --endpoints etcd.test:{port}");
+    for program in [offline_line(&line), tool_as("etcdctl", words(&line))] {
+        let listed =
+            program.started_by(&with_hosts).env("RESOLV_HOST_CONF", &options).run().expect(0);
+        assert!(listed.stdout_text().contains("m1"), "{listed}");
+    }
+}
+
+#[test]
+fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap();
+    relay(listener, SERVERS.newest(), Duration::from_millis(1500));
+    let line = format!("get k --endpoints {address} --dial-timeout 200ms --command-timeout 15s");
+
+    tool_as("etcdctl", words(&line)).run().expect(0);
+
+    let failed = offline_line(&line).run().expect(3);
+    assert!(failed.stderr_text().contains("a longer --dial-timeout"), "{failed}");
+}

@@ -1,8 +1,11 @@
 //! The style and the width of tables on terminals.
 
+mod forced;
 mod members;
 mod page;
+mod root_role;
 mod screens;
+mod values;
 
 use unicode_width::UnicodeWidthStr;
 

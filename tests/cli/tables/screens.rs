@@ -222,3 +222,13 @@ fn terminal_names_the_real_server_version_and_revoked_prefix() {
     let revoke = tool(&server, words("role revoke-permission r /y/ --prefix"));
     assert_eq!(screen(revoke, 80), "Permission on /y/* (prefix) is revoked from role r\n");
 }
+
+#[test]
+fn top_leaves_the_last_counted_measurement_on_the_screen() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let shown = screen(tool(&server, words("top -c 1 -i 200ms")), 120);
+
+    let (_, after_full_screen) = shown.rsplit_once("\x1b[?1049l").unwrap();
+    assert!(after_full_screen.contains("\nm1 "), "{after_full_screen}");
+    assert!(!after_full_screen.contains("q quit"), "{after_full_screen}");
+}

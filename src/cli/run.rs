@@ -144,6 +144,9 @@ fn resolve_and_run(
     };
     let mut printer = printer(stdout, terminals.stdout, &cli.command, called_as, &settings)
         .with_notes(reporter.clone(), style.color);
+    if settings.output.force_tty && called_as.is_native() {
+        printer.force_terminal(process.environment.columns());
+    }
     let context = Context::new(
         settings,
         process.environment,

@@ -53,7 +53,7 @@ impl Output for DoneOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         if let Some(sentence) = &self.sentence
-            && out.is_human_readable()
+            && out.audience().is_person()
         {
             return out.sentence(sentence);
         }

@@ -84,8 +84,8 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     let (source, request) = args.levels.open(fetch, cx).await?;
     let names = if args.null { None } else { args.levels.names(&source, printer, cx).await };
     let style = ListStyle { long: args.long, null: args.null, names };
-    let is_for_person =
-        printer.is_table_on_terminal() || (args.long && printer.is_auto_on_terminal());
+    let is_for_person = printer.audience().is_person_with(&[OutputChoice::Table])
+        || (args.long && printer.audience().is_person_with(&[OutputChoice::Auto]));
     let has_sizes = args.has_sizes() || is_for_person;
     let show = if is_for_person {
         ShowRows::as_table(style, printer)?

@@ -39,7 +39,7 @@ pub struct ListArgs {
 }
 
 pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let is_terminal = printer.is_terminal();
+    let is_for_person = printer.audience().is_person();
     let is_wide = printer.is_wide();
     let mut show = printer.list::<LeaseListOutput>()?;
     let only_ids = show.is_etcdctls();
@@ -63,7 +63,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
         }
     }
     let mut leases = LeaseListOutput::from(response);
-    leases.has_key_names = is_terminal;
+    leases.has_key_names = is_for_person;
     show.begin(&leases)?;
     let mut denied: usize = 0;
     if !only_ids {

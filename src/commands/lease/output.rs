@@ -42,7 +42,7 @@ impl Output for LeaseGrantOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
-        if out.is_human_readable() {
+        if out.audience().is_person() {
             return writeln!(out, "lease {id} granted for {}", human_duration(*ttl));
         }
         writeln!(out, "lease {id} granted with TTL({ttl}s)")
@@ -83,7 +83,7 @@ impl Output for LeaseKeepAliveOutput {
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let Self { id, ttl, .. } = self;
-        if out.is_human_readable() {
+        if out.audience().is_person() {
             return writeln!(out, "lease {id} renewed for {}", human_duration(*ttl));
         }
         writeln!(out, "lease {id} keepalived with TTL({ttl})")
@@ -172,7 +172,7 @@ impl Output for LeaseTimetoliveOutput {
         if (*granted_ttl, *ttl) == (0, -1) {
             return writeln!(out, "lease {id} already expired");
         }
-        if out.is_human_readable() {
+        if out.audience().is_person() {
             let left = human_duration(*ttl);
             let granted = human_duration(*granted_ttl);
             writeln!(out, "lease {id} expires in {left}, granted for {granted}")?;

@@ -184,7 +184,7 @@ impl Output for PlaygroundOutput {
         for (name, value) in &self.environment {
             writeln!(out, "export {name}={}", shell_word(value))?;
         }
-        if out.is_terminal() && self.members.len() > 1 {
+        if out.audience().is_person() && self.members.len() > 1 {
             for StartedMember { name, pid, .. } in &self.members {
                 writeln!(out, "export {}={pid}", playground::pid_variable(name))?;
             }

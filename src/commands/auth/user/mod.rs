@@ -18,7 +18,7 @@ use super::role::read_roles;
 use super::{connect, if_quick, with_roles};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions};
+use crate::settings::options::{Candidates, GuardOptions, OutputChoice};
 
 /// Add, change and list users
 #[derive(Clone, Debug, Subcommand)]
@@ -197,7 +197,7 @@ async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<UserListOutput>()?;
     let mut auth = connect(cx).await?;
     let mut users = UserListOutput::from(auth.user_list().await?.0);
-    if printer.is_terminal_table::<UserListOutput>() {
+    if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
         users.roles = Some(with_roles(&users.users, &auth).await?);
     }
     printer.print(&users)?;

@@ -14,7 +14,7 @@ use super::output::MemberListOutput;
 use super::states;
 use crate::output::{Printer, wants_structure};
 use crate::settings::context::Context;
-use crate::settings::options::ConsistencyOptions;
+use crate::settings::options::{ConsistencyOptions, OutputChoice};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -62,7 +62,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
 }
 
 fn shows_states(printer: &Printer) -> bool {
-    printer.is_terminal_table::<MemberListOutput>() && printer.is_human_readable()
+    printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table])
 }
 
 /// Prints the list, which was requested at `start`.

@@ -60,7 +60,7 @@ impl CopyOutput {
 
 impl Output for CopyOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if out.is_human_readable() {
+        if out.audience().is_person() {
             return out.sentence(&self.sentence());
         }
         let done = match (self.what, self.dry_run) {

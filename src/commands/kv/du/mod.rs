@@ -24,7 +24,7 @@ use super::shared::reading;
 use super::shared::show::ShowRows;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{SourceOptions, revision};
+use crate::settings::options::{OutputChoice, SourceOptions, revision};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -76,7 +76,7 @@ impl DuArgs {
 
     /// How many levels to sum up, and on a terminal the ranking that sorts the rows.
     fn layout<R: Ranked>(&self, levels: &Levels, printer: &Printer) -> (usize, Option<Ranking<R>>) {
-        if !printer.is_auto_on_terminal() {
+        if !printer.audience().is_person_with(&[OutputChoice::Auto]) {
             return (self.depth.unwrap_or(1), None);
         }
         let ranking = Ranking::new(self.depth.is_none().then(|| levels.clone()));

@@ -20,7 +20,7 @@ use crate::output::{Printer, ShowList};
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{
-    FilterOptions, OrderOptions, ReadRangeOptions, SourceOptions, WriteOut,
+    FilterOptions, OrderOptions, OutputChoice, ReadRangeOptions, SourceOptions, WriteOut,
 };
 
 const EXAMPLES: &str = "\
@@ -265,9 +265,12 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         printer.keep_piped_bytes();
     }
     let mut leases = LeaseLookup::new(&source, revision);
-    let printed = if args.lists_values() && printer.is_auto_on_terminal() && !printer.is_hex() {
+    let printed = if args.lists_values()
+        && printer.audience().is_person_with(&[OutputChoice::Auto])
+        && !printer.is_hex()
+    {
         Box::pin(terminal::show_entries(&mut scan, &mut leases, printer)).await
-    } else if !args.count_only && printer.is_table_on_terminal() {
+    } else if !args.count_only && printer.audience().is_person_with(&[OutputChoice::Table]) {
         Box::pin(terminal::show_table(args.style(), &mut scan, &mut leases, printer)).await
     } else {
         print(args, &request, &mut scan, printer).await
@@ -290,13 +293,13 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     if none && args.exit_code {
         return Err(Error::new(Kind::NotFound, missing::nothing_in(&request.range)));
     }
-    if none && printer.is_terminal() {
+    if none && printer.audience().is_person() {
         cx.reporter().status(&missing::nothing_in(&request.range));
         missing::mention_prefix(source.clone(), &request, cx).await;
     }
     // A script with a terminal sees stderr among its data, so the forms for scripts get no notes.
-    let has_notes =
-        printer.is_table_on_terminal() || (printer.is_auto_on_terminal() && args.lists_values());
+    let has_notes = printer.audience().is_person_with(&[OutputChoice::Table])
+        || (printer.audience().is_person_with(&[OutputChoice::Auto]) && args.lists_values());
     if has_notes && args.keys.has_end() {
         Box::pin(missing::mention_each(source, &request, cx)).await;
     }

@@ -168,7 +168,7 @@ impl List for LogHistoryOutput {
     fn plain(&self, write: Self::Item<'_>, out: &mut Text<'_>) -> io::Result<()> {
         let change = change_type(write);
         let notes = notes(write);
-        if out.is_human_readable() {
+        if out.audience().is_person() {
             write!(out, "entry {}: ", write.index)?;
         } else {
             write!(out, "{} ", write.index)?;

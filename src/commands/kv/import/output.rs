@@ -120,7 +120,7 @@ impl View for ImportOutput {
 impl Output for ImportOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let tally = &self.tally;
-        if out.is_human_readable() {
+        if out.audience().is_person() {
             return summary::write(tally, self.restored.as_ref(), out);
         }
         write!(out, "written {}", tally.written)?;

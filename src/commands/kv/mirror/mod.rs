@@ -170,7 +170,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
         return Ok(Outcome::DONE);
     }
-    let is_plain_number = args.once && !printer.is_terminal();
+    let is_plain_number = args.once && !printer.audience().is_person();
     let show = printer.stream::<MirrorOutput>()?;
     destination.confirm("mirroring").await?;
     if cx.must_ask(args.guard) {

@@ -11,7 +11,6 @@ use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::KeyNames;
 
 use crate::output::Printer;
-use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, ImpliedPrefix, OutputChoice, SourceOptions, bytes_of};
 
@@ -66,8 +65,8 @@ impl LevelsOptions {
         printer: &Printer,
         cx: &Context,
     ) -> Option<KeyNames> {
-        let is_auto = printer.format() == Format::Ours(OutputChoice::Auto);
-        if !printer.is_terminal() || !is_auto || self.separator != "/" {
+        let is_auto = printer.audience().is_person_with(&[OutputChoice::Auto]);
+        if !is_auto || self.separator != "/" {
             return None;
         }
         KeyNames::find(source, cx.command_timeout(), &bytes_of(&self.prefix)).await

@@ -26,7 +26,7 @@ use super::shared::kubernetes::connect_to_put;
 use crate::commands::shared::line;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::os_string;
+use crate::settings::options::{OutputChoice, os_string};
 
 const EXAMPLES: &str = r#"Examples:
   etcdtool txn <<'END'
@@ -121,7 +121,9 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     let mut response = args.fence.run_request(&connection, &sent).await?;
     exact_reads::narrow(&mut response, &request);
     let failed = !response.succeeded;
-    if printer.is_table_on_terminal() || (printer.is_auto_on_terminal() && !printer.is_hex()) {
+    if printer.audience().is_person_with(&[OutputChoice::Table])
+        || (printer.audience().is_person_with(&[OutputChoice::Auto]) && !printer.is_hex())
+    {
         terminal::show(&request, &response, printer)?;
     } else {
         printer.print(&TxnOutput { response })?;

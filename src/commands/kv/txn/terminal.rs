@@ -10,6 +10,7 @@ use etcdtool_client::kv::{GetRequest, KeyRange, Operation, Pair, TxnRequest};
 use unicode_width::UnicodeWidthStr;
 
 use crate::output::{Cell, Printer, Table, Text, Tone, entry, literal, table};
+use crate::settings::options::OutputChoice;
 
 /// A request, or one of the keys that it has returned.
 struct Line<'a> {
@@ -33,7 +34,7 @@ pub(super) fn show(
     // only if it has none.
     let table = table_of(&lines, !request.has_writes());
     printer.text(|out| write_headline(request, response, out))?;
-    if printer.is_table_on_terminal() {
+    if printer.audience().is_person_with(&[OutputChoice::Table]) {
         return printer.table(table);
     }
     printer.text(|out| {

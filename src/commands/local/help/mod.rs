@@ -56,7 +56,7 @@ pub async fn run(
     let text = parts.join("\n");
     let is_long = printer.rows().is_some_and(|it| text.lines().count() >= it);
     // Require a keyboard, because the pager could not be closed without one.
-    let is_paged = printer.is_human_readable() && is_long && cx.has_keyboard();
+    let is_paged = printer.audience().is_person() && is_long && cx.has_keyboard();
     if !is_paged || pager::show(&text, cx.environment()).await.is_none() {
         // Allow control characters, so that the colours are kept.
         printer.allow_controls();

@@ -16,7 +16,7 @@ use super::shared::members;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::Candidates;
+use crate::settings::options::{Candidates, OutputChoice};
 
 /// List and disarm alarms
 #[derive(Clone, Debug, Subcommand)]
@@ -110,10 +110,11 @@ impl AlarmCommand {
             }
         }
         let output = AlarmOutput::new(response, &members);
-        let is_table_for_person = printer.is_auto_on_terminal() || printer.is_table_on_terminal();
+        let is_table_for_person =
+            printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]);
         if matches!(self, Self::List(_)) || !is_table_for_person {
             printer.print(&output)?;
-        } else if printer.is_auto_on_terminal() {
+        } else if printer.audience().is_person_with(&[OutputChoice::Auto]) {
             printer.text(|out| output.write_disarmed(out))?;
         } else {
             printer.table(output.table_of_disarmed())?;

@@ -122,7 +122,7 @@ impl Output for DefragOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if out.is_terminal() && self.state == State::Done {
+        if out.audience().is_person() && self.state == State::Done {
             let name = self.name.as_deref().unwrap_or(&self.endpoint);
             let sizes = self.outcome();
             let took = readable_duration(self.took);

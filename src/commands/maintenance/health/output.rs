@@ -142,7 +142,7 @@ impl Output for HealthOutput {
         out.in_tone(tone_of_verdict(self.verdict), |out| write!(out, "{}", self.verdict.name()))?;
         // Hide release notes from scripts, because they compare a healthy cluster's output with the
         // bare verdict.
-        let shows_notes = out.is_human_readable() && !self.is_for_plugin;
+        let shows_notes = out.audience().is_person() && !self.is_for_plugin;
         let is_shown =
             |it: &CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
         let mut findings = self.findings.iter().filter(|it| is_shown(&it.result));

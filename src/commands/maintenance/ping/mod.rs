@@ -17,7 +17,7 @@ use super::endpoint;
 use super::shared::members;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::positive;
+use crate::settings::options::{OutputChoice, positive};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -60,7 +60,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         printer.check::<PingOutput>()?;
         let endpoints = endpoint::endpoints(args.cluster, cx).await?;
         let mut pinged = ping(&endpoints, args, cx).await?;
-        if printer.is_terminal_table::<PingOutput>() {
+        if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
             pinged.members = Some(listed_members(&endpoints, &pinged, cx).await);
             pinged.is_brief = cx.settings().output.verbose == 0;
         }

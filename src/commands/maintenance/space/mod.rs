@@ -82,7 +82,7 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
     let output = SpaceOutput { databases, stray_alarms: strays.collect(), keys };
     printer.print(&output)?;
     // Report errors on stderr, because the table on a terminal has no column for them.
-    if printer.is_human_readable() {
+    if printer.audience().is_person() {
         for database in &output.databases {
             if let Err(error) = &database.sizes {
                 cx.reporter().problem(&format!("{}: {}", database.name, error.reason()));

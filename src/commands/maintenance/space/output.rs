@@ -268,7 +268,7 @@ impl View for SpaceOutput {
 
 impl Output for SpaceOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if out.is_human_readable() {
+        if out.audience().is_person() {
             out.table(self.table())?;
         } else {
             self.write_databases(out)?;
@@ -277,7 +277,7 @@ impl Output for SpaceOutput {
             return Ok(());
         };
         writeln!(out)?;
-        if out.is_terminal() {
+        if out.audience().is_person() {
             prefixes::write_table(out, &keys.prefixes, Some(&keys.total), true)?;
         } else {
             write_for_scripts(keys, out)?;

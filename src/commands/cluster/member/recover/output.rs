@@ -178,7 +178,7 @@ impl Output for MemberRecoverOutput {
             "# {data_dir} has the new cluster {cluster_id}: {keys}, revision {last_revision} raised to {revision}"
         )?;
         for note in &recovered.notes {
-            if out.is_human_readable() && recovered.manual_notes.contains(note) {
+            if out.audience().is_person() && recovered.manual_notes.contains(note) {
                 continue;
             }
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
@@ -187,7 +187,7 @@ impl Output for MemberRecoverOutput {
             old.write(out)?;
         }
         let steps =
-            if out.is_human_readable() { &recovered.service_steps } else { &recovered.steps };
+            if out.audience().is_person() { &recovered.service_steps } else { &recovered.steps };
         for RecoveryStep { member, purpose, command, .. } in steps {
             writeln!(out, "\n# on {}: {purpose}\n{command}", printable(member.as_bytes()))?;
         }

@@ -14,6 +14,7 @@ use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
 use crate::output::Printer;
 use crate::settings::context::Context;
+use crate::settings::options::OutputChoice;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -41,7 +42,7 @@ pub(super) async fn run(
     let ask = async |connection: Connection| maintenance::status(&connection).await;
     let (answers, names) = members::ask_each(&endpoints, cx, printer.audience(), ask).await;
     let mut statuses = EndpointStatusOutput { endpoints: answers, names };
-    if printer.is_terminal_table::<EndpointStatusOutput>() {
+    if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
         let deadline = Deadline::after(cx.command_timeout() / 5);
         Box::pin(deadline.limit(add_quotas(&mut statuses, &endpoints, cx))).await;
     }

@@ -119,7 +119,7 @@ pub(in crate::commands) async fn restore(
     // that.
     if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
-    } else if args.is_plan() && !printer.is_human_readable() {
+    } else if args.is_plan() && !printer.audience().is_person() {
         reporter.status("note: not restored yet; the output has the commands for each machine");
     }
     for path in storage.identity_files().iter().chain([&file]) {

@@ -132,7 +132,7 @@ impl Output for SnapshotRestoreOutput {
         let revision = self.revision;
         let file = printable(self.file.as_os_str().as_encoded_bytes());
         let is_plan = self.members.iter().all(|it| it.restore.is_some());
-        let state = if is_plan && out.is_human_readable() {
+        let state = if is_plan && out.audience().is_person() {
             "not restored yet; these commands restore them"
         } else {
             "restored"

@@ -272,7 +272,7 @@ impl Output for SnapshotStatusOutput {
             return Ok(());
         }
         writeln!(out)?;
-        if out.is_terminal() {
+        if out.audience().is_person() {
             let total = Some(&self.contents.total);
             return prefixes::write_table(out, &self.contents.prefixes, total, false);
         }

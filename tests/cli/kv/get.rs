@@ -104,7 +104,7 @@ fn control_characters_are_escaped_on_a_terminal_only() {
     }
     for line in [
         "get control/ --prefix",
-        "get control/ --prefix -o table",
+        "get control/ --prefix -o wide",
         &transaction.replace(" -o plain", ""),
     ] {
         let (text, _) = Terminal::start(tool(server, words(line)).env("NO_COLOR", "1")).end();

@@ -3,7 +3,6 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::base::counted;
 use etcdtool_client::base::printable::is_binary;
 use etcdtool_client::kv::Pair;
 use unicode_width::UnicodeWidthStr;
@@ -71,10 +70,7 @@ fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()>
     let text = String::from_utf8_lossy(kv.value);
     // Indenting JSON would hide its outer spaces.
     let has_outer_spaces = text.trim_matches(' ') != text;
-    if is_one_line(kv.value)
-        && !has_outer_spaces
-        && let Some(json) = json_text::indented(&text)
-    {
+    if !has_outer_spaces && let Some(json) = json_text::indented(&text) {
         for line in json.lines() {
             write!(out, "{indent}")?;
             write_json(out, line)?;
@@ -85,25 +81,14 @@ fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()>
     write_text(out, indent, &text)
 }
 
-/// Mentions the white space between the tokens of stored JSON, which indenting has hidden.
+/// Mentions the stored size of JSON that is not compact, because indenting hides its white space.
 fn write_stored_spacing(out: &mut Text<'_>, indent: &str, json: &str) -> io::Result<()> {
-    let line = json.strip_suffix('\n').unwrap_or(json);
-    let spaces = json_text::tokens(line).filter(|(token, _)| *token == Token::Space);
-    let spaces: usize = spaces.map(|(_, text)| text.len()).sum();
-
-    let mut hidden = Vec::new();
-    if spaces > 0 {
-        hidden.push(counted(spaces, "space", "spaces"));
-    }
-    if line != json {
-        hidden.push("a final line break".to_owned());
-    }
-    if hidden.is_empty() {
+    if json_text::tokens(json).all(|(token, _)| token != Token::Space) {
         return Ok(());
     }
 
-    let hidden = hidden.join(" and ");
-    out.in_tone(Tone::Dim, |out| write!(out, "{indent}(stored as one line, with {hidden})"))?;
+    let end = if json.ends_with('\n') { ", with a final line break" } else { "" };
+    out.in_tone(Tone::Dim, |out| write!(out, "{indent}(stored as {} bytes{end})", json.len()))?;
     writeln!(out)
 }
 

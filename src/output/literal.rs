@@ -11,7 +11,8 @@ use sha2::{Digest, Sha256};
 use super::readable_size;
 
 /// The size up to which [`summary`] shows the bytes of a binary value.
-const MAX_SHOWN_BINARY: usize = 64;
+pub(crate) const MAX_SHOWN_BINARY: usize = 64;
+const END_OF_LINE: char = '¶';
 
 /// The key, quoted if it has escapes, or spaces that would be invisible or look like the gap before
 /// a value.
@@ -44,12 +45,19 @@ fn is_ambiguous(text: &str) -> bool {
     text.starts_with([' ', '"', '(', '│']) || text.ends_with([' ', '…']) || text == "-"
 }
 
-/// One line of a longer value, quoted if it has escapes or a final space, or looks quoted.
+/// One line of a longer value. A mark follows white space at its end. The line is quoted only if it
+/// has invisible characters other than tabs and a final CR, or looks like such a quoted line.
 pub(crate) fn line(line: &str) -> Cow<'_, str> {
-    let looks_quoted = line.starts_with('"') && line.ends_with('"');
-    match printable(line.as_bytes()) {
-        Cow::Borrowed(text) if !looks_quoted && !text.ends_with(' ') => text.into(),
-        _ => quote(line.as_bytes()).into(),
+    let text = line.strip_suffix('\r').unwrap_or(line);
+    let has_escapes = text.split('\t').any(|part| printable(part.as_bytes()) != part);
+    let looks_quoted = line.starts_with('"') && line.ends_with('"') && line.contains('\\');
+
+    if has_escapes || looks_quoted {
+        quote(line.as_bytes()).into()
+    } else if line.ends_with([' ', '\t', '\r', END_OF_LINE]) {
+        format!("{line}{END_OF_LINE}").into()
+    } else {
+        line.into()
     }
 }
 

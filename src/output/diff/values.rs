@@ -53,7 +53,7 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
         return write_lines(&old, &new, out);
     }
 
-    let is_short = entry::is_one_line(&old_value) && entry::is_one_line(&new_value);
+    let is_short = fits_one_line(&old_value) && fits_one_line(&new_value);
     if out.audience().is_person() && (is_short || texts.is_none()) {
         if let Some(old) = old {
             write_line(ChangeTag::Delete, &literal::summary(&old.value), out)?;
@@ -71,6 +71,11 @@ pub(crate) fn write_values(difference: &KeyDifference, out: &mut Text<'_>) -> io
         return write_lines(old, new, out);
     }
     write_sizes(difference, out)
+}
+
+/// Whether [`literal::summary`] shows the whole value as well as separate lines would.
+fn fits_one_line(value: &[u8]) -> bool {
+    entry::is_one_line(value) || (is_binary(value) && value.len() <= literal::MAX_SHOWN_BINARY)
 }
 
 fn write_sizes(KeyDifference { old, new }: &KeyDifference, out: &mut Text<'_>) -> io::Result<()> {

@@ -5,15 +5,16 @@ use std::collections::HashSet;
 use super::screens::screen;
 use crate::support::{Cluster, Running, newest, put, tool, words};
 
-const VALUES: [&str; 14] = [
+const VALUES: [&str; 15] = [
     "",
     "(empty)",
+    "{\n  \"a\": 1\n}",
     "a",
     "a ",
     "a\n",
     "a\nb",
     "a \nb",
-    "\"a \"\nb",
+    "a ¶\nb",
     "a\r\nb",
     "a\\r\nb",
     "a\nb\n",
@@ -75,6 +76,14 @@ fn protobuf_without_invalid_bytes_is_binary() {
         "history cell --diff",
     ] {
         let shown = screen(tool(&server, words(line)), 80);
-        assert!(shown.contains("binary"), "{line}: {shown}");
+        assert!(shown.contains("(binary, 9 B)"), "{line}: {shown}");
     }
+}
+
+#[test]
+fn text_with_tabs_can_be_copied_from_the_screen() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let text = "server {\n\troot \"/srv\";\n}";
+    put(&server, "site", text);
+    assert_eq!(screen(tool(&server, ["get", "site"]), 80), format!("site\n{text}\n"));
 }

@@ -49,8 +49,8 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     findings
 }
 
-/// Compares the number of voters with the number that the user expects. The finding belongs to the
-/// quorum, so that it cannot be excluded, and so that an unknown number fails the check.
+/// Compares the number of voters with the number that the user expects. An unknown number is a
+/// finding of the quorum, so that it fails the check even with `--fail-on critical`.
 pub(super) fn check_voters(seen: &Observation, expected: usize) -> Option<Finding> {
     // A failure to list the members has its own finding.
     let members = seen.members.as_ref().ok()?;
@@ -68,7 +68,7 @@ pub(super) fn check_voters(seen: &Observation, expected: usize) -> Option<Findin
     let voters = counted(voters, "voter", "voters");
     let message = format!("the cluster has {voters}, but --members expects {expected}");
     Some(
-        Finding::new(Level::Critical, QUORUM, message)
+        Finding::new(Level::Critical, MEMBERS, message)
             .command(Suggestion::on_cluster("member list")),
     )
 }

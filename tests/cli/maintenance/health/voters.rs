@@ -15,8 +15,9 @@ fn another_number_of_voters_fails_live_and_in_a_saved_report() {
     run(&cluster, &format!("{HEALTH} --sample 0 --members 1 --save {saved}")).expect(0);
 
     let finding = "the cluster has 1 voter, but --members expects 2";
-    let live = run(&cluster, &format!("{HEALTH} --sample 0 --members 2")).expect(6);
+    let live = run(&cluster, &format!("{HEALTH} --sample 0 --members 2 --force-tty")).expect(6);
     assert!(live.stdout_text().starts_with(&format!("unhealthy\ncritical: {finding}")), "{live}");
+    assert!(live.stdout_text().contains("`etcdtool member list`"), "{live}");
 
     offline_line(&format!("{HEALTH} --from {saved} --members 1")).run().expect(0);
     offline_line(&format!("{HEALTH} --from {saved} --members 2")).run().expect(6);

@@ -314,6 +314,7 @@ impl Printer {
         self.write_bytes(bytes).map_err(as_cut_off)
     }
 
+    /// Unformatted bytes are data, so this ends `--force-tty` for the rest of the command.
     fn write_bytes(&mut self, bytes: &[u8]) -> io::Result<()> {
         self.keep_piped_bytes();
         self.out.write_all(bytes).and_then(|()| self.out.flush())

@@ -38,7 +38,7 @@ fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
     let health = members.tool(words("endpoint health")).env("ETCDTOOL_ENDPOINTS", bare);
     assert!(screen(health, 80).contains(NAMES[2]));
     let compared = members.tool(words("endpoint hashkv --compare")).run();
-    assert!(compared.stderr_text().contains(&format!("no hash from {}", NAMES[2])), "{compared}");
+    assert!(compared.stderr_text().contains(&format!("missing: {}", NAMES[2])), "{compared}");
     for (line, kept) in [
         ("member list", "STATUS"),
         ("endpoint status", "SIZE"),

@@ -56,8 +56,8 @@ impl Connection {
         let avoided = self.shared.avoided.as_deref();
         let (last, first): (Vec<_>, Vec<_>) = chosen.partition(|one| Some(one.as_str()) == avoided);
 
-        // The drop-in's attempts outlast --dial-timeout. Without this limit, silent endpoints would
-        // keep a call from the avoided one for that long.
+        // The drop-in waits 20 seconds for a silent endpoint, which is longer than most calls have.
+        // So it also tries the avoided endpoint once --dial-timeout has passed.
         let head_start = if self.shared.settings.redials && !last.is_empty() {
             Deadline::after(self.dial_timeout())
         } else {

@@ -141,7 +141,7 @@ fn describe_failure(verdict: Verdict, hashes: &Hashes) -> String {
     if missing.is_empty() {
         return verdict.words().to_owned();
     }
-    format!("{}: no hash from {}", verdict.words(), missing.join(", "))
+    format!("{} (missing: {})", verdict.words(), missing.join(", "))
 }
 
 /// Returns the members at --endpoints, or all members if the endpoints lead to only one, so that a

@@ -122,7 +122,7 @@ fn control_characters_are_escaped_on_a_terminal_only() {
     assert!(!before.contains('\x1b'), "{before:?}");
     let (raw, _) = Terminal::start(tool(server, words("get control/ --prefix --raw"))).end();
     assert!(raw.contains("\x1b[2J"), "{raw:?}");
-    let delete = words("del control/ --prefix --prev-kv --yes");
+    let delete = words("del control/ --prefix --prev-kv --yes -o plain");
     let (deleted, _) = Terminal::start(tool(server, delete)).end();
     assert!(deleted.contains(shown), "{deleted:?}");
 }

@@ -63,6 +63,7 @@ fn a_flag_takes_the_same_value_in_every_command() {
     --from {"DATA_DIR", "FILE"}
     --from-key {"", "KEY"}
     --keys {"", "N"}
+    --members {"MEMBERS", "N"}
     --prefix {"", "PREFIX"}
     --since {"TIME", "TIME|FILE"}
     --to {"CONTEXT|ENDPOINTS", "VERSION"}

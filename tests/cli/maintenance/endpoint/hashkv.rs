@@ -293,6 +293,9 @@ fn hashkv_compare_is_inconclusive_with_a_dead_member() {
     let open = open.expect(6);
     assert!(open.stdout_text().starts_with("not all members returned a hash: "), "{open}");
     assert!(open.stdout_text().contains(&format!("none from {dead}: connect: ")), "{open}");
-    assert_eq!(normalize(open.stderr_text()), "error: not all members returned a hash\n");
+    assert_eq!(
+        normalize(open.stderr_text()),
+        "error: not all members returned a hash (missing: m2)\n"
+    );
     run(&cluster, "endpoint hashkv --cluster").expect(6);
 }

@@ -135,9 +135,14 @@ fn jobs_under_a_lock_never_overlap() {
 fn start_with_step(name: &str, script: &str, folder: &Path) -> (Running, Pid, Pid) {
     let line = format!("lock {name} --");
     let (running, pid) = start_group(with_job(SERVERS.newest(), &line, script, folder));
+    (running, pid, step_in(folder))
+}
+
+/// Waits for a process ID in the file `pid`.
+fn step_in(folder: &Path) -> Pid {
     let step = || fs::read_to_string(folder.join("pid")).ok()?.trim().parse().ok();
     wait_for("the step", || step().is_some());
-    (running, pid, Pid::from_raw(step().unwrap()).unwrap())
+    Pid::from_raw(step().unwrap()).unwrap()
 }
 
 fn is_running(pid: Pid) -> bool {

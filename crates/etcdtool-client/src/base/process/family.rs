@@ -8,7 +8,6 @@
 
 use std::collections::HashSet;
 use std::fs;
-use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -27,20 +26,20 @@ pub(super) struct Family {
     start: Option<u64>,
     /// Parents come before their children.
     processes: Vec<Process>,
+    /// Whether [`Family::descendants`] leaves out daemons, so that they are not awaited or ended.
+    pub(super) spares_daemons: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Process {
     pub(super) id: u32,
-    pub(super) parent: u32,
-    pub(super) group: u32,
+    parent: u32,
+    group: u32,
     session: u32,
     /// The start time, which distinguishes a later process with the same ID.
     start: u64,
     /// A bit for each signal that the process ignores.
     ignored: u64,
-    /// A bit for each signal for which the process has a handler.
-    caught: u64,
     is_zombie: bool,
 }
 
@@ -64,6 +63,7 @@ impl Family {
             variable,
             start: process.map(|it| it.start),
             processes: process.into_iter().collect(),
+            spares_daemons: false,
         }
     }
 
@@ -72,9 +72,16 @@ impl Family {
         &self.variable
     }
 
-    /// The ID of the child, even after its exit.
-    pub(super) fn child(&self) -> Option<u32> {
-        self.child
+    /// Whether Ctrl-C reaches the process. That includes a group which the child leads, because a
+    /// child such as `timeout` passes the signal on.
+    pub(super) fn is_reached_by_ctrl_c(&self, process: &Process) -> bool {
+        let is_in_child_group = Some(process.group) == self.child && process.is_in_our_session();
+        !process.ignores(Signal::Interrupt) && (is_in_child_group || is_in_our_group(process.id))
+    }
+
+    /// Whether daemons are spared, and the process has left both our session and the child's.
+    pub(super) fn is_spared(&self, process: &Process) -> bool {
+        self.spares_daemons && Some(process.session) != self.child && !process.is_in_our_session()
     }
 
     /// Adds the new children of known processes, and removes the processes that have ended.
@@ -91,7 +98,8 @@ impl Family {
     /// come first.
     pub(super) fn descendants(&mut self) -> Vec<Process> {
         self.scan(true);
-        self.processes.iter().filter(|it| Some(it.id) != self.child).copied().collect()
+        let others = self.processes.iter().filter(|it| Some(it.id) != self.child);
+        others.filter(|it| !self.is_spared(it)).copied().collect()
     }
 
     /// The descendants without the jobs of a nested etcdtool. The nested etcdtool must end its
@@ -244,7 +252,6 @@ impl Process {
             session: field(6)?.parse().ok()?,
             start: field(22)?.parse().ok()?,
             ignored: field(33)?.parse().ok()?,
-            caught: field(34)?.parse().ok()?,
         })
     }
 
@@ -298,25 +305,6 @@ impl Process {
             }
         }
         owners
-    }
-
-    /// Whether the process ignores SIGINT and SIGQUIT but not SIGTERM, as after a script's `&`. A
-    /// step that protects itself usually ignores just SIGINT, or SIGTERM too. A handler for SIGQUIT
-    /// also counts, because Go and Java install one even if the signal was ignored.
-    pub(super) fn is_in_background(&self) -> bool {
-        const SIGQUIT_BIT: u64 = 1 << 2;
-        self.ignores(Signal::Interrupt)
-            && (self.ignored | self.caught) & SIGQUIT_BIT != 0
-            && !self.ignores(Signal::Terminate)
-    }
-
-    /// Whether the process has inherited our standard input, unless that is `/dev/null`.
-    pub(super) fn shares_our_input(&self) -> bool {
-        let Ok(input) = fs::read_link(format!("/proc/{}/fd/0", self.id)) else {
-            return false;
-        };
-        input != Path::new("/dev/null")
-            && fs::read_link("/proc/self/fd/0").is_ok_and(|ours| ours == input)
     }
 
     pub(super) fn ignores(&self, signal: Signal) -> bool {

@@ -124,17 +124,14 @@ impl Job {
     async fn all_ended(&mut self) {
         // Ignore an error here, because the caller's final wait returns it.
         let _ = self.child.wait().await;
-        self.descendants_ended(|all| all).await;
+        self.descendants_ended(|_| true).await;
     }
 
     /// Waits until none of the selected descendants is running.
-    pub(super) async fn descendants_ended(
-        &mut self,
-        select: impl Fn(Vec<Process>) -> Vec<Process>,
-    ) {
+    pub(super) async fn descendants_ended(&mut self, is_selected: impl Fn(&Process) -> bool) {
         let mut empty_scans = 0;
         loop {
-            let is_running = !select(self.family.descendants()).is_empty();
+            let is_running = self.family.descendants().iter().any(&is_selected);
             empty_scans = if is_running { 0 } else { empty_scans + 1 };
             if empty_scans == EMPTY_SCANS {
                 return;
@@ -158,11 +155,13 @@ impl Job {
         // A descendant that had kept its environment would have the family's variable, and be
         // known.
         orphans.retain(|orphan| !orphan.has_our_variables());
-        if !orphans.is_empty() {
-            self.reporter.warn_always(&format!(
-                "these processes are still running, and may belong to the command: {}",
-                id_list(&orphans)
-            ));
+        self.warn_of("these processes are still running, and may belong to the command", &orphans);
+    }
+
+    /// Warns with the IDs of the processes, if there are any.
+    pub(super) fn warn_of(&self, message: &str, processes: &[Process]) {
+        if !processes.is_empty() {
+            self.reporter.warn_always(&format!("{message}: {}", id_list(processes)));
         }
     }
 

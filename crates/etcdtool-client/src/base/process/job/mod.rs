@@ -2,7 +2,8 @@
 //! ended here.
 //!
 //! A job that exits by itself may leave a daemon behind. A job that is stopped, or that a signal
-//! kills, has ended only when all its processes have ended.
+//! kills, has ended only when all its processes have ended. Only Ctrl-C and a closed output pipe
+//! spare its daemons.
 
 mod ending;
 mod interrupt;
@@ -16,6 +17,7 @@ use futures_util::FutureExt;
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::time::{self, Instant};
 
+use self::interrupt::Interrupt;
 use super::child::{exit_code, signal_of};
 use super::family::{self, Family, Process};
 use super::sentinel::{GROUP_SIGNAL_DELAY, Sentinel, SpareSentinel};
@@ -28,6 +30,8 @@ const GRACE_PERIOD: Duration = Duration::from_secs(10);
 /// all of `/proc`.
 const MAX_TRACKING_INTERVAL: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
+const SIGINT: i32 = 2;
+const SIGPIPE: i32 = 13;
 
 pub struct Job {
     child: Child,
@@ -160,22 +164,12 @@ impl Job {
                     break self.end(Signal::Hangup, Reached::NoProcess, GRACE_PERIOD).await?;
                 }
                 (Event::Exited(status), Some(interrupt)) => {
-                    let left = tokio::select! {
-                        left = self.foreground_ended(interrupt, status) => left,
-                        signal = next_stop_signal(signals) => {
-                            // The child's exit code can be 0, which would hide the unfinished work.
-                            self.reporter.warn_always(
-                                "ending the command's remaining processes; their work may be incomplete",
-                            );
-                            break self.stop(signal).await?;
-                        }
-                    };
-                    self.warn_of_unfinished(&left, status);
-                    break self.finish(status).await?;
+                    break self.finish_interrupted(interrupt, status, signals).await?;
                 }
                 (Event::Exited(status), None) => break self.finish(status).await?,
             }
         };
+        self.warn_of_daemons();
         Ok(exit_code(status))
     }
 
@@ -191,6 +185,7 @@ impl Job {
             Event::Exited(status) => self.finish(status).await?,
             Event::Signal(signal) => self.stop(signal).await?,
         };
+        self.warn_of_daemons();
         spare.keep(self.sentinel);
         if status.success() && self.is_cut_short {
             return Ok(None);
@@ -207,6 +202,7 @@ impl Job {
     pub async fn terminate(&mut self, timeout: Duration) -> io::Result<ExitStatus> {
         // Kill at once on Windows, which cannot ask a single process to exit.
         let timeout = if cfg!(unix) { timeout } else { Duration::ZERO };
+        self.family.spares_daemons = false;
         self.end(Signal::Terminate, Reached::NoProcess, timeout).await
     }
 
@@ -239,10 +235,49 @@ impl Job {
     /// Ends the descendants if a signal has killed the child, because they are then the unfinished
     /// steps of a script.
     async fn finish(&mut self, status: ExitStatus) -> io::Result<ExitStatus> {
+        self.family.spares_daemons |= matches!(signal_of(status), Some(SIGINT | SIGPIPE));
         match signal_of(status) {
             Some(_) => self.end(Signal::Terminate, Reached::NoProcess, GRACE_PERIOD).await,
             None => Ok(status),
         }
+    }
+
+    /// Like [`Job::finish`] after Ctrl-C: waits for the steps first, unless another signal arrives.
+    async fn finish_interrupted(
+        &mut self,
+        interrupt: &Interrupt,
+        status: ExitStatus,
+        signals: &mut Signals,
+    ) -> io::Result<ExitStatus> {
+        let signal = tokio::select! {
+            biased;
+            left = self.wait_for_steps(interrupt, status) => {
+                let message = match signal_of(status) {
+                    Some(_) => "the command was killed, so its remaining processes get SIGTERM",
+                    None => "these processes of the command are still running after Ctrl-C",
+                };
+                self.warn_of(message, &left);
+                return self.finish(status).await;
+            }
+            signal = signals.next() => signal,
+        };
+
+        // The child's exit code can be 0, which would hide the unfinished work.
+        self.reporter
+            .warn_always("ending the command's remaining processes; their work may be incomplete");
+        match signal {
+            Signal::Interrupt => {
+                self.end(Signal::Terminate, Reached::NoProcess, GRACE_PERIOD).await
+            }
+            _ => self.stop(signal).await,
+        }
+    }
+
+    /// Names the spared daemons, because `su` and `sudo` can also run a step in a new session.
+    fn warn_of_daemons(&self) {
+        let mut daemons = self.family.last_seen().to_vec();
+        daemons.retain(|it| self.family.is_spared(it));
+        self.warn_of("these daemons of the command keep running", &daemons);
     }
 
     /// Finds out which processes have received the signal that this process has just received.
@@ -272,6 +307,7 @@ impl Job {
 
     /// Ends the job after this process has received a signal.
     async fn stop(&mut self, signal: Signal) -> io::Result<ExitStatus> {
+        self.family.spares_daemons = signal == Signal::Interrupt;
         let reached = self.reached_by(Request::End(signal)).await;
         let status = self.end(signal, reached, GRACE_PERIOD).await?;
         if reached == Reached::OurGroup {
@@ -296,13 +332,4 @@ impl Reached {
 /// Whether the child has exited because of a SIGHUP, instead of finishing its work later.
 fn is_ended_by_hangup(status: ExitStatus, steps_at_hangup: Option<&[Process]>) -> bool {
     steps_at_hangup.is_some_and(|steps| !status.success() || steps.iter().any(Process::is_running))
-}
-
-async fn next_stop_signal(signals: &mut Signals) -> Signal {
-    loop {
-        match signals.next().await {
-            Signal::Interrupt => {}
-            signal => return signal,
-        }
-    }
 }

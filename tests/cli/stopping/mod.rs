@@ -292,3 +292,30 @@ fn step_in_its_own_group_ends_with_a_service_that_exits_after_a_hangup() {
     let step = fs::read_to_string(folder.join("pid")).unwrap();
     assert!(!is_running(Pid::from_raw(step.trim().parse().unwrap()).unwrap()));
 }
+
+#[test]
+fn signal_is_forwarded_after_a_signal_to_our_children() {
+    let script = "trap : HUP; trap 'exit 7' INT TERM; echo ready; while :; do sleep 0.02; done";
+    for signal in [Signal::TERM, Signal::INT] {
+        let folder = tempfile::tempdir().unwrap();
+        let program = with_job(SERVERS.newest(), "lock reload --", script, folder.path());
+        let mut running = Running::start(program);
+        assert_eq!(running.line(), "ready");
+
+        let children = children_of(running.pid());
+        for child in &children {
+            crate::support::signal(*child, Signal::HUP);
+        }
+        if signal == Signal::INT {
+            wait_for("a new sentinel", || {
+                children_of(running.pid()).iter().any(|it| !children.contains(it))
+            });
+        }
+        assert_eq!(running.signal(signal).0, 7, "{signal:?}");
+    }
+}
+
+fn children_of(parent: i32) -> Vec<i32> {
+    let found = Program::new("pgrep", ["-P", &parent.to_string()]).run().expect(0);
+    found.stdout_text().lines().map(|id| id.parse().unwrap()).collect()
+}

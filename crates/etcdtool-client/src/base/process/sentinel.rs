@@ -1,14 +1,16 @@
 //! Detects whether a signal was sent to our whole process group, as by Ctrl-C, systemd or
 //! `timeout`. The job then has it already, and a second one could abort its clean-up.
 
-use std::process::Stdio;
+use std::process::{ExitStatus, Stdio};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::time;
 
-use super::{family, signals};
+use super::child::signal_of;
+use super::family;
+use super::signals::{self, Request, Signal};
 
 /// The time within which a signal to the process group reaches all its processes.
 pub(super) const GROUP_SIGNAL_DELAY: Duration = Duration::from_millis(100);
@@ -48,6 +50,20 @@ impl Sentinel {
     /// Whether the signal that we have just received has also reached the sentinel.
     pub(super) async fn has_been_signalled(&mut self) -> bool {
         time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await.is_ok()
+    }
+
+    /// Like [`Sentinel::has_been_signalled`], but an earlier signal cannot pass for SIGTERM.
+    pub(super) async fn has_received(&mut self, request: Request) -> bool {
+        let Ok(Ok(status)) = time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await else {
+            return false;
+        };
+        request != Request::End(Signal::Terminate)
+            || signal_of(status) == Some(Signal::Terminate.number().into())
+    }
+
+    /// Waits for the sentinel's exit. Returns `None` at once if there is no sentinel.
+    pub(super) async fn exited(sentinel: &mut Option<Self>) -> Option<ExitStatus> {
+        sentinel.as_mut()?.shell.wait().await.ok()
     }
 }
 

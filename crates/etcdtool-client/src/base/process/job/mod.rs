@@ -140,11 +140,12 @@ impl Job {
         let mut interrupted = None;
         let status = loop {
             let event = tokio::select! {
-                event = self.wait_or(signals.next()) => event?,
+                biased;
                 request = passed_on.next() => {
                     self.pass_on(request).await;
                     continue;
                 }
+                event = self.wait_or(signals.next()) => event?,
             };
             match (event, &interrupted) {
                 (Event::Signal(Signal::Interrupt), _) => {
@@ -217,6 +218,13 @@ impl Job {
                 biased;
                 signal = &mut signal => return Ok(Event::Signal(signal)),
                 status = self.child.wait() => break status?,
+                Some(_) = Sentinel::exited(&mut self.sentinel) => {
+                    match time::timeout(GROUP_SIGNAL_DELAY, &mut signal).await {
+                        Ok(signal) => return Ok(Event::Signal(signal)),
+                        // Only our children were signalled, so the next signal needs a new sentinel.
+                        Err(_) => self.sentinel = Sentinel::start(),
+                    }
+                }
                 () = time::sleep(interval) => self.family.track(),
             }
         };
@@ -284,7 +292,7 @@ impl Job {
     async fn reached_by(&mut self, request: Request) -> Reached {
         self.family.track();
         let has_reached_group = match &mut self.sentinel {
-            Some(sentinel) => sentinel.has_been_signalled().await,
+            Some(sentinel) => sentinel.has_received(request).await,
             None if request == Request::End(Signal::Interrupt) && io::stdin().is_terminal() => true,
             None => time::timeout(GROUP_SIGNAL_DELAY, self.child.wait()).await.is_ok(),
         };

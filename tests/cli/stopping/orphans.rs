@@ -149,3 +149,15 @@ fn chain_of_short_processes_is_waited_for() {
     start_group(with_job(SERVERS.newest(), "lock chain --", script, folder)).0.end();
     assert_eq!(log(folder), "ended\n");
 }
+
+#[test]
+fn periodic_scan_finds_a_step_before_its_parent_exits() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; sleep 0.3; (env -i PATH=$PATH setsid sh step & sleep 2)
+        echo orphaned >>log; exec sleep 600";
+    let (running, pid, step) = start_with_step("tracked", script, folder.path());
+    wait_for_log(folder.path(), "orphaned");
+    Target::Process.send(pid, Signal::TERM);
+    assert_eq!(running.end().0, 143);
+    assert!(!is_running(step));
+}

@@ -17,6 +17,8 @@ use super::signals::{Request, Signal};
 const VARIABLE_PREFIX: &str = "_ETCDTOOL_JOB_";
 /// Limits how often a scan lists `/proc`, because a busy machine always has new processes.
 const MAX_LISTINGS: usize = 10;
+/// With more new process IDs than this, listing `/proc` is usually cheaper than trying each ID.
+const MAX_NEW_IDS: u32 = 1000;
 
 pub(super) struct Family {
     child: Option<u32>,
@@ -24,6 +26,8 @@ pub(super) struct Family {
     variable: String,
     /// When the child started, in the clock ticks of `/proc`; `None` if `/proc` cannot be used.
     start: Option<u64>,
+    /// The newest process ID at the last periodic scan; `None` if the system does not report it.
+    newest_id: Option<u32>,
     /// Parents come before their children.
     processes: Vec<Process>,
     /// Whether [`Family::descendants`] leaves out daemons, so that they are not awaited or ended.
@@ -62,6 +66,8 @@ impl Family {
             child,
             variable,
             start: process.map(|it| it.start),
+            // An emulated `/proc` reports 0, or an ID from outside of the container.
+            newest_id: child.filter(|_| ids_between(child, newest_id()).is_some()),
             processes: process.into_iter().collect(),
             spares_daemons: false,
         }
@@ -84,9 +90,16 @@ impl Family {
         self.spares_daemons && Some(process.session) != self.child && !process.is_in_our_session()
     }
 
-    /// Adds the new children of known processes, and removes the processes that have ended.
+    /// Adds the new children of known processes, and removes the processes that have ended. Reads
+    /// only the IDs that were assigned since the last call, unless they have wrapped around.
     pub(super) fn track(&mut self) {
-        self.scan(false);
+        let previous = self.newest_id;
+        self.newest_id = previous.and(newest_id());
+        let ids = match ids_between(previous, self.newest_id) {
+            Some(new) => new.chain(self.processes.iter().map(|it| it.id)).collect(),
+            None => process_ids(),
+        };
+        self.scan(false, || ids.clone());
     }
 
     /// The processes as the last scan has seen them, including the child.
@@ -97,7 +110,7 @@ impl Family {
     /// The running processes other than the child, including those whose parent has died. Parents
     /// come first.
     pub(super) fn descendants(&mut self) -> Vec<Process> {
-        self.scan(true);
+        self.scan(true, process_ids);
         let others = self.processes.iter().filter(|it| Some(it.id) != self.child);
         others.filter(|it| !self.is_spared(it)).copied().collect()
     }
@@ -154,7 +167,7 @@ impl Family {
         orphans
     }
 
-    fn scan(&mut self, finds_orphans: bool) {
+    fn scan(&mut self, finds_orphans: bool, list_ids: impl Fn() -> Vec<u32>) {
         let Some(start) = self.start else {
             return;
         };
@@ -166,7 +179,7 @@ impl Family {
         // list `/proc` again until there is no new process.
         let listings = if finds_orphans { MAX_LISTINGS } else { 1 };
         for _ in 0..listings {
-            let mut ids = process_ids();
+            let mut ids = list_ids();
             ids.retain(|id| listed.insert(*id));
             if ids.is_empty() {
                 break;
@@ -224,6 +237,15 @@ fn process_ids() -> Vec<u32> {
     entries.filter_map(|entry| entry.file_name().to_str()?.parse().ok()).collect()
 }
 
+/// The process ID that the system has assigned last.
+fn newest_id() -> Option<u32> {
+    fs::read_to_string("/proc/loadavg").ok()?.split_whitespace().nth(4)?.parse().ok()
+}
+
+fn ids_between(first: Option<u32>, last: Option<u32>) -> Option<impl Iterator<Item = u32>> {
+    (last?.checked_sub(first?)? <= MAX_NEW_IDS).then_some(first?..=last?)
+}
+
 fn running() -> Vec<Process> {
     process_ids().into_iter().filter_map(Process::read).filter(|it| !it.is_zombie).collect()
 }
@@ -234,7 +256,7 @@ impl Process {
         Self::parse(id, &String::from_utf8_lossy(&stat))
     }
 
-    /// Parses `/proc/ID/stat`.
+    /// Parses `/proc/ID/stat`. Returns `None` for a thread, which has no exit signal.
     fn parse(id: u32, stat: &str) -> Option<Self> {
         // Split at the last parenthesis, because the process name before it can contain any
         // character.
@@ -242,6 +264,9 @@ impl Process {
         let fields: Vec<&str> = fields.split(' ').collect();
         // proc(5) numbers the fields from 1, and the first two are the ID and the name.
         let field = |number: usize| fields.get(number - 3).copied();
+        if field(38) == Some("-1") {
+            return None;
+        }
         Some(Self {
             id,
             // A process whose main thread has exited also has the state Z, but it still has other

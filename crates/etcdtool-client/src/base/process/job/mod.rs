@@ -26,8 +26,7 @@ use crate::base::Reporter;
 
 /// How long a job may take to end after SIGTERM or SIGHUP, before it is killed.
 const GRACE_PERIOD: Duration = Duration::from_secs(10);
-/// The longest interval between scans for descendants. Scans are spaced out because each one reads
-/// all of `/proc`.
+/// The longest interval between scans for descendants.
 const MAX_TRACKING_INTERVAL: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const SIGINT: i32 = 2;
@@ -290,7 +289,8 @@ impl Job {
 
     /// Finds out which processes have received the signal that this process has just received.
     async fn reached_by(&mut self, request: Request) -> Reached {
-        self.family.track();
+        // Scan before the wait, because the signal may be ending the parents of unknown steps.
+        self.family.descendants();
         let has_reached_group = match &mut self.sentinel {
             Some(sentinel) => sentinel.has_received(request).await,
             None if request == Request::End(Signal::Interrupt) && io::stdin().is_terminal() => true,

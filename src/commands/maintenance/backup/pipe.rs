@@ -22,8 +22,9 @@ fi
 eval "$1""#;
 
 /// Keeps Ctrl-C from ending one program of a pipeline, because the next one would take that for the
-/// end of the snapshot. After a signal, etcdtool kills all of them instead.
-const IGNORE_SIGNALS: &str = "trap '' HUP INT QUIT TERM\n";
+/// end of the snapshot. After a signal, etcdtool kills all of them instead. SIGTERM is not
+/// ignored, because a script needs it to end its own helpers.
+const IGNORE_SIGNALS: &str = "trap '' HUP INT QUIT\n";
 
 /// Passes a snapshot to the command.
 pub(super) async fn pipe(
@@ -78,8 +79,10 @@ impl Receiver {
         // On a terminal, the command shares our process group, because only that group can prompt
         // for a passphrase.
         let shares_group = cx.is_interactive();
+        // Where we cannot kill the programs, Ctrl-C must end them, or they would publish a part.
+        let ignores_signals = shares_group && process::can_find_descendants();
         let script =
-            if shares_group { [IGNORE_SIGNALS, SCRIPT].concat() } else { SCRIPT.to_owned() };
+            if ignores_signals { [IGNORE_SIGNALS, SCRIPT].concat() } else { SCRIPT.to_owned() };
         let words = ["-c", &script, "sh", command].map(Into::into);
         let mut shell = process::command(OsStr::new("sh"), &words);
         shell

@@ -8,7 +8,9 @@ use super::{SERVERS, listed};
 use crate::maintenance::snapshot::Folder;
 use crate::maintenance::snapshot::interrupted::{damaging_endpoint, large, stalling_endpoint};
 use crate::schema::check;
-use crate::support::{Cluster, Program, Running, Terminal, newest, offline, tool, wait_for, words};
+use crate::support::{
+    Cluster, Program, Running, Terminal, newest, offline, require_namespaces, tool, wait_for, words,
+};
 
 fn pipe(server: &Cluster, command: &str, flags: &str) -> Program {
     let line = ["backup", "create", "--pipe", command];
@@ -206,6 +208,35 @@ fn ctrl_c_does_not_end_the_input_of_a_later_program() {
     });
     terminal.press_control('c');
     assert_eq!(terminal.end().1, 130);
+    wait_for_upload(&folder);
+    assert!(!folder.path("whole").exists());
+}
+
+#[test]
+fn command_on_a_terminal_can_end_its_helper() {
+    let upload = "sleep 20 & cat >/dev/null; kill $!; wait $!; [ $? = 143 ]";
+    let (screen, code) = Terminal::start(pipe(SERVERS.newest(), upload, "")).end();
+    assert_eq!(code, 0, "{screen}");
+}
+
+#[test]
+fn ctrl_c_ends_the_pipeline_on_a_system_without_proc() {
+    let without_proc =
+        ["unshare", "-rm", "sh", "-c", "mount -t tmpfs none /proc && exec \"$@\"", "sh"];
+    require_namespaces(&without_proc);
+    let server = large();
+    let folder = Folder::new();
+    let upload = "cat | sh -c 'echo $$ >pid; cat >part && mv part whole'";
+    let (endpoint, is_held) = stalling_endpoint(&server);
+    let program = pipe(&server, upload, &format!("--endpoints {endpoint}"));
+    let mut terminal =
+        Terminal::start(program.in_folder(&folder.path("")).started_by(&without_proc));
+    wait_for("half of the snapshot", || {
+        is_held.load(Ordering::SeqCst) && folder.path("part").exists()
+    });
+
+    terminal.press_control('c');
+    assert_ne!(terminal.end().1, 0);
     wait_for_upload(&folder);
     assert!(!folder.path("whole").exists());
 }

@@ -60,8 +60,7 @@ pub(super) fn new_variable() -> String {
 impl Family {
     /// The family of a child that has just started with `variable` in its environment.
     pub(super) fn new(child: Option<u32>, variable: String) -> Self {
-        // Check the parent too, because `/proc` may belong to another PID namespace.
-        let process = child.and_then(Process::read).filter(|it| it.parent == std::process::id());
+        let process = if can_find_descendants() { child.and_then(Process::read) } else { None };
         Self {
             child,
             variable,
@@ -226,10 +225,13 @@ pub(super) fn is_in_our_group(_: u32) -> bool {
 
 /// The IDs of the processes that a child of this process has started itself.
 pub(super) fn children_of(child: u32) -> Vec<u32> {
-    let all = running();
-    // Check the parent too, because `/proc` may belong to another PID namespace.
-    let is_own = all.iter().any(|it| it.id == child && it.parent == std::process::id());
-    all.iter().filter(|it| is_own && it.parent == child).map(|it| it.id).collect()
+    let all = if can_find_descendants() { running() } else { Vec::new() };
+    all.iter().filter(|it| it.parent == child).map(|it| it.id).collect()
+}
+
+/// Whether `/proc` exists and belongs to our PID namespace, so that descendants can be found.
+pub fn can_find_descendants() -> bool {
+    fs::read_link("/proc/self").is_ok_and(|id| id.as_os_str() == &*std::process::id().to_string())
 }
 
 fn process_ids() -> Vec<u32> {

@@ -17,6 +17,7 @@ pub use bound::{Log, detach};
 pub(crate) use child::signal_of;
 pub use child::{command, exit_code, send, separate_group};
 pub use consumer::{Consumer, ConsumerError};
+pub use family::can_find_descendants;
 pub use folder::TemporaryFolder;
 pub use job::{Job, OnHangup};
 pub use job_control::JobControl;

@@ -240,3 +240,16 @@ fn ctrl_c_ends_the_pipeline_on_a_system_without_proc() {
     wait_for_upload(&folder);
     assert!(!folder.path("whole").exists());
 }
+
+#[test]
+#[ignore = "slow: waits for a timeout that leaves the member enough time"]
+fn timeout_names_the_member_only_if_it_was_slow() {
+    let server = large();
+    let failed = pipe(&server, "sleep 600", "--command-timeout 10s").run().expect(3);
+    let stderr = failed.stderr_text();
+    assert!(stderr.contains("the receiver did not") && !stderr.contains("timeout at"), "{failed}");
+
+    let flags = format!("--command-timeout 2s --endpoints {}", stalling_endpoint(&server).0);
+    let failed = pipe(&server, "cat >/dev/null", &flags).run().expect(3);
+    assert!(failed.stderr_text().contains("timeout at 127.0.0.1:"), "{failed}");
+}

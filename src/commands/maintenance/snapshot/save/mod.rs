@@ -4,6 +4,7 @@ mod encoding;
 pub mod output;
 mod source;
 
+use std::cell::Cell;
 use std::time::Instant;
 
 use clap::Args;
@@ -183,14 +184,26 @@ pub(in crate::commands) async fn encode(
     cx: &Context,
     write: impl AsyncFnMut(&[u8]) -> Result<()>,
 ) -> Result<Encoded> {
-    let encode = async |connection: Connection| {
-        let fetch = async |spool: &mut Spool| {
-            let add = async |bytes: &[u8]| spool.add(bytes).await;
-            save::encode(&connection, cx.reporter(), how, add).await
+    let is_waiting_for_receiver = Cell::new(false);
+    let connection = cx.connector().endless_connection_to(endpoint.clone());
+    let fetch = async |spool: &mut Spool| {
+        let add = async |bytes: &[u8]| {
+            is_waiting_for_receiver.set(true);
+            let added = spool.add(bytes).await;
+            is_waiting_for_receiver.set(false);
+            added
         };
-        save::spooled(cx.reporter(), fetch, write).await
+        let encoded = save::encode(&connection, cx.reporter(), how, add).await;
+        is_waiting_for_receiver.set(true);
+        encoded
     };
-    within_timeout(endpoint, cx, encode).await
+
+    let deadline = snapshot_deadline(cx);
+    match deadline.limit(save::spooled(cx.reporter(), fetch, write)).await {
+        Some(encoded) => encoded,
+        None if is_waiting_for_receiver.get() => Err(slow_receiver(deadline)),
+        None => Err(slow_member(endpoint, deadline)),
+    }
 }
 
 /// Runs `work` on a connection to the endpoint, with a timeout only if --command-timeout was given.
@@ -199,18 +212,28 @@ pub(in crate::commands) async fn within_timeout<T>(
     cx: &Context,
     work: impl AsyncFnOnce(Connection) -> Result<T>,
 ) -> Result<T> {
-    let timeout = cx.settings().connection.long_timeout;
-    let deadline = timeout.map_or(Deadline::never(), Deadline::after);
+    let deadline = snapshot_deadline(cx);
     let connection = cx.connector().endless_connection_to(endpoint.clone());
     let fetched = deadline.limit(work(connection)).await;
-    fetched.unwrap_or_else(|| {
-        let message = format!("not done within {:?}", deadline.allowed());
-        Err(Error::new(Kind::Unreachable, "taking the snapshot failed").cause(
-            Stage::Timeout,
-            Some(endpoint.as_str().to_owned()),
-            message,
-        ))
-    })
+    fetched.unwrap_or_else(|| Err(slow_member(endpoint, deadline)))
+}
+
+fn snapshot_deadline(cx: &Context) -> Deadline {
+    cx.settings().connection.long_timeout.map_or(Deadline::never(), Deadline::after)
+}
+
+fn slow_member(endpoint: &Endpoint, deadline: Deadline) -> Error {
+    let message = format!("not done within {:?}", deadline.allowed());
+    let error = Error::new(Kind::Unreachable, "taking the snapshot failed");
+    error.cause(Stage::Timeout, Some(endpoint.as_str().to_owned()), message)
+}
+
+fn slow_receiver(deadline: Deadline) -> Error {
+    let message =
+        format!("the receiver did not read the whole snapshot within {:?}", deadline.allowed());
+    Error::new(Kind::Unreachable, "storing the snapshot failed")
+        .cause(Stage::Timeout, None, message)
+        .hint("check the command or storage that receives the snapshot, or raise --command-timeout")
 }
 
 /// For a Kubernetes cluster, reminds the user of the other files that a restore needs.

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help build-tools tools etcd minio servers build demo playground test test-plain test-slow test-all packages test-packages test-windows lint lint-workflows check-oldest-rust bench bench-package bench-cargo-install generated clean
+.PHONY: help build-tools tools etcd minio servers build demo playground test test-plain test-slow test-all packages test-packages test-windows lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -70,6 +70,10 @@ lint-workflows: ## Check the workflows for GitHub
 
 check-oldest-rust: build-tools ## Check that the code compiles with the oldest supported Rust
 	scripts/check-oldest-rust
+
+check-platforms: ## Check that the program compiles for macOS and Windows, without warnings
+	scripts/compile --check aarch64-darwin
+	scripts/compile --check x86_64-windows
 
 # The builds that `make bench` measures. Only the benchmarks `startup`, `bulk` and `kubernetes` use more than the first one.
 BUILDS = package cargo-install

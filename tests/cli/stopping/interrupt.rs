@@ -8,7 +8,7 @@ use super::{
     SERVERS, Target, folder_with, is_running, log, start_group, start_with_step, step_in,
     wait_for_log, with_job,
 };
-use crate::support::{Terminal, in_parallel, put};
+use crate::support::{in_parallel, put};
 
 /// A step that needs a second to clean up after SIGTERM.
 const WORKER: &str =

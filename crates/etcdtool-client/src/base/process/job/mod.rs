@@ -220,7 +220,7 @@ impl Job {
                 Some(_) = Sentinel::exited(&mut self.sentinel) => {
                     match time::timeout(GROUP_SIGNAL_DELAY, &mut signal).await {
                         Ok(signal) => return Ok(Event::Signal(signal)),
-                        // Only our children were signalled, so the next signal needs a new sentinel.
+                        // Only our children were signalled, so replace the sentinel.
                         Err(_) => self.sentinel = Sentinel::start(),
                     }
                 }

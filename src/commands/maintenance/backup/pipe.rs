@@ -101,13 +101,24 @@ impl Receiver {
 
     async fn write(&mut self, chunk: &[u8]) -> Result<()> {
         let previous = std::mem::replace(&mut self.last, chunk.to_vec());
-        self.command.write(&previous).await.map_err(explain)
+        check(self.command.write(&previous).await).await
     }
 
     async fn finish(mut self) -> Result<()> {
-        self.command.write(&self.last).await.map_err(explain)?;
-        self.command.finish().await.map_err(explain)
+        check(self.command.write(&self.last).await).await?;
+        check(self.command.finish().await).await
     }
+}
+
+/// Converts the command's failure into an error. If a signal has ended the command, waits briefly
+/// first, because the same signal may be about to reach us and must then decide the exit code.
+async fn check(result: std::result::Result<(), ConsumerError>) -> Result<()> {
+    if let Err(ConsumerError::Failed(status)) = &result
+        && process::exit_code(*status) > 128
+    {
+        tokio::time::sleep(process::GROUP_SIGNAL_DELAY).await;
+    }
+    result.map_err(explain)
 }
 
 fn explain(error: ConsumerError) -> Error {

@@ -236,7 +236,7 @@ fn ctrl_c_ends_the_pipeline_on_a_system_without_proc() {
     });
 
     terminal.press_control('c');
-    assert_ne!(terminal.end().1, 0);
+    assert_eq!(terminal.end().1, 130);
     wait_for_upload(&folder);
     assert!(!folder.path("whole").exists());
 }
@@ -252,4 +252,13 @@ fn timeout_names_the_member_only_if_it_was_slow() {
     let flags = format!("--command-timeout 2s --endpoints {}", stalling_endpoint(&server).0);
     let failed = pipe(&server, "cat >/dev/null", &flags).run().expect(3);
     assert!(failed.stderr_text().contains("timeout at 127.0.0.1:"), "{failed}");
+}
+
+#[test]
+fn signal_that_also_ends_the_command_decides_the_exit_code() {
+    for _ in 0..8 {
+        let program = pipe(SERVERS.newest(), "cat >/dev/null; kill -TERM 0", "");
+        let (screen, code) = Terminal::start(program).end();
+        assert_eq!(code, 143, "{screen}");
+    }
 }

@@ -144,7 +144,7 @@ done"#;
         let (id, variable) = job.identity()?;
         let mut command = Command::new("sh");
         command.args(["-c", SCRIPT, &id.to_string(), variable]);
-        detach(&mut command);
+        super::child::detach(&mut command);
         command.stdout(input).stderr(Stdio::null());
         command.stdin(Stdio::piped()).spawn().ok().map(Self)
     }
@@ -177,7 +177,7 @@ fn start_guard(id: u32, folder: Option<&TempDir>) -> Option<Child> {
     let mut command = Command::new("sh");
     command.args(["-c", SCRIPT, &id.to_string()]);
     command.args(folder.map(TempDir::path));
-    detach(&mut command);
+    super::child::detach(&mut command);
     command.stdout(Stdio::null()).stderr(Stdio::null());
     command.stdin(Stdio::piped()).spawn().ok()
 }
@@ -186,16 +186,6 @@ fn start_guard(id: u32, folder: Option<&TempDir>) -> Option<Child> {
 fn start_guard(_: u32, _: Option<&TempDir>) -> Option<Child> {
     None
 }
-
-/// Keeps terminal signals from reaching the program, because a command may still need it to clean
-/// up after Ctrl-C.
-#[cfg(unix)]
-pub fn detach(command: &mut Command) {
-    std::os::unix::process::CommandExt::process_group(command, 0);
-}
-
-#[cfg(not(unix))]
-pub fn detach(_: &mut Command) {}
 
 impl Log {
     fn lock(&self) -> MutexGuard<'_, VecDeque<(Instant, String)>> {

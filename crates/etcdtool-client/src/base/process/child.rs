@@ -27,13 +27,19 @@ pub fn send(child: &Child, signal: Signal) {
 }
 
 /// Puts the process into a new process group, which its children inherit.
-#[cfg(unix)]
 pub fn separate_group(command: &mut Command) {
-    command.process_group(0);
+    detach(command.as_std_mut());
+}
+
+/// Keeps terminal signals from reaching the program, because a command may still need it to clean
+/// up after Ctrl-C.
+#[cfg(unix)]
+pub fn detach(command: &mut std::process::Command) {
+    std::os::unix::process::CommandExt::process_group(command, 0);
 }
 
 #[cfg(not(unix))]
-pub fn separate_group(_: &mut Command) {}
+pub fn detach(_: &mut std::process::Command) {}
 
 /// The child's exit code, or 128 plus the signal that ended it.
 pub fn exit_code(status: ExitStatus) -> u8 {

@@ -13,7 +13,7 @@ use super::family;
 use super::signals::{self, Request, Signal};
 
 /// The time within which a signal to the process group reaches all its processes.
-pub(super) const GROUP_SIGNAL_DELAY: Duration = Duration::from_millis(100);
+pub const GROUP_SIGNAL_DELAY: Duration = Duration::from_millis(100);
 
 /// An idle shell in our process group, which exits on any signal. It also exits with this process,
 /// because its input ends.
@@ -52,7 +52,7 @@ impl Sentinel {
         time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await.is_ok()
     }
 
-    /// Like [`Sentinel::has_been_signalled`], but an earlier signal cannot pass for SIGTERM.
+    /// Like [`Sentinel::has_been_signalled`], but for SIGTERM also checks which signal it was.
     pub(super) async fn has_received(&mut self, request: Request) -> bool {
         let Ok(Ok(status)) = time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await else {
             return false;

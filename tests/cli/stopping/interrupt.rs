@@ -21,7 +21,10 @@ fn assert_daemon_is_left(folder: &Path, stderr: &str) {
     let daemon = step_in(folder);
     assert!(is_running(daemon), "{stderr}");
     kill_process(daemon, Signal::KILL).unwrap();
-    assert!(stderr.contains(&format!("keep running: {}", daemon.as_raw_nonzero())), "{stderr}");
+    assert!(
+        stderr.contains(&format!("in their own session: {}", daemon.as_raw_nonzero())),
+        "{stderr}"
+    );
 }
 
 #[test]
@@ -198,4 +201,16 @@ fn step_that_sigterm_ends_after_a_successful_exit_gets_a_warning() {
     running.wait_for_stderr("their work may be incomplete");
     assert_eq!(running.end().0, 0);
     assert!(!is_running(step));
+}
+
+#[test]
+fn orphan_without_an_environment_is_named_after_ctrl_c() {
+    let folder = folder_with("echo $$ >pid; exec sleep 600");
+    let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; sleep 1; (env -i PATH=$PATH sh step &)
+        while :; do sleep 0.02; done";
+    let (running, pid, step) = start_with_step("bare-orphan", script, folder.path());
+    Target::Group.send(pid, Signal::INT);
+    let (_, _, stderr) = running.end();
+    kill_process(step, Signal::KILL).unwrap();
+    assert!(stderr.contains(&format!(": {}", step.as_raw_nonzero())), "{stderr}");
 }

@@ -142,7 +142,7 @@ impl Job {
 
     /// Waits for the processes that may belong to the job, and warns of those that are left at
     /// `deadline`. They are never signalled, because they may also belong to someone else.
-    async fn wait_for_unknown_orphans(&mut self, deadline: Instant) {
+    pub(super) async fn wait_for_unknown_orphans(&mut self, deadline: Instant) {
         let mut orphans = self.family.unknown_orphans();
         while !orphans.is_empty() && Instant::now() < deadline {
             time::sleep(POLL_INTERVAL).await;

@@ -259,11 +259,12 @@ impl Job {
         let signal = tokio::select! {
             biased;
             left = self.wait_for_steps(interrupt, status) => {
-                let message = match signal_of(status) {
-                    Some(_) => "the command was killed, so its remaining processes get SIGTERM",
-                    None => "these processes of the command are still running after Ctrl-C",
-                };
-                self.warn_of(message, &left);
+                if signal_of(status).is_some() {
+                    self.warn_of("the command was killed, so its remaining processes get SIGTERM", &left);
+                } else {
+                    self.warn_of("these processes of the command are still running after Ctrl-C", &left);
+                    self.wait_for_unknown_orphans(Instant::now()).await;
+                }
                 return self.finish(status).await;
             }
             signal = signals.next() => signal,
@@ -284,12 +285,13 @@ impl Job {
     fn warn_of_daemons(&self) {
         let mut daemons = self.family.last_seen().to_vec();
         daemons.retain(|it| self.family.is_spared(it));
-        self.warn_of("these daemons of the command keep running", &daemons);
+        let message = "these processes of the command are still running in their own session";
+        self.warn_of(message, &daemons);
     }
 
     /// Finds out which processes have received the signal that this process has just received.
     async fn reached_by(&mut self, request: Request) -> Reached {
-        // Scan before the wait, because the signal may be ending the parents of unknown steps.
+        // This call records the steps, because the signal may end their parents during the wait.
         self.family.descendants();
         let has_reached_group = match &mut self.sentinel {
             Some(sentinel) => sentinel.has_received(request).await,

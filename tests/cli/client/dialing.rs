@@ -7,7 +7,8 @@ use std::{io, thread};
 use tokio::net::TcpSocket;
 
 use crate::support::{
-    Cluster, Servers, block_on, file, free_ports, offline_line, require_namespaces, tool_as, words,
+    Cluster, Members, Running, Servers, block_on, file, free_ports, lines, newest, offline_line,
+    require_namespaces, tool_as, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -72,4 +73,30 @@ fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
 
     let failed = offline_line(&line).run().expect(3);
     assert!(failed.stderr_text().contains("a longer --dial-timeout"), "{failed}");
+}
+
+#[test]
+#[ignore = "slow: restarts a member"]
+fn silent_endpoint_does_not_delay_the_drop_ins_return_to_a_restarted_member() {
+    let silent = SocketAddr::from(([127, 0, 0, 1], free_ports(1)));
+    let _silent = drop_packets_at(silent);
+    let mut members = Members::planned(1);
+    let start_and_put = |members: &mut Members, value: &str| {
+        members.start_one(0, &newest(), &[]);
+        wait_for("the member", || members.tool(["get", "k"]).run().code == 0);
+        members.tool(["put", "k", value]).run().expect(0);
+    };
+
+    // The first attempt at the silent endpoint outlasts the test.
+    start_and_put(&mut members, "before");
+    let line = format!(
+        "watch k --rev 1 --dial-timeout 1h --endpoints {silent},{}",
+        members.client_urls[0]
+    );
+    let mut watch = Running::start(tool_as("etcdctl", words(&line)));
+    assert_eq!(lines(&mut watch, 3), ["PUT", "k", "before"]);
+
+    members.stop(0);
+    start_and_put(&mut members, "after");
+    assert_eq!(lines(&mut watch, 3), ["PUT", "k", "after"]);
 }

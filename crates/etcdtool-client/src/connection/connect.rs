@@ -1,7 +1,7 @@
 //! Connects: dials, logs in, and checks that the member is the expected one, and of the expected
 //! cluster.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -32,6 +32,7 @@ use crate::{Deadline, Error, Result};
 /// another member.
 const HEDGES: u32 = 4;
 const REDIAL_INTERVAL: Duration = Duration::from_millis(50);
+const RETRY_PAUSE: Duration = Duration::from_millis(500);
 const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout to see the reason";
 
 impl Connection {
@@ -81,14 +82,22 @@ impl Connection {
     ) -> std::result::Result<OpenSession, CallError> {
         let dialer = self.dialer();
         let dialer = dialer.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
-        let mut opening: FuturesUnordered<_> = endpoints
-            .iter()
-            .enumerate()
-            .map(async |(index, endpoint)| (index, self.open(rpc, &dialer, endpoint).await))
-            .collect();
+
+        let attempt = async |index: usize, endpoint: &Endpoint, pause: Option<Duration>| {
+            if let Some(pause) = pause {
+                sleep(pause).await;
+            }
+            (index, self.open(rpc, &dialer, endpoint).await)
+        };
+        let mut opening: FuturesUnordered<_> =
+            endpoints.iter().enumerate().map(|(index, it)| attempt(index, it, None)).collect();
+
+        let mut tried = BTreeSet::new();
         let mut unreachable = BTreeMap::new();
         let mut failed = None;
-        while let Some((index, opened)) = opening.next().await {
+        while tried.len() < endpoints.len()
+            && let Some((index, opened)) = opening.next().await
+        {
             match opened {
                 Ok(live) => return Ok(live),
                 Err(Failure::Dial(errors)) => {
@@ -102,7 +111,16 @@ impl Connection {
                     failed = Some(error);
                 }
             }
+
+            // The drop-in waits 20 seconds for a silent endpoint, so retry the others meanwhile.
+            tried.insert(index);
+            if self.shared.settings.redials
+                && let Some(endpoint) = endpoints.get(index)
+            {
+                opening.push(attempt(index, endpoint, Some(RETRY_PAUSE)));
+            }
         }
+
         let unreachable = Failure::Dial(unreachable.into_values().flatten().collect());
         Err(failed.unwrap_or_else(|| {
             let error = CallError::local(rpc, unreachable);

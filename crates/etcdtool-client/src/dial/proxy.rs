@@ -61,7 +61,7 @@ impl Proxy {
         if self.route.is_none() {
             let message = "HTTPS_PROXY is not the address of a supported proxy";
             return Err(DialError::new(Stage::Settings, message).hint(
-                "set HTTPS_PROXY=http://HOST:PORT, or NO_PROXY=HOST to connect without a proxy",
+                "set HTTPS_PROXY=http://HOST:PORT, or NO_PROXY=HOST to connect without a proxy; percent-encode special characters in a user or password",
             ));
         }
         Ok(self.route.as_ref())

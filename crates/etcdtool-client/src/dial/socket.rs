@@ -18,6 +18,8 @@ use crate::dial::read_ahead::ReadAhead;
 
 const SILENT: &str = "a member that has started is silent until a majority of the members runs: start the others; otherwise it is frozen or overloaded, or this is not etcd: check its machine and its log, or add other members to --endpoints; a slow connection needs a longer --dial-timeout";
 const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machine is down: check the address, then the network path; a slow connection needs a longer --dial-timeout";
+const SLOW_PROXY: &str =
+    "check that the proxy can reach the endpoint; a slow proxy needs a longer --dial-timeout";
 const NO_ROUTE: &str = "check the address, and this machine's network: its routes, a VPN";
 const NO_NAME: &str = "check the name in --endpoints, /etc/hosts and the name server";
 
@@ -94,7 +96,7 @@ async fn tunnel(
     let tunnel = limit.limit(route.tunnel(stream, host, port)).await;
     tunnel.unwrap_or_else(|| {
         let error = timeout(limit, Stage::Connect, "", UNREACHABLE);
-        Err(route.unreachable(error))
+        Err(route.unreachable(error).hint(SLOW_PROXY))
     })
 }
 

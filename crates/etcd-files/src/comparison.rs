@@ -97,6 +97,7 @@ fn first_difference<'a>(
                 (our.revision.cmp(&their.revision), our.revision.min(their.revision))
             }
         };
+
         let differs = match order {
             Ordering::Less => revision.main > their_compaction,
             Ordering::Greater => revision.main > our_compaction,
@@ -105,6 +106,7 @@ fn first_difference<'a>(
         if differs {
             return Ok(Some(revision.main));
         }
+
         if order.is_le() {
             our = ours.next().transpose()?;
         }

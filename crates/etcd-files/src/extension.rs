@@ -67,6 +67,7 @@ impl Extension {
             return Err(io::Error::new(io::ErrorKind::InvalidData, message));
         }
         self.last = record.revision;
+
         let mut key = record.revision.encode();
         self.message.clear();
         let mut message = Message(std::mem::take(&mut self.message)).bytes(1, record.key);
@@ -85,11 +86,13 @@ impl Extension {
                 message = message.number(6, record.lease.cast_unsigned());
             }
         }
+
         if record.lease != 0 && !record.is_deletion {
             self.leases.insert(record.key.to_vec(), record.lease);
         } else if !self.leases.is_empty() {
             self.leases.remove(record.key);
         }
+
         self.message = message.0;
         for bytes in [&key, &self.message] {
             let length = u32::try_from(bytes.len()).map_err(io::Error::other)?;
@@ -176,6 +179,7 @@ impl Backend<'_> {
                 }
                 roots.insert(bucket.name(), tree.finish_bucket(pages)?);
             }
+
             let mut tree = TreeWriter::new(EntryKind::Value);
             for (key, value) in entries {
                 tree.add(key, value, pages)?;

@@ -303,6 +303,7 @@ impl<'a> Builder<'a> {
         if self.is_sorted {
             return;
         }
+
         let file = self.file;
         let set_heads = |locations: &mut [SortedLocation], known| {
             for it in locations {
@@ -311,6 +312,7 @@ impl<'a> Builder<'a> {
         };
         let outdated = self.locations.get_mut(..self.outdated);
         set_heads(outdated.unwrap_or_default(), self.common.len());
+
         // The ranges still to sort, each with the length of its keys' common prefix.
         let mut parts = vec![(0, self.locations.len(), self.common.len())];
         while let Some((start, end, known)) = parts.pop() {
@@ -339,6 +341,7 @@ impl<'a> Builder<'a> {
                 start = end;
             }
         }
+
         self.locations.retain(|it| it.location.length > 0);
         self.outdated = self.locations.len();
     }

@@ -111,6 +111,7 @@ impl Finder {
     pub(crate) fn finish(self) -> io::Result<Latest> {
         let file = self.scratch.finish()?;
         let written_entries = entries(file.as_deref().unwrap_or_default());
+
         let words = usize::try_from(self.records.div_ceil(64)).unwrap_or(0);
         let mut bits = vec![0; words];
         let mut len = 0;
@@ -136,6 +137,7 @@ impl Finder {
                 }
             }
         }
+
         file.map_or(Ok(()), |file| file.check_complete())?;
         Ok(Latest { bits, len })
     }

@@ -91,6 +91,7 @@ impl LogContent {
         let mut files = log_files(directory).map_err(|error| FileError::new(directory, error))?;
         let first = files.iter().rposition(|it| index_in_name(it) <= needed);
         files.drain(..first.unwrap_or(0));
+
         let mut log = Self {
             member: 0,
             damage: None,
@@ -106,6 +107,7 @@ impl LogContent {
             terms: Vec::new(),
             received: None,
         };
+
         match read_records(&files, access, |record| log.add(record, needed)) {
             Err(error) if matches!(error.error, Error::Io(_)) => return Err(error),
             Err(damage) => log.damage = Some(damage),
@@ -141,6 +143,7 @@ impl LogContent {
                 if !(self.start_index..=self.last_index).contains(&previous) {
                     self.begin_after(previous, needed)?;
                 }
+
                 self.end_with(previous);
                 if self.term_of(previous) != Some(term) {
                     self.terms.push((index, term));
@@ -232,6 +235,7 @@ impl LogContent {
         if after >= self.last_index {
             return Ok(());
         }
+
         let mut position = 0;
         let read = read_records(&self.files, self.access, |record| {
             let LogRecord::Entry(message) = record else {
@@ -247,6 +251,7 @@ impl LogContent {
             position += 1;
             Ok(())
         });
+
         match self.files.last() {
             Some(last) if position < self.written => read.and_then(|_| {
                 let damage = Damage::of_file("the file has become shorter while it was read");
@@ -276,6 +281,7 @@ fn read_records(
                 Access::Copy => copy = fs::read(path)?,
                 Access::Map => map = Some(MappedFile::of_temporary(fs::File::open(path)?)?),
             }
+
             let file = map.as_deref().unwrap_or(&copy);
             let mut records = Log::continuing(file, checksum, is_last);
             records.try_for_each(|record| visit(record?))?;
@@ -284,6 +290,7 @@ fn read_records(
                     "zeros or a broken record interrupt the log, and intact records follow";
                 early_end = Some(FileError::new(path, Damage::of_file(problem).into()));
             }
+
             // An unreadable part of a map reads as zeros, which would look like the end of the log.
             if let Some(map) = &map {
                 map.check_complete()?;

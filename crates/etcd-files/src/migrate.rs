@@ -84,6 +84,7 @@ pub fn migrate(
     if current == target {
         return Ok(current);
     }
+
     let default = data_dir.join("member/wal");
     let needed = needed_version(wal_dir.unwrap_or(&default)).map_err(MigrateError::Log)?;
     let known = StorageVersion::FIRST..=StorageVersion::LAST;
@@ -94,6 +95,7 @@ pub fn migrate(
     if let Some(needed) = needed.filter(|needed| !force && target < current && target < *needed) {
         return Err(MigrateError::NewerEntries(needed));
     }
+
     let mut edit = Edit::new(backend.database())?;
     edit.update("meta", |meta| {
         let key = b"storageVersion".to_vec();
@@ -103,6 +105,7 @@ pub fn migrate(
             meta.insert(key, format!("{target}.0").into_bytes())
         };
     })?;
+
     file.check_complete()?;
     edit.write(file.file())?;
     Ok(current)

@@ -22,6 +22,7 @@ impl RaftSnapshot {
     pub(crate) fn parse_with_store(file: &[u8]) -> Result<(Self, &[u8]), Damage> {
         let damage = |problem| Damage::of_file(problem);
         let undecodable = || damage("the raft snapshot can't be decoded");
+
         let mut checksum = 0;
         let mut data = &[][..];
         protobuf::fields(file, |number, value| match (number, value) {
@@ -33,6 +34,7 @@ impl RaftSnapshot {
         if data.is_empty() || u64::from(crc32c::crc32c(data)) != checksum {
             return Err(damage("the checksum of the raft snapshot is wrong"));
         }
+
         let mut store = &[][..];
         let mut metadata = &[][..];
         let mut snapshot = Self::default();

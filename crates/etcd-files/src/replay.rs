@@ -69,6 +69,7 @@ impl Replay {
             disable_auth: false,
         };
         restore.run(snapshot, &AtomicBool::new(false))?;
+
         let mut new_log = NewLog::create(&cluster, &data_dir.join("member/wal").join(LOG_NAME))?;
         let start_index = new_log.last.index;
         let mut end = None;
@@ -86,6 +87,7 @@ impl Replay {
         });
         read.map_err(io::Error::other)?;
         written?;
+
         let entries = new_log.last.index - start_index;
         new_log.finish()?;
         Ok(Self { database: data_dir.join("member/snap/db"), start_index, entries, end })
@@ -120,6 +122,7 @@ impl Replay {
         if !is_done(&new)? {
             return Err(io::Error::other("etcd has not applied all entries").into());
         }
+
         let mut edit = Edit::new(new.database())?;
         for name in ["members", "members_removed"] {
             let entries = old
@@ -129,6 +132,7 @@ impl Replay {
         }
         let marker = Message::default().number(1, END_MARKER).0;
         edit.update("alarm", |all| all.retain(|it, _| !it.starts_with(&marker)))?;
+
         let old_value = |key| Ok::<_, Damage>(old.value("meta", key)?.map(<[u8]>::to_vec));
         let mut index = old_value("consistent_index")?;
         let mut term = old_value("term")?;
@@ -144,6 +148,7 @@ impl Replay {
                 meta.extend(value.map(|value| (key.as_bytes().to_vec(), value)));
             }
         })?;
+
         edit.write(file.file())?;
         file.check_complete()?;
         // Reopen the file, because the map lacks the new pages and its exclusive lock would look

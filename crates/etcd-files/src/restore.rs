@@ -200,6 +200,7 @@ impl Restore<'_> {
             members.extend(new.map(|it| (hex_id(it).into_bytes(), member_json(it).into_bytes())));
         })?;
         edit.update("members_removed", |members| members.clear())?;
+
         let bumped = match self.bump_revision {
             0 => None,
             bump => {
@@ -211,9 +212,11 @@ impl Restore<'_> {
         if let Some(revision) = &bumped {
             edit.append("key", revision, b"")?;
         }
+
         if self.disable_auth {
             edit.update("auth", |auth| drop(auth.remove(&b"authEnabled"[..])))?;
         }
+
         edit.update("meta", |meta| {
             let end = self.cluster.log_end();
             for (key, value) in [("consistent_index", end.index), ("term", end.term)] {

@@ -139,6 +139,7 @@ impl Pages {
         // Wait for a few extra bytes, because an awaited key may continue on the next page.
         let start =
             bytes.get(..(page_size + PREFIX as u64).min(pages_left * page_size) as usize)?;
+
         if let Ok(Page { span, .. }) = Page::parse_start(id, start) {
             let outline = if span > pages_left {
                 Err(Damage::of_page(id, "the page is cut off"))
@@ -152,6 +153,7 @@ impl Pages {
                 outline: outline.unwrap_or_else(|damage| Outline::Damaged(damage.problem)),
             });
         }
+
         while let Some(&(position, len, index)) = self.awaited_keys.first()
             && position < (id + 1) * page_size
         {
@@ -162,6 +164,7 @@ impl Pages {
                 page.outline = Outline::Values(Values::of_last_key(key));
             }
         }
+
         self.budget.bytes += 4 * page_size;
         Some(())
     }
@@ -252,6 +255,7 @@ impl<'a> Walk<'a> {
         if depth > MAX_DEPTH || !self.used.insert(id, page.span.into()) {
             return damage("the page is used twice");
         }
+
         let (range, revision) = match (&page.outline, bucket) {
             (Outline::Branch { children, keys }, _) => {
                 for (index, child) in children.iter().enumerate() {
@@ -272,6 +276,7 @@ impl<'a> Walk<'a> {
             }
             _ => return damage("an entry has an unexpected type"),
         };
+
         self.revision = self.revision.max(revision);
         match range {
             // bbolt removes empty pages, except the only page of a bucket.

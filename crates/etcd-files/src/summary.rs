@@ -46,6 +46,7 @@ impl Summary {
             has_empty_key: false,
             finder: Finder::new(),
         };
+
         for bucket in buckets {
             reader.hash = crc32c::crc32c_append(reader.hash, bucket.name());
             let mut leaves = bucket.leaves(used);
@@ -56,6 +57,7 @@ impl Summary {
             }
             used = leaves.into_used();
         }
+
         // Add the two meta pages.
         let pages_in_use = used.len() + 2;
         database.check_free_pages(used)?;
@@ -94,6 +96,7 @@ impl Reader {
                 self.add(value);
             }),
         }
+
         let is_key = bucket.name() == b"key";
         for (key, value) in leaf.entries() {
             let is_valid = if is_key {

@@ -139,6 +139,7 @@ impl<'a> Log<'a> {
             _ => (),
         })
         .ok_or_else(|| damage("a record of the log can't be decoded"))?;
+
         if kind == CHECKSUM {
             if self.checksum != 0 && u64::from(self.checksum) != checksum {
                 return Err(damage("records of the log are missing before this file"));
@@ -146,10 +147,12 @@ impl<'a> Log<'a> {
             self.checksum = checksum as u32;
             return Ok(None);
         }
+
         self.checksum = crc32c::crc32c_append(self.checksum, data);
         if u64::from(self.checksum) != checksum {
             return Err(damage("a record of the log has a wrong checksum"));
         }
+
         match kind {
             METADATA => Ok(Some(LogRecord::Metadata(data))),
             ENTRY => Ok(Some(LogRecord::Entry(data))),

@@ -113,6 +113,7 @@ impl Candidate {
             Ordering::Equal => equal,
             Ordering::Greater => greater,
         };
+
         let mut new = self.clone();
         match condition.target {
             ConditionTarget::Version(operand) => {

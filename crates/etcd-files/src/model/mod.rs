@@ -300,6 +300,7 @@ impl Model {
             .requiring(!self.has_alarm(CORRUPT), Reason::Alarm);
         let permitted = self.is_permitted(request);
         let verdict = logged.requiring(permitted, Reason::Permission);
+
         match &request.action {
             Action::Write(operation) => self.write(index, operation, verdict, report),
             Action::RevokeLease(lease) => self.revoke(index, *lease, verdict, report),
@@ -385,12 +386,14 @@ impl Model {
         if applied == Truth::No || lease == 0 {
             return;
         }
+
         // Whether keys from before the first request may be attached to the lease.
         let may_have_older = !self.keys.is_complete && !self.ended.contains(&lease);
         let mut has_keys = if may_have_older { Truth::Unlikely } else { Truth::No };
         let mut keys = self.keys.attached.remove(&Some(lease)).unwrap_or_default();
         let stored = self.keys.base.iter().flat_map(|base| base.keys_of(lease));
         keys.extend(stored.map(<[u8]>::to_vec));
+
         let mut outcomes = Vec::new();
         for key in keys {
             let old = self.keys.get(&key);
@@ -398,6 +401,7 @@ impl Model {
             if is_attached == Truth::No {
                 continue;
             }
+
             let verdict = verdict.requiring(is_attached, Reason::Lease);
             let write = Write {
                 key: &key,
@@ -408,6 +412,7 @@ impl Model {
             };
             report(&write, &self.keys);
             has_keys = has_keys.or(is_attached);
+
             let new = old.iter().flat_map(|old| {
                 let is_deleted = applied.and((old.lease == Some(lease)).into());
                 is_deleted
@@ -418,6 +423,7 @@ impl Model {
             let new = merge(new);
             outcomes.push((key, new));
         }
+
         for (key, candidates) in outcomes {
             self.keys.set(&key, candidates);
         }
@@ -427,6 +433,7 @@ impl Model {
         if applied == Truth::Yes && may_have_older {
             self.ended.insert(lease);
         }
+
         let remains = self.has_lease(lease).and(!applied);
         self.leases.insert(lease, remains);
         self.count_revision(has_keys.and(applied));

@@ -79,6 +79,7 @@ impl Model {
         report: &mut Report<'_>,
     ) {
         let txn = self.evaluate(operation, verdict);
+
         let mut writes: BTreeMap<&[u8], Vec<PossibleWrite<'_>>> = BTreeMap::new();
         let mut cleared = Vec::new();
         for is_success in [true, false] {
@@ -99,6 +100,7 @@ impl Model {
                 }
             }
         }
+
         // Change the keys only now, because each report must see the state before the request.
         for (key, writes) in writes {
             let candidates = self.candidates_after(key, &txn, &writes, index);
@@ -184,6 +186,7 @@ impl Model {
                 Some(revision) if success.iter().any(writes_key) => Some(revision),
                 _ => None,
             };
+
             // A request that creates a key does not override an older backup as evidence, but a
             // request that updates the key does.
             let is_update = Candidate::absent(0).meets(condition) == Truth::No;
@@ -195,6 +198,7 @@ impl Model {
                 self.keys.prefer(key, |it| it.meets(condition).is_likely());
             }
         }
+
         // A client that deletes a key, or keeps its value or lease, expects the key to exist.
         for operation in success {
             if let Operation::Delete { key, end: [] }
@@ -270,6 +274,7 @@ impl Model {
             let mut require = |holds: Truth, reason| {
                 to.accepted = to.accepted.requiring(holds.or(!runs.applied), reason);
             };
+
             let (keys, changes) = match *operation {
                 Operation::Put { key, value, lease } => {
                     if value.is_none() || lease.is_none() {

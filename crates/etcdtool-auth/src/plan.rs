@@ -193,6 +193,7 @@ impl Planner<'_> {
             .filter(|user| !self.is_pruned(user))
             .map(|user| pending_role(user))
             .collect();
+
         for user in self.wanted.users.keys() {
             let role = pending_role(user);
             if !self.current.users.contains_key(user) {

@@ -239,6 +239,7 @@ impl Backup {
             Err(error) if is_archived(error) && is_unchanged => Some(Remnant::Archived),
             _ => None,
         };
+
         let failure = end.as_ref().err().cloned();
         let mut problem = match end {
             Err(error) => Some(problem_of(&error)),
@@ -251,6 +252,7 @@ impl Backup {
         if problem.is_none() && is_in_future {
             problem = Some("its time is in the future".to_owned());
         }
+
         Self {
             name,
             remnant,

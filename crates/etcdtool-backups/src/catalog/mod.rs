@@ -325,6 +325,7 @@ impl Catalog {
                 files.push(file);
             }
         }
+
         files.sort_unstable();
         for file in files {
             let content = if file.ends_with(".db") {

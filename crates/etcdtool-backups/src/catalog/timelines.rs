@@ -84,6 +84,7 @@ pub(crate) fn number_timelines_with(
                 Rollback::RuledOutByOtherFiles => Some(last.name),
                 Rollback::No | Rollback::Possible | Rollback::Assumed => None,
             };
+
             if is_new_timeline {
                 past.number = past.number.max(last.timeline.saturating_add(1));
                 past.ends.push(last.clone());
@@ -91,6 +92,7 @@ pub(crate) fn number_timelines_with(
                 past.number = past.number.max(last.timeline);
             }
         }
+
         backup.timeline = past.number;
         if backup.shows_timeline() {
             past.last = Some(backup.clone());

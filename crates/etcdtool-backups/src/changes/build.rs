@@ -50,6 +50,7 @@ impl Route {
             }
             (base, _) => base?,
         };
+
         let (mut file, revision, next) = self.extend(&base, storage)?;
         if let Some(outage) = next.and_then(|next| self.outage(&next)) {
             reporter.warn_always(&outage.warning);
@@ -57,15 +58,18 @@ impl Route {
                 return nearer.open(max_size, damage, storage);
             }
         }
+
         reporter.status(&self.describe(revision));
         for warning in &self.warnings {
             reporter.warn_always(warning);
         }
+
         if file.len() as u64 > max_size {
             reporter.status(&format!("compacting the history before revision {revision}, so that the database fits into etcd's quota"));
             let backend = Backend::parse(&file).map_err(|it| self.failed(it.into()))?;
             file = backend.compacted().map_err(|it| self.failed(it))?;
         }
+
         let base = self.folder.backups().address_of(&self.base.file());
         let name = format!("{base} with changes");
         Ok(Snapshot::of_file(name.as_ref(), file, reporter))
@@ -102,6 +106,7 @@ impl Route {
         if Some(extension.revision()) != self.base.revision {
             return Err(damaged(snapshot.path(), "its revision differs from its JSON file"));
         }
+
         let mut ttls = HashMap::new();
         let mut next = None;
         let read = self.folder.read_each(&self.files, storage, |content| {
@@ -115,6 +120,7 @@ impl Route {
                 extension.keep_lease(lease, true);
             }
             ttls.extend(&content.ttls);
+
             for revision in content.revisions() {
                 if revision.revision <= extension.revision() {
                     continue;
@@ -125,6 +131,7 @@ impl Route {
                 }
                 append(&revision, &mut extension).map_err(|it| self.failed(it.into()))?;
             }
+
             // Drop ended leases only after the whole file, because they may still have been alive
             // at a target within it.
             for (lease, _) in ended {
@@ -134,6 +141,7 @@ impl Route {
         });
         let revision = extension.revision();
         read.map_err(|error| self.name_last_state(error, revision))?;
+
         let built = extension.finish(&base, &ttls, UNKNOWN_TTL);
         let built = built.map_err(|it| self.failed(it))?;
         check_complete(snapshot.path(), file)?;

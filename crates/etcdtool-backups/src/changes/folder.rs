@@ -182,6 +182,7 @@ impl ChangeFolder {
                 .local_cause(reason)
                 .hint("select an earlier time with --at, or one after the next snapshot")
         };
+
         let mut bytes = match &self.changes {
             Location::Directory(_) => File::open(address.as_written())
                 .and_then(read_all)
@@ -196,6 +197,7 @@ impl ChangeFolder {
         if id_of(&bytes) != file.id {
             return Err(damaged("the checksum is wrong"));
         }
+
         let undecodable = |error: io::Error| damaged(&system_reason(&error));
         if file.form.is_encrypted {
             let no_key = || {
@@ -207,10 +209,12 @@ impl ChangeFolder {
             let plain = read_all(plain.map_err(undecodable)?.ok_or_else(no_key)?);
             bytes = plain.map_err(undecodable)?;
         }
+
         if file.form.is_compressed {
             let plain = Compression::Zstd.decoder(bytes.as_slice(), |_| true).and_then(read_all);
             bytes = plain.map_err(undecodable)?;
         }
+
         match Content::parse(file, bytes.into()) {
             Some(content) => content.map_err(damaged),
             None => {

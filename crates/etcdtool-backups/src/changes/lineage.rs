@@ -176,6 +176,7 @@ impl Lineage {
     ) -> Result<bool> {
         let files: Vec<_> =
             self.files.iter().filter(|it| it.last > it.after.max(self.skipped)).copied().collect();
+
         let mut done = 0;
         let mut has_damage = false;
         loop {
@@ -196,6 +197,7 @@ impl Lineage {
                 done += 1;
                 Ok(ControlFlow::Continue(()))
             });
+
             match (read, files.get(done)) {
                 (Err(error), Some(file)) if error.kind() == Kind::Unhealthy => {
                     let reason = format!("cannot be read: {}", error.message());

@@ -114,6 +114,7 @@ impl Changes {
             .partition(|file| file.until <= latest);
         let backups =
             backups.iter().filter(|backup| backup.name.cluster == cluster && !backup.is_piped);
+
         let mut changes = Self {
             folder: listing.folder.clone(),
             nodes: Vec::new(),
@@ -121,6 +122,7 @@ impl Changes {
             future: future.iter().map(|file| file.id).collect(),
             backups: backups.cloned().collect(),
         };
+
         let ids: HashSet<u64> = files.iter().map(|file| file.id).collect();
         // After the clock was set back, a file can sort before its parent, so hold it back until
         // the parent is linked.
@@ -146,6 +148,7 @@ impl Changes {
         let previous = parent.filter(|index| {
             self.node(*index).is_some_and(|parent| parent.file.last == file.readable_after())
         });
+
         let is_continued = |backup: &Backup| {
             let Some(revision) = backup.revision else {
                 return false;
@@ -160,6 +163,7 @@ impl Changes {
                 backup.name == name && backup.problem.is_none() && is_continued(backup)
             })
         });
+
         let base = match snapshot {
             Some(_) => Some(self.nodes.len()),
             None => previous.and_then(|previous| self.node(previous)?.base),
@@ -237,6 +241,7 @@ impl Changes {
             .filter(|(_, node)| self.set_back_from(node).is_some())
             .map(|(index, _)| index)
             .collect();
+
         // Pair each span with the number of clock jumps up to it, because times are comparable only
         // between two jumps.
         let mut spans: Vec<_> = self
@@ -254,6 +259,7 @@ impl Changes {
             }
             is_joined
         });
+
         // Start no earlier than the first backup, because a restore needs a backup from before its
         // target, and a backup's name can be ahead of the clock.
         let first = self.snapshots().next().map_or(0, |(second, _)| second * 1000);

@@ -40,6 +40,7 @@ impl Catalog {
                 None => spans.push((backup, backup)),
             }
         }
+
         let is_read = |(first, last): &Span<'_>| {
             read.is_some_and(|name| {
                 name.cluster == first.name.cluster && (first.name..=last.name).contains(&name)
@@ -49,6 +50,7 @@ impl Catalog {
         if others.is_empty() {
             return Vec::new();
         }
+
         let location = self.location();
         let count = spans.len();
         let first = match spans.iter().zip(1..).find(|(span, _)| is_read(span)) {
@@ -58,6 +60,7 @@ impl Catalog {
             ),
             None => format!("reading a timeline that has no backup in {location}"),
         };
+
         let mut lines = vec![first];
         let unnamed = others.len().saturating_sub(MAX_NAMED);
         for (span, number) in others.iter().skip(unnamed) {

@@ -41,6 +41,7 @@ impl Changes {
             if result.as_ref().is_ok_and(Vec::is_empty) || repeats.next().is_none() {
                 return result;
             }
+
             let Ok(later) = Catalog::read(catalog.location()) else {
                 return result;
             };
@@ -56,6 +57,7 @@ impl Changes {
             {
                 return result;
             }
+
             storage
                 .reporter()
                 .status("files were removed during the check: checking the changes again");
@@ -78,6 +80,7 @@ impl Changes {
             file.is_damaged = false;
         }
         let found = Self::new(&listing, catalog.backups(), cluster).examine(backups, storage)?;
+
         let mut changed = listing.files.iter().filter(|file| {
             found.read.contains(&file.id)
                 && found.damaged.contains(&file.id) != recorded.contains(&file.id)
@@ -111,6 +114,7 @@ impl Changes {
                 }
             }
         }
+
         let later = self.nodes_since(backups);
         let files: Vec<_> =
             later.iter().map(|it| it.file).filter(|it| found.read.insert(it.id)).collect();
@@ -122,12 +126,14 @@ impl Changes {
                 problems.push(problem);
             }
         }
+
         for node in later.iter().filter(|it| self.before_loss(it).is_some()) {
             problems.push(format!("the file before {} is missing", node.file));
         }
         if problems.is_empty() && !later.is_empty() && !self.is_abandoned() {
             problems.extend(self.problem());
         }
+
         if problems.is_empty() && !later.is_empty() {
             let files = counted(later.len(), "file", "files");
             storage.reporter().status(&format!("{files} of changes: no damage"));
@@ -174,12 +180,14 @@ impl Changes {
             ));
             return Ok(());
         };
+
         let (built, ..) = route.build(storage)?;
         found.read.extend(route.files_up_to_target());
         let built = Backend::parse(&built).map_err(|it| route.failed(it.into()))?;
         let snapshot = next.snapshot(self.folder.backups(), storage);
         let difference =
             snapshot.read(Verify::PagesRead, |it: &Backend<'_>| it.first_difference(&built))?;
+
         let base = route.base.name;
         let next = next.name;
         if let Some(revision) = difference {

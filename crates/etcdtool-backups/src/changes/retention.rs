@@ -88,12 +88,14 @@ impl Changes {
         if self.backups.iter().any(|backup| backup.failure.is_some()) {
             return self.nodes.iter().enumerate().collect();
         }
+
         // The period counts from the latest state that can be restored, so that it never removes
         // that one.
         let last_restorable = self.nodes.iter().rfind(|node| node.base.is_some());
         let Some(newest) = last_restorable.or(self.nodes.last()) else {
             return Vec::new();
         };
+
         let cutoff = period.map(|period| newest.time.saturating_sub(period));
         let starts = self.starts(plan);
         let parents: HashSet<usize> = self.nodes.iter().filter_map(|node| node.parent).collect();
@@ -105,6 +107,7 @@ impl Changes {
             .filter(|node| cutoff.is_some_and(|cutoff| node.time > cutoff))
             .filter_map(|node| node.previous)
             .collect();
+
         let mut wanted = Vec::new();
         for (index, node) in self.nodes.iter().enumerate() {
             let own_start = self.timeline_of(node).and_then(|timeline| starts.get(&timeline));
@@ -128,6 +131,7 @@ impl Changes {
             needed.files.insert(index);
             let Some(base) = node.base else { continue };
             restorable.insert(index);
+
             if let Some(previous) = node.previous
                 && restorable.contains(&previous)
             {
@@ -191,6 +195,7 @@ impl Changes {
         };
         let is_in_same_interval =
             |millis: i64| earlier_node.file.until / millis == later_node.file.until / millis;
+
         // Change files do not contain users and roles, so keep a snapshot when they change, but at
         // most one per hour to limit space.
         if earlier_node.file.auth_marker != later_node.file.auth_marker {
@@ -199,12 +204,14 @@ impl Changes {
             }
             needed.insert(later, USERS);
         }
+
         // Keep the first snapshot with a new encryption key, so that later changes do not depend on
         // the retired key.
         let recipients = |node| self.snapshot_of(node).map(|snapshot| &snapshot.recipients);
         if recipients(earlier_node) != recipients(later_node) {
             needed.insert(later, KEY);
         }
+
         // Keep the last snapshot of each part of the period, so that older changes can be removed
         // later.
         if period.is_some_and(|period| !is_in_same_interval((period / PARTS).max(1))) {

@@ -159,6 +159,7 @@ impl Changes {
         if target.revision.is_some_and(|revision| revision > end_file.last) {
             return None;
         }
+
         // The files with revisions that the snapshot lacks.
         let mut files: Vec<_> = self
             .back_from(Some(end))
@@ -167,11 +168,13 @@ impl Changes {
             .filter(|file| file.last > file.after)
             .collect();
         files.reverse();
+
         let mut warnings = Vec::new();
         warnings.extend(self.repeated_time(end, target));
         if self.has_newer_users(base, end) {
             warnings.push(NEWER_USERS.to_owned());
         }
+
         let later = self
             .snapshots()
             .filter(|(second, snapshot)| {
@@ -179,6 +182,7 @@ impl Changes {
             })
             .map(|(_, snapshot)| snapshot.clone())
             .collect();
+
         Some(Route {
             folder: self.folder.clone(),
             base: base.clone(),
@@ -287,6 +291,7 @@ impl Changes {
         if let Some((index, _)) = spans.min_by_key(|(_, span)| span.to - span.from) {
             return Ok(Some(index));
         }
+
         let (Some(oldest), Some(newest)) = (self.nodes.first(), self.nodes.last()) else {
             return Ok(None);
         };
@@ -297,12 +302,14 @@ impl Changes {
         if time < oldest.file.until || is_snapshot_best {
             return Ok(None);
         }
+
         // If the store failed to return the last backup, report that error, because it is no proof
         // of a gap.
         let last = self.backups.iter().rfind(|backup| backup.name.is_until(Some(at)));
         if let Some(error) = last.and_then(|backup| backup.failure.clone()) {
             return Err(error);
         }
+
         let reason = if time > newest.file.until {
             "the saved changes end before that time"
         } else {
@@ -346,6 +353,7 @@ impl Changes {
             let message = format!("revision {revision} is in a gap: no saved changes lead to it");
             return Err(self.gap(message, &self.nearest_revision_flags(revision)));
         };
+
         // Several files can contain the revision. If two have no common ancestor file and their
         // times do not overlap, the cluster may have been restored in between, so the user must
         // choose one.
@@ -357,6 +365,7 @@ impl Changes {
         let Some(&(other_index, other)) = conflict else {
             return Ok(index);
         };
+
         let choice = |index: usize, span: Period| {
             let id = self.node(index).map_or(0, |node| node.file.id);
             let time = date_and_time(span.to / 1000);

@@ -63,18 +63,21 @@ impl Changes {
         if self.is_empty() && max_lag.is_none() {
             return None;
         }
+
         let is_required = max_lag.is_some() || !self.is_abandoned();
         let periods = self.periods();
         let max_lag = max_lag.unwrap_or(DEFAULT_LAG);
         let end = periods.last().map(|period| period.seconds().1);
         let lag = end.map(|end| u64::try_from(now - end).unwrap_or(0));
         let seconds_ahead = end.and_then(|end| u64::try_from(end - now).ok());
+
         // A time in the future gives a lag of 0, which would hide a stopped follower. So fail if
         // the time is further ahead than the allowed lag.
         let is_far_ahead = seconds_ahead.is_some_and(|seconds| seconds > max_lag.as_secs() + 1);
         let ahead = seconds_ahead
             .filter(|seconds| is_far_ahead || *seconds > CLOCK_TOLERANCE)
             .map(Duration::from_secs);
+
         let problem = self.problem();
         let is_recent = !is_far_ahead && lag.is_some_and(|lag| lag <= max_lag.as_secs());
         let is_ok = problem.is_none() && is_recent;
@@ -90,6 +93,7 @@ impl Changes {
         } else {
             self.loss()
         };
+
         let inexact = self.inexact_seconds();
         Some(ChangeStatus { periods, inexact, ahead, lag, max_lag, is_ok, is_required, warning })
     }

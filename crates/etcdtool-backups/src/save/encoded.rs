@@ -119,6 +119,7 @@ pub async fn encode(
         encoder: Encoder::new(encoding)?,
         of_file: (encoding.form() != Form::PLAIN).then(Checksum::default),
     });
+
     let mut stored = Stored::default();
     let mut batch = next_batch(&mut stream).await?;
     while !batch.is_empty() {
@@ -131,6 +132,7 @@ pub async fn encode(
         stored.add(&bytes);
         write(&bytes).await?;
     }
+
     let Stages { checksum, pages, encoder, of_file } = *stages;
     let fetched = stream.finish(checksum)?;
     let content = match (pages, check) {
@@ -140,6 +142,7 @@ pub async fn encode(
         }
         _ => None,
     };
+
     let end = encoder.finish().map_err(anyhow::Error::from)?;
     stored.add(&end);
     if let Some(mut of_file) = of_file {

@@ -48,6 +48,7 @@ pub async fn spooled<T>(
         has_room: true,
         reporter: reporter.clone(),
     };
+
     // The end of `fetch` drops the spool, which ends the queue.
     let fetching = Box::pin(async move { fetch(&mut spool).await });
     let writing = Box::pin(async {
@@ -64,6 +65,7 @@ pub async fn spooled<T>(
         }
         Ok(())
     });
+
     Ok(tokio::try_join!(fetching, writing)?.0)
 }
 

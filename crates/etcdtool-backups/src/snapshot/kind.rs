@@ -92,6 +92,7 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
     if start.starts_with(EXPORT_START) {
         return Some(("an export of keys".to_owned(), Remedy::Import));
     }
+
     // Accept invalid UTF-8 at the very end, because the sample can stop in the middle of a
     // character.
     let chunk = start.utf8_chunks().next()?;
@@ -101,6 +102,7 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
     {
         return None;
     }
+
     let element = |name: &str| {
         let (_, rest) = text.split_once(&format!("<{name}>"))?;
         Some(rest.split('<').next().unwrap_or_default())

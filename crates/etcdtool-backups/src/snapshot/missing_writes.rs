@@ -81,6 +81,7 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
         )
         .into();
     }
+
     let problem = if unapplied.may_be_applied {
         let entries = counted(unapplied.entries, "entry", "entries");
         format!(
@@ -89,6 +90,7 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
     } else {
         format!("{lack}, so the latest writes are missing from the result")
     };
+
     // `./` keeps the path from being empty, or from looking like a flag.
     let member = match member.as_os_str().as_encoded_bytes() {
         [] | [b'-', ..] => Path::new(".").join(member),
@@ -106,6 +108,7 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
         .bytes(member)
         .words("--until-index")
         .arg(last_index);
+
     let caveat = if last_index > unapplied.log.commit_index {
         ", including any last write that the cluster never confirmed"
     } else {

@@ -167,6 +167,7 @@ fn open_start(
         }
         return unpack(path, stdin, None, storage);
     }
+
     if let Some(object) = storage.bucket(address)? {
         // Report a missing object as a usage error, like a missing file, because exit code 4 means
         // that a key is not in the snapshot.
@@ -180,11 +181,13 @@ fn open_start(
         let unpacked = unpack(path, &mut download, size, storage);
         return download.check().and(unpacked);
     }
+
     let mut file = File::open(path).map_err(unreadable)?;
     let metadata = file.metadata().map_err(unreadable)?;
     if !metadata.is_file() {
         return unpack(path, file, None, storage);
     }
+
     let mut start = Vec::new();
     let read = (&file).take(LONG_SAMPLE as u64).read_to_end(&mut start);
     read.map_err(unreadable)?;
@@ -193,6 +196,7 @@ fn open_start(
         file.rewind().map_err(unreadable)?;
         return unpack(path, file, Some(metadata.len()), storage);
     }
+
     check_kind(path, &start)?;
     let file = MappedFile::of(file).map_err(unreadable)?;
     Ok((Opened::new(&[], file), None))
@@ -242,6 +246,7 @@ fn unpack(
     let progress = storage.reporter().progress("reading", size, Unit::Bytes);
     let input = BufReader::with_capacity(BUFFER, progress.reading(input));
     let (mut start, mut content) = start_of(input).map_err(|error| cannot_read(path, &error))?;
+
     if is_encrypted(&start)
         && let Some(identities) = storage.identities()?
     {
@@ -253,9 +258,11 @@ fn unpack(
         let decoder = compression.decoder(content, can_be_database);
         (start, content) = start_of(BufReader::new(decoder.map_err(broken)?)).map_err(broken)?;
     }
+
     let before = leading_text(&start);
     check_kind(path, start.get(before.len()..).unwrap_or_default())?;
     content.read_exact(&mut vec![0; before.len()]).map_err(broken)?;
+
     let unwritable = |error: io::Error| {
         let folder = std::env::temp_dir();
         let message = format!("cannot write a temporary file to {}", folder.display());
@@ -276,6 +283,7 @@ fn unpack(
             Err(error) => break Some(error),
         }
     };
+
     let file = MappedFile::of(file).map_err(|error| cannot_read(path, &error))?;
     Ok((Opened::new(before, file), end))
 }

@@ -165,6 +165,7 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
             Suggestion::local("help object-stores")
         ))
     };
+
     let has_key = KEY.iter().any(|name| settings.get(name).is_some());
     let endpoint = match (settings.url(&ENDPOINT)?, &account) {
         // A key needs the account name even with an endpoint, because the signature includes it.
@@ -177,6 +178,7 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
         }
         (None, None) => return Err(no_account()),
     };
+
     let account = account.unwrap_or_default();
     let url = address(&format!("{}/{container}", trimmed(&endpoint)))?;
     let http = settings.http(&DIALECT, trimmed(&url))?;
@@ -186,6 +188,7 @@ pub(super) fn client(settings: &StoreSettings, container: &str) -> Result<Arc<dy
         .with_endpoint(trimmed(&endpoint))
         .with_retry(no_retries())
         .with_http_connector(http.clone());
+
     if !has_key {
         require_tls(&endpoint, "the token", "AZURE_STORAGE_SERVICE_ENDPOINT")?;
     }
@@ -203,6 +206,7 @@ fn with_connection_string(original: &StoreSettings) -> Result<StoreSettings> {
     let Some(text) = original.get(CONNECTION_STRING) else {
         return Ok(settings);
     };
+
     let mut has_field = false;
     for (field, variables) in [
         ("AccountName", &ACCOUNT[..]),
@@ -226,6 +230,7 @@ fn with_connection_string(original: &StoreSettings) -> Result<StoreSettings> {
             settings.set(variable, value, &source);
         }
     }
+
     let expected = "fields such as AccountName=NAME;AccountKey=KEY";
     original.parsed(&[CONNECTION_STRING], expected, |_| has_field.then_some(()))?;
     Ok(settings)
@@ -251,6 +256,7 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     if let Some(key) = settings.parsed(&KEY, "a key in Base64", key)? {
         return Ok(builder.with_access_key(key));
     }
+
     let sas = |text: &str| {
         if text.len() > MAX_SAS {
             return None;
@@ -266,6 +272,7 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     if let Some(pairs) = settings.parsed(&SAS, &expected, sas)? {
         return Ok(builder.with_sas_authorization(pairs));
     }
+
     if let Some(file) = settings.get(TOKEN_FILE) {
         let builder = application(builder, settings, TOKEN_FILE)?;
         TokenFile::new(settings, TOKEN_FILE)?;
@@ -274,6 +281,7 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     if let Some(secret) = settings.get(CLIENT_SECRET) {
         return application(builder.with_client_secret(secret), settings, CLIENT_SECRET);
     }
+
     if settings.switch("AZURE_USE_MANAGED_IDENTITY")? != Some(true) {
         return Err(Error::usage("there are no credentials for the object store").hint(
             message!(

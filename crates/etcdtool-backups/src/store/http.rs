@@ -155,6 +155,7 @@ impl Http {
             let body = body.map_err(move |error| Failure::lost(&origin, &error).into());
             return Ok(HttpResponse::from_parts(head, HttpResponseBody::new(body)));
         }
+
         let body = Limited::new(body, MAX_RESPONSE).collect().await;
         let body = body.map_err(|error| Failure::lost(&origin, &*error))?;
         let body = body.to_bytes();
@@ -166,6 +167,7 @@ impl Http {
             let refusal = Refusal::new(&head, &text, purpose.is_write(), is_listing);
             return Err(self.refused(&refusal, purpose, origin));
         }
+
         let dialect = self.connections.dialect;
         let body = match purpose {
             Purpose::Listing => {
@@ -193,6 +195,7 @@ impl Http {
             purpose == Purpose::Completion && refusal.code == "ConditionalRequestConflict";
         let advice = advice
             .or(is_conflict.then_some((Kind::ConditionNotMet, "run the command again".into())));
+
         let kind = match (&advice, refusal.status.as_u16()) {
             (Some((kind, _)), _) => *kind,
             (None, 401 | 403) => Kind::Refused,
@@ -209,6 +212,7 @@ impl Http {
             ) => Kind::Failed,
             _ => kind,
         };
+
         let service = (purpose == Purpose::Credentials).then_some(origin);
         let error = Error::new(kind, "the object store refused a request");
         let error = error.cause(Stage::ServerRefusal, service, refusal.reason());

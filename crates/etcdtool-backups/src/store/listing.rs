@@ -24,6 +24,7 @@ pub(super) async fn list(
 ) -> object_store::Result<Vec<(String, u64)>> {
     let separator = if key.as_ref().is_empty() { "" } else { "/" };
     let prefix = Some(format!("{key}{separator}{start}")).filter(|it| !it.is_empty());
+
     let mut objects = BTreeMap::new();
     let mut tokens = HashSet::new();
     let mut page_token = None;
@@ -36,11 +37,13 @@ pub(super) async fn list(
         };
         let page = client.store().list_paginated(prefix.as_deref(), options);
         let page = page.await?;
+
         // Skip the prefix itself, because some programs represent a folder as an empty object.
         let listed = page.result.objects.iter().filter(|it| it.location != key);
         objects.extend(listed.filter_map(|it| Some((it.location.filename()?.to_owned(), it.size))));
         let folders = page.result.common_prefixes.iter().filter_map(Key::filename);
         objects.extend(folders.map(|folder| (format!("{folder}/"), 0)));
+
         let Some(token) = page.page_token.filter(|it| !it.trim().is_empty()) else {
             return Ok(objects.into_iter().collect());
         };
@@ -51,6 +54,7 @@ pub(super) async fn list(
         }
         page_token = Some(token);
     }
+
     let reason = format!("the listing has more than {MAX_PAGES} pages");
     Err(wrap(unusable(&reason)))
 }

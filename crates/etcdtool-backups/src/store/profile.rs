@@ -79,6 +79,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
             ))
         });
     };
+
     let refused = |reason: &str| {
         Error::usage(format!("the AWS profile {name} {reason}")).hint(
             "only profiles with keys work; `aws configure export-credentials --format env` prints the variables for any other",
@@ -91,6 +92,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         let reason = format!("needs {source} ({key}), which is not supported");
         return Err(refused(&reason));
     }
+
     let source = |key: &str| format!("{key} of the AWS profile {name}");
     // A session token is valid only with its own access key, so overwrite AWS_SESSION_TOKEN even if
     // the profile has no token.
@@ -101,6 +103,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
         }
         settings.set(&key.to_uppercase(), value, &source(key));
     }
+
     // Set only unset variables, so that the environment wins. Each of these has the lowest
     // precedence for its setting.
     for (variable, key, value) in profile.other_settings() {
@@ -149,6 +152,7 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     };
     let config = file("AWS_CONFIG_FILE", "~/.aws/config")?;
     let credentials = file("AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials")?;
+
     // A later part takes precedence.
     let parts = [
         if name == "default" { config.get(name) } else { None },
@@ -159,6 +163,7 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     if parts.is_empty() {
         return Ok(None);
     }
+
     let has_keys = |section: &&Section| !value(section, KEY_ID).is_empty();
     let keys = parts.iter().copied().rfind(has_keys).cloned();
     let mut merged: Section = parts.into_iter().flat_map(Section::clone).collect();
@@ -170,6 +175,7 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
         let services = config.get(&section).ok_or_else(missing)?.clone();
         merged.extend(services.into_iter().filter(|it| it.0.starts_with("s3.")));
     }
+
     Ok(Some(Profile {
         merged,
         keys: keys.unwrap_or_default(),
@@ -192,6 +198,7 @@ fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
         Error::usage(format!("line {line} of {} {reason}", path.display()))
     };
     let text = SavedFile::open(path)?.text()?;
+
     let mut sections = BTreeMap::<String, Section>::new();
     let mut section = String::new();
     // The last setting without a value, and its indentation.
@@ -219,6 +226,7 @@ fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
             return Err(invalid(number, "is neither [SECTION] nor NAME = VALUE"));
         }
     }
+
     // All sections of a file inherit from this one. Nested settings are inherited as a whole.
     let defaults = sections.remove("DEFAULT").unwrap_or_default();
     for section in sections.values_mut() {

@@ -231,6 +231,7 @@ impl FollowState {
             Event::Stalled if self.batch.size() > 0 => self.seal()?,
             Event::Stalled | Event::Broken { .. } => {}
         }
+
         self.seal_if_due()?;
         Ok(std::mem::take(&mut self.actions))
     }
@@ -258,16 +259,19 @@ impl FollowState {
         self.timing = Timing::default();
         let revision = position.revision;
         self.last_revision_before_watch = revision;
+
         let tip = self.tip.unwrap_or_default();
         if start == Start::Continued {
             self.next = successor(&tip);
             self.snapshots.resume(tip.last);
             return;
         }
+
         let may_be_rolled_back = self.may_be_rolled_back(&tip, position);
         // Link to the last file only across missing revisions, because readers take a link without
         // a gap as a verified timeline.
         let is_linked = start != Start::Unrelated && revision > tip.last && !may_be_rolled_back;
+
         if self.tip.is_some() {
             if start == Start::Unrelated || may_be_rolled_back {
                 self.abandoned.push(tip.position());
@@ -287,6 +291,7 @@ impl FollowState {
                 tip.last
             )));
         }
+
         if !is_linked {
             // Without a parent link, readers order timelines by time alone, so the new one must not
             // start before the old one's end.
@@ -348,6 +353,7 @@ impl FollowState {
             let message = format!("the member has sent revision {number} after {last}");
             return Err(Error::failed(message));
         }
+
         // A revision up to the awaited position already existed when that position was returned, so
         // that time is a closer upper bound.
         let written_before = match self.awaited {
@@ -360,6 +366,7 @@ impl FollowState {
             || self.was_set_back
             || number <= self.last_revision_before_watch;
         self.has_late |= is_late;
+
         let head = ReceivedRevision {
             revision: number,
             time: self.time,
@@ -427,6 +434,7 @@ impl FollowState {
         let mut parent_until = tip.until;
         let has_late = std::mem::take(&mut self.has_late);
         let continues_tip = file.parent == tip.id && file.after == tip.last;
+
         if has_late && continues_tip {
             // Readers detect late revisions by this exact distance to the parent's time, so a
             // confirmed time and a snapshot must go into a second file without revisions.
@@ -449,6 +457,7 @@ impl FollowState {
                 ..self.next
             };
         }
+
         // Distances up to `RECEIVED_LATE` are status markers, so a time that close to the parent's
         // is stored as unconfirmed.
         if file.until <= parent_until + RECEIVED_LATE {

@@ -92,6 +92,7 @@ fn needs(rpc: Rpc, message: &[u8]) -> String {
         }
         _ => return format!("do this: {} needs the role root", rpc.doing),
     };
+
     let mut needs = Vec::new();
     // Wrap the request as a transaction operation to decode it, because etcd-client has a public
     // type only for those.
@@ -102,6 +103,7 @@ fn needs(rpc: Rpc, message: &[u8]) -> String {
     if let Ok(operation) = PbTxnRequestOp::decode(bytes.as_slice()) {
         add_operation(&operation, &mut needs);
     }
+
     needs.dedup();
     let more = needs.len().saturating_sub(MAX_LISTED);
     needs.truncate(MAX_LISTED);

@@ -93,6 +93,7 @@ impl TypedTime {
             let name = None;
             return Ok(Self { seconds, warning, name });
         }
+
         let seconds = time::parse_at(text, now)?;
         let local = match zone {
             _ if !time::lacks_zone(text) => None,
@@ -106,6 +107,7 @@ impl TypedTime {
                 Err(reason) => Some(reason),
             },
         };
+
         let utc = date_and_time(seconds);
         let warning = local
             .map(|local| format!("'{text}' is read in UTC as {utc}, not as local time: {local}"));
@@ -132,6 +134,7 @@ fn in_zone(text: &str, now: i64, zone: &TimeZone) -> Result<Reading, String> {
         let offsets = offsets.into_iter().map(|it| i64::from(it.seconds()));
         Ok(offsets.map(|offset| (wall - offset, offset)).collect())
     };
+
     let wall = time::parse_at(text, wall_now)?;
     let mut found = readings(wall)?;
     if time::is_time_of_day(text) {
@@ -144,6 +147,7 @@ fn in_zone(text: &str, now: i64, zone: &TimeZone) -> Result<Reading, String> {
             found = next;
         }
     }
+
     match *found {
         [only] => Ok(only),
         [first, second] => Err(format!(

@@ -86,6 +86,7 @@ impl Session {
         if matches!(self.state, State::New) {
             return Ok(true);
         }
+
         let is_granted = matches!(self.state, State::Open(_));
         // Dropping the keeper stops the renewals.
         drop(self.state);
@@ -96,11 +97,13 @@ impl Session {
             // again.
             time::sleep(GRANT_DELAY).await;
         }
+
         match time::timeout(TIMEOUT, crate::lease::revoke_lease(&connection, id)).await {
             Ok(Ok(_)) => return Ok(true),
             Ok(Err(error)) if error.kind() == Kind::NotFound => return Ok(false),
             _ => {}
         }
+
         match lease::revoke_lease_repeatedly(&connection, id).await {
             Ok(_) => Ok(true),
             // An earlier attempt revoked the lease, but its response was lost.

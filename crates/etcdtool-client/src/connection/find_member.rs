@@ -48,6 +48,7 @@ impl Connection {
             }
             Ok(live)
         };
+
         if endpoint.member().is_none() {
             return attempt().await;
         }

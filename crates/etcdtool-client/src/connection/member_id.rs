@@ -102,6 +102,7 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
     let mut others = BTreeSet::new();
     let mut groups = GROUPS.into_iter().enumerate();
     let mut failure = None;
+
     loop {
         let is_useful = |(round, _): &(usize, usize)| {
             let silent = usize::from(!running.is_empty());
@@ -120,6 +121,7 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
                 failure = error;
             }
         }
+
         while let Ok(Some((round, result))) = timeout(SLOW, running.next()).await {
             let error = match result {
                 Ok(found) => return Ok(found),

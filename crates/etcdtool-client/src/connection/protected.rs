@@ -144,6 +144,7 @@ impl ProtectedContexts {
             let endpoint = Some(endpoint.as_str().to_owned());
             Protection::new(name.clone(), endpoint, self.confirmed.clone())
         };
+
         let protected: Vec<_> = contexts
             .iter()
             .flat_map(|(name, own)| own.iter().map(move |own| (name, own)))
@@ -152,6 +153,7 @@ impl ProtectedContexts {
         if protected.is_empty() {
             return None;
         }
+
         // Try exact matches first: they need no lookup, and pick the right context if several have
         // the same server.
         for (name, own) in &protected {
@@ -159,6 +161,7 @@ impl ProtectedContexts {
                 return Some(protection(name, given));
             }
         }
+
         let limit = Deadline::after(LOOKUP_TIMEOUT);
         let all: Vec<_> = endpoints
             .iter()

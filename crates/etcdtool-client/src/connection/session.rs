@@ -111,6 +111,7 @@ impl Session {
         if deadline.left().is_some_and(|left| left.is_zero()) {
             return Err(self.timeout(rpc, deadline, false));
         }
+
         // A streamed response has no overall deadline, because its reader times out each wait
         // itself.
         let whole = unlimited(rpc.endless || rpc.in_chunks);
@@ -120,6 +121,7 @@ impl Session {
         if rpc.needs_leader {
             headers.insert(REQUIRE_LEADER, HeaderValue::from_static("true"));
         }
+
         let mut sender = self.sender.clone();
         let Some(sent) = deadline.limit(sender.try_send_request(request)).await else {
             return Err(self.timeout(rpc, deadline, true));
@@ -173,6 +175,7 @@ impl Session {
         if let Some(status) = HttpStatus::of(&response) {
             return Err(self.error(rpc, Failure::Http(status)));
         }
+
         // Put the call and the endpoint into the headers, because tonic's own errors carry only the
         // response headers.
         let headers = response.headers_mut();
@@ -180,6 +183,7 @@ impl Session {
         if let Ok(endpoint) = HeaderValue::from_str(&self.endpoint) {
             headers.insert(ENDPOINT, endpoint);
         }
+
         let end = deadline.end();
         Ok(response.map(|body| {
             TonicBody::new(Answer {

@@ -41,6 +41,7 @@ pub(crate) fn field(rest: &[u8], left: usize) -> Result<Option<(u32, usize, usiz
         };
         Ok((tag, before, before + length))
     })();
+
     match found {
         Ok((_, _, end)) if end > left => Err(Malformed),
         Ok(found) => Ok(Some(found)),

@@ -31,11 +31,13 @@ impl Discovery {
             let error = Error::usage("the DNS server of Windows can't be determined");
             return Err(error.hint("specify a server with --dns-server"));
         }
+
         let resolver = self.dns_server.map_or_else(Resolver::of_system, Resolver::of_server);
         let names = SERVICES.map(|(service, _)| self.name(service));
         let [with_tls, without] = &names;
         let with_tls = self.query_name(with_tls)?;
         let without = self.query_name(without)?;
+
         let answers = tokio::time::timeout(allowed, async {
             tokio::join!(resolver.srv_records(&with_tls), resolver.srv_records(&without))
         });
@@ -45,6 +47,7 @@ impl Discovery {
         if let [Err(one), Err(other)] = &answers {
             return Err(undiscovered(names.iter().zip([one, other])));
         }
+
         let mut endpoints = Vec::new();
         for ((_, scheme), records) in SERVICES.iter().zip(answers) {
             for (host, port) in records.unwrap_or_default() {
@@ -68,6 +71,7 @@ impl Discovery {
                 }
             }
         }
+
         if endpoints.is_empty() && !self.is_lenient {
             let error = Error::new(Kind::Unreachable, "no endpoint was discovered");
             let cause = "all endpoints in the records are without TLS";

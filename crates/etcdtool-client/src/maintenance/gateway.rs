@@ -67,6 +67,7 @@ impl Connection {
         if let Some(tls) = dialer.tls.as_mut() {
             Arc::make_mut(tls).alpn_protocols = vec![b"http/1.1".to_vec()];
         }
+
         let origin = endpoint.origin()?;
         let mut request = Request::post(path)
             .header(HOST, origin.authority().map_or("", |host| host.as_str()))
@@ -80,6 +81,7 @@ impl Connection {
         }
         let request = request.body(Full::new(Bytes::from(body.to_string())));
         let request = request.map_err(|error| Error::failed(error.to_string()))?;
+
         let socket = dialer.connect(endpoint).await;
         let socket = socket.map_err(|error| failed(error.stage, error.message).hint(NO_HTTP))?;
         let lost = |error: &dyn std::error::Error| {
@@ -89,6 +91,7 @@ impl Connection {
         let (mut sender, connection) =
             http1::handshake(TokioIo::new(socket)).await.map_err(|error| lost(&error))?;
         tokio::spawn(connection);
+
         let response = sender.send_request(request).await.map_err(|error| lost(&error))?;
         let status = response.status();
         let body = Limited::new(response.into_body(), MAX_RESPONSE).collect().await;
@@ -109,6 +112,7 @@ fn judge(status: StatusCode, body: &[u8]) -> Result<Value> {
         }
         return Ok(document);
     }
+
     let text = document.get("message").and_then(Value::as_str).map_or(body, str::as_bytes);
     let text = printable(text.get(..MAX_MESSAGE).unwrap_or(text).trim_ascii());
     let refusal = refusals::identify(&text);
@@ -125,6 +129,7 @@ fn judge(status: StatusCode, body: &[u8]) -> Result<Value> {
         }
         _ => ("the gateway refused the request", None),
     };
+
     let error = failed(Stage::ServerRefusal, format!("{cause} (HTTP {}: {text})", status.as_u16()));
     let error = error.with_server_error(refusal);
     match hint {

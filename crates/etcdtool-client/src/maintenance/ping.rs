@@ -142,11 +142,13 @@ async fn ping_at(
         connection.deadline_of_step(),
         Reporter::new(Box::new(io::sink()), "etcdtool", true, 0),
     );
+
     let mut dialer = connection.dialer()?;
     let recorder = Recorder::default();
     if dialer.tls.is_some() {
         dialer.tls = Some(dialer.settings.tls.recorded(&recorder)?);
     }
+
     let mut ping = Ping {
         endpoint,
         connection,
@@ -155,6 +157,7 @@ async fn ping_at(
         steps: HashMap::new(),
         status: None,
     };
+
     if let Some(session) = ping.dial(&dialer).await {
         ping.log_in(session).await;
         ping.call().await;
@@ -203,6 +206,7 @@ impl Ping<'_> {
             let message = no_response_within(deadline.allowed());
             Err(DialError::new(Stage::Timeout, message).at(self.endpoint))
         });
+
         let steps = self.trace.steps().to_vec();
         let failed = dialled.as_ref().err().map(|error| {
             // Blame the TLS step even if it has finished, because a server may refuse the client
@@ -221,12 +225,14 @@ impl Ping<'_> {
                 last
             }
         });
+
         for (step, took) in steps {
             if failed.is_none_or(|failed| step < failed) {
                 let (outcome, detail) = self.describe(step);
                 self.note(step, took, outcome, detail);
             }
         }
+
         let error = match dialled {
             Ok(session) => return Some(session),
             Err(error) => CallError::local(rpc::of_path(""), Failure::Dial(vec![error])),
@@ -247,6 +253,7 @@ impl Ping<'_> {
     async fn log_in(&mut self, session: Session) {
         let since = Instant::now();
         let token = self.connection.log_in(&Token::default(), &session).await;
+
         let settings = Arc::clone(&self.connection.shared.settings);
         let (outcome, detail) = match (&settings.identity, &token) {
             (Some(Identity::User { name, .. }), Err(error)) => {
@@ -275,6 +282,7 @@ impl Ping<'_> {
             }
         };
         self.note(ConnectionStep::Authentication, since.elapsed(), outcome, detail);
+
         let live = OpenSession { session, since, token: token.unwrap_or_default() };
         self.connection.add_session(live);
     }
@@ -292,6 +300,7 @@ impl Ping<'_> {
             Err(_) if self.is_refused() => {}
             Err(error) => self.fail(ConnectionStep::Status, start, error),
         }
+
         for step in [ConnectionStep::SerializableRead, ConnectionStep::LinearizableRead] {
             if self.is_refused() {
                 return;
@@ -353,6 +362,7 @@ impl Ping<'_> {
         let has_tunnel = settings.tunnel.is_some();
         let is_tls = self.endpoint.is_tls();
         let is_socket = self.is_socket();
+
         let mut steps = Vec::new();
         for step in ConnectionStep::ALL {
             let is_reported = match step {
@@ -377,6 +387,7 @@ impl Ping<'_> {
             });
             steps.push(report);
         }
+
         let name = settings.tls.settings().server_name.as_deref();
         let tls = is_tls.then(|| TlsReport {
             session: self.trace.tls.clone(),
@@ -384,6 +395,7 @@ impl Ping<'_> {
             expected_name: name.unwrap_or_else(|| self.endpoint.server_name()).to_owned(),
             trust: self.trust(),
         });
+
         PingReport {
             steps,
             tls,
@@ -435,6 +447,7 @@ impl Ping<'_> {
                 None => "no ALPN".to_owned(),
             });
         }
+
         if let Some(is_accepted) = handshake.accepted {
             let authorities = match self.trust() {
                 Trust::File(file) => Some(file.display().to_string()),
@@ -447,6 +460,7 @@ impl Ping<'_> {
                 Some(authorities) => format!("not trusted by {authorities}"),
             });
         }
+
         if handshake.is_requested {
             parts.push(match &handshake.shown {
                 Some(_) => "the server requested a client certificate and received it".to_owned(),
@@ -462,6 +476,7 @@ impl Ping<'_> {
                 parts.push(format!("it accepts certificates signed by {first}{more}"));
             }
         }
+
         parts.join("; ")
     }
 }

@@ -101,22 +101,26 @@ fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'s
     };
     let value = |id| Some(extensions.iter().find(|it| has_id(it, id))?.last()?.value());
     let list = |id| value(id).map_or(Ok(Vec::new()), Vec::<AnyRef<'_>>::from_der);
+
     let constraints = list(BasicConstraints::OID)?;
     let constraint = |tag| constraints.iter().find(|it| it.tag() == tag);
     let is_authority = constraint(Tag::Boolean).is_some_and(|it| it.value() != [0]);
     let most_below = constraint(Tag::Integer).map(|it| it.decode_as::<u64>());
+
     let usage = value(KeyUsage::OID)
         .map(BitStringRef::from_der)
         .transpose()?
         .map_or(&[][..], |it| it.raw_bytes());
     let may_sign = usage.iter().all(|byte| *byte == 0)
         || usage.first().is_some_and(|it| it & KEY_CERT_SIGN != 0);
+
     let purposes = list(ExtendedKeyUsage::OID)?;
     let has_purpose = |id: ObjectIdentifier| purposes.iter().any(|it| it.value() == id.as_bytes());
     let is_unsupported = |it: &Vec<AnyRef<'_>>| {
         let is_critical = matches!(it.as_slice(), [_, flag, _] if flag.value() != [0]);
         is_critical && !SUPPORTED.into_iter().any(|id| has_id(it, id))
     };
+
     Ok(if !is_authority {
         Some("is not a CA (no CA:TRUE)")
     } else if !may_sign {

@@ -319,6 +319,7 @@ impl Tls {
         let chain = certificates_in(cert, content(contents, cert))?;
         let signing_key = private_key_in(key, content(contents, key), passphrase.as_ref())?;
         let pair = CertifiedKey::new(chain, signing_key);
+
         let matched = match pair.keys_match() {
             Err(rustls::Error::InvalidCertificate(_)) if is_renewal && has_other_key(&pair) => {
                 Err(InconsistentKeys::KeyMismatch.into())

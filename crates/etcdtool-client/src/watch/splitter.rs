@@ -84,6 +84,7 @@ impl Splitter {
                     return Some(SplitterState::Whole(left));
                 };
                 let (number, _, length) = found.filter(|(.., end)| *end <= self.input.len())?;
+
                 let size = self.head.len() + self.events.len() + length + FRAGMENT.len();
                 if number == EVENTS
                     && !self.events.is_empty()
@@ -92,6 +93,7 @@ impl Splitter {
                     self.begin_message(FRAGMENT.len());
                     self.output.extend_from_slice(&FRAGMENT);
                 }
+
                 let fields = match number {
                     EVENTS => &mut self.events,
                     _ => &mut self.head,

@@ -103,6 +103,7 @@ impl<R: BufRead> Entry<R> {
         let method = field(4, 2);
         let crc = field(10, 4);
         let size = field(14, 4);
+
         let mut name = vec![0; field(22, 2) as usize];
         let mut extra = vec![0; field(24, 2) as usize];
         input.read_exact(&mut name)?;
@@ -111,6 +112,7 @@ impl<R: BufRead> Entry<R> {
             Some(large) if size == u64::from(u32::MAX) => large,
             _ => size,
         };
+
         let is_encrypted = flags & 1 != 0;
         let has_descriptor = flags & 8 != 0;
         let is_folder = name.ends_with(b"/");
@@ -120,6 +122,7 @@ impl<R: BufRead> Entry<R> {
             0 if size > 0 || is_folder || !has_descriptor => Data::Stored(input.take(size)),
             _ => return Err(unsupported("the archive has an unusual format")),
         };
+
         let is_of_finder = name.starts_with(b"__MACOSX/") || name.ends_with(b".DS_Store");
         Ok(Self {
             data,

@@ -73,6 +73,7 @@ fn translate(glob: &str) -> Result<String, &'static str> {
             _ => regex += &literal(unescaped(next, &mut rest)?),
         }
     }
+
     if braces > 0 {
         return Err("unclosed {: expected a matching }");
     }

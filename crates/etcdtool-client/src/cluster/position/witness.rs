@@ -53,6 +53,7 @@ impl Witness {
             .iter()
             .filter_map(|event| Some((event.r#type, event.kv.as_ref()?)))
             .filter(|(_, pair)| pair.mod_revision > known.until && pair.key.len() <= MAX_KEY);
+
         let mut writes = Vec::new();
         let mut seen = Vec::new();
         let max_writes = if whole.is_some() { KEYS } else { 1 };
@@ -77,6 +78,7 @@ impl Witness {
                 writes.insert(0, Write::of(&pair.into(), is_deletion));
             }
         }
+
         let is_watched = |write: &Write| match (whole, write.key()) {
             (Some(range), Ok(key)) => range.contains(&key),
             _ => false,
@@ -89,6 +91,7 @@ impl Witness {
             (None, Some(write)) => write.revision,
             (_, None) => return,
         };
+
         let is_untouched = |write: &Write| {
             write.key().is_ok_and(|key| !events.clone().any(|(_, pair)| pair.key == key))
         };

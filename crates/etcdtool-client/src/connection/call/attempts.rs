@@ -109,6 +109,7 @@ impl<'a, M: Members> Attempts<'a, M> {
             {
                 self.ask(endpoint, session);
             }
+
             let (event, endpoints, start) = tokio::select! {
                 biased;
                 Some(step) = self.steps.next() => step,
@@ -120,6 +121,7 @@ impl<'a, M: Members> Attempts<'a, M> {
                     continue;
                 }
             };
+
             let (error, was_asked) = match event {
                 Event::Answered(Ok(answer)) => return Ok(answer),
                 Event::Connected(Ok((endpoint, session))) => {
@@ -131,6 +133,7 @@ impl<'a, M: Members> Attempts<'a, M> {
                 Event::Answered(Err(error)) => (error, true),
                 Event::Connected(Err(error)) => (error, false),
             };
+
             if was_asked {
                 self.asked.retain(|endpoint| !endpoints.contains(endpoint));
                 let deadline = self.rules.deadline;
@@ -138,6 +141,7 @@ impl<'a, M: Members> Attempts<'a, M> {
                     self.rules.deadline = Deadline::after(deadline.allowed());
                 }
             }
+
             let retry = retry::after(self.rules.rpc, &error);
             if retry == Retry::Never {
                 // A failure to connect is not final while the request is in flight at another
@@ -147,6 +151,7 @@ impl<'a, M: Members> Attempts<'a, M> {
                 }
                 continue;
             }
+
             let next = self.continue_after(&error, retry, endpoints, start);
             if self.steps.is_empty() && self.ready.is_empty() {
                 return Err(most_helpful(error, earlier));

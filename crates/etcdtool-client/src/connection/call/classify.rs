@@ -106,6 +106,7 @@ impl From<CallError> for Error {
                 }
                 Failure::Status(status) => refused(rpc, failed, endpoint, &status),
             };
+
         match (second_cluster, error.hint_message()) {
             (Some(cluster), Some(hint)) => {
                 let hint = cluster.adapt_hint(hint);

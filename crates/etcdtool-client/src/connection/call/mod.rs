@@ -86,6 +86,7 @@ impl Connection {
             let send = self.first_answer(rpc, head, Content::Stream(requests));
             return self.adapt_to_kine(rpc, &[], Box::pin(send)).await;
         }
+
         let body = body
             .collect()
             .await
@@ -96,11 +97,13 @@ impl Connection {
             // waits.
             body = Bytes::copy_from_slice(&body);
         }
+
         let mut head = head;
         if self.is_native() && retry::needs_leader(rpc, &body) {
             let value = HeaderValue::from_static("true");
             head.headers.insert(REQUIRE_LEADER, value);
         }
+
         let send = self.first_answer(rpc, head, Content::Whole(body.clone()));
         match self.adapt_to_kine(rpc, &body, Box::pin(send)).await {
             Err(error) if self.is_native() => {
@@ -230,6 +233,7 @@ impl Call<'_> {
         } else {
             self.connection.deadline
         };
+
         let send = || {
             let body = match &self.content {
                 Content::Whole(body) => Body::new(Full::new(body.clone())),
@@ -238,6 +242,7 @@ impl Call<'_> {
             let request = Request::from_parts(self.head.clone(), body);
             live.session.call(request, live.token.value.clone(), deadline)
         };
+
         if rpc.access == Access::Write || rpc.in_chunks {
             let begun = async { begin(send().await?).await };
             let begun = deadline.limit(begun).await;
@@ -246,6 +251,7 @@ impl Call<'_> {
         if rpc.endless {
             return begin(send().await?).await;
         }
+
         let read = || async { read_whole(send().await?).await };
         if rpc.is_forwarded && self.connection.retries() != Some(0) {
             retry::repeated(LOST_AFTER, read).await

@@ -57,6 +57,7 @@ pub(crate) async fn ask(
             return Some(MemberState::Defragmenting);
         }
     };
+
     let is_late = |error: &CallError| matches!(error.failure, Failure::Deadline { .. });
     let is_proxy = members.as_ref().is_ok_and(is_of_proxy);
     let state = match status {
@@ -79,6 +80,7 @@ pub(crate) async fn ask(
     if matches!(state, MemberState::NoLeader | MemberState::Busy) {
         return Some(state);
     }
+
     let request = RangeRequest::for_health_key(false);
     let read = session.ask::<_, PbRangeResponse>(rpc::RANGE, request, token, deadline);
     // A refusal, such as a missing permission, also proves a quorum, because it comes only after
@@ -89,6 +91,7 @@ pub(crate) async fn ask(
             matches!(&error.failure, Failure::Status(status) if !is_server_timeout(status))
         }
     };
+
     let is_alone = members.is_ok_and(|known| {
         let voters = known.members.iter().filter(|member| !member.is_learner);
         voters.count() == 1 && !is_proxy
@@ -111,12 +114,14 @@ impl Connection {
         if !self.is_native() {
             return call.await;
         }
+
         let mut call = pin!(call);
         let mut pause = self.slow_call_threshold();
         let mut found = None::<MemberState>;
         let times = if rpc.is_long { LONG_TIMEOUT_FACTOR } else { TIMEOUT_FACTOR };
         let latest = Deadline::after(deadline.allowed().saturating_mul(times));
         let mut limit = deadline;
+
         loop {
             let request = async {
                 tokio::time::sleep(pause).await;

@@ -128,6 +128,7 @@ impl Login {
             }
             Some(Identity::User { name, password }) => (name, password.known()),
         };
+
         self.read_cache();
         let start = Instant::now();
         let turn = match self.latest_after(old) {
@@ -145,6 +146,7 @@ impl Login {
         } else if let Some(refusal) = self.refusal_since(start) {
             return Err(refusal);
         }
+
         let unknown = Secret::from(SecretString::default());
         let password = password.unwrap_or(&unknown);
         let answer = self.log_in(name, password, session, deadline).await;

@@ -40,6 +40,7 @@ impl PasswordCommand {
                 self.setting
             ))
         };
+
         let [program, arguments @ ..] = self.words.as_slice() else {
             return Err(self.failed("there is no program"));
         };
@@ -49,6 +50,7 @@ impl PasswordCommand {
             .stdout(Stdio::piped())
             .spawn();
         let mut child = spawned.map_err(|error| self.not_started(program, &error))?;
+
         let stdout = child.stdout.take();
         let (sender, receiver) = mpsc::channel();
         thread::spawn(move || {
@@ -59,6 +61,7 @@ impl PasswordCommand {
                 let _ = io::copy(&mut stdout, &mut io::sink());
             }
         });
+
         let status = loop {
             match child.try_wait() {
                 Ok(Some(status)) => break status,
@@ -77,6 +80,7 @@ impl PasswordCommand {
             let error = self.failed(&format!("it failed: {status}"));
             return Err(error.hint("run it by hand to see why"));
         }
+
         let password = receiver.recv_timeout(allowed).map_err(|_| late())??;
         if password.expose_secret().is_empty() {
             let error = self.failed("it printed no password");

@@ -80,6 +80,7 @@ impl Connection {
                 return Err(self.missing(rpc));
             }
         }
+
         let is_adapted = [rpc::RANGE.path, rpc::RANGE_STREAM.path, rpc::PUT.path]
             .contains(&rpc.path)
             || rpc == rpc::READING_TXN;
@@ -93,6 +94,7 @@ impl Connection {
                 return sent;
             }
         }
+
         let message = body.get(rpc::FRAME_HEAD..).unwrap_or_default();
         match Box::pin(self.answer_for_kine(rpc, message, was_applied)).await {
             Err(error) if error.is(ServerError::Unsupported) => Err(self.missing(rpc)),

@@ -44,6 +44,7 @@ impl Connection {
         if put.ignore_value || put.ignore_lease {
             return Err(self.missing(rpc::PUT));
         }
+
         let key = KeyRange::single(put.key.clone());
         for _ in 0..MAX_ATTEMPTS {
             let mut read = self.page(&key, key.key(), 0, 0, false).await?;
@@ -59,6 +60,7 @@ impl Connection {
                 let header = read.header.map(|header| PbResponseHeader { revision, ..header });
                 return Ok(PbPutResponse { header, prev_kv });
             }
+
             let options = PutOptions::new().with_lease(put.lease);
             let on_conflict =
                 if current.is_some() { vec![TxnOp::get(key.key(), None)] } else { Vec::new() };
@@ -72,6 +74,7 @@ impl Connection {
                 return Ok(PbPutResponse { header: done.header, prev_kv });
             }
         }
+
         let error = Error::new(
             Kind::ConditionNotMet,
             "the key was not written: another client changes it all the time",

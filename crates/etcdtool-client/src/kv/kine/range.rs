@@ -59,12 +59,14 @@ impl Connection {
                 RangeRequest { count_only: true, ..plain(&range, range.key(), request.revision) };
             return self.ask_kine(rpc::RANGE, count).await;
         }
+
         let is_sorted = request.sort_target != 0 || request.sort_order == SortOrder::Descend as i32;
         let limit = usize::try_from(request.limit).ok().filter(|it| *it > 0).unwrap_or(usize::MAX);
         let needs_values = !request.keys_only || request.sort_target == SortTarget::Value as i32;
         let mut result = PbRangeResponse::default();
         let mut start = range.key().max(listed.key()).to_vec();
         let mut revision = request.revision;
+
         loop {
             let is_full = request.count_only || !is_sorted && result.kvs.len() >= limit;
             let keys_only = is_full || !needs_values;
@@ -76,10 +78,12 @@ impl Connection {
                 let range_end = [range.key(), b"\0"].concat().into();
                 return Box::pin(self.range_of_kine(RangeRequest { range_end, ..request })).await;
             }
+
             let header = *result.header.get_or_insert(page.header.unwrap_or_default());
             if revision <= 0 {
                 revision = header.revision;
             }
+
             let mut has_more = false;
             for kv in page.kvs {
                 // Skip keys already seen, because before 0.16.3 kine ignores the null byte at the
@@ -105,6 +109,7 @@ impl Connection {
                 break;
             }
         }
+
         result.kvs.sort_by(|one, other| order(one, other, &request));
         result.more |= result.kvs.len() > limit;
         result.kvs.truncate(limit);

@@ -133,6 +133,7 @@ impl Decoder {
                 }
             }
         }
+
         chunks.extend(run.end(data, taken));
         Ok(taken)
     }

@@ -48,6 +48,7 @@ impl Watcher {
         let Some(AtCompaction { refusal, .. }) = &self.at_compaction else {
             return Ok(());
         };
+
         let member = |header: Option<PbResponseHeader>| header.map(|header| header.member_id);
         let sends_deletions = match status(&self.connection.with_command_timeout()).await {
             Ok(status) => {
@@ -60,6 +61,7 @@ impl Watcher {
             }
             Err(_) => false,
         };
+
         let Some(AtCompaction { watch, refusal }) = self.at_compaction.take() else {
             return Ok(());
         };

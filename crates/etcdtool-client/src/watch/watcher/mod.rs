@@ -229,6 +229,7 @@ impl Watcher {
         }
         self.check_for_kine().await;
         self.check_for_proxy().await;
+
         let unconfirmed = if self.requested.is_none() { self.unconfirmed() } else { None };
         let request = match unconfirmed {
             Some((number, request)) if self.is_kine => {
@@ -239,6 +240,7 @@ impl Watcher {
         // Request progress only once all watches are confirmed, because an unconfirmed watch would
         // get no notification.
         let may_request_progress = self.requested.is_none() && request.is_none();
+
         let fragment_bytes = if self.divides_revisions {
             Some(MAX_FRAGMENT)
         } else {
@@ -260,6 +262,7 @@ impl Watcher {
             // Not expected, because confirmed watches always have a stream.
             (None, None) => return Ok(None),
         };
+
         while may_request_progress && self.progress_requests > 0 {
             stream.ask_progress();
             self.progress_requests -= 1;

@@ -25,6 +25,7 @@ impl Watcher {
                 None => Ok(()),
             };
         }
+
         self.connected();
         self.furthest.advance(&Position::from(&response.header.unwrap_or_default()));
         if response.watch_id == NO_ID && response.events.is_empty() && !response.canceled {
@@ -34,6 +35,7 @@ impl Watcher {
             }
             return Ok(());
         }
+
         // Ignore unknown IDs, because a watch that has just ended may still get responses.
         let Some(number) = self.number_of(response.watch_id) else {
             return Ok(());
@@ -45,6 +47,7 @@ impl Watcher {
         {
             stream.cancel(response.watch_id);
         }
+
         let divides_revisions = self.divides_revisions;
         let is_kine = self.is_kine;
         let is_polling = self.polling.is_some();
@@ -62,6 +65,7 @@ impl Watcher {
         let Some(response) = joined else {
             return Ok(());
         };
+
         if !is_kine && watch.is_at_compaction(&response) {
             self.at_compaction = Some(AtCompaction { watch: number, refusal: response });
         } else if response.canceled {
@@ -89,10 +93,12 @@ impl Watcher {
                 return Err(reconnect::other_cluster(cluster, header.cluster_id));
             }
         }
+
         let is_refused = response.canceled || response.watch_id == NO_ID;
         if is_refused && self.may_log_in_again(number, &response.cancel_reason) {
             return Err(reconnect::token_refused(&response.cancel_reason));
         }
+
         if !is_shared {
             self.note_state(&header);
         }
@@ -105,6 +111,7 @@ impl Watcher {
             self.end(number, WatchResponse { canceled: true, ..response });
             return Ok(());
         }
+
         watch.id = Some(response.watch_id);
         watch.was_confirmed = true;
         watch.uncovered_until = if has_polled { header.revision } else { 0 };

@@ -159,6 +159,7 @@ impl KubeRecord {
                 format!("kubectl does not show the API server of its context {recorded}"),
             ),
         };
+
         let owner = self.owner.as_deref().unwrap_or_default();
         let warning =
             format!("the context {owner} may lead to another cluster: {reason}; check KUBECONFIG");

@@ -51,6 +51,7 @@ impl Kube {
             DialError::new(Stage::Connect, format!("the {kind} {name} {problem}"))
                 .hint(&format!("`kubectl get services,pods {}` lists them; name one pod with kube://{namespace}/pod/NAME", self.flag_words()))
         };
+
         if object.is_pod {
             let pod = Pod::parse(
                 &self.get("pod", name, reporter).await?,
@@ -59,12 +60,14 @@ impl Kube {
             );
             return Ok(vec![pod.ok_or_else(|| failed("has ended"))?]);
         }
+
         let service = self.get("service", name, reporter).await?;
         let selector = pods::selector(&service).ok_or_else(|| failed("has no selector"))?;
         let target = pods::target_port(&service, object.port).ok_or_else(|| {
             failed("has several ports")
                 .hint(&format!("name the port for clients: kube://{namespace}/{name}:PORT"))
         })?;
+
         let list = self.get("pods", &format!("--selector={selector}"), reporter).await?;
         let pods: Vec<_> = pods::items(&list, "/items")
             .iter()

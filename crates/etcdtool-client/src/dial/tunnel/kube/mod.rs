@@ -91,12 +91,14 @@ impl Kube {
             }
             let _ = self.choice.set(choice);
         }
+
         self.list(Some(reporter)).await?;
         let mut starting: FuturesUnordered<_> = self
             .pods()
             .into_iter()
             .map(async |pod| self.forward(&pod.name, pod.port).ready_with(Some(reporter)).await)
             .collect();
+
         let mut limit = Deadline::never();
         let mut has_one = false;
         let mut failure = None;
@@ -109,6 +111,7 @@ impl Kube {
             }
             failure = ready.err().or(failure);
         }
+
         match failure {
             Some(error) if needs_one && !has_one => Err(error),
             _ => Ok(()),

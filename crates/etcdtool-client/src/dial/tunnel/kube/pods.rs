@@ -91,6 +91,7 @@ impl Pod {
         if matches!(text(pod, "/status/phase"), Some("Succeeded" | "Failed")) {
             return None;
         }
+
         let ports: Vec<_> = items(pod, "/spec/containers")
             .iter()
             .flat_map(|container| items(container, "/ports"))
@@ -105,11 +106,13 @@ impl Pod {
                 client_port(&ports, "containerPort").and_then(of_container).unwrap_or(CLIENT_PORT)
             }
         };
+
         let name = text(pod, "/metadata/name")?;
         let ip = text(pod, "/status/podIP");
         let host = text(pod, "/spec/hostname").unwrap_or(name);
         let subdomain = text(pod, "/spec/subdomain").unwrap_or(&object.name);
         let namespace = &object.namespace;
+
         let in_cluster = |host: &str| {
             [
                 format!("{host}.{namespace}.svc.cluster.local"),
@@ -123,6 +126,7 @@ impl Pod {
         certificate_names.extend(in_cluster(&object.name));
         certificate_names
             .extend([name, ip.unwrap_or(name), "localhost", "127.0.0.1"].map(str::to_owned));
+
         Some(Self {
             name: name.to_owned(),
             port,

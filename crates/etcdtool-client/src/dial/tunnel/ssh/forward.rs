@@ -30,6 +30,7 @@ pub(super) async fn forward(
     command.kill_on_drop(true);
     let started = spawn_with_output(command);
     let (mut child, stdout) = started.map_err(|error| program::not_started(SSH, &error))?;
+
     let guard = match child.id() {
         Some(id) if !ends_with_master => Guard::start(id, None),
         _ => None,
@@ -37,6 +38,7 @@ pub(super) async fn forward(
     let (Some(stdin), Some(stderr)) = (child.stdin.take(), child.stderr.take()) else {
         return Err(program::failure(SSH, ["it has no pipes"]));
     };
+
     let mut lines = BufReader::new(stderr).split(b'\n');
     let mut messages = Vec::new();
     while let Ok(Some(line)) = lines.next_segment().await {
@@ -49,6 +51,7 @@ pub(super) async fn forward(
             return Ok(Box::new(ReadAhead::new(tokio::io::join(output, stdin))));
         }
     }
+
     // Give the reader thread time to collect the master's error message.
     tokio::time::sleep(Duration::from_millis(10)).await;
     Err(program::failure(SSH, messages))

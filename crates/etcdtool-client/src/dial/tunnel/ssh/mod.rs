@@ -118,11 +118,13 @@ impl Ssh {
         if cfg!(windows) {
             return Ok(None);
         }
+
         // Do not use the user's master with `StdinNull`, because a socket through it could not send
         // anything.
         let is_shared =
             is_set("controlpath") && !is_set("stdinnull") && ask(&self.host, &CHECK).await.is_ok();
         self.is_shared.store(is_shared, Ordering::Relaxed);
+
         let seconds = |time: Duration| time.as_millis().div_ceil(1000).min(3600);
         let mut options = Vec::new();
         // Keep the user's own timeout. Add none for a jump host or proxy command, because their
@@ -140,6 +142,7 @@ impl Ssh {
         if is_set("forkafterauthentication") {
             options.push("-oForkAfterAuthentication=no".to_owned());
         }
+
         let host = self.host.clone();
         Ok(Some(Supervisor::new(Master { host, options, can_prompt: can_prompt.into() })))
     }
@@ -228,6 +231,7 @@ impl Ssh {
     ) -> Result<Box<dyn Stream>, DialError> {
         let late = || program::still_starting(SSH, limit);
         let master = limit.limit(self.ready()).await.ok_or_else(late)??;
+
         trace.begin(ConnectionStep::Connect);
         let socket = master.as_ref().map(|(socket, _)| socket.as_path());
         let command = self.forwarding(socket, &format!("[{host}]:{port}"));
@@ -241,6 +245,7 @@ impl Ssh {
             self.test_shared();
             opening.await
         };
+
         match limit.limit(opening).await.unwrap_or_else(late) {
             Ok(stream) => {
                 trace.is_tunneled = true;

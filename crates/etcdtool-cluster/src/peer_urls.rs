@@ -69,11 +69,13 @@ pub fn mistake(url: &str) -> Option<String> {
             scheme_mistake(url)
         });
     };
+
     match scheme.to_ascii_lowercase().as_str() {
         "unix" | "unixs" => return None,
         "http" | "https" => {}
         _ => return Some(scheme_mistake(url)),
     }
+
     let end = rest.find(['/', '?', '#']).unwrap_or(rest.len());
     let (authority, path) = rest.split_at(end);
     let host = authority.rsplit('@').next().unwrap_or_default();

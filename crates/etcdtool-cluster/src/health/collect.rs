@@ -83,6 +83,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             });
         }
     };
+
     let mut backups = None;
     if let (Some(location), Some(header)) = (&scope.backups, &survey.header) {
         let catalog = Catalog::recent(location, header.cluster_id)?;
@@ -93,6 +94,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             newest: newest.map(|backup| backup.name.time.as_second()),
         });
     }
+
     let targets: Vec<_> = survey.visible().iter().map(HealthTarget).collect();
     let scrape =
         Scrape { addresses: &scope.metrics, pause: scope.sample, includes_silent: scope.causes };
@@ -100,6 +102,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         join_all(targets.iter().map(|it| it.measure(scope, connector))),
         scrape.of_each(survey.visible(), connector),
     );
+
     let mut members = Vec::new();
     for ((target, measured), metrics) in targets.iter().zip(&measured).zip(metrics) {
         members.push(Member {
@@ -110,6 +113,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             ..target.member(&survey, measured.read_seconds.clone(), metrics)
         });
     }
+
     let mut seen = Observation::of(&survey, members, scope.sample);
     seen.backups = backups;
     seen.client_certificate_end = measured.iter().filter_map(|it| it.client_certificate_end).min();
@@ -118,6 +122,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             seen.certificates.push(certificate);
         }
     }
+
     if scope.data {
         seen.data = Some(data(&survey, connector).await);
     } else {
@@ -185,6 +190,7 @@ impl HealthTarget<'_> {
         let Ok(endpoint) = self.reached() else {
             return measured;
         };
+
         let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
         let leads = self.0.status().is_some_and(|it| it.leader == self.0.member.id);
         // Use a fixed timeout, because a read normally waits longer for a busy member, which is
@@ -199,6 +205,7 @@ impl HealthTarget<'_> {
             Timing::measure(&connection, scope.sample, probes),
             expiry::of_peer(&self.0.member, connector),
         );
+
         if let Some((server, own)) = connection.certificates().await {
             measured.certificate_end = end_of(&server);
             measured.client_certificate_end = own.as_ref().and_then(end_of);
@@ -218,6 +225,7 @@ impl HealthTarget<'_> {
         let alarms = survey.alarms().into_iter().filter(|alarm| alarm.member == listed.id);
         let is_serving = read_seconds.is_ok() || listed.is_learner;
         let leader = if is_serving { survey.leader().and_then(MemberStatus::status) } else { None };
+
         let status = self.0.answer.as_ref().map(|(_, status)| Status {
             version: status.version.clone(),
             leader: (status.leader != 0).then(|| hex(status.leader)),
@@ -229,6 +237,7 @@ impl HealthTarget<'_> {
             db_size_quota: unsigned(status.db_size_quota),
             downgrade_target: downgrade_target(status),
         });
+
         Member {
             id: hex(listed.id),
             name: listed.name.clone(),
@@ -307,6 +316,7 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
         .collect();
     endpoints.extend(twins);
     endpoints.extend(late_twins(survey, connector).await);
+
     let hash_all = async |rev| {
         let hash = async |connection| comparison::hash(&connection, rev).await;
         let deadline = connector.fresh_deadline();
@@ -317,6 +327,7 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
         }
     };
     let (hashes, verdict) = comparison::compare(None, hash_all, &endpoints, connector).await;
+
     let unreached = voters.filter_map(|voter| {
         let name = naming::short_name(&voter.member);
         let reason = voter.endpoint().err()?.reason();

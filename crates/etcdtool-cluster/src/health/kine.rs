@@ -23,6 +23,7 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
         kv::read_from_majority(&connection).await?;
         Ok(start.elapsed().as_secs_f64())
     };
+
     let kine = Member {
         id: "0".to_owned(),
         name: "kine".to_owned(),
@@ -39,6 +40,7 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
         latency: Latency::default(),
         presence: Presence::Down,
     };
+
     Observation {
         is_kine: true,
         data: compares_data.then(|| Data::Unknown(MISSING.to_owned())),

@@ -57,6 +57,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             findings.push(Finding::of(member, Level::Unknown, METRICS, message));
         }
     }
+
     let measured = members
         .iter()
         .filter(|it| it.is_up())
@@ -68,6 +69,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             Some((value, percentile.judge(member, value)))
         })));
     }
+
     findings.extend(notable(measured.clone().filter_map(proposals)));
     // Skip this without a quorum, because this command's own requests then fail too.
     if has_quorum(members) {

@@ -38,6 +38,7 @@ impl Scrape<'_> {
         };
         let reads = addresses.iter().map(|(at, timeout)| self.read(at, *timeout, connector));
         let results = join_all(reads).await;
+
         let of_member = |member: &MemberStatus| {
             let endpoint = member.endpoint().map_err(|error| Problem::from(&error));
             if self.includes_silent || endpoint.is_ok() {
@@ -49,6 +50,7 @@ impl Scrape<'_> {
                     }
                 }
             }
+
             endpoint?;
             let errors: String = results
                 .iter()
@@ -57,6 +59,7 @@ impl Scrape<'_> {
                 .collect();
             Err(Problem::failed(format!("no --metrics-url has them{errors}")))
         };
+
         members.iter().map(of_member).collect()
     }
 

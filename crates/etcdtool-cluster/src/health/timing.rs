@@ -65,6 +65,7 @@ impl Timing {
         if sample.is_zero() || bounded().connect().await.is_err() {
             return Self::default();
         }
+
         let check = async || maintenance::check_process(&bounded()).await;
         let read = async || kv::read_from_majority(&bounded()).await;
         let write = async || maintenance::list_alarms(&bounded()).await.map(drop);
@@ -73,10 +74,12 @@ impl Timing {
             times(end(probes.reads), MAX_PAUSE_MS, read),
             times(end(probes.writes), MAX_WRITE_PAUSE_MS, write),
         );
+
         let has_stalled = reads.as_ref().is_err_and(|it| it.kind() != Kind::Refused);
         let checks = checks.unwrap_or_default();
         let reads = reads.unwrap_or_default();
         let writes = writes.unwrap_or_default();
+
         let fastest = reads.first().copied().unwrap_or_default();
         let late: Vec<_> =
             reads.iter().map(|it| it - fastest).filter(|it| *it >= RETRANSMISSION).collect();
@@ -90,6 +93,7 @@ impl Timing {
             has_stalled,
             write: median(&writes),
         };
+
         let shortest = if checks.len() >= MIN_RESPONSES { checks.first() } else { None };
         // Require two reads, so that a single slow response cannot determine the minimum.
         let read = if reads.len() > 1 { reads.first() } else { None };

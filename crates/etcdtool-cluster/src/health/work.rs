@@ -65,6 +65,7 @@ impl Work {
         if seconds < MIN_SECONDS || first.value(START) != last.value(START) {
             return None;
         }
+
         let rate = |name: &str| last.rate_since(first, name).unwrap_or(0.0);
         let both = |name| [first, last].map(|sample| sample.value(name).unwrap_or(0.0));
         let calls = |name, method: &str| {
@@ -72,6 +73,7 @@ impl Work {
             let rate = last.rate_since_where(first, name, |labels| labels.contains(&label));
             rate.unwrap_or(0.0)
         };
+
         let writes = ["Put", "DeleteRange", "Txn"].map(|method| calls(REQUESTS, method));
         let put_rate = rate("etcd_mvcc_put_total");
         let event_rate = rate("etcd_debugging_mvcc_events_total");
@@ -84,6 +86,7 @@ impl Work {
         let [slow_before, slow] = both("etcd_debugging_mvcc_slow_watcher_total");
         let [unsent_before, unsent] = both("etcd_debugging_mvcc_pending_events_total");
         let syncs = last.count_above(WAL_FSYNC, 0.0) - first.count_above(WAL_FSYNC, 0.0);
+
         Some(Self {
             cpu: rate("process_cpu_seconds_total"),
             login_rate: calls(REQUESTS, "Authenticate"),

@@ -76,6 +76,7 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     if let Some(error) = wrong_level(data_dir) {
         return Err(error);
     }
+
     let member = data_dir.join("member");
     let is_foreign = |entry: fs::DirEntry| {
         let name = entry.file_name().to_string_lossy().into_owned();
@@ -89,10 +90,12 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
             "specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right directory, create an empty directory `member` in it",
         ));
     }
+
     if let Some(link) = [member, layout.snap_dir()].iter().find(|it| it.is_symlink()) {
         let error = Error::usage(format!("{} is a symbolic link", link.display()));
         return Err(error.hint("omit --in-place, and run etcd with a new --data-dir"));
     }
+
     let has_log = |directory| log_files(directory).is_ok_and(|files| !files.is_empty());
     if wal_dir != inside && has_log(inside) {
         let error = Error::usage(format!("{data} has a write-ahead log of its own"));
@@ -104,6 +107,7 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
             "if etcd runs with --wal-dir, pass the same directory here; if the write-ahead log is lost, create the empty directory",
         ));
     }
+
     let other_data = members_below(data_dir).map(|found| format!("{found} has a member, too"));
     let no_database = (has_log(wal_dir) && !exists(&layout.snap_dir()))
         .then(|| format!("the write-ahead log in {wal} has no database"));

@@ -99,12 +99,14 @@ impl InPlace {
             let error = Error::new(Kind::ConditionNotMet, message);
             return Err(error.hint(format!("run the command for {old} on this machine; if this is the machine of {name}, omit --in-place, and run etcd with a new --data-dir")));
         }
+
         let log = LogContent::read(wal_dir);
         if log.is_ok_and(|it| it.restore_index() == Some(it.last_index)) {
             return Ok(Some(
                 "the replaced data is that of an earlier restore, and has never run: to go back to the data before it, use the line that the earlier run has printed",
             ));
         }
+
         // Refuse to reuse the cluster ID, because the member would rejoin the others with a
         // different timeline.
         let is_same = read_ids(wal_dir).is_some_and(|ids| ids.cluster == cluster.id());
@@ -130,6 +132,7 @@ impl InPlace {
         // Prefer an owner other than root, because a manual restore may have left root's files in
         // another user's directory.
         let owner = places.iter().filter_map(|path| path.metadata().ok()).min_by_key(is_of_root);
+
         for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
             let missing: Vec<_> = directory.ancestors().take_while(|it| !exists(it)).collect();
             self.created.extend(missing.into_iter().rev().map(Path::to_owned));
@@ -138,10 +141,12 @@ impl InPlace {
         if self.lock.is_none() {
             self.lock = lock(&data_dir)?;
         }
+
         for staging in [self.layout.staging(), self.layout.log_staging()] {
             create_private(&staging.join("new")).map_err(fail)?;
         }
         write(&new.data_dir, &new.wal_dir)?;
+
         let Some(owner) = owner else {
             return Ok(());
         };

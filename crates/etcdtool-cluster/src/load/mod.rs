@@ -81,6 +81,7 @@ impl<'a> Load<'a> {
         let answers = connector.ask_each_within(connector.deadline(), endpoints, ask).await;
         // Reject endpoints of several clusters, because only one of them would be cleaned up.
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
+
         let mut alive = Vec::new();
         let mut failure = Error::usage("there is no endpoint");
         for (endpoint, (name, answer)) in endpoints.iter().zip(answers) {
@@ -96,6 +97,7 @@ impl<'a> Load<'a> {
         if alive.is_empty() {
             return Err(failure);
         }
+
         let mut connections = Vec::new();
         for endpoint in alive.into_iter().cycle().take(count.min(MAX_CONNECTIONS)) {
             let connection = connector.endless_connection_to(endpoint);
@@ -162,6 +164,7 @@ impl<'a> Load<'a> {
         let measured = RefCell::new(Measured::new()?);
         let in_flight = Cell::new(0);
         let last_answer = Cell::new(Instant::now());
+
         let client = async |(number, (connection, kv)): (usize, &(Connection, KvClient))| {
             while let Some(due) = schedule.next().await {
                 in_flight.set(in_flight.get() + 1);
@@ -176,6 +179,7 @@ impl<'a> Load<'a> {
                 progress.advance(1);
             }
         };
+
         let start = Instant::now();
         let signal = {
             let connections = self.connections.iter().cycle();
@@ -196,6 +200,7 @@ impl<'a> Load<'a> {
                 }
             }
         };
+
         let mut measured = measured.into_inner();
         if signal.is_none() {
             for _ in 0..in_flight.get() {

@@ -121,6 +121,7 @@ impl<'a> Entry<'a> {
         if line.contains('“') {
             line = Cow::Owned(line.replace(['“', '”'], "\""));
         }
+
         let mut named = None;
         // Docker and `journalctl -o json` store the line in a field.
         if let Some(inner) = string(&line, "{\"log\":").or_else(|| string(&line, "\"MESSAGE\":")) {
@@ -135,9 +136,11 @@ impl<'a> Entry<'a> {
             named = Some("etcd".to_owned());
             line = Cow::Owned(inner);
         }
+
         if has_any(&line, &CLIENTS) && !has_any(&line, &["\"request", " request \""]) {
             return None;
         }
+
         let (program, prefix, rest) = prefix::split(&line).unwrap_or(("", "", &line));
         let program = named.or_else(|| (!program.is_empty()).then(|| program.to_owned()));
         let is_of_pod = has_any(&line, &POD_MARKERS);
@@ -148,12 +151,14 @@ impl<'a> Entry<'a> {
                 .or_else(|| Self::of_console(rest))
                 .or_else(|| Self::of_plain(rest.trim(), program.as_deref()))?,
         };
+
         if !prefix.is_empty() {
             entry.collected = prefix::time_of(prefix);
         }
         if LAST_WORDS.iter().any(|it| entry.message.starts_with(it)) {
             entry.level = Level::Fatal;
         }
+
         let is_paged = rest.trim_end().ends_with('>') && rest.contains(JSON_START);
         Some(Self {
             program,

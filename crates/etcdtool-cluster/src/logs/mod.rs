@@ -148,6 +148,7 @@ impl LogOutput {
         let mut parts = Parts::default();
         let read_error = input::read_blocks(input, &mut |lines| log.scan(lines, &mut parts)).err();
         log.end_scan();
+
         match parts.sorted() {
             Sorted::AlreadyInOrder => {}
             Sorted::TooLong => log.order = Order::TooLong,
@@ -164,6 +165,7 @@ impl LogOutput {
                 log = log.or_by_time(by_time);
             }
         }
+
         log.source = source.to_owned();
         log.read_error = read_error;
         if log.is_excerpt() {

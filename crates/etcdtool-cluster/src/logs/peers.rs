@@ -13,10 +13,12 @@ impl LogOutput {
             self.peers.remove(&id);
             return Some(());
         }
+
         if self.peers.len() >= MAX_PEERS && !self.peers.contains_key(&id) {
             return None;
         }
         let peer = self.peers.entry(id).or_default();
+
         match event {
             LogEvent::PeerListed => {
                 let in_text =

@@ -27,6 +27,7 @@ impl LogOutput {
             LogEvent::PeerActive => self.forget_peer_faults(),
             _ => {}
         }
+
         match event {
             LogEvent::Flags => {
                 let name = self.flags.name.clone();

@@ -31,6 +31,7 @@ impl LogOutput {
         if !is_about_etcd {
             return;
         }
+
         self.advance(entry);
         match event {
             Some(LogEvent::Start) => {
@@ -119,6 +120,7 @@ impl LogOutput {
         let mut restarts = std::mem::take(&mut self.restarts);
         restarts.add(self);
         let earlier_failure = self.earlier_failure.take();
+
         let next = Self {
             restarts,
             resets,
@@ -140,6 +142,7 @@ impl LogOutput {
             ..Self::default()
         };
         let last = std::mem::replace(self, next);
+
         self.earlier_failure = if last.has_failed() || last.has(LogEvent::Waits) {
             Some(Box::new(last))
         } else if last.has(LogEvent::Ready) {

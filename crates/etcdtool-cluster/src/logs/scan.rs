@@ -15,6 +15,7 @@ impl LogOutput {
     /// Scans a block of whole lines, and keeps the relevant ones in `parts` for sorting.
     pub(super) fn scan(&mut self, lines: &[u8], parts: &mut Parts) {
         self.lines += memchr_iter(b'\n', lines).count() as u64;
+
         let mut rest = lines;
         // `untimed` holds the lines after the last one that supplied a timestamp.
         let mut untimed = lines;
@@ -25,9 +26,11 @@ impl LogOutput {
             let line = rest.get(start..end).unwrap_or_default();
             let from_line = rest.len() - start;
             rest = rest.get(end + 1..).unwrap_or_default();
+
             let Some(entry) = self.own_entry(line) else {
                 continue;
             };
+
             // These lines have no timestamp, so take it from the skipped lines. With a stale time,
             // those lines would count as another start.
             if entry.is_crash() || entry.origin == Origin::System {
@@ -37,12 +40,14 @@ impl LogOutput {
             if entry.is_crash() || entry.origin != Origin::Words {
                 untimed = rest;
             }
+
             let event = LogEvent::of(&entry.message);
             parts.add(line, &entry, event);
             if entry.origin != Origin::System || self.is_about_own_unit(&entry, event) {
                 self.add(&entry, event);
             }
         }
+
         self.advance_past(untimed, parts);
         if self.has_sign_of_etcd() {
             self.script_error = None;

@@ -21,6 +21,7 @@ impl LogOutput {
         let Some(unit) = unit_of(&report.message) else {
             return true;
         };
+
         let words: Vec<_> = unit.split(['-', '_', '.', '@']).collect();
         let last = words.last().copied().unwrap_or_default();
         if last == "etcd" || unit.starts_with("etcd@") || self.program.as_deref() == Some(unit) {
@@ -33,6 +34,7 @@ impl LogOutput {
         if HELPERS.contains(&last) {
             return false;
         }
+
         let is_name =
             |word: &&str| word.trim_end_matches(char::is_numeric) == "etcd" || *word == "k3s";
         let has_name = words.iter().any(is_name);

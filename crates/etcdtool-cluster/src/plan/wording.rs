@@ -120,6 +120,7 @@ impl MembershipPlan {
         if let Some(hint) = problems.find(|it| it.is_untried()).and_then(Error::hint_message) {
             return hint.clone();
         }
+
         let advice = match (self.change, self.assessment.refusal) {
             (_, Some(Refusal::NoQuorum)) => return majority_hint(),
             (_, Some(Refusal::Hidden)) => {

@@ -137,6 +137,7 @@ impl Cluster {
                 probe.wait_until_ready(port, path, &mut reason).await;
             }
         };
+
         let (index, problem) = tokio::select! {
             biased;
             ended = self.processes.next_ended() => match ended? {
@@ -151,6 +152,7 @@ impl Cluster {
                 ),
             },
         };
+
         let member = self.members.get(index).context("there is no such member")?;
         let mut error = Error::failed(format!("{} {problem}", member.name));
         for line in log::last_lines(&member.log_file) {

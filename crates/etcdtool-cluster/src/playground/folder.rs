@@ -68,6 +68,7 @@ impl Folder {
                 .hint("use a new or empty directory, or an earlier playground's directory")
                 .into());
         }
+
         let mut file = private().read(true).truncate(false).open(&path)?;
         match file.try_lock() {
             Ok(()) => {}
@@ -79,12 +80,14 @@ impl Folder {
                     .into());
             }
         }
+
         let mut folder = Self {
             root: root.to_owned(),
             temporary: None,
             lock: Some(file.try_clone()?),
             is_kept: true,
         };
+
         let mut content = String::new();
         file.read_to_string(&mut content)?;
         if !content.is_empty() {
@@ -96,6 +99,7 @@ impl Folder {
             })?;
             return Ok((folder, record.ports));
         }
+
         folder.is_kept = false;
         let record = Record { tls: spec.tls, auth: spec.auth, ports: ports::choose(spec)? };
         file.write_all(&serde_json::to_vec(&record)?)?;

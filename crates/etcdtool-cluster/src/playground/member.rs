@@ -44,6 +44,7 @@ impl Member {
                 command.env_remove(&name);
             }
         }
+
         let cluster = members
             .iter()
             .map(|it| format!("{}={}", it.name, it.peer_url))
@@ -76,6 +77,7 @@ impl Member {
             "--log-level",
             "warn",
         ]);
+
         if let Some(tls) = tls {
             for prefix in ["--", "--peer-"] {
                 let flag = |name| format!("{prefix}{name}");
@@ -85,6 +87,7 @@ impl Member {
                 command.arg(flag("client-cert-auth"));
             }
         }
+
         if spec.data_dir.is_none() {
             command.arg("--unsafe-no-fsync");
         }

@@ -57,6 +57,7 @@ impl SurvivorFiles {
         let wal = wal_dir.map_or_else(|| data_dir.join("member/wal"), Path::to_owned);
         let (database, applied) = read_database(data_dir, &wal, reporter)?;
         let log = LogContent::read_intact(&wal, Some(applied.index)).map_err(|it| no_log(&it))?;
+
         let own = applied.members.iter().find(|it| it.id == log.member);
         if wal_dir.is_some() && !applied.ids.is_empty() && !applied.ids.contains(&log.member) {
             let wal = wal.display();
@@ -64,6 +65,7 @@ impl SurvivorFiles {
             let message = format!("the write-ahead log in {wal} does not belong to {data}");
             return Err(Error::usage(message).hint("use the same --wal-dir as etcd"));
         }
+
         let (last_index, damage) = usable_end(&log, &applied);
         if damage.is_some() && has_received_database(data_dir, applied.index) {
             let message = "the member was stopped while it was receiving the leader's database";
@@ -76,6 +78,7 @@ impl SurvivorFiles {
                 log.last_index
             ));
         }
+
         // etcd records a commit only with the next entry, so the database's applied index may be
         // the only proof of the last commit.
         let commit_index = log.commit_index.min(last_index).max(applied.index);
@@ -89,6 +92,7 @@ impl SurvivorFiles {
         };
         let terms =
             (commit_index..=last_index).map(|index| TermStart { index, term: term_at(index) });
+
         let mut survivor = Survivor {
             id: format!("{:x}", log.member),
             name: own.map(|it| it.name.clone()).unwrap_or_default(),
@@ -109,6 +113,7 @@ impl SurvivorFiles {
         };
         survivor.terms.dedup_by_key(|start| start.term);
         let first_logged_write = add_writes(&mut survivor, &log).map_err(|it| no_log(&it))?;
+
         let mut alarms = applied.alarms;
         let mut has_logged_members = false;
         let read = log.entries_after(applied.index, |entry| {
@@ -121,6 +126,7 @@ impl SurvivorFiles {
         });
         read.map_err(|it| no_log(&it))?;
         survivor.alarms = alarms.iter().map(known_alarm).collect();
+
         Ok(Self {
             has_logged_members,
             survivor,
@@ -165,10 +171,12 @@ fn read_database(
         );
         return Err(wrong_level(data_dir).unwrap_or(error));
     }
+
     let snapshot = Snapshot::of_member(&path, reporter);
     if snapshot.file()?.is_in_use() {
         return Err(running(data_dir));
     }
+
     let read = |backend: &Backend<'_>| {
         let keys = summarize(backend, reporter)?.latest.len();
         let version = backend.cluster_version()?.and_then(|it| it.parse().ok());

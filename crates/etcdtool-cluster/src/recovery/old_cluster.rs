@@ -89,9 +89,11 @@ async fn ask_clients(
             endpoints.push(endpoint);
         }
     }
+
     let read = async |connection: Connection| read_from_majority(&connection).await;
     let deadline = Deadline::after(connector.command_timeout());
     let answers = connector.ask_each_within(deadline, &endpoints, read).await;
+
     let mut sightings = Vec::new();
     for (endpoint, answer) in answers {
         match answer {

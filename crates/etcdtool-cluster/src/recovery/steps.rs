@@ -126,6 +126,7 @@ impl Site<'_> {
         } else {
             self.start_by_hand(owner).into()
         };
+
         for (member, data_dir, wal_dir) in self.others() {
             let replace = self
                 .on_new("member replace")
@@ -140,6 +141,7 @@ impl Site<'_> {
                     .words("--")
                     .words(START_SERVICE);
             }
+
             let purpose = if member.is_learner {
                 "let it join again; this makes the old learner a voter"
             } else {
@@ -156,6 +158,7 @@ impl Site<'_> {
         let mut steps = Vec::from(self.start_by_hand(owner));
         let flags = self.flags;
         let mut urls = peer_urls(self.new.0);
+
         for (member, data_dir, wal_dir) in self.others() {
             let set_aside = self.set_aside(member, &data_dir, wal_dir.as_deref());
             steps.push(RecoveryStep::new(
@@ -163,6 +166,7 @@ impl Site<'_> {
                 "move its old data aside, if it has any",
                 set_aside,
             ));
+
             let learner = self
                 .on_new("member add")
                 .operand(&member.name)
@@ -170,6 +174,7 @@ impl Site<'_> {
                 .arg(member.peer_urls.join(","))
                 .words("--learner --if-absent");
             steps.push(RecoveryStep::new(member, "add it as a learner", learner.render(flags)));
+
             urls.extend(peer_urls(member));
             let mut start = start_command(
                 member,
@@ -185,6 +190,7 @@ impl Site<'_> {
                 &start,
                 owner,
             ));
+
             if !member.is_learner {
                 let promote =
                     self.on_new("member promote").operand(&member.name).words("--wait=10m");

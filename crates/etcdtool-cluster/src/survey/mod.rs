@@ -129,6 +129,7 @@ impl Survey {
         if kv::is_of_kine(&listed) {
             return Err(kv::missing_in_kine("checking the members", connection.endpoint()));
         }
+
         let endpoints = endpoints(&listed.members, connector);
         let timeout = time_for_step(deadline);
         let ask = async |connection: Connection| {
@@ -137,10 +138,12 @@ impl Survey {
         let results = connector.ask_each_within(deadline, &endpoints, ask).await;
         let statuses = results.into_iter().map(|(_, status)| status);
         let answers: Vec<_> = endpoints.into_iter().zip(statuses).collect();
+
         let lister = connection.endpoint();
         let mut survey = Self::new(listed, &answers, lister.as_deref(), connector);
         Box::pin(survey.complete(connector, deadline)).await;
         Box::pin(survey.find_twins(&answers, connector, deadline)).await;
+
         let header = survey.header.as_ref();
         for given in &connector.settings().endpoints {
             let answer = answers.iter().find(|(endpoint, _)| endpoint == given);
@@ -151,6 +154,7 @@ impl Survey {
                 connector.reporter().warn(&warning);
                 survey.other_clusters.push(given.clone());
             }
+
             if let Some((_, Err(error))) = answer
                 && error.kind() != Kind::Refused
                 && !survey.covers(given, connector)

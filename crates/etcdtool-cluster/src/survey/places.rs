@@ -42,6 +42,7 @@ impl<'a> Places<'a> {
                 ..MemberStatus::new(member.clone(), Err(error))
             };
         }
+
         let id = MemberId::listed(self.list, member.id);
         let answers = self.answers.iter().filter_map(|(endpoint, answer)| {
             let status = answer.as_ref().ok().filter(|it| self.is_from(it, member))?;
@@ -54,6 +55,7 @@ impl<'a> Places<'a> {
         if let Some(answer) = best {
             return MemberStatus::new(member.clone(), Ok(answer));
         }
+
         let mut tried = self.answers.iter().filter(|(endpoint, _)| {
             self.advertises(member, endpoint) && endpoint.member().is_none_or(|it| Some(it) == id)
         });

@@ -30,6 +30,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<RollingUpgradeStep> {
     };
     let mut left: Vec<_> = members(seen).filter(|(_, status)| upgrade.is_pending(status)).collect();
     left.sort_by_key(|(member, status)| status.leader.as_ref() == Some(&member.id));
+
     let mut steps = Vec::new();
     if left.len() == members(seen).count() {
         // Put the date in the name, so that a run on another day does not replace the file.
@@ -37,6 +38,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<RollingUpgradeStep> {
         let command = Suggestion::on_cluster("snapshot save").arg(file);
         steps.push(RollingUpgradeStep::new("save a backup", command));
     }
+
     for (member, _) in &left {
         let name = member.shown_name();
         let action = format!("on the machine of {name}, install {release} and restart the member");
@@ -50,6 +52,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<RollingUpgradeStep> {
             Suggestion::on_cluster("upgrade check --to").arg(&target),
         ));
     }
+
     if !left.is_empty() {
         steps.push(RollingUpgradeStep::new("check the cluster", Suggestion::on_cluster("health")));
     }

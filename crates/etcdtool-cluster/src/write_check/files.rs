@@ -16,6 +16,7 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     if !has_database && !is_damaged && files.applied_index > 0 {
         return None;
     }
+
     let Ok(log) = LogContent::read_intact(&files.wal(), None) else {
         tail.has_unread_entries = files.applied_index > 0;
         return Some(tail);
@@ -25,6 +26,7 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
     }
     tail.commit_index = log.commit_index;
     tail.has_unread_entries = log.damage.is_some() || log.early_end.is_some();
+
     let (after, revision) =
         if has_database { (files.applied_index, tail.revision) } else { (0, 0) };
     // A restored member's log starts at the first entry but not at the first revision, so it is not
@@ -40,6 +42,7 @@ pub(super) fn read_tail(files: &MemberFiles) -> Option<Tail> {
         }
     });
     writes.finish(&mut tail);
+
     if read.is_err() && log.damage.is_none() {
         return None;
     }

@@ -74,6 +74,7 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
         let Some(readings) = put.readings else {
             return Err(format!("this user may not read the key {}", printable(key)));
         };
+
         // Log entries carry no revisions, so judge a logged put by its order and the key's current
         // state.
         let reading = if put.write.is_stored() { readings.nearest() } else { readings.current };
@@ -88,6 +89,7 @@ fn count_matches(puts: &[&Comparison<'_>]) -> Result<usize, String> {
             let subject = put.subject();
             return Err(format!("{subject} was undone, or never reached the cluster"));
         }
+
         if is_match {
             matches += 1;
         } else {

@@ -253,6 +253,7 @@ impl LoggedWrites {
             }
             Operation::ReadRevision => return,
         };
+
         let id = hash(&(keys.key(), keys.end(), change, source));
         // An applied put creates a revision, but a deletion creates none if it finds no key.
         let min_revision = match change {

@@ -40,12 +40,14 @@ pub(in crate::causes) fn find(
             return vec![essential(format!("the cluster: {}", problem.reason), needs)];
         }
     };
+
     let mut gaps: Vec<_> = findings.iter().filter_map(unknown).collect();
     let lacks_work = members.iter().any(|it| it.metrics.is_ok() && it.work().is_none());
     if seen.proxy.is_none() && lacks_work {
         let needs = "measure again with this version, and a --sample of at least 2s";
         gaps.push(essential("the load and the links of the members", needs));
     }
+
     gaps.extend(causes.iter().filter_map(details));
     if causes.is_empty() {
         let symptoms = symptoms(members, findings);
@@ -54,6 +56,7 @@ pub(in crate::causes) fn find(
         }
         gaps.extend(symptoms);
     }
+
     for member in members {
         if let Some((stalls, is_recent)) = stalls(member, seen.taken)
             && !is_recent

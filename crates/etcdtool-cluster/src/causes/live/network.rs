@@ -105,6 +105,7 @@ pub(super) fn loss(subject: &Subject<'_>) -> Option<Cause> {
         affected.extend(followers);
     }
     affected.push(subject.member);
+
     let late_reads: usize = affected.iter().copied().map(late).sum();
     let is_blamed =
         is_common || (!subject.leads() && subject.leader.is_some_and(|it| late(it) == 0));
@@ -118,6 +119,7 @@ pub(super) fn loss(subject: &Subject<'_>) -> Option<Cause> {
     if !is_blamed || late_reads < MIN_LATE_READS || is_explained {
         return None;
     }
+
     let reads: usize = affected.iter().map(|it| it.latency.reads).sum();
     let through = if is_common { "all members" } else { subject.name() };
     let cause = subject.cause("the network link of", "loses or delays packets").evidence(format!(

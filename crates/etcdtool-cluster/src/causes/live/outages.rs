@@ -24,6 +24,7 @@ pub(super) fn member_down(subject: &Subject<'_>) -> Option<Cause> {
     if let Some(cause) = separate::of_member(subject.member) {
         return Some(cause);
     }
+
     let (state, step) = if subject.member.name.is_empty() {
         (
             "has never started in this cluster",
@@ -56,6 +57,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         }
         Err(_) => return None,
     };
+
     let is_refused = members
         .iter()
         .filter_map(|it| it.read_seconds.as_ref().err())
@@ -63,6 +65,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     if has_quorum(members) || is_refused || seen.proxy.is_some() || seen.is_kine {
         return None;
     }
+
     let voters = members.iter().filter(|it| !it.is_learner);
     let down = voters.clone().filter(|it| is_down(it));
     let all = voters.count();
@@ -70,6 +73,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     let needed = majority(all);
     let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
     let has_no_leader = statuses().next().is_some() && statuses().all(|it| it.leader.is_none());
+
     // The other cluster can be the restored one, and a recovery of this cluster would then create a
     // second one that accepts writes.
     let has_other_cluster = down.clone().any(|it| separate::of_member(it).is_some());
@@ -86,6 +90,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     } else {
         (start, RemedyAction::lost_majority())
     };
+
     let mut cause = if running < needed {
         cause
             .evidence(format!("voters that run: {running} of {all}; a quorum is {needed}"))
@@ -97,6 +102,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
     } else {
         return None;
     };
+
     for member in down {
         let state = if separate::of_member(member).is_some() { "is missing" } else { "is down" };
         if let Err(problem) = &member.status {

@@ -59,6 +59,7 @@ pub fn check_member(
     check_directory(files, id)?;
     let members = seen.members.as_deref().unwrap_or_default();
     let blocker = |reason: &str, next: &str| Err(Blocker::new(reason, next));
+
     if quorum(seen, id, now).is_none() {
         return blocker(
             "the others were not seen to have a quorum",
@@ -71,6 +72,7 @@ pub fn check_member(
             "name only the members of one cluster in --endpoints",
         );
     }
+
     let is_other_corrupt =
         members.iter().any(|member| member.id != id && member.alarms.contains(&AlarmKind::Corrupt));
     if is_other_corrupt {
@@ -82,6 +84,7 @@ pub fn check_member(
             ),
         ));
     }
+
     if members.iter().any(|member| member.id == id && member.is_up()) {
         let reason = format!("the member {id} responds");
         return blocker(&reason, "check that the directory is not a copy");
@@ -109,6 +112,7 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
             "run the command on the machine of that member",
         ));
     }
+
     match &files.state {
         State::InUse => {
             return Err(Blocker::new(
@@ -127,6 +131,7 @@ pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
         }
         _ => {}
     }
+
     if files.data_dir.ends_with("db/etcd-tmp") {
         return Err(Blocker::new(
             format!("{path} is the temporary copy of k3s or RKE2"),

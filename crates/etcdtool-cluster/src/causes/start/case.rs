@@ -124,6 +124,7 @@ impl<'a> Case<'a> {
         let by_id = id.as_deref().and_then(|id| sources.listed(id));
         let seen_id = sources.seen.and_then(|seen| seen.cluster_id.as_ref());
         let is_related = by_id.is_some() || cluster_id.is_none() || cluster_id.as_ref() == seen_id;
+
         let name = log.and_then(|it| it.flags.name.clone());
         let mut case = Self {
             sources,
@@ -137,6 +138,7 @@ impl<'a> Case<'a> {
             is_inferred: false,
         };
         case.listed = by_id.or_else(|| case.find_listed());
+
         let has_failed = match log {
             Some(log) => log.has_failed(),
             None => case.state() != Some(&State::InUse),
@@ -149,6 +151,7 @@ impl<'a> Case<'a> {
             case.listed = only(case.members.iter().filter(|it| !it.is_up())).filter(is_stored);
             case.is_inferred = case.listed.is_some();
         }
+
         let listed_name = case.listed.map(|it| it.name.clone()).filter(|it| !it.is_empty());
         case.name = listed_name.or(case.name);
         case

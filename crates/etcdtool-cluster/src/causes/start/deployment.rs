@@ -120,6 +120,7 @@ impl Deployment {
         let advice = |text: String| Some(RemedyAction::advice(text));
         let remove =
             removed.map(|id| RemedyAction::Tool(Suggestion::on_cluster("member remove").arg(id)));
+
         let steps = match self {
             Self::Plain | Self::Kubeadm => return None,
             Self::Rancher(service) => vec![

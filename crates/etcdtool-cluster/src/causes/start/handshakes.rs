@@ -58,6 +58,7 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
             _ => "make OTHER use https; for a peer, correct the URL of MEMBER with",
         };
     }
+
     let (id, role, flag) = match side {
         Side::Client => (of_client, "client", ""),
         Side::Unknown if !case.has(LogEvent::Waits) => (of_client, "client or peer", "[peer-]"),
@@ -70,6 +71,7 @@ fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -
     let fill = |text: &str| {
         text.replace("FLAG", flag).replace("OTHER", &other).replace("MEMBER", case.who())
     };
+
     let count = counted(tally.count, "connection has", "connections have");
     let evidence = [quote(case.log?, tally), format!("{count} failed in this way")];
     let cause = case.cause(id, fill(summary), evidence.map(Some))?;
@@ -114,6 +116,7 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
         let is_repeated = tally.count >= MIN_REFUSALS && (!can_be_scan || tally.span() >= MAX_SCAN);
         is_repeated || (!serves && (!can_be_scan || is_starting || log.is_mostly(tally)))
     };
+
     // Scanners and probes also trigger these faults, so ignore them if there is another cause.
     let is_noise = |refusal: &Refusal| {
         refusal.fault >= Fault::Missing && causes.iter().any(|cause| cause.id != UNREACHABLE)
@@ -127,6 +130,7 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
             && !is_noise(refusal)
             && (refusal.side == Side::Client || !has_peer_cause)
     })?;
+
     if refusal.side != Side::Client {
         let is_closed = |cause: &Cause| cause.evidence.iter().any(|line| line.contains("dial tcp"));
         causes.retain(|it| it.id != UNREACHABLE || is_closed(it));

@@ -79,6 +79,7 @@ impl Diagnosis {
         }
         found.sort_by_key(|(rank, _)| *rank);
         let mut causes: Vec<_> = found.into_iter().map(|(_, cause)| cause).collect();
+
         // Use only the logs of members without a cause, because a broken member's errors about its
         // peers are symptoms.
         let mut of_others: Vec<_> =
@@ -101,6 +102,7 @@ impl Diagnosis {
             }
         }
         self.causes.splice(..0, causes);
+
         for case in &unexplained {
             transfers::add(case, &mut self.causes);
         }
@@ -108,6 +110,7 @@ impl Diagnosis {
             self.causes.iter().any(|it| it.id == transfers::ID && it.member == case.name)
         };
         unexplained.retain(|case| !is_receiver(case));
+
         if let Some(seen) = sources.seen {
             self.gaps = live::gaps::find(seen, &self.findings, &self.causes);
         }
@@ -117,6 +120,7 @@ impl Diagnosis {
             self.gaps.extend(open::order(case));
             self.gaps.extend(case.log.into_iter().flat_map(open::of_log));
         }
+
         transfers::put_full_disks_first(&mut self.causes);
         if sources.seen.is_none() {
             self.causes.extend(separate::of_logs(sources.logs));
@@ -124,6 +128,7 @@ impl Diagnosis {
         for case in &unexplained {
             self.causes.extend(running::last_resort(case, &self.causes));
         }
+
         // List a forced start first, because it explains the removed members. It does not explain a
         // failed start, so then list it last.
         for case in &cases {
@@ -134,12 +139,14 @@ impl Diagnosis {
         }
         let empty = unexplained.iter().filter_map(|it| resets::empty_start(it));
         self.causes.splice(..0, empty);
+
         if self.causes.is_empty() {
             self.causes.extend(open::connection(sources));
             self.gaps.extend(cases.iter().flat_map(open::symptoms));
         }
         self.gaps.extend(unexplained.into_iter().flat_map(gaps::of_case));
         self.gaps.extend(gaps::of_sources(sources));
+
         self.drop_repetitions();
         self.notes = cases.iter().flat_map(|it| notes::of_case(it, self)).collect();
     }

@@ -15,6 +15,7 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
     let Some(log) = case.log else {
         return Vec::new();
     };
+
     let is_quoted = |tally: &Tally| {
         let evidence = diagnosis.causes.iter().flat_map(|it| &it.evidence);
         let subjects = diagnosis.gaps.iter().map(|it| &it.subject);
@@ -29,6 +30,7 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
         .filter(|it| it.name.is_some() || is_news(it.tally))
         .map(|it| of_incident(log, &it))
         .collect();
+
     if let Some(request) = &log.failed_request
         && !log.has(LogEvent::Ready)
         && !case.works()
@@ -37,6 +39,7 @@ pub(super) fn of_case(case: &Case<'_>, diagnosis: &Diagnosis) -> Vec<LogNote> {
         let summary = "a request to a peer failed during the last start".to_owned();
         notes.push(note(NoteKind::FailedRequest, summary, log, request));
     }
+
     for (name, failed) in transfers::unresolved(case).filter(|(_, it)| !is_quoted(it)) {
         let who = name.as_deref().unwrap_or("the member");
         let summary = format!("the last transfer of a database snapshot to {who} failed");

@@ -60,6 +60,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
     let Some(log) = case.log else {
         return Vec::new();
     };
+
     let is_shown = |count| count >= MIN_WARNINGS || log.is_excerpt();
     let measure = "run this command with --endpoints while that happens";
     let mut gaps = Vec::new();
@@ -74,6 +75,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
         });
     }
     gaps.extend(floods(log));
+
     if let Some(delays) = log.get(LogEvent::Delay)
         && is_shown(delays.count)
     {
@@ -84,6 +86,7 @@ pub(super) fn symptoms(case: &Case<'_>) -> Vec<Gap> {
             is_essential: false,
         });
     }
+
     for (refusal, tally, host) in log.refusals.iter() {
         if refusal.side != Side::Dialed && is_shown(tally.count) {
             let count = counted(tally.count, "refused connection", "refused connections");
@@ -112,6 +115,7 @@ fn floods(log: &LogOutput) -> Vec<Gap> {
             "read those lines, and run this command with --endpoints while that happens",
         ),
     ];
+
     let mut gaps = Vec::new();
     for (event, name, needs) in kinds {
         let Some(window) = log.get(event) else {

@@ -64,6 +64,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();
     };
+
     let others = log.others().filter(|(id, _)| !case.sources.listed(id).is_some_and(works));
     let causes = others.filter_map(|(id, peer)| {
         let name = case.sources.name_of(id);
@@ -75,10 +76,12 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
                 "run this command with the --log and the --data-dir of {name}"
             ))
         };
+
         if let Some(tally) = peer.events.get(&LogEvent::PeerForeign) {
             let summary = format!("{name} has the data of another cluster than {}", case.who());
             return Some(cause("cluster-id-mismatch", summary, tally).now(ask()));
         }
+
         let probes = failed_probes(case, peer)?;
         Some(match certificate_fault(probes) {
             Some((id, fault)) => renew(cause(
@@ -139,12 +142,14 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
     if !differ || !case.has(LogEvent::Waits) || log.others().all(|(_, it)| !it.is_active) {
         return None;
     }
+
     let flags = flags.join(",");
     let listed = listed.join(",");
     let urls = format!("its flags have {flags}, and the list of members has {listed}");
     let summary = format!("the others send to an old peer URL of {}", case.who());
     let cause =
         case.cause("peer-url-changed", summary, [Some(urls), case.line(LogEvent::Waits)])?;
+
     let member = match case.check_change() {
         Ok(_) => &case.listed?.id,
         Err(blocker) => {
@@ -153,6 +158,7 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
             return Some(case.keep(cause, blocker).then(RemedyAction::advice(later)));
         }
     };
+
     Some(
         cause
             .now(RemedyAction::Tool(
@@ -178,6 +184,7 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
         .filter_map(|(id, peer)| Some((id, failed_probes(case, peer)?)))
         .filter(|(_, it)| certificate_fault(it).is_none())
         .collect();
+
     // A log without its start does not show the member count, and a single peer may be a learner,
     // so require more evidence.
     let is_certain = case.has(LogEvent::Waits) || (log.has(LogEvent::Start) && failed.len() > 1);
@@ -187,6 +194,7 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     if !is_certain || failed.len() < majority(peers.count()) {
         return None;
     }
+
     let names: Vec<_> = failed.iter().map(|(id, _)| case.sources.name_of(id)).collect();
     let names = listing(&names.iter().map(String::as_str).collect::<Vec<_>>());
     let who = case.who();
@@ -199,6 +207,7 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
         ),
         evidence,
     )?;
+
     let keep = RemedyAction::advice(format!(
         "keep all files of {who}: it can have the only copy of the latest writes"
     ));

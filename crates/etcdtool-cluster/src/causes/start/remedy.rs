@@ -116,6 +116,7 @@ impl Case<'_> {
             let next = format!("{AGAIN} on the machine of {}, with {sources}", self.who());
             Blocker::new(reason, next)
         };
+
         let has_stored_id = self.files.is_some_and(|files| files.ids.is_some());
         let stored_id = if has_stored_id { self.id.as_ref() } else { None };
         let id = stored_id.or(self.listed.map(|listed| &listed.id));
@@ -125,6 +126,7 @@ impl Case<'_> {
             ));
         };
         safety::check_member(files, id, seen, self.sources.now)?;
+
         // Compare the paths only if the logged one exists here, because a container's path does not
         // exist on its host.
         let used = logged.and_then(|it| it.canonicalize().ok());
@@ -136,6 +138,7 @@ impl Case<'_> {
             return Err(elsewhere("its write-ahead log was not checked".to_owned()));
         }
         let evidence = safety::check_writes(files)?;
+
         let mut command = Suggestion::on_cluster("member set-aside")
             .arg(id)
             .words("--data-dir")

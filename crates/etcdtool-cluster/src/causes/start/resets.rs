@@ -23,6 +23,7 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
         date.unwrap_or_default()
     );
     let cause = case.cause("empty-start", summary, [Some(line), Some(earlier)])?;
+
     if start.time.is_some_and(|it| case.sources.now - it > DAY) {
         return Some(cause.now(RemedyAction::advice(
             "if that was intended, give only the later lines; otherwise keep all files: the old data and its backups lack the writes since then",
@@ -87,6 +88,7 @@ pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
     let Some(log) = case.log.filter(|it| !it.has(LogEvent::NoData)) else {
         return Vec::new();
     };
+
     let gap = |tally: &Tally, how: &str| {
         let date = tally.time.map(|it| format!(" on {}", time::date(it)));
         let age = log.end.zip(tally.time).map(|(end, time)| end - time);
@@ -101,6 +103,7 @@ pub(super) fn earlier(case: &Case<'_>) -> Vec<Gap> {
             is_essential: age.is_none_or(|age| age <= DAY),
         }
     };
+
     let mut gaps = Vec::new();
     if let Some(start) = &log.resets.empty
         && !log.has_failed()

@@ -54,6 +54,7 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
     let answered = &log.requests.answered_reads;
     let groups = applied.iter().chain(answered).filter(|(_, it)| it.count >= MIN_LARGE_READS);
     let (prefix, reads) = groups.max_by_key(|(_, it)| it.count)?;
+
     let keys = match prefix.as_str() {
         "" => "all keys".to_owned(),
         prefix => format!("the prefix {prefix}"),
@@ -68,6 +69,7 @@ fn large_reads(case: &Case<'_>) -> Option<Cause> {
         )),
         answered.get(prefix).map(|it| format!("the last one came from {}", it.text)),
     ];
+
     let cause = case.cause(
         "large-ranges",
         format!("a client reads {keys} from {} again and again", case.who()),
@@ -108,6 +110,7 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
     let Some(log) = case.log else {
         return Vec::new();
     };
+
     let is_drift = |it: &Tally| it.count > 2 || it.largest > MAX_PROBE_DELAY || log.is_excerpt();
     let drifts: Vec<_> = log
         .others()
@@ -115,6 +118,7 @@ fn clock_drift(case: &Case<'_>) -> Vec<Cause> {
         .filter(|(_, drift)| is_drift(drift))
         .collect();
     let is_ahead = drifts.len() > 1 && drifts.len() >= majority(log.others().count());
+
     let causes = drifts.into_iter().map(|(id, drift)| {
         let who = case.who();
         let peer = case.sources.name_of(id);

@@ -172,6 +172,7 @@ impl KeyDiff {
         let new_prefix = new.prefix().to_vec();
         // Hide a mirror's checkpoint by default, because it is not part of the mirrored data.
         let shows_checkpoints = options.are_members || new_prefix.starts_with(b"__etcdtool");
+
         let read = async |side: DiffSide| {
             let rewrite = PrefixRewrite::new(side.prefix(), new_prefix.clone());
             let excluded = Arc::clone(&options.excluded);
@@ -190,6 +191,7 @@ impl KeyDiff {
                 DiffSide::File { keys, .. } => Ok(SortedKeys::of_file(keys, convert)),
             }
         };
+
         let old_names = PrefixRewrite::new(new_prefix.clone(), old.prefix());
         let (old, new) = tokio::try_join!(read(old), read(new))?;
         Ok(Self {

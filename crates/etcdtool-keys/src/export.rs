@@ -95,6 +95,7 @@ pub async fn export_tree(
         }
         progress.advance(held.read);
     }
+
     let mut bytes = tree.finish(name)?.into_bytes();
     if leased > 0 {
         let keys = counted(leased, "key has", "keys have");
@@ -102,11 +103,13 @@ pub async fn export_tree(
             "{keys} a lease, which a tree does not store: importing it removes the lease; --skip-leased leaves such keys out"
         ));
     }
+
     let written = Written {
         keys: scan.keys() as u64,
         bytes: bytes.len() as u64,
         sha256: to_hex(digest(&SHA256, &bytes).as_ref()),
     };
+
     if is_compressed(name) {
         let mut zstd = compressor().map_err(failed)?;
         let finished = zstd.write_all(&bytes).and_then(|()| zstd.finish());

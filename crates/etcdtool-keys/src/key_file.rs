@@ -239,6 +239,7 @@ impl Found {
         if request.count_only {
             numbers.end = numbers.start;
         }
+
         let target = request.sort.target;
         let sort_key = |number: &usize| {
             let record = opened.record(*number);
@@ -250,6 +251,7 @@ impl Found {
                 SortTarget::Value => (0, record.value),
             })
         };
+
         let is_filtered = request.mod_revision != (0, 0) || request.create_revision != (0, 0);
         let is_descending = request.sort.order == SortOrder::Descend;
         let needs_list = is_filtered || is_descending || target != SortTarget::Key;
@@ -265,6 +267,7 @@ impl Found {
             Some(selected) if target != SortTarget::Key => selected.sort_by_cached_key(sort_key),
             _ => {}
         }
+
         let limit = usize::try_from(request.limit).unwrap_or(0);
         let found = selected.as_ref().map_or(numbers.len(), Vec::len);
         let more = limit > 0 && found > limit;

@@ -38,11 +38,13 @@ pub async fn read_keys<T>(
     let mut each = |index: usize, current: Result<Option<Pair<'_>>>| {
         items.get(index).map_or(Ok(()), |item| each(item, current))
     };
+
     // Use a range read only for sorted input. Chunks of an unsorted file have overlapping ranges,
     // so the server would count the same keys again for each chunk.
     let is_sorted = wanted.is_sorted_by_key(|(key, _)| *key)
         || wanted.is_sorted_by(|(previous, _), (next, _)| previous >= next);
     wanted.sort_unstable_by_key(|(key, _)| *key);
+
     if is_sorted && let Some(range) = dense_range(connection, options, &wanted).await? {
         let mut scan = Scan::start(connection.clone(), GetRequest::of(range), options).await?;
         let mut wanted = wanted.into_iter().peekable();
@@ -56,6 +58,7 @@ pub async fn read_keys<T>(
         }
         return wanted.try_for_each(|(_, item)| each(item, Ok(None)));
     }
+
     let size = GroupSize::default();
     let mut rest = wanted.as_slice();
     let groups = iter::from_fn(|| {
@@ -65,6 +68,7 @@ pub async fn read_keys<T>(
     });
     let reads = stream::iter(groups).map(|group| read_group(connection, options, group, &size));
     let mut reads = std::pin::pin!(reads.buffer_unordered(CONCURRENT_READS));
+
     while let Some(results) = reads.try_next().await? {
         for (item, current) in results {
             let current = match &current {
@@ -152,10 +156,12 @@ async fn read_group(
             }
             Err(error) => error,
         };
+
         let is_too_large = error.is_request_too_large();
         if is_too_large {
             size.most.fetch_min((group.len() / 2).max(1), Relaxed);
         }
+
         let error = Error::from(error);
         let failing_for = failing_since.get_or_insert_with(Instant::now).elapsed();
         if can_retry(&error, false) && options.retry_policy.is_some_and(|it| it.allows(failing_for))
@@ -165,6 +171,7 @@ async fn read_group(
             rest.push(group);
             continue;
         }
+
         if !is_too_large && error.kind() != Kind::Refused {
             return Err(error);
         }

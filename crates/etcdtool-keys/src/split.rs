@@ -56,6 +56,7 @@ async fn part_starts(
     let mut positions = BTreeMap::from([(first, 0)]);
     let mut starts = Vec::new();
     let mut last = 0;
+
     for number in 1..parts {
         let target = u128::from(keys) * u128::from(number) / u128::from(parts);
         let target = u64::try_from(target).unwrap_or(u64::MAX);
@@ -70,6 +71,7 @@ async fn part_starts(
             let mut from = 0;
             let mut to = separators.len();
             let mut reached = before;
+
             while !is_close(reached) && from < to && counts < MAX_COUNTS {
                 let middle = from.midpoint(to);
                 let separator = separators
@@ -93,6 +95,7 @@ async fn part_starts(
                 break;
             }
         }
+
         let (start, before) = closest(&positions, target);
         if before > last {
             starts.push(start);

@@ -57,6 +57,7 @@ pub async fn find_saved_undo(
     let timeout = access.connector.settings().command_timeout;
     let start = Start { at: None, revision: first, selects: true };
     let chosen = Box::pin(ChosenTimeline::find(backups, start, access)).await?;
+
     let progress = || access.storage.reporter().progress("searching", None, Unit::Items);
     if chosen.is_live {
         let before = GetRequest {
@@ -68,11 +69,13 @@ pub async fn find_saved_undo(
             return find_undo(&cluster, range, revisions, expected, &progress()).await;
         }
     }
+
     let file =
         KeyFile::new(chosen.database(first, revisions.last(), &access.storage)?, Purpose::Restore);
     let mut keys = WrittenKeys::new(revisions);
     each_change_in(&file, range, |event| keys.add(&event))?;
     keys.check(0, expected)?;
+
     let since = changes_since(file.into(), 0, &cluster, range, timeout, &progress()).await?;
     for difference in since.differences {
         keys.set_current(difference.key(), difference.new.clone());

@@ -103,6 +103,7 @@ impl Delivery {
                 }
                 Err(error) => return Err(error.into()),
             };
+
             if batch.len() < 2 {
                 results.push(result);
                 continue;
@@ -127,6 +128,7 @@ impl Delivery {
                 Ok(answer) => return Ok(answer),
                 Err(error) => error,
             };
+
             let shown = Error::from(error.clone());
             let is_unreachable = shown.kind() == Kind::Unreachable;
             let is_late = self.give_up_after.is_some_and(|time| start.elapsed() >= time);
@@ -143,6 +145,7 @@ impl Delivery {
                     _ => Err(error),
                 };
             }
+
             if shown.kind() == Kind::OutcomeUnknown {
                 lost = Some(error);
                 *may_be_written = true;

@@ -212,15 +212,18 @@ impl<T: Send + 'static> BulkWriter<T> {
         if let Some(failure) = &self.failure {
             return Err(failure.clone());
         }
+
         let next = Transaction::new(&self.options.guard);
         let mut transaction = std::mem::replace(&mut self.next, next);
         transaction.bytes = bytes;
         self.bytes_in_flight += bytes;
+
         if let Some(rate) = self.options.rate {
             sleep_until(self.next_send).await;
             let seconds = transaction.batch.len() as f64 / f64::from(rate.max(1));
             self.next_send = self.next_send.max(Instant::now()) + Duration::from_secs_f64(seconds);
         }
+
         let delivery = Delivery {
             connection: self.connection.clone(),
             limits: Arc::clone(&self.limits),
@@ -231,6 +234,7 @@ impl<T: Send + 'static> BulkWriter<T> {
         };
         let batch = std::mem::take(&mut transaction.batch);
         self.in_flight.spawn(async move { (transaction, delivery.run(batch).await) });
+
         while let Some(ended) = self.in_flight.try_join_next() {
             self.take_results(ended);
         }

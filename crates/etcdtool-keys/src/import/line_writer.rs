@@ -85,6 +85,7 @@ impl<C: LineChange> LineWriter<C> {
         if changes.iter().any(|change| self.bulk.is_writing(change.key())) {
             self.finish().await?;
         }
+
         let stats = &mut self.stats;
         let mut selected = Vec::new();
         let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
@@ -98,6 +99,7 @@ impl<C: LineChange> LineWriter<C> {
                     return Ok(());
                 }
             };
+
             match decide(change, current)? {
                 Decision::Write => {
                     if change.removes_lease(current) {
@@ -112,10 +114,12 @@ impl<C: LineChange> LineWriter<C> {
             }
             Ok(())
         };
+
         let read = read_keys(&self.connection, self.reading, changes, |change| change.key(), each);
         let Some(read) = unless_stopped(&mut self.stop, read).await else {
             return Ok(Vec::new());
         };
+
         // Reads finish in any order. Sort the keys, because `undelete` would mistake a descending
         // order for a filtered `del`.
         selected.sort_by(|(one, _), (other, _)| one.key().cmp(other.key()));
@@ -191,6 +195,7 @@ impl<C: LineChange> LineWriter<C> {
                 }
             }
         }
+
         // Re-read keys whose condition failed: they may already have the right state, perhaps from
         // a transaction whose response was lost.
         let stats = &mut self.stats;

@@ -198,6 +198,7 @@ impl Revert {
             if *stop.borrow() {
                 return Ok(());
             }
+
             let undo = &mut self.undo;
             let simulation = &self.simulation;
             let decide = |undoable: &Undoable, current: Option<Pair<'_>>| {
@@ -217,10 +218,12 @@ impl Revert {
                 }
                 Ok(Decision::Write)
             };
+
             let selected = self.writer.select(part, decide).await?;
             if let Some(undo) = &mut self.undo {
                 undo.sync()?;
             }
+
             progress.advance((part.len() - selected.len()) as u64);
             for (undoable, revision) in selected {
                 progress.advance(1);

@@ -93,6 +93,7 @@ async fn send_parts(
                 left_out.add(&record.key);
             }
         }
+
         if is_sorted {
             let part = std::mem::take(&mut keys).into_values().collect();
             if parts.send(Ok(part)).await.is_err() {

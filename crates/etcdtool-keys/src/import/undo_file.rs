@@ -126,12 +126,14 @@ impl UndoLog {
         if is_other {
             return Err(cannot_read(path, "it exists, but is not an undo file"));
         }
+
         let opened = behind_links(path).and_then(|path| open_private(&path));
         let mut file = opened.map_err(failed)?;
         if let Err(TryLockError::WouldBlock) = file.try_lock() {
             let message = format!("another import is writing {}", path.display());
             return Err(Error::usage(message));
         }
+
         let is_new = file.metadata().map_err(failed)?.len() == 0;
         let mut earlier = 0;
         if !is_new {
@@ -143,6 +145,7 @@ impl UndoLog {
             file.set_len(undo.end).map_err(failed)?;
             file.seek(SeekFrom::End(0)).map_err(failed)?;
         }
+
         let mut log = Self { file: BufWriter::new(file), path: path.to_owned(), earlier };
         if is_new {
             log.write_line(&Header {
@@ -224,6 +227,7 @@ impl UndoFile {
             let version = header.format_version;
             return Err(cannot_read(path, format!("version {version} is not supported")));
         }
+
         let mut end = line.len() as u64;
         let mut parts = vec![(end, 2)];
         let mut number = 2;
@@ -239,6 +243,7 @@ impl UndoFile {
             end += line.len() as u64;
             number += 1;
         };
+
         Ok(Self {
             file: reader.into_inner(),
             path: path.to_owned(),

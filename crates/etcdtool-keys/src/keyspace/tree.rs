@@ -38,6 +38,7 @@ pub async fn draw(
     let prefix = &levels.prefix;
     let keys = cursor.count(prefix).await?;
     show(&Node { name: prefix.clone(), known: 0, is_directory: true, keys, followed: Vec::new() })?;
+
     let depth = depth.unwrap_or(usize::MAX);
     if depth == 0 {
         return Ok(());
@@ -48,6 +49,7 @@ pub async fn draw(
         let Some(known) = open.last().map(|last| last.length) else {
             break;
         };
+
         let directory = levels.below(&entry.key, known).map(<[u8]>::to_vec);
         let is_directory = directory.is_some();
         let name = directory.unwrap_or_else(|| entry.key.clone());
@@ -55,6 +57,7 @@ pub async fn draw(
         if let Some(last) = open.last_mut() {
             last.left = last.left.saturating_sub(keys);
         }
+
         let node = Node {
             name,
             known,
@@ -63,6 +66,7 @@ pub async fn draw(
             followed: open.iter().map(|level| level.left > 0).collect(),
         };
         show(&node)?;
+
         if !is_directory {
             cursor.step();
         } else if open.len() < depth {

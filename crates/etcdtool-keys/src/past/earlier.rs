@@ -39,6 +39,7 @@ pub async fn changes_since(
     };
     let (mut old, mut new) =
         tokio::try_join!(read(source, revision), read(KeySource::Cluster(cluster.clone()), 0))?;
+
     let mut differences = Vec::new();
     let mut keys_then = 0;
     let mut keys_now = 0;
@@ -49,6 +50,7 @@ pub async fn changes_since(
         if then.is_none() && now.is_none() {
             return Ok(Changes { differences, keys: (keys_then, keys_now) });
         }
+
         keys_then += usize::from(then.is_some());
         keys_now += usize::from(now.is_some());
         progress.advance(1);

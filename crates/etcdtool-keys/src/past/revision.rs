@@ -135,6 +135,7 @@ impl Request<'_> {
             Ok(_) => Position::ask(&self.brief_connection()).await.ok(),
             Err(_) => None,
         };
+
         let connected_id = current.as_ref().ok().map(|it| it.id);
         let candidates: Vec<_> =
             all.spans.iter().map(|it| all.of(it.cluster)).filter(|it| self.may_have(it)).collect();
@@ -155,6 +156,7 @@ impl Request<'_> {
         } else {
             return Err(all.undecided(current.err()));
         };
+
         let other_clusters_hint =
             all.choices(|it| all.named.is_none() && it != cluster && clusters.contains(&it));
         let own = all.of(cluster);
@@ -165,6 +167,7 @@ impl Request<'_> {
                 _ => error,
             })?;
         self.warn_of_other(other_clusters_hint);
+
         if let Ok(current) = current {
             let timeline_error = known.and_then(|it| own.check_timeline(it, &current).err());
             let is_earlier = current.position.is_some_and(|it| it.revision < self.revision);
@@ -175,6 +178,7 @@ impl Request<'_> {
                 self.access.warn(&message, self.purpose);
             }
         }
+
         all.name_timelines(known, Selection::File, self.access.storage.reporter());
         Ok(KeyFile::new(snapshot, self.purpose).into())
     }
@@ -208,6 +212,7 @@ impl Request<'_> {
             }
             _ => None,
         };
+
         let gap = match route {
             Ok(Some(_)) if ended.is_some() => {
                 let message = format!("revision {revision} is {BEFORE_RESTORE}");
@@ -222,6 +227,7 @@ impl Request<'_> {
             Err(error) if error.kind() == Kind::NotFound && self.backups.file.is_none() => error,
             Err(error) => return Err(error),
         };
+
         // Fall back to snapshots, which hold the revisions since their last compaction. Try the
         // newest first, because an older one may predate a restore that the revision numbers do not
         // reveal.
@@ -238,6 +244,7 @@ impl Request<'_> {
             let snapshot = Snapshot::new(address, storage);
             let compacted =
                 snapshot.read(Verify::PagesRead, |it: &Backend<'_>| Ok(it.compact_revision()?))?;
+
             if compacted <= revision {
                 let time = known.name.timestamp();
                 storage

@@ -26,6 +26,7 @@ async fn choose_cluster(
     if let Some(cluster) = all.obvious_cluster()? {
         return Ok(cluster);
     }
+
     let current = access.current_cluster().await;
     let id = current.as_ref().ok().map(|it| it.id);
     let chosen = match purpose {
@@ -36,6 +37,7 @@ async fn choose_cluster(
     if Some(chosen) != id {
         all.warn_of_others(chosen, access.storage.reporter());
     }
+
     // Warn if another cluster's backups start in between: this cluster may have been restored under
     // a new ID, and later switched back to its old data.
     let own = all.catalog.known_times(chosen);
@@ -72,6 +74,7 @@ pub(super) async fn resolve(
         ..RouteTarget::default()
     };
     let own = all.of(choose_cluster(&all, at, purpose, access).await?);
+
     let connector = access.connector;
     let reporter = access.storage.reporter();
     let route = own.changes.route(target)?;
@@ -83,6 +86,7 @@ pub(super) async fn resolve(
         own.before(at, reporter)?
     };
     all.name_timelines(Some(known), Selection::Time, reporter);
+
     let when = if let Some(route) = route {
         When::Changes(Arc::new(route))
     } else if let Some(address) = &known.snapshot {
@@ -93,6 +97,7 @@ pub(super) async fn resolve(
             .map_err(|error| error.hint("fetch its snapshot, and read that with --from"))?;
         return Ok(When::Cluster { revision: known.revision });
     };
+
     // Only warn about a different timeline, because the snapshot is correct for its time and may be
     // all that is left of a cluster.
     let connection = match purpose {

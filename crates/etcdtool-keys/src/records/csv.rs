@@ -138,6 +138,7 @@ impl Columns {
         let key = key?;
         let value = value?;
         let lease = lease?;
+
         let known = [key, value, lease];
         let mut columns = (0..).zip(&titles);
         let has_others =
@@ -239,6 +240,7 @@ impl<R: BufRead> Rows<R> {
                 self.line += 1;
             }
             self.previous = byte;
+
             state = match (state, byte) {
                 (CellState::Quoted, b'"') => CellState::AfterQuote,
                 (CellState::Start, b'"') => {
@@ -269,6 +271,7 @@ impl<R: BufRead> Rows<R> {
                     CellState::Unquoted
                 }
             };
+
             length += 1;
             if length > MAX_LINE {
                 let limit = MAX_LINE >> 20;
@@ -276,6 +279,7 @@ impl<R: BufRead> Rows<R> {
                 return Err(RecordError::file(row.line, reason));
             }
         }
+
         if state == CellState::Quoted {
             return Err(misplaced_quote(row.line));
         }

@@ -32,6 +32,7 @@ pub(super) fn detect<'r>(
     let is_enough = |start: &[u8]| is_export(start) || begins_with_record(start, &options.name);
     let peeked = peek_until(input, length, is_enough);
     let (start, input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
+
     // Refuse empty input, which probably comes from a failed program. An empty .env file is fine:
     // it just sets no variables.
     let is_empty = start.len() < SAMPLE && start.trim_ascii().is_empty();
@@ -41,6 +42,7 @@ pub(super) fn detect<'r>(
     {
         return Err(RecordError::new(1, Problem::Empty));
     }
+
     let format = match options.format {
         _ if is_export(&start) => RecordFormat::Jsonl,
         Some(format) => format,

@@ -140,6 +140,7 @@ fn closed(text: &str, quote: char) -> Option<(Result<String, &'static str>, &str
         let (value, after) = text.split_once(quote)?;
         return Some((Ok(value.to_owned()), after));
     }
+
     let mut value = String::new();
     // `literal` is the value without escaped characters.
     let mut literal = String::new();

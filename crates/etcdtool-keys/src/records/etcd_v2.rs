@@ -41,6 +41,7 @@ impl<'r> V2Keys<'r> {
         let Some(node) = self.open.last_mut() else {
             return Ok(());
         };
+
         if name == b"nodes" {
             // The outer two levels are the response and the requested directory, so deeper `nodes`
             // prove a recursive read.
@@ -51,6 +52,7 @@ impl<'r> V2Keys<'r> {
         if name == b"node" {
             return Ok(());
         }
+
         let value = match self.document.next()? {
             Some((Event::Scalar(scalar), _)) => scalar.bytes,
             Some((Event::Map | Event::List, _)) => return document::skip_rest(&mut *self.document),
@@ -101,6 +103,7 @@ impl Reader for V2Keys<'_> {
                 }
             }
         }
+
         match self.unread_directory.take() {
             Some((line, key)) if !self.is_recursive => {
                 let key = String::from_utf8_lossy(&key);

@@ -108,6 +108,7 @@ impl<R: BufRead + Send> Reader for Jsonl<R> {
             if !is_export && line.bytes.trim_ascii().is_empty() {
                 continue;
             }
+
             let number = line.number;
             let record = match Fields::parse(line.bytes) {
                 Ok(Fields { key: None, key_base64: None, keys: Some(keys), sha256, .. }) => {
@@ -122,6 +123,7 @@ impl<R: BufRead + Send> Reader for Jsonl<R> {
                 }
                 fields => fields.and_then(|fields| fields.record(number)),
             };
+
             add(&mut self.digest, line.bytes)?;
             self.keys += 1;
             return match record {

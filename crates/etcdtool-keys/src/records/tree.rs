@@ -91,11 +91,13 @@ impl Tree {
             }
             _ => {}
         }
+
         if let Some(index) = self.levels.last_mut().and_then(|level| level.item.as_mut()) {
             let name = index.to_string();
             *index += 1;
             self.enter(name.as_bytes());
         }
+
         match event {
             Event::Scalar(scalar) if scalar.is_null() => {
                 invalid("null is not a value: write \"\" for an empty one, \"null\" for the word")
@@ -185,6 +187,7 @@ fn list_to_json(document: &mut dyn Document, line: u64) -> Result<Vec<u8>, Recor
         if !is_first && event != Event::End {
             text.push(b',');
         }
+
         match event {
             Event::Map => {
                 text.push(b'{');

@@ -72,6 +72,7 @@ impl TreeWriter {
             TreeSyntax::Yaml => yaml_scalar::inline(bytes),
             TreeSyntax::Json => serde_json::json!(String::from_utf8_lossy(bytes)).to_string(),
         };
+
         if is_json {
             out.push('{');
         }
@@ -80,6 +81,7 @@ impl TreeWriter {
             if is_json && rest.len() < entries.len() {
                 out.push(',');
             }
+
             let end = if depth < MAX_DEPTH { directory_end(entries, key, start) } else { None };
             let name = key.get(start..end.unwrap_or(key.len())).unwrap_or_default();
             let indent = if is_json { &inner } else { &outer };
@@ -87,6 +89,7 @@ impl TreeWriter {
             if is_json || end.is_none() {
                 out.push(' ');
             }
+
             let count = match end.and_then(|end| key.get(..=end)) {
                 Some(directory) => {
                     let count = rest.partition_point(|(key, _)| key.starts_with(directory));
@@ -105,6 +108,7 @@ impl TreeWriter {
             };
             rest = rest.get(count..).unwrap_or_default();
         }
+
         if is_json {
             out.extend(["\n", &outer, "}"]);
         }

@@ -140,6 +140,7 @@ impl Scan {
                 tokio::task::spawn_blocking(move || file::run(&file, request, &sink, &runtime))
             }
         };
+
         let mut scan = Self {
             parts,
             reader,

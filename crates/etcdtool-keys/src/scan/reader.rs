@@ -128,6 +128,7 @@ impl Reader {
         let mut max_page = self.options.max_page;
         let mut page = FIRST_PAGE.min(max_page);
         let mut first = None;
+
         loop {
             let keys_before = self.keys;
             let bytes_before = self.bytes;
@@ -141,6 +142,7 @@ impl Reader {
                 }
                 summary => summary?,
             };
+
             // Stop after an empty page, because the same request would otherwise repeat forever.
             let has_more = summary.more && self.keys > keys_before;
             let is_first = first.is_none();
@@ -148,6 +150,7 @@ impl Reader {
             if !has_more || left(self.keys) == 0 {
                 return Ok(self.summary(first, limit));
             }
+
             if is_first {
                 self.rest.limit = if limit == 0 { 0 } else { left(self.keys) };
                 match self.read(RangeCall::Streamed).await {
@@ -161,6 +164,7 @@ impl Reader {
                     return Ok(self.summary(first, limit));
                 }
             }
+
             let page_keys = usize::try_from(self.keys - keys_before).unwrap_or(usize::MAX);
             page = next_page(page_keys, self.bytes - bytes_before).min(max_page);
         }

@@ -43,6 +43,7 @@ impl KeySpace {
         let revision = answer.header().map_or(0, |header| header.revision());
         let count = u64::try_from(answer.count()).unwrap_or(0);
         let progress = reporter.progress("reading keys", Some(count), Unit::Items);
+
         let since = oldest_revision(connection, revision).await?;
         let read = async |revision, keys_only| {
             let request =
@@ -51,6 +52,7 @@ impl KeySpace {
             SortedKeys::start(connection.clone(), request, timeout, convert).await
         };
         let (mut old, mut new) = tokio::try_join!(read(since, true), read(revision, false))?;
+
         // Both get the present keys. The old revisions are estimated in the first, and read later
         // for the second.
         let mut estimated = Prefixes::default();
@@ -64,6 +66,7 @@ impl KeySpace {
                 (_, None) => continue,
                 (before, Some(now)) => (before, now),
             };
+
             let before = before.filter(|before| before.create_revision == now.create_revision);
             let writes = now.version - before.map_or(0, |before| before.version);
             let bytes = (now.key.len() + now.value.len()) as u64;
@@ -73,6 +76,7 @@ impl KeySpace {
             progress.advance(1);
         }
         drop(progress);
+
         let status = maintenance::status(&connection.with_command_timeout()).await;
         let in_use = status.map_or(0, |it| it.db_size_in_use.unsigned_abs());
         let fit = estimate.fit(in_use, revision.abs_diff(since));
@@ -82,6 +86,7 @@ impl KeySpace {
                 return Ok(Self::new(revision, since, None, measured));
             }
         }
+
         if let Some(misfit) = fit.misfit {
             reporter.warn(&warning(misfit));
         }

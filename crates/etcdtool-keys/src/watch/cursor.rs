@@ -158,6 +158,7 @@ impl CursorFile {
         let Some(mut position) = self.saved.take() else {
             return Ok(None);
         };
+
         let next = position.next_revision;
         let term = position.raft_term;
         let path = self.file.path();
@@ -167,6 +168,7 @@ impl CursorFile {
                 format!("it belongs to cluster {of}, but this is cluster {:x}", now.cluster);
             return Err(unusable(path, &reason));
         }
+
         let reason = match now.continues(&position.position()) {
             Continuity::Yes | Continuity::Unknown => match missing {
                 Some(write) => write.reason(),
@@ -180,6 +182,7 @@ impl CursorFile {
             }
             Continuity::No(_) => "the cluster's raft log has begun again".to_owned(),
         };
+
         if !resync {
             let reason = format!("{reason}: was the cluster restored from a snapshot?");
             return Err(unusable(path, &reason)

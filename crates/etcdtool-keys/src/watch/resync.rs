@@ -89,6 +89,7 @@ impl Resync<'_> {
         let mut scan = Scan::start(connection, request, options).await?;
         let header = *scan.header();
         let revision = header.revision;
+
         let response =
             |events| WatchResponse { header: Some(header), events, ..WatchResponse::default() };
         let gap = Gap {
@@ -100,6 +101,7 @@ impl Resync<'_> {
         if let Some(end) = report(response(Vec::new()), Some(gap)).await? {
             return Ok(Listed::Ended(end));
         }
+
         let mut newest = None;
         loop {
             let chunk = scan.next().await?;
@@ -121,6 +123,7 @@ impl Resync<'_> {
             if chunk.is_none() {
                 events.extend(take_deleted(known, None, revision));
             }
+
             if !events.is_empty()
                 && let Some(end) = report(response(events), None).await?
             {

@@ -50,6 +50,7 @@ impl Tracker {
             }
             None => None,
         };
+
         let Resumption { mut position, is_restored } = match saved {
             Some(saved) => saved,
             None => {
@@ -71,14 +72,17 @@ impl Tracker {
                 }
             }
         };
+
         let known_term = if is_restored { 0 } else { position.raft_term };
         position.raft_term = start.term.unwrap_or(known_term);
         position.min_surplus = start.min_surplus;
         position.only = request.only;
+
         let next = position.next_revision;
         request.revision = next;
         let shows_progress = request.progress_notify;
         request.progress_notify |= cursor.is_some();
+
         let mut keys = None;
         let mut keys_file = None;
         if resync {
@@ -93,6 +97,7 @@ impl Tracker {
                 keys = list_keys(&range, next - 1, connection).await?;
             }
         }
+
         let mut tracker = Self {
             range,
             resync,

@@ -106,12 +106,14 @@ impl Checkpoint {
                 return Self::claim_file(destination, file, data, rewrite).await;
             }
         };
+
         let mut checkpoint = Self {
             destination,
             data,
             storage: Storage::Key { key: key.clone(), mod_revision: 0 },
             is_destination_restored: false,
         };
+
         for _ in 0..MAX_CLAIMS {
             if let Some((saved, revision)) = checkpoint.read_key(&key).await? {
                 if !saved.has_same_mirror(&checkpoint.data) {
@@ -140,6 +142,7 @@ impl Checkpoint {
         let position = destination.position(&keys).await;
         let position = position.map_err(|error| error.about("reading the checkpoint"))?;
         let cluster = format!("{:x}", position.cluster);
+
         let mut is_destination_restored = false;
         if let Some(saved) = file.read()? {
             if !saved.has_same_mirror(&data) {
@@ -155,6 +158,7 @@ impl Checkpoint {
                 data.resume_from(&saved);
             }
         }
+
         let mut checkpoint = Self {
             destination,
             data: data.clone(),
@@ -259,6 +263,7 @@ impl Checkpoint {
     ) -> Result<Committed> {
         data.number = self.data.number + 1;
         let value = serde_json::to_vec(&data).map_err(|error| Error::failed(error.to_string()))?;
+
         let start = Instant::now();
         let mut has_reconnected = false;
         while !(self.is_in_file() && writes.is_empty()) {
@@ -269,12 +274,14 @@ impl Checkpoint {
                 batch.add(&[], &[Write::Put { key, value, lease }]);
             }
             batch.add(&[], writes);
+
             let connection = self.destination.connection.with_command_timeout();
             let written = if self.is_in_file() {
                 connection.write(&batch).await
             } else {
                 connection.write_atomically(&batch).await
             };
+
             match written {
                 Ok(answer) => {
                     let is_applied = match &mut self.storage {
@@ -314,6 +321,7 @@ impl Checkpoint {
                 }
             }
         }
+
         if writes.is_empty() {
             // A comparison may have written keys, so refresh the destination's revision.
             self.note_destination(None, true).await?;
@@ -322,6 +330,7 @@ impl Checkpoint {
             data.destination = Some(DestinationState::new(destination));
             file.save(&data)?;
         }
+
         self.destination.stats.update(|stats| {
             stats.destination_reconnects += u64::from(has_reconnected);
             stats.revision = data.revision;

@@ -106,6 +106,7 @@ impl ContinuousMirror {
         let mut source = Position::default();
         let mut checkpoint = self.resume(source_cluster, &mut source).await?;
         self.warn_of_reverse_mirror().await?;
+
         // `--prune` starts with a comparison, because only that finds keys that the source lacks.
         let mut must_compare = self.options.once || self.options.prune;
         loop {
@@ -122,6 +123,7 @@ impl ContinuousMirror {
                         }
                     }
                 };
+
                 // Count deletions from the stats, because `differences` covers only the last
                 // attempt.
                 let stats = self.stats.get();
@@ -135,6 +137,7 @@ impl ContinuousMirror {
                     return Ok(differences);
                 }
             }
+
             let following = Following::new(self, &mut checkpoint).await;
             match following.run().await? {
                 // A restore that raises the revision looks like a compaction, so check for a
@@ -389,6 +392,7 @@ impl ContinuousMirror {
             stats.comparisons += 1;
             stats.behind_since = Some(start);
         });
+
         let revision = checkpoint.data().revision;
         let delete = self.deletions(checkpoint.data());
         let mut options = BulkOptions {
@@ -405,6 +409,7 @@ impl ContinuousMirror {
             options.give_up_after = give_up_after;
         }
         let mut bulk = BulkWriter::new(self.destination.clone(), options);
+
         let comparison = Comparison {
             is_conditional: checkpoint.is_in_file(),
             ..self.comparison(delete, "mirroring keys")
@@ -416,6 +421,7 @@ impl ContinuousMirror {
             }
             comparison.count_after_error(&mut bulk);
         }
+
         let differences = match compared {
             Ok(None) => return Ok(None),
             Ok(Some(differences)) if differences.unmet > 0 => {
@@ -445,11 +451,13 @@ impl ContinuousMirror {
             }
             Err(error) => return Err(error),
         };
+
         let newest = comparison.newest_write().map(|write| write.read_at(differences.revision));
         // Remember the newest write only if the source has a raft log, as the watcher does.
         let has_raft_log = source.min_surplus.is_some();
         checkpoint.note_write(if has_raft_log { newest.as_ref() } else { None });
         checkpoint.save(differences.revision).await?;
+
         let message = format!("all keys as of revision {} are copied", differences.revision);
         self.reporter.status(&message);
         self.warn_of_leases(differences.leases_dropped);

@@ -118,6 +118,7 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         let found = last_with_lease.map_or(LastDeletion::None, LastDeletion::OnlyWithLease);
         return (found, 0);
     };
+
     let earliest = first.revision;
     let latest = last.revision;
     // The oldest remaining part continues a command, and the compaction is close enough to have
@@ -126,10 +127,12 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         && earliest - compacted <= MAX_GAP
         && first.is_continuation()
         && (first.is_full() || !is_clear);
+
     // If the start is uncertain, the result also depends on the earlier transactions.
     let is_start_known = is_clear && !first.is_continuation();
     let oldest_relevant = if is_start_known { first } else { recent.first().unwrap_or(first) };
     let depends_on = oldest_relevant.revision - MAX_GAP;
+
     let found = if is_start_compacted {
         LastDeletion::Compacted(earliest)
     } else if is_clear {

@@ -49,6 +49,7 @@ async fn read_deletions(
             let Some(kv) = event.kv else {
                 continue;
             };
+
             let is_deliberate = range.is_single() || event.prev_kv.is_none_or(|old| old.lease == 0);
             match deletions.last_mut() {
                 Some(last) if last.revision == kv.mod_revision => {
@@ -63,6 +64,7 @@ async fn read_deletions(
             }
         }
     }
+
     // Skip a deletion at the compacted revision, because its keys can no longer be read.
     deletions.retain(|it| it.revision > history.compact_revision());
     Ok(deletions)

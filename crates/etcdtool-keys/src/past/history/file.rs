@@ -20,6 +20,7 @@ pub fn each_change_in(
 ) -> Result<()> {
     let path = file.snapshot().path();
     let content = file.verified(range)?;
+
     let mut read = || {
         let backend = Backend::parse(&content)?;
         let compacted = backend.compact_revision()?;
@@ -44,6 +45,7 @@ pub fn each_change_in(
         }
         Ok(Ok(()))
     };
+
     let read = damage_of(read()).map_err(|error| cannot_read(path, &error))?;
     check_complete(path, &content)?;
     read.map_err(|damage| damaged(path, &damage.to_string()))?

@@ -151,6 +151,7 @@ impl History {
                 });
                 return events.collect::<Result<_>>().map(Some);
             }
+
             if self.next_revision > self.header.revision {
                 return Ok(None);
             }
@@ -174,6 +175,7 @@ impl History {
         if self.batch.revisions > 0 {
             return self.message_of(RANGE).await.map(Some);
         }
+
         let revisions = self.next_revision..=self.header.revision;
         let silence = async {
             sleep(PAUSE).await;
@@ -186,6 +188,7 @@ impl History {
             message = self.watcher.next() => return message.map(Some),
             silence = silence => silence?,
         };
+
         match silence {
             Silence::NoChanges => Ok(None),
             Silence::Changes if is_proxy => self.message_through_proxy().await.map(Some),

@@ -71,6 +71,7 @@ async fn read(
             }
         }
     }
+
     let mut switch = has_markers.then(|| Instant::now() + COUNTING);
     let mut next = counted_from;
     // A count can be slow, so the transactions start small.
@@ -85,6 +86,7 @@ async fn read(
             Err(error) => return Err(Error::from(error)),
         }
         size = max_size.min(size * 2);
+
         if switch.take_if(|time| *time < Instant::now()).is_some() {
             // Try the range itself first, because the user may not be allowed to read all keys.
             for range in [range.clone(), KeyRange::prefix("")] {

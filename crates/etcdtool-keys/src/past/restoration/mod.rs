@@ -105,6 +105,7 @@ pub fn plan(
             }
         }
     };
+
     differences.extend(unleased);
     differences.sort_by(|one, other| one.key().cmp(other.key()));
     Restoration { differences, conflicts: Vec::new(), renewals, notice }

@@ -61,6 +61,7 @@ impl<'a> WrittenKeys<'a> {
         let Some(kv) = &event.kv else {
             return Ok(());
         };
+
         let is_put = event.r#type != DELETE;
         let new = is_put.then(|| Pair::from(kv).into());
         let known = self.keys.get_mut(&*kv.key);
@@ -70,6 +71,7 @@ impl<'a> WrittenKeys<'a> {
             }
             return Ok(());
         }
+
         let value = is_put.then_some(&*kv.value);
         self.checksum.add(kv.mod_revision, &kv.key, value);
         let is_creation = is_put && kv.create_revision == kv.mod_revision;

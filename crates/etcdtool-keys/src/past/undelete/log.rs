@@ -52,6 +52,7 @@ pub fn check_is_last(
     let Some(lost) = decided.or_else(|| lost_keys.next()) else {
         return Ok(None);
     };
+
     let key = printable(lost.key());
     // For a write-ahead log, `revisions` holds entry indexes.
     let (first_index, _) = deletion.revisions;
@@ -59,6 +60,7 @@ pub fn check_is_last(
     let choice = format!(
         "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the write-ahead log's last one"
     );
+
     // An undecided key may never have been written, so only warn.
     if is_undecided(lost) {
         return Ok(Some(Notice::Risk(format!(

@@ -140,12 +140,14 @@ pub fn plan(
         (Some(old), None) => filter.accepts(&Pair::from(old)) && is_part_of(deletion, &old.key),
         _ => false,
     });
+
     let missing = differences.len();
     if missing == 0 {
         let selected = if filter.is_empty() { "" } else { "selected " };
         let message = format!("no {selected}key of that state is missing");
         notices.push(Notice::Status(message));
     }
+
     let restores_leased =
         matches!(selection.ended_leases, Some(EndedLeases::Renew | EndedLeases::Permanent));
     // Skip leased keys, because they belong to a running process such as a lock holder.

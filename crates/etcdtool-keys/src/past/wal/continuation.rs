@@ -130,6 +130,7 @@ impl WriteAheadLog {
         let index = backup.index;
         let revision = backup.revision;
         let is_whole = log.start_index == 0;
+
         // A complete log starts by adding the initial members, so it must also share a member with
         // the backup.
         let is_member = backup.members.contains(&log.member)
@@ -140,6 +141,7 @@ impl WriteAheadLog {
             .as_ref()
             .filter(|it| it.index >= index)
             .map_or(0, |it| it.revision.saturating_sub(revision).max(0));
+
         // A complete log must contain the backup's last put. But if the log starts with a restore
         // and every write since then failed, that put is older than the log. So after a restore,
         // require the put only if an entry up to the backup's index may have written, and there is
@@ -148,6 +150,7 @@ impl WriteAheadLog {
             && backup.last_put.is_some()
             && (log.restore_index().is_none()
                 || (found.has_earlier_write && self.member.is_none()));
+
         let reason = if !is_member {
             format!("its member {:x} is not in the snapshot", log.member)
         } else if index > log.last_index {
@@ -207,6 +210,7 @@ impl WriteAheadLog {
         let Some(database) = &self.database else {
             return Comparison::Incomplete("--wal names no data directory".to_owned());
         };
+
         let snapshot = Snapshot::of_member(database, &self.reporter);
         let compared = snapshot.inspect(Verify::PagesRead, |member: &Backend<'_>| {
             let replayed = Backend::parse(replayed)?;
@@ -223,6 +227,7 @@ impl WriteAheadLog {
                 .as_ref()
                 .filter(is_uneven)
                 .map(|other| other.revision.min(revision).saturating_add(1));
+
             let first = member.compact_revision()?.max(1);
             let last = member.revision()?;
             Ok(match replayed.first_difference(member)?.or(first_extra) {
@@ -236,6 +241,7 @@ impl WriteAheadLog {
                 None => Comparison::Equal,
             })
         });
+
         match compared.map(|it| it.content) {
             Ok(Ok(comparison)) => comparison,
             Ok(Err(damage)) => {

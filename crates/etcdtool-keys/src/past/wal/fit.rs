@@ -43,12 +43,14 @@ impl WriteAheadLog {
             })?;
             Ok(model)
         };
+
         if self.is_of_new_cluster() {
             let model = apply(Model::of_new_cluster(false), &mut |_, _| {})?;
             if model.matches(base) != Truth::No {
                 return Ok((Fit::Whole, model));
             }
         }
+
         let unknown = Origin::unknown(false);
         let mut model = apply(Model::new(unknown.clone(), None), &mut |_, _| {})?;
         // Take alarms and authentication from the backup, because they may predate the log and
@@ -61,6 +63,7 @@ impl WriteAheadLog {
         if model.matches(base) == Truth::No && base.check_complete().is_ok() {
             return Err(self.of_other_keys());
         }
+
         // With the backup's revision known, a new pass can work out the revision of each write and
         // of the log's start.
         model.learn_revision(base.revision);
@@ -70,6 +73,7 @@ impl WriteAheadLog {
                 puts.extend(write.revision.map(|it| (it, write.key.to_vec())));
             }
         })?;
+
         let fit = match model.matches(base) {
             Truth::No => Fit::OtherRevisions,
             // Check the revision of each put too, because another timeline may have used it to
@@ -110,6 +114,7 @@ impl WriteAheadLog {
         let Ok(base) = Base::read(Arc::clone(file)) else {
             return Ok(Some(no_evidence));
         };
+
         let (fit, model) = self.fit(&base, backup.index)?;
         if fit < Fit::CommonValue || base.check_complete().is_err() {
             return Ok(Some(no_evidence));
@@ -117,6 +122,7 @@ impl WriteAheadLog {
         if fit == Fit::Whole {
             return Ok(None);
         }
+
         let Some(database) = &self.database else {
             return Ok(None);
         };
@@ -135,6 +141,7 @@ impl WriteAheadLog {
             Err(error) => return Ok(Some(error.message().to_owned())),
         };
         self.remove_expected(&mut unconfirmed)?;
+
         let Some(example) = unconfirmed.keys().next() else {
             return Ok(None);
         };

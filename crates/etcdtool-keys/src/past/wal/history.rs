@@ -181,6 +181,7 @@ impl LoggedHistory {
                 model.restart(backup);
             }
         };
+
         self.run(until, after_entry, |index, user, write, before| {
             let is_selected = match write.change {
                 Change::Delete { end } => KeyRange::between(write.key, end).common(range).is_some(),
@@ -216,6 +217,7 @@ impl LoggedHistory {
         let entries = until.saturating_sub(log.content.start_index);
         let progress =
             log.reporter.progress("reading the write-ahead log", Some(entries), Unit::Items);
+
         after_entry(&mut model, log.content.start_index);
         log.each_entry(0, until, |entry| {
             progress.advance(1);
@@ -228,6 +230,7 @@ impl LoggedHistory {
                 }
                 Request::default()
             });
+
             model.apply(index, &request, index <= log.committed, &mut |write, before| {
                 if handled.is_ok() {
                     handled = handle(index, request.user, write, before);
@@ -236,6 +239,7 @@ impl LoggedHistory {
             after_entry(&mut model, index);
             handled
         })?;
+
         self.check_backup()?;
         Ok(model)
     }
@@ -271,11 +275,13 @@ impl WriteAheadLog {
             };
             Ok((Checkpoint { index, revision }, settings))
         };
+
         let current = self.database.as_ref().and_then(|database| {
             let database = Snapshot::of_member(database, &self.reporter);
             database.read(Verify::PagesRead, read).ok()
         });
         let (current, settings) = current.unzip();
+
         // A running member may have moved past the log since it was read, so fall back to its
         // earlier position.
         let earlier = self

@@ -101,9 +101,11 @@ impl WriteAheadLog {
             let read = |it: &Backend<'_>| Ok(Position::of(it)?);
             Snapshot::of_member(database, reporter).read(Verify::PagesRead, read).ok()
         });
+
         let content = LogContent::read_intact(&directory, needed).map_err(|it| unreadable(&it))?;
         let damage =
             content.damage.as_ref().or(content.early_end.as_ref()).map(ToString::to_string);
+
         // etcd records a commit only with the next entry, so the database may be the only proof
         // that an entry was committed. But the database may also be newer than the log and have
         // different entries at the same indexes, so check that first.
@@ -116,6 +118,7 @@ impl WriteAheadLog {
             has_same_entries.then_some(index)
         });
         let recorded = content.commit_index.min(content.last_index);
+
         Ok(Self {
             path: paths.path.to_owned(),
             directory,

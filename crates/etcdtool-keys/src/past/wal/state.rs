@@ -92,6 +92,7 @@ impl LoggedHistory {
             self.log().reporter.warn_always(&message);
             at_backup = AtBackup::Continue;
         }
+
         // Apply the whole log, because a later write's condition can reveal the earlier state of
         // its key.
         let mut frozen = HashMap::new();
@@ -116,6 +117,7 @@ impl LoggedHistory {
             }
             Ok(())
         })?;
+
         let mut doubts = Doubts {
             undecided: BTreeMap::new(),
             may_lack: lacks_keys.unwrap_or_else(|| may_lack(model.keys(), range)),
@@ -130,6 +132,7 @@ impl LoggedHistory {
             let Some(likely) = candidates.first().cloned() else {
                 continue;
             };
+
             let stored = self.outdated_backup().and_then(|it| it.get(key));
             let chosen = match (likely.exists, &likely.value) {
                 (false, _) => Chosen::Absent,
@@ -137,6 +140,7 @@ impl LoggedHistory {
                 (true, None) if stored.is_some() => Chosen::Outdated,
                 (true, None) => Chosen::Lacking,
             };
+
             let is_decided = matches!(chosen, Chosen::Likely | Chosen::Absent)
                 && candidates.iter().all(|it| it.has_same_content(&likely));
             // Any key might predate the log. `may_lack` already covers that, so do not report these
@@ -147,6 +151,7 @@ impl LoggedHistory {
             if is_reported && let Some(rules) = rules {
                 undecided.chosen = rules.choose(key, &undecided);
             }
+
             let value = match undecided.chosen {
                 Chosen::Likely => likely.value.as_deref().map(|it| (it, likely.lease.unwrap_or(0))),
                 Chosen::Outdated => stored.map(|it| (it.value, it.lease)),
@@ -160,6 +165,7 @@ impl LoggedHistory {
                 doubts.undecided.insert(key.to_vec(), undecided);
             }
         }
+
         self.check_backup()?;
         Ok((self.source(database)?, doubts))
     }
@@ -174,6 +180,7 @@ impl LoggedHistory {
                 database.add(1, record.key, value).map_err(unwritable)?;
             }
         }
+
         let mut entries = Entries::default();
         let start = self.later_backup(0).unwrap_or(0);
         let mut entry = 0;
@@ -183,6 +190,7 @@ impl LoggedHistory {
             if !write.is_likely() || write.index <= start {
                 return Ok(());
             }
+
             if entry != write.index {
                 entry = write.index;
                 written = HashMap::new();
@@ -193,6 +201,7 @@ impl LoggedHistory {
             if write.doubt().is_some() {
                 entries.undecided.insert(write.index);
             }
+
             for key in write.keys {
                 let is_put = matches!(write.change, Change::Put { .. });
                 let existed = written
@@ -208,6 +217,7 @@ impl LoggedHistory {
             }
             Ok(())
         })?;
+
         Ok((self.source(database)?, entries))
     }
 
@@ -229,12 +239,14 @@ impl LoggedHistory {
             } else if !write.deletes_key() {
                 return Ok(());
             }
+
             // An idle cluster never records its last entry as committed, so that alone is no reason
             // for doubt.
             let is_usual = write.doubt() == Some(Doubt::Uncommitted) && write.user.is_empty();
             if write.doubt().is_some() && !is_usual {
                 undecided.insert(write.index);
             }
+
             let keys = write.keys.iter().map(|key| key.to_vec());
             let revision = write.index.cast_signed();
             match deletions.last_mut() {
@@ -248,6 +260,7 @@ impl LoggedHistory {
             }
             Ok(())
         })?;
+
         Ok((deletion::find(deletions, 0).0, last_incomplete, undecided))
     }
 

@@ -60,6 +60,7 @@ impl Node {
             let reason = format!("maps and lists are nested more than {MAX_DEPTH} deep");
             return Err(RecordError::file(line, reason));
         }
+
         let incomplete = || RecordError::file(line, "the document is incomplete");
         let content = match first {
             Event::Scalar(scalar) if scalar.is_null() => Content::Null,

@@ -69,6 +69,7 @@ impl<R: BufRead> Yaml<R> {
             }
             _ => return Ok(None),
         };
+
         if event == Event::End {
             self.open.pop();
         }

@@ -52,12 +52,14 @@ impl ChosenTimeline {
         let mut has_reached_base = false;
         let mut of_other_timelines = 0;
         let mut unreadable = 0;
+
         // The closure gets the backups newest first, and returns whether to keep each one.
         let kept = known_times.since_last_restore(|backup| {
             // The base supplies all previous values, so drop the backups before it.
             if has_reached_base {
                 return Ok(false);
             }
+
             // If the base is left out, the snapshot before it becomes the base.
             let can_be_base = base.is_some_and(|base| backup.name <= base);
             let is_needed = match needed {
@@ -73,6 +75,7 @@ impl ChosenTimeline {
                 None if backup.revision <= saved.oldest_revision() => Membership::Own,
                 None => Membership::OtherTimeline,
             };
+
             match membership {
                 Membership::Own => has_reached_base = can_be_base && backup.snapshot.is_some(),
                 Membership::OtherTimeline => of_other_timelines += 1,
@@ -80,6 +83,7 @@ impl ChosenTimeline {
             }
             Ok(membership == Membership::Own)
         })?;
+
         let left_out = if has_reached_base {
             // The backups before the base are not needed, so do not count them.
             LeftOut { count: of_other_timelines, start_of_previous: None }

@@ -158,6 +158,7 @@ impl ChosenTimeline {
         if wrong_cluster.is_some() {
             connected = Connected::default();
         }
+
         let at = start.at;
         let target = RouteTarget { at, backup: own.named, file, ..RouteTarget::default() };
         let route = match at {
@@ -166,6 +167,7 @@ impl ChosenTimeline {
             // This time only limits the changes, so it may be in a gap.
             Some(_) => own.changes.route(target).ok().flatten(),
         };
+
         // `None` selects the present timeline, which has not ended.
         let end = if let Some(id) = file {
             own.changes.file(id).map(End::at_file)
@@ -174,6 +176,7 @@ impl ChosenTimeline {
         } else {
             None
         };
+
         let lineage = match &end {
             Some(end) => {
                 let lineage = own.changes.lineage(end.last_file);
@@ -182,6 +185,7 @@ impl ChosenTimeline {
             }
             None => own.changes.present_lineage(connected.position.as_ref()),
         };
+
         let backups_only_reason = match (&end, &connected.failure) {
             (Some(_), _) if file.is_some() => None,
             (Some(end), _) => Some(format!(
@@ -196,6 +200,7 @@ impl ChosenTimeline {
             // If both show a restore, the later one begins this timeline.
             None => lineage.restored_after().max(restored_after_newest(&own, &connected)),
         };
+
         let is_route_covered = route.is_some() && at.is_some_and(|at| lineage.reaches(at));
         let mut chosen = Self {
             is_live: connected.current.is_some() && end.is_none(),

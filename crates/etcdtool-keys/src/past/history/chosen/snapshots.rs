@@ -38,6 +38,7 @@ impl ChosenTimeline {
                 Err(error) => Err(error),
             }
         })?;
+
         let mut kind = BEFORE_RESTORE.to_owned();
         if let Some(first) = left_out.start_of_previous {
             kind += &format!("; --at {} selects that history", first.timestamp());

@@ -94,6 +94,7 @@ pub async fn each_saved_change(
 ) -> Result<()> {
     let revision = |event: &Event| event.kv.as_ref().map_or(0, |kv| kv.mod_revision);
     let keys = reader.key_range(range);
+
     // Track each object's latest version, because saved events do not include the previous one.
     let mut latest = HashMap::new();
     let read = start.scan(keys.clone(), |pair| {
@@ -104,12 +105,14 @@ pub async fn each_saved_change(
         Ok(())
     });
     read.await?;
+
     let mut unsaved = VecDeque::new();
     let read = each_event(reader, range, |event| {
         unsaved.extend(Some(event).filter(|it| !lineage.has(revision(it))));
         Ok(())
     });
     read.await?;
+
     let mut add = |mut event: Event, receipt: Option<Receipt>| {
         let Some(kv) = event.kv.as_ref().filter(|kv| range.may_contain(&kv.key)) else {
             return Ok(());
@@ -128,6 +131,7 @@ pub async fn each_saved_change(
         }
         write_of(event, reader, range).map_or(Ok(()), |write| handle(write, receipt))
     };
+
     lineage.each(&keys, storage, |event, receipt| {
         let count = unsaved.partition_point(|it| revision(it) < revision(&event));
         unsaved.drain(..count).try_for_each(|it| add(it, None))?;

@@ -59,10 +59,12 @@ impl ObjectReader {
             reporter: Reporter::silent(),
             key_ring,
         };
+
         if let Some(prefix) = prefix {
             reader.prefix = format!("/{}", prefix.trim_matches('/'));
             return Ok(reader);
         }
+
         for key in wanted.into_iter().chain([ALWAYS_THERE]) {
             for prefix in PREFIXES {
                 reader.prefix = (*prefix).to_owned();

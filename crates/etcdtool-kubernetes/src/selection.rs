@@ -54,6 +54,7 @@ impl Selection {
             return Err(Error::usage(message)
                 .hint("use KIND/NAME for each object, or one KIND followed by names"));
         };
+
         let selection = Self { words, ..Self::default() };
         let is_empty = |(kind, name): &(String, Option<String>)| {
             kind.is_empty()
@@ -104,6 +105,7 @@ impl Selection {
             };
             return Ok(vec![Selected { range, named: None }]);
         }
+
         let (previews, mut resources): (Vec<_>, Vec<_>) =
             Resource::built_in().cloned().partition(|it| it.is_preview);
         let is_built_in = |(kind, _): &(String, _)| resources.iter().any(|it| it.is_named(kind));
@@ -113,6 +115,7 @@ impl Selection {
         // Try preview kinds last: most clusters do not serve them, so `workloads` or `podgroups`
         // usually means a custom kind.
         resources.extend(previews);
+
         let selected = self.words.iter().map(|(kind, name)| {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {
                 let message = format!("there is no kind '{kind}' below {}", reader.prefix());

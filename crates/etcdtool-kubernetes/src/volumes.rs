@@ -159,6 +159,7 @@ pub(super) async fn ending_volumes(
         Ok(())
     });
     read.await?;
+
     let related: BTreeSet<_> = volumes.iter().flat_map(|(_, related, _)| related.clone()).collect();
     let related: Vec<_> = related.into_iter().collect();
     let mut found = BTreeMap::new();
@@ -166,6 +167,7 @@ pub(super) async fn ending_volumes(
         found.insert(object.key.clone(), object);
     });
     read.await?;
+
     let ending = volumes.into_iter().map(|(volume, [namespace, claim], uid)| {
         let is_bound = |it: &&StoredObject| {
             it.content.as_ref().ok().is_none_or(|json| text(json, "/metadata/uid") == uid)

@@ -33,6 +33,7 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     if !item.resource.is_custom {
         return check_built_in(item, facts, findings);
     }
+
     let resource = &item.resource.name;
     let definition = || format!("crd/{resource}");
     let (problem, state, command) = match (facts.definitions.get(resource), &item.content) {
@@ -62,6 +63,7 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
         }
         _ => return,
     };
+
     findings.add_to_group(problem, item, state, command);
 }
 

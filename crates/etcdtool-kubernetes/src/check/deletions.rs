@@ -43,6 +43,7 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
     if now - deleted.max(facts.grace_end(item).unwrap_or(deleted)) < MAX_TERMINATING {
         return;
     }
+
     let object = arguments(&item.name);
     let cause = match item.plural() {
         "namespaces" => of_namespace(item, &object, facts),
@@ -52,6 +53,7 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
         _ => None,
     };
     let (mut reason, command) = cause.unwrap_or_else(|| of_finalizers(item, &object, facts));
+
     let volumes = facts.volumes_at_risk(item);
     if let Some(volume) = volumes.first() {
         reason += &format!(
@@ -61,6 +63,7 @@ pub(super) fn check(item: &Item<'_>, now: i64, facts: &Facts, findings: &mut Fin
     if volumes.len() > 1 {
         reason += &format!(" ({} volumes are at risk)", volumes.len());
     }
+
     if can_cancel(item.json()) {
         findings.add_cancellable(&item.name);
     }
@@ -97,6 +100,7 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     if finalizers.is_empty() {
         return None;
     }
+
     if !finalizers.contains(&"kubernetes") {
         // Use `replace --raw`, because only the `finalize` subresource can change this field, and
         // it accepts no patch.
@@ -108,6 +112,7 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
             message!("# if the controller is gone for good: {command}"),
         ));
     }
+
     let conditions =
         list(item.json(), "/status/conditions").iter().filter(|it| text(it, "/status") == "True");
     let messages: Vec<_> = conditions.clone().map(|it| text(it, "/message")).collect();
@@ -117,6 +122,7 @@ fn of_namespace(item: &Item<'_>, object: &str, facts: &Facts) -> Option<Cause> {
     } else {
         Suggestion::on_cluster("kube get -n").arg(shown(&item.name.name)).into()
     };
+
     if messages.is_empty() {
         // Look for a remaining pod, because since Kubernetes 1.34 the controller deletes the pods
         // first and writes no condition until they are gone.

@@ -200,6 +200,7 @@ impl Facts {
             let definition = item.content.as_ref().ok().map(definition);
             self.definitions.insert(key_name.to_owned(), definition);
         }
+
         // Record these facts from the key alone, so that they are known even if the value cannot be
         // decoded.
         self.insert(Fact::Stored(item.plural()));
@@ -214,11 +215,13 @@ impl Facts {
             }
             _ => {}
         }
+
         let Ok(json) = &item.content else {
             self.insert(Fact::UnreadName(name));
             self.insert(Fact::UnreadResource(item.plural()));
             return;
         };
+
         self.insert(Fact::Uid(text(json, "/metadata/uid")));
         for owner in list(json, "/metadata/ownerReferences") {
             let kind = text(owner, "/kind").to_lowercase();
@@ -259,6 +262,7 @@ impl Facts {
         let namespace = item.namespace();
         let name = item.name.name.as_str();
         let has_items = |value, pointer| !list(value, pointer).is_empty();
+
         match item.plural() {
             "apiservices" if !text(json, "/spec/service/name").is_empty() => {
                 self.insert(Fact::Aggregated(text(json, "/spec/group")));

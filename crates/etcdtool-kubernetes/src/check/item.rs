@@ -87,6 +87,7 @@ pub(super) async fn each_item(
             object.content = Err(error);
             object.name = ObjectName::of_key(key);
         }
+
         let refusal = config.and_then(|it| it.refusal(&resource.name, pair.key, pair.value));
         // For an unknown resource, the matching configuration entry is a guess, so report a refusal
         // only if decoding failed too.

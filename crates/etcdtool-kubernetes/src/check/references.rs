@@ -70,6 +70,7 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
         findings.add(Problem::NoEndpoints, &object, &reason, command);
     };
     let cause = |value: &Value, pointer| unreachable(value.pointer(pointer)?, facts);
+
     match item.plural() {
         "mutatingwebhookconfigurations" | "validatingwebhookconfigurations" => {
             for webhook in list(json, "/webhooks") {
@@ -81,6 +82,7 @@ pub(super) fn check_services(item: &Item<'_>, facts: &Facts, findings: &mut Find
                 let Some(cause) = cause(webhook, "/clientConfig/service") else {
                     continue;
                 };
+
                 let name = text(webhook, "/name");
                 let effect = format!("the webhook {name} rejects every request that it matches");
                 let patch = json!({"webhooks": [{"name": name, "failurePolicy": "Ignore"}]});

@@ -29,6 +29,7 @@ impl ValueCheck<'_> {
         let is_served = item.resource.built_in.is_some()
             || item.is_record()
             || facts.definitions.contains_key(&item.resource.name);
+
         let (problem, (state, command)) = match (item.envelope, item.refusal, &item.content) {
             (_, None, Err(DecodeError::UnknownKind(kind))) => {
                 let state = format!("not checked, because the type {kind} is unknown");
@@ -54,6 +55,7 @@ impl ValueCheck<'_> {
                 (Problem::Unchecked, (state, command.to_owned()))
             }
         };
+
         findings.add_to_group(problem, item, state, command);
     }
 
@@ -70,6 +72,7 @@ impl ValueCheck<'_> {
             let state = format!("with the {key} not checked, because {reason}");
             Some((Problem::Unchecked, (state, command.to_owned())))
         };
+
         let decrypts_others =
             facts.has(Fact::Decrypts { key: envelope.key, resource: &item.resource.name });
         let (reason, advice) = match (item.refusal, &item.content) {
@@ -97,6 +100,7 @@ impl ValueCheck<'_> {
                 format!("check that the file is this cluster's, and add the original {key}"),
             ),
         };
+
         let state = format!("with the {key}, {reason}");
         Some((Problem::NoKey, (state, edit(&advice, item))))
     }
@@ -116,12 +120,14 @@ impl ValueCheck<'_> {
         let name = ObjectName::of_key(item.key);
         let object = arguments(&name);
         let reason = error.to_string();
+
         let kind = item.resource.built_in.map_or("", |it| &it.singular);
         let is_removable =
             REMOVABLE.contains(&item.plural()) && !facts.has(Fact::Owner(kind, &name.name));
         if is_removable || item.is_record() || is_stray(item, facts) {
             return findings.add(Problem::Unreadable, &object, &reason, rename);
         }
+
         let file = shown(&format!("damaged{}.jsonl", item.key.replace('/', "_")));
         // Check first that the backup has the key, because `revert` would otherwise delete it.
         let exists = Suggestion::local("get").arg(&key);

@@ -34,6 +34,7 @@ pub async fn list_gone(
         let command = naming(restore.clone(), &before.facts.name(key));
         command.words(if has_resources { "--with-resources" } else { "" })
     };
+
     for (key, range) in &before.contents {
         warnings.extend(now.pod_warnings(key).into_values().map(Message::from));
         let deletion = before.deletions.get(key).copied();
@@ -58,6 +59,7 @@ pub async fn list_gone(
                 ),
             });
         }
+
         let Some(start) = deletion else {
             if before.facts.0.contains_key(key) {
                 let name = arguments(&before.facts.name(key));
@@ -75,6 +77,7 @@ pub async fn list_gone(
                 Err("the revision before the deletion is compacted".to_owned())
             }
         };
+
         let Err(reason) = added else {
             continue;
         };
@@ -84,6 +87,7 @@ pub async fn list_gone(
             restore_of(key).words("--from BACKUP")
         ));
     }
+
     for set in plan.named.clone().iter().filter(|key| key.starts_with("/statefulsets/")) {
         if let Err(error) = add_claims(reader, plan, before, set, &restore_of).await {
             let name = arguments(&before.facts.name(set));
@@ -92,6 +96,7 @@ pub async fn list_gone(
         }
     }
     warnings.extend(new_disks(reader, &plan.named, now, &restore_of).await);
+
     for (key, entry) in &mut plan.entries {
         if entry.state != State::Gone || entry.restore.is_some() {
             continue;
@@ -136,6 +141,7 @@ async fn new_disks(
     let is_named = |key: &str| named.iter().any(|it| it == key);
     let is_selected =
         |claim: &str| is_named_claim(claim, named) || facts.is_named_after_set(claim, is_named);
+
     // The revision of each deletion, by the keys of the claim and of its volume.
     let mut old = BTreeMap::new();
     for (claim, volumes) in facts.released_volumes() {
@@ -145,6 +151,7 @@ async fn new_disks(
             }
         }
     }
+
     let kinds = ["/persistentvolumeclaims/", "/statefulsets/", "/namespaces/"];
     let mut warnings = Vec::new();
     if named.iter().any(|key| kinds.iter().any(|kind| key.starts_with(kind))) {
@@ -166,6 +173,7 @@ async fn new_disks(
             );
         }
     }
+
     old.retain(|(claim, volume), _| !facts.was_moved_back(claim, volume));
     for ((claim, volume), revision) in old {
         let Some(warning) = facts.new_disk_warning(&claim, &volume) else {
@@ -192,6 +200,7 @@ async fn add_contents(
 ) -> Result<()> {
     let is_deleting = before.facts.0.get(parent).is_some_and(|it| it.is_deleting);
     let restore = restore.words("--rev").arg(revision);
+
     reader.move_to(revision);
     let mut volumes = Vec::new();
     let read = reader.each(range, |object| {
@@ -204,6 +213,7 @@ async fn add_contents(
             let entry = Entry::new(object.name, State::Gone);
             plan.entries.entry(object.key.clone()).or_insert(entry);
         }
+
         let gone_entry =
             plan.entries.get_mut(&object.key).filter(|entry| entry.state == State::Gone);
         if (is_lost || gone_entry.is_some()) && is_claim(&object.key) {
@@ -218,6 +228,7 @@ async fn add_contents(
         Ok(())
     });
     read.await?;
+
     for name in volumes {
         add_volume(reader, plan, before, &name, revision).await?;
     }
@@ -238,6 +249,7 @@ async fn add_claims(
         ("Pod", pod) => pod.rsplit_once('-').is_some_and(|(stem, _)| stem == set.name),
         (kind, name) => kind == "StatefulSet" && name == set.name,
     };
+
     let claims = ObjectRange::of_kind("persistentvolumeclaims");
     let mut lost = Vec::new();
     let read = each_change(reader, &claims, |change| {
@@ -253,6 +265,7 @@ async fn add_claims(
         Ok(())
     });
     read.await?;
+
     // Go newest first, so that a claim that was deleted twice is restored in its last version.
     for (key, volume, revision) in lost.into_iter().rev() {
         if !before.facts.0.contains_key(&key) {

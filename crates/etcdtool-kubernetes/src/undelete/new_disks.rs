@@ -97,6 +97,7 @@ impl Facts {
         let old_volume = self.0.get(old)?;
         let reference = old_volume.partner.as_ref().filter(|it| it.key == claim)?;
         let current = self.partner(claim).filter(|current| *current != old)?;
+
         // Start with a command that fails once the current claim is gone. Otherwise, pasting the
         // commands a second time would delete the restored claim.
         let mut first = policy_command_if_bound(&self.name(current).name, "Retain");
@@ -105,6 +106,7 @@ impl Facts {
         if self.is_released(old_volume) {
             first = format!("{first} && {}", free_command(&self.name(old).name, &reference.uid));
         }
+
         // The deletion comes last: it waits for the pod, so it is the command that gets
         // interrupted, and it finishes anyway.
         let delete = format!("kubectl delete {}", arguments(&self.name(claim)));
@@ -112,6 +114,7 @@ impl Facts {
         let Some(SetPosition { set, scale, ordinal, .. }) = self.set_that_needs(claim) else {
             return Some(format!("stop its pods, run `{first} && {delete}`, and then {create}"));
         };
+
         // A StatefulSet recreates the claim of a wanted pod at once. Without Retain, the scale-down
         // would delete further claims.
         let set = arguments(&self.name(set));
@@ -129,6 +132,7 @@ impl Facts {
             }
             format!("kubectl patch {set} --type json -p {}", word(&json!(patch).to_string()))
         };
+
         let down = command(replicas, reduced_replicas, "Retain");
         let up = command(reduced_replicas, replicas, "Delete");
         Some(format!(

@@ -42,12 +42,14 @@ impl Kinds {
                 };
             }
         };
+
         let mut finalizers: Vec<_> = list(json, "/metadata/finalizers").iter().collect();
         let is_namespace = stored.name.kind == "namespace";
         if is_namespace {
             finalizers.extend(list(json, "/spec/finalizers"));
         }
         let owners = list(json, "/metadata/ownerReferences");
+
         Object {
             name: Some(stored.name.clone()),
             uid: text(json, "/metadata/uid").to_owned(),

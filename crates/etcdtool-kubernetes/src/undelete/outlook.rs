@@ -60,6 +60,7 @@ impl Outlook {
                 restored.new_claims.insert(key);
             }
         }
+
         restored.existing_claims = objects
             .iter()
             .filter(|it| it.exists && is_claim(&it.key))
@@ -69,23 +70,27 @@ impl Outlook {
             .iter()
             .map(|(claim, name)| (claim.clone(), format!("/persistentvolumes/{name}")))
             .collect();
+
         let scope =
             Scope::around(restored.sets.keys().chain(&claims).chain(earlier_volumes.keys()));
         if scope.is_empty() {
             return Ok(Self::default());
         }
+
         let mut reading = Reading::start(cluster).await?;
         let wanted = restored.earlier_volumes.values().chain(restored.volumes.keys());
         reading.follow(cluster, &scope, wanted.cloned().collect()).await?;
         for set in keeping_ordinals {
             restored.keep_first_ordinal(&set, &reading.facts);
         }
+
         // Also read the pods that the manifest would scale away, because nothing has referred to
         // them yet.
         let preliminary = reading.facts.after(&restored);
         let pods =
             preliminary.0.keys().filter_map(|key| preliminary.surplus_pod(key)).map(|(_, pod)| pod);
         reading.read_related(cluster, pods.collect()).await?;
+
         let after = reading.facts.after(&restored);
         let dangers = after.dangers_of(&restored);
         Ok(Self {

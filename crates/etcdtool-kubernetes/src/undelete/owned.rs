@@ -66,6 +66,7 @@ impl<'a> OwnedClaims<'a> {
         };
         let is_gone_or_unread =
             |owner: &&Reference| facts.find(owner).is_none_or(|object| object.name.is_none());
+
         for (key, claim) in facts.0.iter().filter(|(key, _)| is_claim(key) && scope.contains(key)) {
             let mut owners = facts.ancestors(key);
             let is_ending = facts.is_ending(key);
@@ -78,6 +79,7 @@ impl<'a> OwnedClaims<'a> {
                     owners.extend(facts.ancestors(namespace));
                 }
             }
+
             let volume = facts.partner(key).and_then(|it| facts.0.get(it));
             let is_reached = is_ending || volume.is_some_and(|volume| volume.is_deleting);
             let mut causes = owners.iter().map(|owner| owner.key.as_str()).chain(set);

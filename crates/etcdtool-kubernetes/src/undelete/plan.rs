@@ -106,6 +106,7 @@ impl Entry {
             }
             return;
         };
+
         // The policy is not Retain, so do not report it as replaced.
         if new.destructive_policy.is_some() {
             self.replaced_policy = None;
@@ -119,11 +120,13 @@ impl Entry {
         if !should_survive {
             return;
         }
+
         if new.is_deleting {
             self.state = State::Terminating;
         } else if self.state == State::Planned {
             self.state = State::Cancelled;
         }
+
         let error = if new.is_deleting || after.is_disk_in_danger(new) {
             let reason = if skipped.contains(key) {
                 "another client has changed it since it was read"
@@ -246,6 +249,7 @@ impl KubeUndeletePlan {
             }
             return;
         };
+
         let is_in_danger = facts.is_disk_in_danger(object);
         if object.is_deleting {
             entry.state = State::Terminating;
@@ -261,6 +265,7 @@ impl KubeUndeletePlan {
                 return;
             }
         }
+
         if is_in_danger {
             entry.replaced_policy.clone_from(&object.destructive_policy);
             self.steps.push(KubeUndeleteStep { key: key.to_owned(), change: Change::Retain });
@@ -269,6 +274,7 @@ impl KubeUndeletePlan {
                 entry.error = Some(error.to_owned());
             }
         }
+
         if !object.is_deleting {
             if object.lacks_finalizer && object.problem.is_none() {
                 self.steps
@@ -276,6 +282,7 @@ impl KubeUndeletePlan {
             }
             return;
         }
+
         if key.starts_with("/pods/") {
             entry.error = is_named.then(|| POD_DELETION_IS_FINAL.to_owned());
         } else if object.finalizers.is_empty() {

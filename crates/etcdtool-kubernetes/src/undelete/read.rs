@@ -139,6 +139,7 @@ impl Reading {
                 reading.deletions.insert(key.clone(), start);
             }
         }
+
         let reader = &*reader;
         // Read several ranges in one pass over all keys, because a namespace's objects are spread
         // over the whole key space.
@@ -163,6 +164,7 @@ impl Reading {
             read.await?;
         }
         reading.contents = contents;
+
         // For a named volume, use the namespace of its claim.
         let mut touched: Vec<_> = named.iter().filter(|key| !is_volume(key)).cloned().collect();
         for key in named.iter().filter(|key| is_volume(key)) {
@@ -190,6 +192,7 @@ impl Reading {
             kinds.push("namespaces");
         }
         kinds.extend(["statefulsets", "persistentvolumeclaims", "persistentvolumes"]);
+
         for kind in kinds {
             let range = ObjectRange::of_kind(kind);
             let read = reader.each_value(&range, |key, pair| {
@@ -214,6 +217,7 @@ impl Reading {
             });
             read.await?;
         }
+
         self.read_related(reader, wanted).await
     }
 

@@ -76,6 +76,7 @@ impl Writer<'_> {
                 },
                 None => Ok(false),
             };
+
             if made.map_err(|error| error.after_writing(done as u64))? {
                 written.insert(&step.key);
             } else {

@@ -29,6 +29,7 @@ fn edit_message(
     let field = TYPES.fields(type_name).iter().find(|it| it.name == *name);
     let field = field.ok_or(NO_FIELD)?;
     let number = field.number;
+
     match (rest, edit, &field.value) {
         ([_, ..], _, ValueType::Message(inner)) => {
             replace(message, number, edit.creates(), |value| {
@@ -70,6 +71,7 @@ fn replace(
             None => Vec::new(),
         })
     };
+
     let mut fields = Fields::of(message);
     let mut out = Vec::new();
     let mut is_found = false;
@@ -85,6 +87,7 @@ fn replace(
         }
         start = end;
     }
+
     if creates && !is_found {
         out.extend(changed(&[])?);
     }

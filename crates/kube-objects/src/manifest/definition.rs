@@ -15,6 +15,7 @@ pub(super) fn convert(fields: &mut Map<String, Value>) {
     let Some(spec) = map(fields, &["spec"]) else {
         return;
     };
+
     remove(spec, &["version", "preserveUnknownFields"]);
     let common = [
         ("schema", spec.remove("validation")),
@@ -22,6 +23,7 @@ pub(super) fn convert(fields: &mut Map<String, Value>) {
         ("subresources", spec.remove("subresources")),
         ("additionalPrinterColumns", spec.remove("additionalPrinterColumns")),
     ];
+
     if let Some(conversion) = map(spec, &["conversion"]) {
         let client = conversion.remove("webhookClientConfig");
         let versions = conversion.remove("conversionReviewVersions");
@@ -30,6 +32,7 @@ pub(super) fn convert(fields: &mut Map<String, Value>) {
             conversion.insert("webhook".to_owned(), webhook);
         }
     }
+
     let versions = spec.get_mut("versions").and_then(Value::as_array_mut);
     for version in versions.into_iter().flatten().filter_map(Value::as_object_mut) {
         for (name, value) in &common {
@@ -37,6 +40,7 @@ pub(super) fn convert(fields: &mut Map<String, Value>) {
                 version.entry(*name).or_insert_with(|| value.clone());
             }
         }
+
         let columns = version.get_mut("additionalPrinterColumns").and_then(Value::as_array_mut);
         for column in columns.into_iter().flatten().filter_map(Value::as_object_mut) {
             if let Some(path) = column.remove("JSONPath") {

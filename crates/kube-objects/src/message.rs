@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 
 use crate::Error;
 use crate::duration;
-use crate::types::{Field, TYPES, ValueType};
+use crate::types::{Field, REMOVED_FIELDS, TYPES, ValueType};
 use crate::validation::INVALID_QUANTITY;
 use crate::wire::{Fields, Wire, bytes_field, integer_field, last_field};
 
@@ -33,6 +33,13 @@ impl Decoder {
         object
     }
 
+    /// Counts a field that the table lacks, unless Kubernetes has removed it.
+    pub(crate) fn count_unknown(&mut self, message: &str, number: u64) {
+        if !REMOVED_FIELDS.contains(&(message, number)) {
+            self.unknown_fields += 1;
+        }
+    }
+
     fn object(&mut self, name: &str, bytes: &[u8]) -> Result<Map<String, Value>, Error> {
         let fields = TYPES.fields(name);
         let mut values = vec![None; fields.len()];
@@ -41,7 +48,7 @@ impl Decoder {
             let mut known = fields.iter().zip(&mut values);
             match known.find(|(field, _)| field.number == number) {
                 Some((field, value)) => self.add(&field.value, wire, value)?,
-                None => self.unknown_fields += 1,
+                None => self.count_unknown(name, number),
             }
         }
         let mut object = Map::new();

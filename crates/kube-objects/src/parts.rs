@@ -27,7 +27,7 @@ pub(crate) fn message(
         let encoded;
         (encoded, rest) = rest.split_at_checked(rest.len() - fields.remaining())?;
         let Some(field) = known.iter().find(|field| field.number == number) else {
-            decoder.unknown_fields += 1;
+            decoder.count_unknown(name, number);
             continue;
         };
         let inner: Vec<_> = pointers.iter().filter_map(|it| below(it, field.name)).collect();
@@ -77,7 +77,7 @@ fn skip(decoder: &mut Decoder, kind: &ValueType, wire: Wire<'_>, depth: usize) -
                 let (number, wire) = found.ok()?;
                 match known.iter().find(|field| field.number == number) {
                     Some(field) => skip(decoder, &field.value, wire, depth + 1)?,
-                    None => decoder.unknown_fields += 1,
+                    None => decoder.count_unknown(name, number),
                 }
             }
             Some(())

@@ -9,6 +9,23 @@ const JSON_ONLY: &str = include_str!("../types/json-only.txt");
 /// The decompression buffer size, which must exceed the size of the table.
 const CAPACITY: usize = 1 << 20;
 
+/// The fields that Kubernetes removed between 1.15 and the oldest release in the table, by message
+/// and number. They stay in etcd until an object's next write, and the API server ignores them.
+pub(crate) const REMOVED_FIELDS: &[(&str, u64)] = &[
+    ("core/v1.EphemeralVolumeSource", 2),       // readOnly
+    ("core/v1.EventSeries", 3),                 // state
+    ("core/v1.PersistentVolumeClaimStatus", 6), // resizeStatus
+    ("core/v1.ServiceSpec", 15),                // ipFamily
+    ("core/v1.ServiceSpec", 16),                // topologyKeys
+    ("events/v1beta1.EventSeries", 3),          // state
+    ("extensions/v1beta1.NetworkPolicy", 3),    // status
+    ("meta/v1.ManagedFieldsEntry", 5),          // fields
+    ("meta/v1.ObjectMeta", 15),                 // clusterName
+    ("meta/v1.ObjectMeta", 16),                 // initializers
+    ("networking/v1.NetworkPolicy", 3),         // status
+    ("networking/v1alpha1.ParentReference", 5), // uid
+];
+
 pub(crate) static TYPES: LazyLock<Types> = LazyLock::new(|| {
     let text = zstd::bulk::decompress(COMPRESSED, CAPACITY).unwrap_or_default();
     Types::parse((String::from_utf8(text).unwrap_or_default() + JSON_ONLY).leak())

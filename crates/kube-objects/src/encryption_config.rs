@@ -124,11 +124,23 @@ impl EncryptionKeys {
         }
     }
 
+    /// Whether an entry of the configuration applies to this resource.
+    #[must_use]
+    pub fn lists(&self, resource: &str) -> bool {
+        !self.providers(resource).is_empty()
+    }
+
+    /// The provider and the name of the key or plugin with which the API server writes this
+    /// resource; `None` if it writes plain text.
+    #[must_use]
+    pub fn write_key(&self, resource: &str) -> Option<(&str, &str)> {
+        self.providers(resource).first().copied()?.name()
+    }
+
     /// Whether the API server encrypts the objects of this resource when it writes them.
     #[must_use]
     pub fn encrypts(&self, resource: &str) -> bool {
-        let providers = self.providers(resource);
-        providers.first().is_some_and(|it| it.name().is_some())
+        self.write_key(resource).is_some()
     }
 
     /// Whether a value uses this resource's first provider and key, which the API server uses for

@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use super::inspection::{configuration, no_objects};
 use super::options::ReaderOptions;
-use crate::output::{Auto, Lines, Output, Table, Text, table};
+use crate::output::{Auto, Cell, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::FromOptions;
 
@@ -66,6 +66,22 @@ struct Group {
     is_undecided: bool,
     /// Whether kubectl can write the objects.
     is_served: bool,
+    rewrite: Rewrite,
+}
+
+/// How the API server stores an object that is written again.
+#[derive(Clone, Default, PartialEq, Eq)]
+enum Rewrite {
+    /// The configuration is unknown.
+    #[default]
+    Unknown,
+    CurrentKey,
+    /// With this key, which is not the one of `--current-key`.
+    OtherKey(String),
+    /// Unencrypted, because `identity` is the first provider.
+    Identity,
+    /// Unencrypted, because the configuration does not list the resource.
+    NotListed,
 }
 
 /// The current key, as far as it is known.
@@ -84,6 +100,20 @@ impl Current<'_> {
 
     fn encrypts(&self, resource: &str) -> bool {
         self.config.as_ref().is_some_and(|it| it.encrypts(resource))
+    }
+
+    fn rewrite(&self, resource: &str) -> Rewrite {
+        let Some(config) = &self.config else {
+            return Rewrite::Unknown;
+        };
+        match config.write_key(resource) {
+            // For KMS, --current-key can be an ID, which the configuration does not have.
+            Some(("kms", _)) => Rewrite::CurrentKey,
+            Some((_, key)) if self.name.is_none_or(|name| name == key) => Rewrite::CurrentKey,
+            Some((_, key)) => Rewrite::OtherKey(key.to_owned()),
+            None if config.lists(resource) => Rewrite::Identity,
+            None => Rewrite::NotListed,
+        }
     }
 
     /// Whether a value has the current key; none if that is unknown.
@@ -127,9 +157,12 @@ pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeE
         }
         let key = envelope.map(|it| (it.provider.to_owned(), it.key.to_owned()));
         let id = envelope.and_then(|it| it.key_id()).map(str::to_owned);
-        let group = groups.entry((object.kind.clone(), key, id)).or_default();
+        let group = groups.entry((object.kind.clone(), key, id)).or_insert_with(|| Group {
+            is_served: resource.is_known(),
+            rewrite: current.rewrite(&resource.name),
+            ..Group::default()
+        });
         group.objects += 1;
-        group.is_served = resource.is_known();
         match current.is_used(&resource.name, pair) {
             Some(true) => {}
             Some(false) => group.outdated.add(&object),
@@ -142,6 +175,8 @@ pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeE
         return Err(no_objects(&reader));
     }
     groups.retain(|(kind, ..), _| shown.contains(kind));
+    warn_of_configuration(&groups, cx);
+
     let has_outdated = groups.values().any(|it| it.outdated.count > 0);
     if args.check && !has_outdated {
         require_proof(&groups)?;
@@ -172,11 +207,41 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
     Ok(())
 }
 
+/// Warns of each kind that a rewrite would not encrypt with the current key.
+fn warn_of_configuration(groups: &BTreeMap<GroupName, Group>, cx: &Context) {
+    let mut warnings = BTreeSet::new();
+    for ((kind, key, _), group) in groups {
+        let (problem, remedy) = match &group.rewrite {
+            Rewrite::Identity => (
+                "identity is the first provider, so a rewrite would store all objects unencrypted".to_owned(),
+                "to encrypt them, first put a provider with a key before identity",
+            ),
+            Rewrite::NotListed if key.is_some() => (
+                "the configuration does not list the resource, so the API server writes it unencrypted and cannot read its encrypted objects".to_owned(),
+                "first add the resource with its keys",
+            ),
+            Rewrite::OtherKey(name) => (
+                format!("a rewrite would use the key {name}, which differs from --current-key"),
+                "first move the intended key to the top",
+            ),
+            _ => continue,
+        };
+        warnings.insert(format!(
+            "{kind}: {problem}; {remedy} in the EncryptionConfiguration, and restart the API servers"
+        ));
+    }
+
+    for warning in warnings {
+        cx.reporter().warn(&*printable(warning.as_bytes()));
+    }
+}
+
 /// The kubectl command that re-encrypts the kinds with outdated objects or with several keys.
 fn rewrite(groups: &BTreeMap<GroupName, Group>) -> Option<String> {
     let has_several = |kind| groups.keys().filter(|(it, ..)| it == kind).count() > 1;
     let served = groups.iter().filter(|(_, group)| group.is_served);
     let mut kinds: Vec<_> = served
+        .filter(|(_, group)| matches!(group.rewrite, Rewrite::CurrentKey | Rewrite::Unknown))
         .filter(|((kind, ..), group)| group.outdated.count > 0 || has_several(kind))
         .map(|((kind, ..), _)| kind.as_str())
         .collect();
@@ -187,11 +252,18 @@ fn rewrite(groups: &BTreeMap<GroupName, Group>) -> Option<String> {
 fn report(groups: &BTreeMap<GroupName, Group>, rewrite: Option<&str>, cx: &Context) {
     let reporter = cx.reporter();
     for ((kind, key, _), group) in groups.iter().filter(|(_, it)| it.outdated.count > 0) {
-        let state = key.as_ref().map_or("not encrypted", |_| "with an old key");
+        let state = match (key, &group.rewrite) {
+            (None, _) => "not encrypted",
+            (Some(_), Rewrite::Identity | Rewrite::NotListed) => "still encrypted",
+            (Some(_), _) => "with an old key",
+        };
         let line = format!("{kind} {state}: {}", group.outdated.listed());
         reporter.status(&printable(line.as_bytes()));
     }
     if let Some(command) = rewrite {
+        if groups.values().any(|group| group.rewrite == Rewrite::Unknown) {
+            reporter.status("check with --encryption-config that identity is not the first provider, or the next command decrypts the objects");
+        }
         reporter
             .status_verbatim(&format!("to encrypt all of them with the current key: {command}"));
     }
@@ -254,7 +326,7 @@ pub struct KubeEncryptionOutput {
     /// The kinds with encrypted objects, and secrets.
     pub kinds: Vec<EncryptedKind>,
     /// Command that encrypts all objects of these kinds with the current key; null if none needs
-    /// it.
+    /// it. It leaves out the kinds that the API server does not write with that key.
     pub rewrite: Option<String>,
     /// Whether `--check` has found an outdated object.
     #[serde(skip)]
@@ -280,12 +352,13 @@ impl Output for KubeEncryptionOutput {
 
     fn table(&self) -> Table {
         table!(&self.kinds, |kind| {
-            "KIND" => &kind.kind,
+            "KIND" => Cell::unwrapped(&kind.kind),
             "PROVIDER" => kind.provider.as_deref().unwrap_or("none"),
-            "KEY" => kind.key_with_id(),
+            "KEY" => Cell::unwrapped(kind.key_with_id()).essential(true),
             "OBJECTS" => kind.objects,
         })
         .if_empty("no objects")
+        .expendable(["KEY"])
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -146,6 +146,7 @@ fn encrypted_objects_are_counted_by_key() {
     widgets.demo.example.com: 1 object not encrypted
     widgets.demo.example.com: 1 object with the aescbc key key1
     widgets.demo.example.com: 1 object with the aesgcm key key2
+    check with --encryption-config that identity is not the first provider, or the next command decrypts the objects
     to encrypt all of them with the current key: kubectl get secret,widgets.demo.example.com -A -o json | kubectl patch --type merge -p '{}' -f -
     earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key
     `etcdtool compaction --latest` and `etcdtool defrag --cluster` remove earlier values from the database, but not from backups or write-ahead logs

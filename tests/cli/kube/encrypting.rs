@@ -200,3 +200,24 @@ resources: [{resources: [secrets], providers: [kms: {apiVersion: v2, name: vault
     let found = kubernetes.with_config("kube check --allow-unchecked", &removed);
     assert_has(&found.expect(6), "which the configuration lacks");
 }
+
+#[test]
+fn rewrite_is_offered_only_for_kinds_that_it_encrypts() {
+    let kubernetes = Kubernetes::start();
+    let identity_first = "\nresources:\n- {resources: [secrets], providers: [identity: {}]}\n";
+    for (config, warning) in [
+        (
+            CONFIG.replace("\nresources:\n", identity_first),
+            "secret: identity is the first provider",
+        ),
+        (CONFIG.replace("secrets, ", ""), "secret: the configuration does not list the resource"),
+    ] {
+        let found = kubernetes.with_config("kube encryption --check", &config).expect(6);
+        assert_has(&found, warning);
+        assert_has(&found, "current key: kubectl get widgets.demo.example.com -A");
+    }
+
+    let found = kubernetes.with_config("kube encryption --current-key key1 -o json", CONFIG);
+    assert_has(&found, "a rewrite would use the key key3");
+    assert!(found.json()["rewrite"].is_null());
+}

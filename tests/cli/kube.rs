@@ -15,6 +15,7 @@ mod judging;
 mod reading;
 mod restore_outputs;
 mod restoring;
+mod screens;
 mod undeleting;
 
 use serde_json::{Value, json};

@@ -7,11 +7,12 @@ use kube_objects::{FieldChange, Manager, ObjectName};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
+use unicode_width::UnicodeWidthStr;
 
-use crate::output::{List, Output, Table, Text, Tone, table};
+use super::excerpts;
+use super::screen::Screen;
+use crate::output::{Cell, List, Output, Table, Text, Tone, table};
 
-/// Values with more characters than this are truncated.
-const MAX_SHOWN: usize = 80;
 /// The number of fields that a line of `kube log` names.
 const MAX_FIELDS: usize = 4;
 
@@ -34,44 +35,17 @@ impl From<FieldChange> for ChangedField {
 }
 
 impl ChangedField {
-    /// The field with both values. Of long texts, only the lines that differ are shown.
+    /// The field with both values, in plain text.
     fn line(&self) -> String {
-        let (old, new) = match (&self.old, &self.new) {
-            (Some(Value::String(old)), Some(Value::String(new))) => {
-                let (old, new) = differing_lines(old, new);
-                (Some(Value::from(old)), Some(Value::from(new)))
-            }
-            (old, new) => (old.clone(), new.clone()),
-        };
-        format!("{}: {} -> {}", self.field, shown(old.as_ref()), shown(new.as_ref()))
+        let [old, new] = excerpts::plain([self.old.as_ref(), self.new.as_ref()]);
+        format!("{}: {old} -> {new}", self.field)
     }
-}
 
-fn differing_lines(old: &str, new: &str) -> (String, String) {
-    let mut old: Vec<_> = old.split('\n').collect();
-    let mut new: Vec<_> = new.split('\n').collect();
-    let is_equal = |(old, new): &(&&str, &&str)| old == new;
-    let ends = old.iter().rev().zip(new.iter().rev()).take_while(is_equal).count();
-    // Keep at least one line, so that a removed line is not shown as an empty string.
-    let ends = ends.min(old.len() - 1).min(new.len() - 1);
-    old.truncate(old.len() - ends);
-    new.truncate(new.len() - ends);
-    let starts = old.iter().zip(&new).take_while(is_equal).count();
-    let starts = starts.min(old.len() - 1).min(new.len() - 1);
-    (old.split_off(starts).join("\n"), new.split_off(starts).join("\n"))
-}
-
-fn shown(value: Option<&Value>) -> String {
-    let text = match value {
-        None => return "(none)".to_owned(),
-        Some(Value::String(text)) if !text.is_empty() && !text.contains(char::is_control) => {
-            text.clone()
+    fn lines(&self, screen: Option<&Screen>) -> Vec<String> {
+        match screen {
+            Some(screen) => screen.field(&self.field, [self.old.as_ref(), self.new.as_ref()]),
+            None => vec![self.line()],
         }
-        Some(value) => value.to_string(),
-    };
-    match text.char_indices().nth(MAX_SHOWN) {
-        Some((end, _)) => format!("{}...", text.get(..end).unwrap_or_default()),
-        None => text,
     }
 }
 
@@ -122,6 +96,9 @@ pub struct KubeDiffOutput {
     object: ObjectNames,
     /// The fields that differ; empty unless `change` is `changed`.
     fields: Vec<ChangedField>,
+    /// The fields as text.
+    #[serde(skip)]
+    lines: Vec<String>,
 }
 
 impl KubeDiffOutput {
@@ -130,11 +107,14 @@ impl KubeDiffOutput {
             change,
             object: name.into(),
             fields: fields.into_iter().map(ChangedField::from).collect(),
+            lines: Vec::new(),
         }
     }
 
-    fn lines(&self) -> Vec<String> {
-        self.fields.iter().map(ChangedField::line).collect()
+    /// Adds the text of the fields, for a terminal if there is a `screen`.
+    pub(super) fn fitted(self, screen: Option<&Screen>) -> Self {
+        let lines = self.fields.iter().flat_map(|field| field.lines(screen)).collect();
+        Self { lines, ..self }
     }
 }
 
@@ -147,14 +127,14 @@ impl Output for KubeDiffOutput {
         };
         out.in_tone(tone, |out| write!(out, "{sign} {}", self.object))?;
         out.write_all(b"\n")?;
-        self.lines().iter().try_for_each(|line| writeln!(out, "    {line}"))
+        self.lines.iter().try_for_each(|line| writeln!(out, "    {line}"))
     }
 
     fn table(&self) -> Table {
         table!(
             "CHANGE" => format!("{:?}", self.change),
             "OBJECT" => self.object.to_string(),
-            "FIELDS" => self.lines().join("\n"),
+            "FIELDS" => self.lines.join("\n"),
         )
     }
 }
@@ -237,32 +217,53 @@ impl LoggedChange {
         changes
     }
 
-    fn lines(&self) -> Vec<String> {
-        let prefix = if self.undecided { "(undecided) " } else { "" };
-        self.descriptions().into_iter().map(|line| format!("{prefix}{line}")).collect()
-    }
-
-    fn descriptions(&self) -> Vec<String> {
-        let mut lines = match self.change {
-            Logged::Set if self.fields.is_empty() && self.manager.is_none() => {
-                vec!["written".to_owned()]
-            }
-            Logged::Set => {
-                let names = self.fields.iter().map(|field| field.field.as_str());
-                let mut text =
-                    format!("set {}", names.take(MAX_FIELDS).collect::<Vec<_>>().join(", "));
-                if let more @ 1.. = self.fields.len().saturating_sub(MAX_FIELDS) {
-                    text += &format!(" and {more} more");
-                }
-                return vec![text];
-            }
-            Logged::Changed => Vec::new(),
-            Logged::Recreated => vec!["created again".to_owned()],
-            Logged::Deleted => vec!["deleted".to_owned()],
+    fn lines(&self, screen: Option<&Screen>) -> Vec<String> {
+        let mut lines = match (self.summary(screen), screen) {
+            (Some(summary), Some(screen)) => screen.wrapped(&summary),
+            (summary, _) => Vec::from_iter(summary),
         };
-        lines.extend(self.fields.iter().map(ChangedField::line));
+        if self.change != Logged::Set {
+            lines.extend(self.fields.iter().flat_map(|field| field.lines(screen)));
+        }
+
+        if self.undecided && screen.is_some() {
+            lines.insert(0, "(undecided)".to_owned());
+        } else if self.undecided {
+            lines.iter_mut().for_each(|line| line.insert_str(0, "(undecided) "));
+        }
         lines
     }
+
+    /// The text before the changed values.
+    fn summary(&self, screen: Option<&Screen>) -> Option<String> {
+        match self.change {
+            Logged::Set if self.fields.is_empty() && self.manager.is_none() => {
+                Some("written".to_owned())
+            }
+            Logged::Set => {
+                let limit =
+                    if screen.is_some_and(Screen::is_wide) { usize::MAX } else { MAX_FIELDS };
+                let names: Vec<_> =
+                    self.fields.iter().take(limit).map(|it| it.field.as_str()).collect();
+                let mut text = format!("set {}", names.join(", "));
+                if let more @ 1.. = self.fields.len().saturating_sub(limit) {
+                    text += &format!(" and {more} more");
+                }
+                Some(text)
+            }
+            Logged::Changed => None,
+            Logged::Recreated => Some("created again".to_owned()),
+            Logged::Deleted => Some("deleted".to_owned()),
+        }
+    }
+}
+
+/// What the command line of `kube log` selects, and the output need not repeat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Scope {
+    Object,
+    Namespace,
+    Cluster,
 }
 
 /// The output of `kube log`: the changes of one or more objects, the oldest first.
@@ -270,17 +271,30 @@ impl LoggedChange {
 pub struct KubeLogOutput {
     /// The changes, the oldest first.
     changes: Vec<LoggedChange>,
-    /// Whether the lines name the object.
     #[serde(skip)]
-    has_objects: bool,
+    scope: Scope,
     /// Whether the changes are from a log.
     #[serde(skip)]
     has_indexes: bool,
+    #[serde(skip)]
+    pub(super) screen: Option<Screen>,
 }
 
 impl KubeLogOutput {
-    pub fn new(has_objects: bool, has_indexes: bool) -> Self {
-        Self { changes: Vec::new(), has_objects, has_indexes }
+    pub(super) fn new(scope: Scope, has_indexes: bool, screen: Option<Screen>) -> Self {
+        Self { changes: Vec::new(), scope, has_indexes, screen }
+    }
+
+    /// Whether the output is fitted into a terminal.
+    fn is_compact(&self) -> bool {
+        self.screen.as_ref().is_some_and(|screen| !screen.is_wide())
+    }
+
+    fn name(&self, object: &ObjectNames) -> String {
+        if self.is_compact() && self.scope == Scope::Namespace {
+            return format!("{}/{}", object.kind, object.name);
+        }
+        object.to_string()
     }
 }
 
@@ -295,32 +309,45 @@ impl List for KubeLogOutput {
     fn plain(&self, item: &LoggedChange, out: &mut Text<'_>) -> io::Result<()> {
         let time = item.time.as_deref().unwrap_or("-");
         let manager = item.manager.as_deref().unwrap_or("-");
-        let object = if self.has_objects { format!("{}  ", item.object) } else { String::new() };
-        item.lines()
-            .into_iter()
-            .try_for_each(|line| writeln!(out, "{time:20}  {manager}  {object}{line}"))
+        let mut headline = format!("{time:20}  {manager}");
+        if self.scope != Scope::Object {
+            headline += &format!("  {}", self.name(&item.object));
+        }
+
+        let lines = item.lines(self.screen.as_ref());
+        let fits = |line: &str| headline.width() + 2 + line.width() <= out.columns();
+        if self.screen.is_none() || matches!(lines.as_slice(), [line] if fits(line)) {
+            return lines.iter().try_for_each(|line| writeln!(out, "{headline}  {line}"));
+        }
+        writeln!(out, "{headline}")?;
+        lines.iter().try_for_each(|line| writeln!(out, "    {line}"))
     }
 
     fn table<'i>(&self, items: impl IntoIterator<Item = &'i LoggedChange>) -> Table {
-        if self.has_indexes {
-            return table!(items, |item| {
-                "TIME" => item.time.as_deref().unwrap_or_default(),
-                "MANAGER" => item.manager.as_deref().unwrap_or_default(),
-                "OBJECT" => item.object.to_string(),
-                "INDEX" => item.index.map(|index| index.to_string()).unwrap_or_default(),
-                "CHANGE" => item.lines().join("\n"),
-            })
-            .if_empty("no changes");
+        let has_objects = self.scope != Scope::Object || !self.is_compact();
+        let mut header = vec!["TIME", "MANAGER"];
+        if has_objects {
+            header.push("OBJECT");
         }
-        let table = table!(items, |item| {
-            "TIME" => item.time.as_deref().unwrap_or_default(),
-            "MANAGER" => item.manager.as_deref().unwrap_or_default(),
-            "OBJECT" => item.object.to_string(),
-            "REVISION" => item.revision.map(|revision| revision.to_string()).unwrap_or_default(),
-            "CHANGE" => item.lines().join("\n"),
-        })
-        .if_empty("no changes");
-        table.expendable(["REVISION"])
+        header.extend([if self.has_indexes { "INDEX" } else { "REVISION" }, "CHANGE"]);
+
+        let mut table = Table::new(&header);
+        for item in items {
+            let mut cells = vec![
+                Cell::from(item.time.as_deref().unwrap_or_default()),
+                Cell::unwrapped(item.manager.as_deref().unwrap_or_default()).essential(true),
+            ];
+            if has_objects {
+                cells.push(Cell::unwrapped(self.name(&item.object)));
+            }
+            let number =
+                if self.has_indexes { item.index.map(u64::cast_signed) } else { item.revision };
+            cells.push(number.map(|it| it.to_string()).unwrap_or_default().into());
+            // Like a command, a change keeps its lines, and moves below a row that is too wide.
+            cells.push(Cell::command(item.lines(self.screen.as_ref()).join("\n")));
+            table.row(cells);
+        }
+        table.if_empty("no changes").expendable(["CHANGE", "TIME", "MANAGER"])
     }
 }
 

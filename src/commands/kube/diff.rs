@@ -11,7 +11,9 @@ use etcdtool_kubernetes::{ObjectRange, ObjectReader, StoredObject};
 use kube_objects::{LeftOut, changes};
 
 use super::changes::{KubeDiffOutput, ObjectChange};
+use super::empty;
 use super::options::ReaderOptions;
+use super::screen::Screen;
 use crate::commands::kv::diff::{Compared, connect, of_context, source};
 use crate::commands::kv::shared::reading;
 use crate::output::Printer;
@@ -137,6 +139,7 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
+    let screen = Screen::of(printer);
     let mut show = printer.stream::<KubeDiffOutput>()?;
     let (old, old_reader) = Box::pin(args.open(&args.old, &args.new_source(), cx)).await?;
     let (new, new_reader) = Box::pin(args.open(&args.new_source(), &args.old, cx)).await?;
@@ -171,7 +174,7 @@ pub(super) async fn run(
         }
         if let Some(output) = args.difference(old, new) {
             differ += 1;
-            show.add(&output)?;
+            show.add(&output.fitted(screen.as_ref()))?;
         }
     }
     let stats = diff.stats();
@@ -189,6 +192,16 @@ pub(super) async fn run(
             Error::new(Kind::NotFound, message).hint("use --etcd-prefix to select another prefix")
         );
     }
+    for reader in [&old_reader, &new_reader] {
+        if stats.equal == 0 && empty::is_prefix_unused(reader).await {
+            empty::warn_of_prefix(reader, cx);
+        }
+    }
+
+    let mut shown = show.end();
+    if let Some(screen) = &screen {
+        shown = shown.and_then(|()| screen.note_cuts("-o json", printer));
+    }
     let failure = (differ > 0).then_some(Kind::ConditionNotMet);
-    Outcome::of_verdict(show.end(), failure)
+    Outcome::of_verdict(shown, failure)
 }

@@ -13,8 +13,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
 
+use super::empty;
 use super::options::ReaderOptions;
-use crate::output::{Auto, Lines, Output, Table, Text, readable_size, table};
+use crate::output::{Auto, Cell, Lines, Output, Table, Text, readable_size, table};
 use crate::settings::context::Context;
 use crate::settings::options::FromOptions;
 
@@ -109,6 +110,10 @@ pub(super) async fn run(args: &KubeDuArgs, cx: &Context) -> Result<KubeDuOutput>
         Ok(())
     };
     reader.each_in_parts(&ObjectRange::all(), args.by.fields(), count).await?;
+    if groups.is_empty() {
+        empty::warn_of_prefix(&reader, cx);
+    }
+
     for (manager, writes) in writers.unwrap_or_default().writes {
         groups.entry(manager).or_default().writes = writes;
     }
@@ -161,7 +166,7 @@ impl Output for KubeDuOutput {
 
     fn table(&self) -> Table {
         table!(&self.groups, |group| {
-            "NAME" => &group.name,
+            "NAME" => Cell::unwrapped(&group.name),
             "OBJECTS" => group.objects,
             "SIZE" => readable_size(group.bytes),
             "WRITES" => group.writes,

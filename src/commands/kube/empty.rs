@@ -2,7 +2,8 @@
 
 use etcdtool_client::Error;
 use etcdtool_client::base::error::Kind;
-use etcdtool_kubernetes::Selected;
+use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_kubernetes::{ObjectReader, Selected};
 
 use crate::settings::context::Context;
 
@@ -12,7 +13,10 @@ fn namespace_hint(selected: &[Selected]) -> Option<&'static str> {
     has_namespace.then_some("-n selects another namespace, -A all of them")
 }
 
-pub(super) fn report(selected: &[Selected], cx: &Context) {
+pub(super) async fn report(selected: &[Selected], reader: &ObjectReader, cx: &Context) {
+    if is_prefix_unused(reader).await {
+        return warn_of_prefix(reader, cx);
+    }
     let hint = namespace_hint(selected).map(|hint| format!("; {hint}")).unwrap_or_default();
     cx.reporter().status(&format!("no such objects{hint}"));
 }
@@ -21,4 +25,47 @@ pub(super) fn report(selected: &[Selected], cx: &Context) {
 pub(super) fn not_found(message: impl Into<String>, selected: &[Selected]) -> Error {
     let error = Error::new(Kind::NotFound, message);
     namespace_hint(selected).into_iter().fold(error, Error::hint)
+}
+
+/// Whether no key has the reader's prefix. A failed read counts as no, because the result only
+/// improves a message.
+pub(super) async fn is_prefix_unused(reader: &ObjectReader) -> bool {
+    Box::pin(reader.is_empty()).await.unwrap_or(false)
+}
+
+/// Replaces the error for a missing object with [`no_objects`] if the prefix has none at all.
+pub(super) async fn explain(error: Error, reader: &ObjectReader) -> Error {
+    if error.kind() == Kind::NotFound && is_prefix_unused(reader).await {
+        return no_objects(reader);
+    }
+    error
+}
+
+/// The error if there are no objects at all. With a wrong prefix or cluster, an empty result would
+/// otherwise look like a success.
+pub(super) fn no_objects(reader: &ObjectReader) -> Error {
+    Error::new(Kind::NotFound, unused_prefix(reader)).hint(prefix_hint(reader))
+}
+
+/// Like [`no_objects`], for a command that still succeeds.
+pub(super) fn warn_of_prefix(reader: &ObjectReader, cx: &Context) {
+    let problem = unused_prefix(reader);
+    cx.reporter().warn(&message!("{problem}: {}", prefix_hint(reader)));
+}
+
+fn unused_prefix(reader: &ObjectReader) -> String {
+    let source = if reader.source().address().is_some() { "snapshot" } else { "cluster" };
+    let revision = match reader.revision() {
+        0 => String::new(),
+        revision => format!(" at revision {revision}"),
+    };
+    format!("the {source} has no Kubernetes objects below {}{revision}", reader.prefix())
+}
+
+fn prefix_hint(reader: &ObjectReader) -> Message {
+    let list = match reader.source().address() {
+        Some(file) => Suggestion::local("ls / --from").arg(file),
+        None => Suggestion::on_cluster("ls /"),
+    };
+    message!("run `{}` to list the prefixes, then pass the right one to --etcd-prefix", list)
 }

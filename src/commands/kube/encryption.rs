@@ -14,7 +14,8 @@ use kube_objects::{EncryptionKeys, Envelope, ObjectName};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::inspection::{configuration, no_objects};
+use super::empty::no_objects;
+use super::inspection::configuration;
 use super::options::ReaderOptions;
 use crate::output::{Auto, Cell, Lines, Output, Table, Text, table};
 use crate::settings::context::Context;

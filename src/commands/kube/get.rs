@@ -67,9 +67,9 @@ pub(super) async fn run(
     let reader = reader.await?.at(state.revision);
     let selected = selection.resolve(&reader).await?;
     let mut show = if selection.is_single() {
-        ShowObjects::single(printer)?
+        ShowObjects::single(printer, &args.filter)?
     } else {
-        ShowObjects::list(printer)?
+        ShowObjects::list(printer, &args.filter)?
     };
     let mut problems = Problems::new(cx.reporter());
     let needs_content = show.has_content() || args.filter.has_labels();
@@ -106,10 +106,11 @@ pub(super) async fn run(
     show.end()?;
     problems.end()?;
     if let Some(first) = missing.first() {
-        return Err(empty::not_found(format!("there is no {first}"), &selected));
+        let error = empty::not_found(format!("there is no {first}"), &selected);
+        return Err(empty::explain(error, &reader).await);
     }
     if found == 0 {
-        empty::report(&selected, cx);
+        empty::report(&selected, &reader, cx).await;
     }
     Ok(Outcome::DONE)
 }

@@ -1,8 +1,6 @@
 //! Parts that `kube check` and `kube encryption` share.
 
-use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Suggestion, message};
-use etcdtool_client::{Error, Result};
+use etcdtool_client::Result;
 use etcdtool_kubernetes::ObjectReader;
 use kube_objects::EncryptionKeys;
 
@@ -17,14 +15,4 @@ pub(super) fn configuration(reader: &ObjectReader, cx: &Context) -> Result<Optio
         _ => &[],
     };
     reader.key_ring().configuration(endpoints, reader.prefix())
-}
-
-/// The error if there are no objects at all. With a wrong prefix or cluster, an empty result would
-/// otherwise look like a success.
-pub(super) fn no_objects(reader: &ObjectReader) -> Error {
-    let message = format!("there are no Kubernetes objects below {}", reader.prefix());
-    Error::new(Kind::NotFound, message).hint(message!(
-        "run `{}` to list the prefixes, then pass the right one to --etcd-prefix",
-        Suggestion::on_cluster("ls /")
-    ))
 }

@@ -7,6 +7,7 @@ mod diff;
 pub mod du;
 mod empty;
 pub mod encryption;
+mod excerpts;
 mod get;
 mod inspection;
 pub(in crate::commands) mod kubectl_context;
@@ -16,6 +17,7 @@ mod options;
 mod problems;
 mod renewal;
 mod restore;
+mod screen;
 pub mod undelete;
 
 use clap::Subcommand;

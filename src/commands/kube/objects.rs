@@ -10,8 +10,9 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::age::age;
+use super::options::FilterOptions;
 use crate::output::{
-    Auto, Lines, List, Output, Printer, ShowList, Table, Text, View, readable_size, table,
+    Auto, Cell, Lines, List, Output, Printer, ShowList, Table, Text, View, readable_size, table,
 };
 use crate::settings::Format;
 use crate::settings::options::OutputChoice;
@@ -39,6 +40,9 @@ pub struct KubeGetOutput {
     /// `-o name`: without namespaces, as kubectl prints it.
     #[serde(skip)]
     names_only: bool,
+    /// Whether the table has the namespaces. Without `-A`, they only repeat the command line.
+    #[serde(skip)]
+    shows_namespaces: bool,
 }
 
 impl List for KubeGetOutput {
@@ -63,15 +67,27 @@ impl List for KubeGetOutput {
     }
 
     fn table<'i>(&self, items: impl IntoIterator<Item = KubeObject<'i>>) -> Table {
+        let mut header = vec!["NAME", "AGE", "SIZE", "REVISION"];
+        if self.shows_namespaces {
+            header.insert(0, "NAMESPACE");
+        }
+
         let now = time::now();
-        let table = table!(items, |item| {
-            "NAMESPACE" => item.name.namespace.as_deref().unwrap_or_default(),
-            "NAME" => item.name,
-            "AGE" => metadata_time(item.json, "creationTimestamp").map_or_else(|| "".into(), |created| age(now - created)),
-            "SIZE" => readable_size(item.size as u64),
-            "REVISION" => item.revision,
-        }).optional("NAMESPACE").if_empty("no objects");
-        table.expendable(["REVISION", "SIZE"])
+        let mut table = Table::new(&header);
+        for item in items {
+            let created = metadata_time(item.json, "creationTimestamp");
+            let mut cells = vec![
+                Cell::unwrapped(item.name),
+                created.map_or_else(|| "".into(), |created| age(now - created)),
+                readable_size(item.size as u64).into(),
+                item.revision.into(),
+            ];
+            if self.shows_namespaces {
+                cells.insert(0, item.name.namespace.as_deref().unwrap_or_default().into());
+            }
+            table.row(cells);
+        }
+        table.optional("NAMESPACE").if_empty("no objects").expendable(["REVISION", "SIZE", "AGE"])
     }
 }
 
@@ -108,50 +124,47 @@ enum Form<'a> {
         has_begun: bool,
     },
     Single(&'a mut Printer),
-    List(Box<ShowList<'a, KubeGetOutput>>, &'static KubeGetOutput),
-}
-
-static OBJECTS: KubeGetOutput = KubeGetOutput::new(false);
-static NAMES: KubeGetOutput = KubeGetOutput::new(true);
-
-impl KubeGetOutput {
-    const fn new(names_only: bool) -> Self {
-        Self { api_version: "v1", kind: "List", items: Vec::new(), names_only }
-    }
+    List(Box<ShowList<'a, KubeGetOutput>>, KubeGetOutput),
 }
 
 impl<'a> ShowObjects<'a> {
     /// Prints one named object directly, not wrapped in a list.
-    pub fn single(printer: &'a mut Printer) -> Result<Self> {
+    pub(super) fn single(printer: &'a mut Printer, filter: &FilterOptions) -> Result<Self> {
         match printer.format() {
             Format::Ours(OutputChoice::Json | OutputChoice::Jsonl) => {
                 Ok(Self(Form::Single(printer)))
             }
-            _ => Self::documents(printer),
+            _ => Self::documents(printer, filter),
         }
     }
 
     /// Prints objects with their full content, as YAML by default.
-    pub fn documents(printer: &'a mut Printer) -> Result<Self> {
+    pub(super) fn documents(printer: &'a mut Printer, filter: &FilterOptions) -> Result<Self> {
         match printer.format() {
             Format::Ours(OutputChoice::Auto | OutputChoice::Plain) => {
                 Ok(Self(Form::Documents { printer, has_begun: false }))
             }
-            _ => Self::list(printer),
+            _ => Self::list(printer, filter),
         }
     }
 
     /// Prints a list of objects: by default a table on a terminal, and names in a pipe.
-    pub fn list(printer: &'a mut Printer) -> Result<Self> {
+    pub(super) fn list(printer: &'a mut Printer, filter: &FilterOptions) -> Result<Self> {
         if printer.format() == Format::Ours(OutputChoice::Yaml) {
             return Ok(Self(Form::Documents { printer, has_begun: false }));
         }
-        let (mut show, output) = if printer.format() == Format::Ours(OutputChoice::Name) {
-            (printer.plain_list()?, &NAMES)
-        } else {
-            (printer.list()?, &OBJECTS)
+
+        let output = KubeGetOutput {
+            api_version: "v1",
+            kind: "List",
+            items: Vec::new(),
+            names_only: printer.format() == Format::Ours(OutputChoice::Name),
+            shows_namespaces: filter.has_all_namespaces()
+                || printer.is_wide()
+                || !printer.is_human_readable(),
         };
-        show.begin(output)?;
+        let mut show = if output.names_only { printer.plain_list()? } else { printer.list()? };
+        show.begin(&output)?;
         Ok(Self(Form::List(Box::new(show), output)))
     }
 
@@ -178,7 +191,7 @@ impl<'a> ShowObjects<'a> {
 
     pub fn end(self) -> Result<()> {
         match self.0 {
-            Form::List(show, output) => show.end(output),
+            Form::List(show, output) => show.end(&output),
             _ => Ok(()),
         }
     }

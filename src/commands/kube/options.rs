@@ -38,6 +38,10 @@ impl FilterOptions {
         self.selector.is_some()
     }
 
+    pub(super) fn has_all_namespaces(&self) -> bool {
+        self.all_namespaces
+    }
+
     /// The selection of these words, for example `cm/settings`.
     pub(super) fn selection(&self, words: &[String]) -> Result<Selection> {
         let selection = Selection::parse(words)?;

@@ -61,9 +61,7 @@ fn objects_are_shown_as_by_the_api_server() {
     let program = tool(&kubernetes.server, words("kube get roles,pv -n shop"));
     let (table, code) = Terminal::start(program.with_columns(120)).end();
     assert_eq!(code, 0, "{table}");
-    for cell in
-        ["NAMESPACE", "AGE", "role.rbac.authorization.k8s.io/reader", "persistentvolume/disk1"]
-    {
+    for cell in ["NAME", "AGE", "role.rbac.authorization.k8s.io/reader", "persistentvolume/disk1"] {
         assert!(table.contains(cell), "{table}");
     }
 }
@@ -206,7 +204,7 @@ fn mistakes_are_refused_with_a_hint() {
         ("kube get cm/", 2, "a kind or a name is missing"),
         ("kube get cm -l a,,b", 2, "is none of LABEL=VALUE"),
         ("kube get cm -A --encryption-config /dev/null", 2, "is not an EncryptionConfiguration"),
-        ("kube get ns/shop --etcd-prefix other", 4, "there is no namespace shop"),
+        ("kube get ns/shop --etcd-prefix other", 4, "no Kubernetes objects below /other"),
     ] {
         let error = stderr_of(tool(&kubernetes.server, words(line)), code);
         assert!(error.contains(message), "{line}: {error}");

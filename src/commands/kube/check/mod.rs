@@ -13,7 +13,8 @@ use etcdtool_kubernetes::undelete::Reading;
 use etcdtool_kubernetes::wording::naming;
 
 use self::output::KubeCheckOutput;
-use super::inspection::{configuration, no_objects};
+use super::empty::no_objects;
+use super::inspection::configuration;
 use super::options::ReaderOptions;
 use super::{kubectl_context, renewal};
 use crate::commands::shared::checked;

@@ -66,14 +66,15 @@ impl Output for KubeCheckOutput {
 
     fn table(&self) -> Table {
         table!(self.findings(), |problem| {
-            "OBJECT" => &problem.object,
-            "REASON" => &problem.reason,
+            "OBJECT" => Cell::unwrapped(&problem.object),
+            "REASON" => Cell::from(&problem.reason).essential(true),
             "COMMAND" => match &problem.fallback {
                 Some(fallback) => Cell::command(format!("{} {fallback}", problem.command)),
                 None => Cell::command(&problem.command),
             },
         })
         .if_empty("no findings")
+        .expendable(["COMMAND", "REASON"])
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -22,10 +22,11 @@ use serde_json::Value;
 
 use self::overview::overview;
 use self::saved::Saved;
-use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames};
+use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames, Scope};
 use super::empty;
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
+use super::screen::Screen;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, FromOptions, LogOptions, TimelineOptions, location};
@@ -82,6 +83,7 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
+    let screen = Screen::of(printer);
     let mut show = printer.list::<KubeLogOutput>()?;
     let selection = args.filter.selection(&args.objects)?;
     if let Some(warning) = args.since.as_ref().and_then(|it| it.warning.as_ref()) {
@@ -120,7 +122,11 @@ pub(super) async fn run(
     };
     // With -A, a name can be in several namespaces.
     let single = selected.first().filter(|it| selection.is_single() && it.range.is_single);
-    let has_objects = single.is_none();
+    let scope = match single {
+        Some(_) => Scope::Object,
+        None if args.filter.has_all_namespaces() => Scope::Cluster,
+        None => Scope::Namespace,
+    };
     let mut problems = Problems::new(cx.reporter());
     let mut logged = match single {
         Some(object) => args.versions(&reader, object, saved, cx).await?,
@@ -146,12 +152,15 @@ pub(super) async fn run(
     if let Some(entries) = &entries {
         add_indexes(&mut logged, entries, args.log.has_base(), cx);
     }
-    let log = KubeLogOutput::new(has_objects, entries.is_some());
+    let log = KubeLogOutput::new(scope, entries.is_some(), screen);
     show.begin(&log)?;
     for change in &logged {
         show.item(&log, change)?;
     }
     show.end(&log)?;
+    if let Some(screen) = &log.screen {
+        screen.note_cuts("-o wide", printer)?;
+    }
     problems.end()?;
     Ok(Outcome::DONE)
 }
@@ -281,10 +290,9 @@ impl KubeLogArgs {
             versions.remove(&history::UNKNOWN_REVISION);
         }
         if versions.is_empty() {
-            return Err(not_found(
-                object.named.as_deref().unwrap_or("such object"),
-                std::slice::from_ref(object),
-            ));
+            let named = object.named.as_deref().unwrap_or("such object");
+            let error = not_found(named, std::slice::from_ref(object));
+            return Err(empty::explain(error, reader).await);
         }
         let last = versions.values().rev().flatten().next();
         let name = match last {

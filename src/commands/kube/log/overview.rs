@@ -163,9 +163,9 @@ pub(super) async fn overview(
         if let [Selected { named: Some(named), .. }] = parts
             && !args.filter.has_labels()
         {
-            return Err(not_found(named, parts));
+            return Err(empty::explain(not_found(named, parts), reader).await);
         }
-        empty::report(parts, cx);
+        empty::report(parts, reader, cx).await;
     }
     log.times.warn_of_late(cx);
     Ok(log.sorted())

@@ -77,7 +77,7 @@ pub(super) async fn run(
             error.hint("use --from FILE for a snapshot, or --rev REVISION for an earlier revision")
         );
     }
-    let mut show = ShowObjects::documents(printer)?;
+    let mut show = ShowObjects::documents(printer, &args.filter)?;
     let selection = args.filter.selection(&args.objects)?;
     let when = args.wal.given(&args.when, &cx.storage())?;
     let is_log = matches!(when, Some(When::Wal { .. }));

@@ -17,7 +17,6 @@ use etcdtool_kubernetes::undelete::{
 use etcdtool_kubernetes::wording::{arguments, policy_command_if_bound};
 
 use self::output::KubeUndeleteOutput;
-use super::inspection::no_objects;
 use super::options::{FilterOptions, ReaderOptions};
 use super::{empty, kubectl_context};
 use crate::output::{Output, Printer};
@@ -77,7 +76,7 @@ pub(super) async fn run(
     let selection = args.filter.selection(&args.objects)?;
     let mut reader = open(args, cx).await?;
     if reader.is_empty().await? {
-        return Err(no_objects(&reader));
+        return Err(empty::no_objects(&reader));
     }
     let selected = selection.resolve(&reader).await?;
     let named = selected_keys(&reader, &selected).await?;

@@ -111,10 +111,12 @@ impl Output for KubeUndeleteOutput {
 
     fn table(&self) -> Table {
         table!(&self.objects, |object| {
-            "OBJECT" => &object.object,
-            "RESULT" => self.result(object),
+            "OBJECT" => Cell::unwrapped(&object.object),
+            "RESULT" => Cell::from(self.result(object)).essential(true),
             "RESTORE" => Cell::command(object.restore.clone().unwrap_or_default()),
         })
+        .optional("RESTORE")
+        .expendable(["RESTORE", "RESULT"])
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

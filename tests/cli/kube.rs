@@ -12,6 +12,7 @@ mod disks;
 mod encrypting;
 mod from_log;
 mod judging;
+mod managing;
 mod reading;
 mod restore_outputs;
 mod restoring;

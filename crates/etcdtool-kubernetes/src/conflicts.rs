@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use etcdtool_client::Result;
 use etcdtool_client::base::shell_word;
-use kube_objects::{LeftOut, Manifest, ObjectName, addresses, kept_fields};
+use kube_objects::{LeftOut, Manifest, ObjectName, Ownership, addresses, kept_fields};
 use serde_json::Value;
 
 use crate::deletion::{can_cancel, is_terminating};
@@ -31,6 +31,8 @@ pub struct Planned {
 /// The warnings, notes and preparatory steps to show before the objects are created.
 #[derive(Default)]
 pub struct Conflicts {
+    /// Whether the cluster could not be read.
+    pub is_unknown: bool,
     /// Warnings about data loss, and reasons why kubectl will fail.
     pub warnings: Vec<String>,
     pub notes: Vec<String>,
@@ -54,6 +56,8 @@ pub struct Conflicts {
     pub(super) missing_volumes: BTreeSet<String>,
     /// The cluster's definitions of the custom resources, by key.
     pub(super) definitions: BTreeMap<String, Value>,
+    /// The current managed fields of the existing objects, by key.
+    pub(super) ownerships: BTreeMap<String, Ownership>,
     /// The keys of the left-out objects' controllers that exist in the cluster and are not being
     /// deleted.
     pub(super) controllers: BTreeSet<String>,
@@ -155,7 +159,7 @@ impl Conflicts {
     pub fn unknown(objects: &mut [Planned]) -> Self {
         objects.iter_mut().for_each(|object| object.exists = false);
         let note = "could not check for existing objects: kubectl does not overwrite them, and can report errors for them";
-        Self { notes: vec![note.to_owned()], ..Self::default() }
+        Self { is_unknown: true, notes: vec![note.to_owned()], ..Self::default() }
     }
 
     /// Sets `exists` on the objects that the cluster has. Returns the terminating objects and
@@ -237,6 +241,7 @@ impl Conflicts {
             }
             let managed = list(&current, "/metadata/managedFields");
             let now = Manifest::of(current.clone());
+            self.ownerships.insert(object.key.clone(), now.ownership().clone());
             let kept = kept_fields(object.manifest.json(), now.json(), managed);
             if !kept.is_empty() {
                 self.added_fields.insert(object.manifest.name(), kept);

@@ -1,6 +1,7 @@
 //! Finds the revision before a deletion. `kube log` shows the revision of the deletion itself, at
 //! which the object is already gone.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use etcdtool_client::Result;
@@ -115,38 +116,84 @@ pub(super) struct EarlierDeletion {
     pub(super) name: ObjectName,
     /// The last revision with the object; none if that is compacted.
     pub(super) last_revision: Option<i64>,
+    /// The revision that created the object; 0 if that is compacted.
+    created: i64,
 }
 
-/// The objects of these parts that were deleted since the last compaction and need a manifest, by
-/// key. `kubectl delete -f` deletes objects just before their namespace, and etcd does not record
-/// which deletions belong together.
+#[derive(Default)]
+pub(super) struct EarlierDeletions {
+    /// The deleted objects, by key.
+    pub(super) objects: BTreeMap<String, EarlierDeletion>,
+    /// The revision that created the newest restored object; 0 if that is compacted.
+    last_creation: i64,
+}
+
+impl EarlierDeletions {
+    /// The earliest revision to go back to without losing a newer object, and the number of deleted
+    /// objects that it has.
+    pub(super) fn best_revision(&self) -> Option<(i64, usize)> {
+        let mut latest_first: Vec<_> = self.objects.values().collect();
+        latest_first.sort_by_key(|deletion| Reverse(deletion.last_revision));
+
+        let mut earliest = self.last_creation;
+        let mut best = None;
+        for (index, deletion) in latest_first.into_iter().enumerate() {
+            match deletion.last_revision {
+                Some(revision) if revision >= earliest => best = Some((revision, index + 1)),
+                _ => break,
+            }
+            earliest = earliest.max(deletion.created);
+        }
+        best
+    }
+}
+
+/// The objects of these parts that were deleted since the last compaction, need a manifest, and are
+/// not restored. One command of kubectl or Helm deletes its objects in several revisions, and etcd
+/// does not record which deletions belong together.
 pub(super) async fn earlier_deletions(
     reader: &ObjectReader,
     parts: &[Part],
-) -> Result<BTreeMap<String, EarlierDeletion>> {
-    let mut deleted = BTreeMap::new();
+    is_restored: impl Fn(&str) -> bool,
+) -> Result<EarlierDeletions> {
+    let mut deleted = EarlierDeletions::default();
     let range = match parts {
         [] => return Ok(deleted),
-        [part] => part.selected.range.clone(),
+        // Read without the labels, because the removal of a label would look like a deletion.
+        [part] => ObjectRange { labels: None, ..part.selected.range.clone() },
         _ => ObjectRange::all(),
     };
+
+    let mut creations = BTreeMap::new();
     let read = each_change(reader, &range, |change| {
         if !parts.iter().any(|part| part.includes(&change)) {
             return Ok(());
         }
-        deleted.remove(&change.key);
+        if let Some(new) = &change.new {
+            deleted.objects.remove(&change.key);
+            if new.writes == 1 {
+                creations.insert(change.key, change.revision);
+            }
+            return Ok(());
+        }
+
+        let created = creations.remove(&change.key).unwrap_or(0);
         let content = change.old.as_ref().and_then(|it| it.content.as_ref().ok());
         let name = match content {
             Some(content) => ObjectName::of(content),
             None => ObjectName::of_key(&change.key),
         };
-        if change.new.is_none() && name.kind != "event" && content.and_then(LeftOut::of).is_none() {
+        if name.kind != "event" && content.and_then(LeftOut::of).is_none() {
             let last_revision = change.old.map(|_| change.revision - 1);
-            deleted.insert(change.key, EarlierDeletion { name, last_revision });
+            deleted.objects.insert(change.key, EarlierDeletion { name, last_revision, created });
         }
         Ok(())
     });
     read.await?;
+
+    deleted.objects.retain(|key, _| !is_restored(key));
+    creations.retain(|key, _| is_restored(key));
+    deleted.last_creation = creations.into_values().max().unwrap_or(0);
     Ok(deleted)
 }
 

@@ -30,6 +30,8 @@ pub struct KubectlPlan {
     pub new_definitions: Vec<String>,
     /// The objects that `verb` refuses.
     pub refused: Vec<Refused>,
+    /// Whether the cluster's CRDs may have dropped fields that the manifest still has.
+    pub has_unchecked_fields: bool,
 }
 
 /// An object that a server-side apply refuses, unlike `create` and `replace`.
@@ -65,6 +67,7 @@ impl KubectlPlan {
             Some(Verb::Apply | Verb::Overwrite) => refused_by_apply(objects),
             _ => Vec::new(),
         };
+        let has_custom_resources = objects.iter().any(|object| object.definition().is_some());
         let existing = objects.iter().filter(|object| object.exists);
         Self {
             verb,
@@ -72,6 +75,7 @@ impl KubectlPlan {
             all_exist,
             new_definitions,
             refused,
+            has_unchecked_fields: conflicts.is_unknown && has_custom_resources,
         }
     }
 

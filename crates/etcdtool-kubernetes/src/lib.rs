@@ -6,7 +6,7 @@
 //! server's prefix, such as `/pods/shop/web`.
 //!
 //! - `kube restore`: [`plan`] chooses the objects, [`conflicts`] compares them with the cluster,
-//!   and [`kubectl`] chooses the command.
+//!   [`kubectl`] chooses the command, and [`handover`] returns the fields to their managers.
 //! - `kube undelete`: [`undelete`] cancels a deletion that still waits for a finalizer, and finds
 //!   the disks that are in danger.
 //! - `kube check`: [`check`] finds damaged values, stuck deletions and broken references.
@@ -27,6 +27,7 @@ pub mod deletion;
 mod encryption;
 pub mod etcd_access;
 mod fields;
+pub mod handover;
 pub mod history;
 mod installations;
 mod key_names;

@@ -214,9 +214,8 @@ impl LoggedObjects {
         self.ranges.iter().all(|(range, _)| range.is_single)
     }
 
-    /// The objects of the selected namespaces and definitions that were deleted before their entry,
-    /// each with the index of its deletion, the latest first. `kubectl delete -f` deletes objects
-    /// just before their namespace.
+    /// The selected objects that were deleted before their entry, each with the index of its
+    /// deletion, the latest first. One command of kubectl deletes its objects in several entries.
     pub fn earlier_deletions(&self, log: &LoggedHistory) -> Result<Vec<(u64, ObjectName)>> {
         let mut deleted = HashMap::new();
         let last = self.ranges.iter().map(|(_, index)| *index).max();
@@ -228,6 +227,7 @@ impl LoggedObjects {
                     deleted.remove(*key);
                 } else if let Some(old) = old.first()
                     && old.exists
+                    && self.is_selected(key, old.value.as_deref())
                     && let Some(name) = self.name_of(key, old.value.as_deref())
                     && (old.value.is_some() || !is_usually_derived(&name))
                 {
@@ -239,6 +239,14 @@ impl LoggedObjects {
         let mut deleted: Vec<_> = deleted.into_values().collect();
         deleted.sort_by_cached_key(|(index, name)| (Reverse(*index), name.to_string()));
         Ok(deleted)
+    }
+
+    /// Whether an object matches the selection, including its labels if the value is known.
+    fn is_selected(&self, key: &[u8], value: Option<&[u8]>) -> bool {
+        let object = decode(&self.reader, key, value.unwrap_or_default());
+        self.ranges
+            .iter()
+            .any(|(range, _)| object.key.starts_with(&range.key) && range.contains(&object))
     }
 
     /// The name of an object whose state the log does not determine; `None` if the cluster

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Kubernetes, assert_says, owned_by};
-use crate::support::{Finished, put, run};
+use crate::support::{Finished, put, run, tool};
 
 const DEFINITION: &str = "apiextensions.k8s.io/customresourcedefinitions/things.example.com";
 
@@ -200,4 +200,84 @@ fn a_service_keeps_its_free_addresses() {
         restored.stdout_text().ends_with("spec:\n  ports:\n  - nodePort: 31001\n  - {}\n"),
         "{restored}"
     );
+}
+
+#[test]
+fn selection_by_label_names_the_revision_with_all_objects() {
+    let kubernetes = Kubernetes::start();
+    let store =
+        |key, kind, app| kubernetes.store(key, kind, json!({"metadata": {"labels": {"app": app}}}));
+    store("configmaps/default/relabelled", "v1 ConfigMap", "web");
+    store("configmaps/default/relabelled", "v1 ConfigMap", "db");
+    store("roles/default/old", "rbac.authorization.k8s.io/v1 Role", "web");
+    kubernetes.delete("roles/default/old");
+    store("configmaps/default/web", "v1 ConfigMap", "web");
+    store("deployments/default/web", "apps/v1 Deployment", "web");
+    store("secrets/default/web", "v1 Secret", "web");
+    let complete = kubernetes.delete("configmaps/default/web") - 1;
+    kubernetes.delete("deployments/default/web");
+    let last = kubernetes.delete("secrets/default/web");
+    let restore =
+        |kinds, revision| kubernetes.kube(&format!("restore {kinds} -l app=web --rev {revision}"));
+
+    let again = format!("missing objects, run the command again with --rev {complete}\n");
+    let partial = restore("cm,deploy,secret", last).expect(0);
+    assert_says(&partial, &["configmap/web -n default is missing", &format!("all 2 {again}")]);
+    let none = restore("cm,deploy,secret", last + 1).expect(4);
+    assert_says(&none, &[&format!("all 3 {again}")]);
+    let with_old = restore("cm,deploy,secret,role", last).expect(0);
+    assert_says(&with_old, &[&format!("2 of the 3 {again}")]);
+
+    assert_says(&restore("cm,deploy,secret", complete).expect(0), &["3 objects"]);
+    assert_lacks(&restore("cm", complete).expect(0), "deleted before");
+}
+
+#[test]
+fn fields_that_the_definition_has_dropped_are_named_and_left_out() {
+    let kubernetes = Kubernetes::start();
+    let define = |schema| {
+        let versions = json!([{"name": "v1", "served": true}]);
+        kubernetes.define_things(
+            json!({"versions": versions, "validation": {"openAPIV3Schema": schema}}),
+        );
+    };
+    let free = json!({"x-kubernetes-preserve-unknown-fields": true});
+    define(free.clone());
+    let thing = json!({
+        "apiVersion": "example.com/v1", "kind": "Thing", "metadata": {"name": "a", "namespace": "shop"},
+        "old": "lost", "free": {"a": "kept"}, "any": {"a": {"b": "kept"}}, "inner": {"kind": "kept"},
+        "map": {"a": [{"size": "kept", "old": "lost"}]},
+    });
+    put(&kubernetes.server, "/registry/example.com/things/shop/a", &thing.to_string());
+    kubernetes.save();
+    define(json!({"properties": {
+        "free": free, "any": {"additionalProperties": true}, "inner": {"x-kubernetes-embedded-resource": true},
+        "map": {"additionalProperties": {"items": {"properties": {"size": {}}}}},
+    }}));
+
+    let restored = kubernetes.kube("restore thing/a -n shop --from monday.db").expect(0);
+    assert_says(&restored, &["leaves out map.a[0].old, old, which"]);
+    assert_eq!(restored.stdout_text().matches("kept").count(), 4, "{restored}");
+    assert_lacks(&restored, "lost");
+
+    let line = "restore crd/things.example.com --with-resources --from monday.db";
+    let rolled_back = kubernetes.kube(line).expect(0);
+    assert_eq!(rolled_back.stdout_text().matches("lost").count(), 2, "{rolled_back}");
+}
+
+#[test]
+fn field_that_kubernetes_has_removed_is_no_loss() {
+    let kubernetes = Kubernetes::start();
+    let start = b"k8s\0\x0a\x0f\x0a\x02v1\x12\x09ConfigMap\x12\x0e\x0a\x0c\x0a\x01a\x1a\x04shop";
+    // Empty fields of the metadata: 15 (clusterName), 16 (initializers) and 30.
+    for (field, is_reported) in
+        [(b"\xfa\x00\x00", false), (b"\x82\x01\x00", false), (b"\xf2\x01\x00", true)]
+    {
+        let put = tool(&kubernetes.server, ["put", "/registry/configmaps/shop/a"]);
+        put.stdin([start.as_slice(), field].concat()).run().expect(0);
+        for line in ["get cm/a -n shop", "get cm -n shop -l !app"] {
+            let found = kubernetes.kube(line).expect(0);
+            assert_eq!(found.stderr_text().contains("newer Kubernetes"), is_reported, "{found}");
+        }
+    }
 }

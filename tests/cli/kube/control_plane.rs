@@ -27,3 +27,9 @@ fn deletions_are_cancelled_and_disks_survive() {
 fn broken_cluster_is_repaired() {
     run("kubernetes/test-check");
 }
+
+#[test]
+#[ignore = "slow: Kubernetes"]
+fn restored_objects_can_be_upgraded() {
+    run("kubernetes/test-upgrades");
+}

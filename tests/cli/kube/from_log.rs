@@ -216,3 +216,24 @@ fn objects_have_their_own_entries_and_times() {
         assert_eq!(log["changes"][2][field], logged[2][field], "{log}");
     }
 }
+
+#[test]
+fn selection_by_label_names_its_earlier_deletions() {
+    let logged = Logged::start(&newest());
+    for (name, app) in [("kept", "web"), ("other", "db"), ("early", "web")] {
+        let key = format!("/registry/configmaps/shop/{name}");
+        let mut value = object("ConfigMap", name, name, "");
+        value["metadata"]["labels"] = json!({"app": app});
+        update(&logged, &key, Some(&value));
+        if name != "kept" {
+            update(&logged, &key, None);
+        }
+    }
+    let index = logged.mark();
+    logged.flush();
+
+    let line = format!("kube restore cm -l app=web -n shop --from m1 --wal --until-index {index}");
+    let restored =
+        assert_ends(logged.tool(&line).run(), 0, &["configmap/early -n shop is left out"]);
+    assert!(!restored.stderr_text().contains("configmap/other"), "{restored}");
+}

@@ -63,6 +63,33 @@ fn a_wrong_prefix_is_an_error() {
 }
 
 #[test]
+fn every_command_points_to_another_prefix() {
+    let kubernetes = Kubernetes::start();
+    run(&kubernetes.server, "rename /registry/ /tenant/ --prefix --yes").expect(0);
+    let assert_points = |line, code| {
+        let finished = kubernetes.kube(line).expect(code);
+        super::assert_says(&finished, &["no Kubernetes objects below /registry", "--etcd-prefix"]);
+    };
+    assert_points("diff monday.db", 5);
+    assert_points("restore cm/settings -n shop --from monday.db", 0);
+
+    kubernetes.save();
+    run(&kubernetes.server, "put other x").expect(0);
+    run(&kubernetes.server, "compaction --latest --physical").expect(0);
+    for line in ["du", "get ns", "log -A"] {
+        assert_points(line, 0);
+    }
+    for line in [
+        "get ns/shop",
+        "log ns/shop",
+        "restore ns/shop --from monday.db",
+        "restore cm --from monday.db",
+    ] {
+        assert_points(line, 4);
+    }
+}
+
+#[test]
 fn remedies_for_damaged_values_keep_everything_else() {
     let kubernetes = Kubernetes::start();
     let owner = json!({"kind": "ConfigMap", "name": "owner", "uid": "1"});

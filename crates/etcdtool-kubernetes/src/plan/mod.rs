@@ -11,6 +11,7 @@ use kube_objects::{LeftOut, Manifest, ObjectName, Resource, VersionProblem, owne
 use serde_json::Value;
 
 use crate::conflicts::{Conflicts, Planned, arguments};
+use crate::kubectl::{KubectlPlan, Verb};
 use crate::volumes::fate_of_disk;
 use crate::{ObjectRange, StoredObject};
 
@@ -144,15 +145,33 @@ impl KubeRestorePlan {
         }
     }
 
-    /// Adapts each manifest to its CRD, and warns if its stored version may not be served.
+    /// Adapts each manifest to the CRD that applies after the restore. Warns if that CRD lacks a
+    /// stored field, or may not serve the stored version.
     fn adapt_manifests(&mut self, conflicts: &Conflicts) {
+        let verb = KubectlPlan::new(&self.objects, conflicts).verb;
+        let mut current: BTreeMap<_, _> = conflicts.definitions.iter().collect();
+        if matches!(verb, Some(Verb::Overwrite | Verb::Replace)) {
+            for object in &self.objects {
+                current.remove(&object.key);
+            }
+        }
+
         for object in &mut self.objects {
             let key = object.definition().unwrap_or_default();
-            let definition = conflicts.definitions.get(&key).or_else(|| self.definitions.get(&key));
-            let Some(problem) = object.manifest.adapt(definition) else {
+            let definition = current.get(&key).copied().or_else(|| self.definitions.get(&key));
+            let problem = object.manifest.adapt(definition);
+
+            let name = arguments(&object.manifest.name());
+            if !object.manifest.pruned().is_empty() {
+                let fields = object.manifest.pruned().join(", ");
+                self.warnings.push(format!(
+                    "{name}: the manifest leaves out {fields}, which the CRD no longer has"
+                ));
+            }
+
+            let Some(problem) = problem else {
                 continue;
             };
-            let name = arguments(&object.manifest.name());
             let version = object.manifest.version();
             self.warnings.push(match problem {
                 VersionProblem::Replaced { stored } => {

@@ -18,11 +18,13 @@ use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
 impl KubeRestorePlan {
     /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The
     /// `later` objects are read in a newer version than the rest, so their `deletionTimestamp` does
-    /// not mean that contents are missing.
+    /// not mean that contents are missing. `is_revision_chosen` is whether the user gave a
+    /// revision, which may be in the middle of a deletion.
     pub async fn read(
         earlier: &mut ObjectReader,
         mut parts: Vec<Part>,
         with_resources: bool,
+        is_revision_chosen: bool,
         later: &[ObjectName],
         mut inspect: impl FnMut(&StoredObject),
     ) -> Result<Self> {
@@ -30,8 +32,10 @@ impl KubeRestorePlan {
         let asked = earlier.revision();
         let mut namespaces: BTreeMap<i64, Vec<String>> = BTreeMap::new();
         let mut objects = BTreeMap::new();
-        // The multi-object parts that are read at a different revision than the user asked for.
-        let mut moved = Vec::new();
+        let follows_deletion =
+            is_revision_chosen || parts.iter().any(|part| part.revision != asked);
+        // The parts with several objects, of which a deletion may already have removed some.
+        let mut incomplete = Vec::new();
         parts.reverse();
         while let Some(part) = parts.pop() {
             let Selected { range, named } = &part.selected;
@@ -65,11 +69,11 @@ impl KubeRestorePlan {
                 };
                 return Err(Error::new(Kind::NotFound, message).hint(missing_hint(range)));
             }
-            if named.is_none() && revision != asked {
-                moved.push(part);
+            if follows_deletion && !range.is_single {
+                incomplete.push(part);
             }
         }
-        plan.find_earlier_deletions(earlier, &moved, &objects).await;
+        plan.find_earlier_deletions(earlier, &incomplete, &objects).await;
         plan.find_controllers(earlier, &objects).await?;
         plan.objects = in_order(objects);
         plan.read_definitions(earlier).await?;
@@ -94,14 +98,17 @@ impl KubeRestorePlan {
         parts: &[Part],
         objects: &BTreeMap<String, Planned>,
     ) {
-        let mut deleted = earlier_deletions(earlier, parts).await.unwrap_or_else(|error| {
-            let reason = error.reason();
-            let warning = format!("objects that were deleted earlier are unknown: {reason}");
-            self.warnings.push(warning);
-            BTreeMap::new()
-        });
-        deleted.retain(|key, _| !objects.contains_key(key));
-        for deletion in deleted.values() {
+        let is_restored = |key: &str| objects.contains_key(key);
+        let deleted = match earlier_deletions(earlier, parts, is_restored).await {
+            Ok(deleted) => deleted,
+            Err(error) => {
+                let reason = error.reason();
+                let warning = format!("objects that were deleted earlier are unknown: {reason}");
+                return self.warnings.push(warning);
+            }
+        };
+
+        for deletion in deleted.objects.values() {
             let name = arguments(&deletion.name);
             let source = match deletion.last_revision {
                 Some(revision) => format!("--rev {revision} has it"),
@@ -109,6 +116,15 @@ impl KubeRestorePlan {
             };
             self.warnings
                 .push(format!("{name} is missing: it was deleted before the others; {source}"));
+        }
+        if let Some((revision, count @ 2..)) = deleted.best_revision() {
+            let share = match deleted.objects.len() {
+                total if total == count => format!("all {total}"),
+                total => format!("{count} of the {total}"),
+            };
+            self.warnings.push(format!(
+                "to add {share} missing objects, run the command again with --rev {revision}"
+            ));
         }
     }
 

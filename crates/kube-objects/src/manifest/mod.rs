@@ -3,6 +3,7 @@
 mod definition;
 mod duplicates;
 mod left_out;
+mod pruning;
 mod version;
 
 use std::collections::BTreeSet;
@@ -12,7 +13,7 @@ use serde_json::{Map, Value, json};
 pub use self::left_out::{LeftOut, owners};
 pub use self::version::VersionProblem;
 use crate::changes::field;
-use crate::{ObjectName, Resource, managers};
+use crate::{ObjectName, Ownership, Resource, managers};
 
 /// Fields of `metadata` that the API server sets, so a manifest omits them. For example, a create
 /// request that contains `resourceVersion` is rejected.
@@ -69,6 +70,8 @@ const IMMUTABLE: &[(&str, &str)] = &[
 pub struct Manifest {
     json: Value,
     dropped: Vec<String>,
+    pruned: Vec<String>,
+    ownership: Ownership,
 }
 
 impl Manifest {
@@ -77,7 +80,7 @@ impl Manifest {
     #[must_use]
     pub fn of(object: Value) -> Self {
         let assigned = assigned(&object);
-        let mut manifest = Self { json: object, dropped: Vec::new() };
+        let mut manifest = Self::unchanged(object);
         for (path, names) in assigned {
             manifest.drop_fields(path, names);
         }
@@ -104,6 +107,11 @@ impl Manifest {
         manifest
     }
 
+    fn unchanged(json: Value) -> Self {
+        let ownership = Ownership::of(&json);
+        Self { json, dropped: Vec::new(), pruned: Vec::new(), ownership }
+    }
+
     /// Removes fields of the map at this path, and records those that it had.
     fn drop_fields(&mut self, path: &[&str], names: &[&str]) {
         let Some(parent) = self.json.as_object_mut().and_then(|it| map(it, path)) else {
@@ -126,6 +134,18 @@ impl Manifest {
         &self.dropped
     }
 
+    /// The stored fields that [`Manifest::adapt`] has removed, because the schema lacks them.
+    #[must_use]
+    pub fn pruned(&self) -> &[String] {
+        &self.pruned
+    }
+
+    /// The managed fields of the stored object, which the manifest omits.
+    #[must_use]
+    pub fn ownership(&self) -> &Ownership {
+        &self.ownership
+    }
+
     /// A manifest for `kubectl apply --server-side` that frees a volume for a new claim with the
     /// deleted claim's name. The API server rejects it once the volume has changed, so it cannot
     /// take the volume from the new claim.
@@ -139,8 +159,7 @@ impl Manifest {
                 "namespace": field("/spec/claimRef/namespace"), "name": field("/spec/claimRef/name"), "uid": "", "resourceVersion": "",
             }},
         });
-        let dropped = Vec::new();
-        Self { json, dropped }
+        Self::unchanged(json)
     }
 
     /// Whether a manifest can replace this object. It cannot if the object needs a field that the

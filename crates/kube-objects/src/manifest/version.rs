@@ -4,6 +4,7 @@
 use serde_json::Value;
 
 use super::left_out::{list, text};
+use super::pruning::prune;
 use super::{Manifest, built_in};
 
 /// The reason why a manifest has, or needs, another version than the stored object.
@@ -28,7 +29,7 @@ impl Manifest {
         text(&self.json, "/apiVersion")
     }
 
-    /// Adapts the version and the status of a custom resource to its definition. Other objects have
+    /// Adapts the version and the fields of a custom resource to its definition. Other objects have
     /// no definition.
     pub fn adapt(&mut self, definition: Option<&Value>) -> Option<VersionProblem> {
         let stored = self.version().to_owned();
@@ -39,24 +40,31 @@ impl Manifest {
             return (is_preview && has_stable).then_some(VersionProblem::Superseded);
         };
         let is_set = |version: &Value, flag| version.get(flag) == Some(&Value::Bool(true));
-        let served = list(definition, "/spec/versions").filter(|it| is_set(it, "served"));
+        let served: Vec<_> =
+            list(definition, "/spec/versions").filter(|it| is_set(it, "served")).collect();
         let is_stored = |version: &Value| text(version, "/name") == name;
-        let best = served.max_by_key(|it| (is_stored(it), is_set(it, "storage")));
+        let best = served.iter().copied().max_by_key(|it| (is_stored(it), is_set(it, "storage")));
         // Without a webhook, the API server converts an object by changing its `apiVersion`.
         let has_webhook = text(definition, "/spec/conversion/strategy") == "Webhook";
         let Some(version) = best.filter(|it| is_stored(it) || !has_webhook) else {
             return Some(VersionProblem::NotServed);
         };
+
         // The API server ignores the status of a new object only if it is a subresource.
         let status = version.pointer("/subresources/status");
         let status = status.or_else(|| definition.pointer("/spec/subresources/status"));
         if status.is_some() {
             self.drop_fields(&[], &["status"]);
         }
+        self.pruned = prune(&mut self.json, definition, version);
+
+        let api_version = |version: &Value| format!("{group}/{}", text(version, "/name"));
+        let served: Vec<_> = served.into_iter().map(api_version).collect();
+        self.ownership.replace_versions(&served, &api_version(version));
         if is_stored(version) {
             return None;
         }
-        *self.json.get_mut("apiVersion")? = format!("{group}/{}", text(version, "/name")).into();
+        *self.json.get_mut("apiVersion")? = api_version(version).into();
         Some(VersionProblem::Replaced { stored })
     }
 }

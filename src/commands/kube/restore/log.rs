@@ -16,6 +16,7 @@ use etcdtool_kubernetes::{ObjectRange, ObjectReader, Selected, Selection};
 use kube_objects::ObjectName;
 
 use super::{Earlier, KubeRestoreArgs};
+use crate::commands::kube::empty;
 use crate::settings::context::Context;
 
 /// Reads the earlier objects from a WAL. `end` is the entry that the user chose, or else the last
@@ -31,9 +32,13 @@ pub(super) async fn earlier(
     let access = cx.access();
     let all = KeyRange::prefix("/");
     let is_chosen = args.wal.has_end(&args.when);
-    let options = args.reader.or_prefix(wal::prefix(log)?, cx);
+    let standard_prefix = wal::prefix(log)?;
+    let options = args.reader.or_prefix(standard_prefix, cx);
     let last = When::entry(log, end).open(&all, Purpose::Restore, &access).await?;
     let last = options.open(last.keys, false, cx).await?;
+    if standard_prefix != Some(last.prefix()) && empty::is_prefix_unused(&last).await {
+        empty::warn_of_prefix(&last, cx);
+    }
     let selected = options.resolve_in_log(selection, &last, cx).await?;
     let options = options.or_prefix(Some(last.prefix()), cx);
     let mut parts = Vec::new();
@@ -107,7 +112,9 @@ pub(super) async fn earlier(
         let message = format!("the write-ahead log has no value of the {named} at entry {index}");
         return Err(Error::new(Kind::NotFound, message).hint(hint));
     }
-    if parts.iter().any(|(_, index)| *index != end) && !objects.are_all_named() {
+    let is_index_chosen = is_chosen && args.when.time.at.is_none();
+    let follows_deletion = is_index_chosen || parts.iter().any(|(_, index)| *index != end);
+    if follows_deletion && !objects.are_all_named() {
         warn_of_earlier_deletions(&objects.earlier_deletions(log)?, cx);
     }
     if doubts.may_lack && !objects.are_all_named() {

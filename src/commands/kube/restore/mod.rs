@@ -14,14 +14,14 @@ use etcdtool_kubernetes::conflicts::{self, Conflicts};
 use etcdtool_kubernetes::deletion::{self, Part};
 use etcdtool_kubernetes::kubectl::KubectlPlan;
 use etcdtool_kubernetes::plan::KubeRestorePlan;
-use etcdtool_kubernetes::{ObjectReader, Selected, Selection, StoredObject};
+use etcdtool_kubernetes::{ObjectReader, Selected, Selection, StoredObject, handover};
 use kube_objects::ObjectName;
 
 use self::report::Report;
-use super::kubectl_context;
 use super::objects::{KubeObject, ShowObjects};
 use super::options::{FilterOptions, ReaderOptions};
 use super::problems::Problems;
+use super::{empty, kubectl_context};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, WalOptions, WhenOptions};
@@ -102,14 +102,28 @@ pub(super) async fn run(
     }
     let mut problems = Problems::new(cx.reporter()).naming_all();
     let inspect = |object: &StoredObject| problems.check(object);
-    let mut plan =
-        KubeRestorePlan::read(&mut reader, parts, args.with_resources, &later, inspect).await?;
+    let has_revision = args.when.rev.is_some() && !is_log;
+    let read = KubeRestorePlan::read(
+        &mut reader,
+        parts,
+        args.with_resources,
+        has_revision,
+        &later,
+        inspect,
+    );
+    let mut plan = match read.await {
+        Ok(plan) => plan,
+        Err(error) => return Err(empty::explain(error, &reader).await),
+    };
+
     let conflicts = conflicts(args, &mut plan, log_end, cx).await;
     plan.complete(&conflicts);
+    let kubectl = KubectlPlan::new(&plan.objects, &conflicts);
     let report = Report {
         plan: &plan,
         conflicts: &conflicts,
-        kubectl: KubectlPlan::new(&plan.objects, &conflicts),
+        handovers: handover::plan(&plan.objects, &conflicts, kubectl.verb),
+        kubectl,
         with_resources: args.with_resources,
         undelete: args.reader.add_to(Suggestion::on_cluster("kube undelete")),
         reporter: cx.reporter(),
@@ -118,7 +132,9 @@ pub(super) async fn run(
     if plan.objects.is_empty() {
         problems.end()?;
         log::check_complete(args, lacking)?;
-        return Err(plan.nothing_to_restore());
+        let error = plan.nothing_to_restore();
+        // The reader of a WAL has only the selected objects, so it proves nothing about the prefix.
+        return Err(if is_log { error } else { empty::explain(error, &reader).await });
     }
     let manifests = plan.objects.iter().map(|object| &object.manifest);
     for manifest in conflicts.volumes.iter().chain(manifests) {
@@ -188,6 +204,9 @@ async fn conflicts(
         let resolved = conflicts::resolve(&cluster, objects, &controllers, args.free_volumes);
         let mut conflicts = Box::pin(resolved).await?;
         Box::pin(conflicts.add_consequences(&cluster, objects, volumes)).await?;
+        if empty::is_prefix_unused(&cluster).await {
+            empty::warn_of_prefix(&cluster, cx);
+        }
         if let Some(end) = log_end {
             let connection = cx.endless_connection().with_command_timeout();
             let status = Box::pin(maintenance::status(&connection)).await;

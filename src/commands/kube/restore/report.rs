@@ -1,11 +1,13 @@
 //! The messages of `kube restore`: what the manifest lacks, and the commands that create its
 //! objects.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use etcdtool_client::base::{Reporter, Suggestion, counted, message, printable, shell_word};
 use etcdtool_kubernetes::conflicts::{Conflicts, Planned, arguments};
 use etcdtool_kubernetes::deletion::Part;
+use etcdtool_kubernetes::handover::Handover;
 use etcdtool_kubernetes::kubectl::{KubectlPlan, Verb};
 use etcdtool_kubernetes::plan::{KubeRestorePlan, is_definition};
 use etcdtool_kubernetes::wording::{APPLY, naming, shown};
@@ -26,6 +28,7 @@ pub(super) struct Report<'a> {
     pub(super) plan: &'a KubeRestorePlan,
     pub(super) conflicts: &'a Conflicts,
     pub(super) kubectl: KubectlPlan,
+    pub(super) handovers: Vec<Handover>,
     pub(super) with_resources: bool,
     /// The suggested `kube undelete` command, with this run's prefix and encryption flags.
     pub(super) undelete: Suggestion,
@@ -71,6 +74,13 @@ impl Report<'_> {
                 ));
             }
         }
+        for handover in self.handovers.iter().filter(|it| !it.is_complete) {
+            let name = arguments(&handover.name);
+            let managers = managers([handover]);
+            warn(&format!(
+                "{name} has too many fields to return to {managers} in a command, so its patch leaves them without an owner: let {managers} apply the unchanged configuration once, or fields that an upgrade removes will stay"
+            ));
+        }
         let has_data = |Planned { manifest, .. }: &Planned| {
             manifest.name().kind == "secret" && manifest.json().get("data").is_some()
         };
@@ -96,6 +106,7 @@ impl Report<'_> {
             left_out => self.status(&format!("{objects}, {left_out} left out")),
         }
         self.advise();
+        self.advise_handovers();
     }
 
     fn list_left_out(&self) {
@@ -148,6 +159,9 @@ impl Report<'_> {
         // own fields without a conflict.
         let apply = format!("{APPLY}-{:08x}", fastrand::u32(..));
         let command = |verb| match verb {
+            Verb::Create if plan.has_unchecked_fields => {
+                format!("kubectl create --validate=warn -f {file}")
+            }
             Verb::Create => format!("kubectl create -f {file}"),
             Verb::Apply => format!("kubectl {apply} -f {file}"),
             Verb::Overwrite => format!("kubectl {apply} --force-conflicts -f {file}"),
@@ -167,6 +181,9 @@ impl Report<'_> {
             return self.reporter.status_verbatim(&printable(message.as_bytes()));
         }
         self.list_existing(verb);
+        if plan.has_unchecked_fields && verb == Verb::Apply {
+            self.status("if kubectl reports a field that is not declared in the schema, its CRD has dropped it: remove it from the manifest");
+        }
         print_first();
         if !plan.new_definitions.is_empty() {
             self.status("kubectl finds a custom kind only once its CRD exists: the first attempt reports errors");
@@ -178,6 +195,25 @@ impl Report<'_> {
         if plan.needs_create_afterwards() {
             self.status("kubectl create adds the objects that apply refuses, and reports errors for the others");
             self.labelled("then", &command(Verb::Create));
+        }
+    }
+
+    fn advise_handovers(&self) {
+        if self.handovers.is_empty() {
+            return;
+        }
+
+        let managers = managers(&self.handovers);
+        self.status(&format!(
+            "kubectl takes over fields that belong to {managers}: without the following commands, the next server-side apply cannot change or remove them"
+        ));
+        if self.conflicts.is_unknown {
+            self.status(
+                "skip the objects that already existed, because their managers may have changed",
+            );
+        }
+        for handover in &self.handovers {
+            self.labelled("then", &handover.command);
         }
     }
 
@@ -207,6 +243,13 @@ impl Report<'_> {
             self.status(&format!("{existing} of them exist already, and {effect}"));
         }
     }
+}
+
+/// The names of the managers, for a sentence.
+fn managers<'a>(handovers: impl IntoIterator<Item = &'a Handover>) -> String {
+    let names: BTreeSet<_> =
+        handovers.into_iter().flat_map(|it| &it.managers).map(String::as_str).collect();
+    Vec::from_iter(names).join(" and ")
 }
 
 /// The file to which standard output is redirected, as a word for a shell.

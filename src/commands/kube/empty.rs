@@ -15,7 +15,7 @@ fn namespace_hint(selected: &[Selected]) -> Option<&'static str> {
 
 pub(super) async fn report(selected: &[Selected], reader: &ObjectReader, cx: &Context) {
     if is_prefix_unused(reader).await {
-        return warn_of_prefix(reader, cx);
+        return cx.reporter().status(&prefix_advice(reader));
     }
     let hint = namespace_hint(selected).map(|hint| format!("; {hint}")).unwrap_or_default();
     cx.reporter().status(&format!("no such objects{hint}"));
@@ -49,8 +49,12 @@ pub(super) fn no_objects(reader: &ObjectReader) -> Error {
 
 /// Like [`no_objects`], for a command that still succeeds.
 pub(super) fn warn_of_prefix(reader: &ObjectReader, cx: &Context) {
+    cx.reporter().warn(&prefix_advice(reader));
+}
+
+fn prefix_advice(reader: &ObjectReader) -> Message {
     let problem = unused_prefix(reader);
-    cx.reporter().warn(&message!("{problem}: {}", prefix_hint(reader)));
+    message!("{problem}: {}", prefix_hint(reader))
 }
 
 fn unused_prefix(reader: &ObjectReader) -> String {

@@ -77,7 +77,7 @@ impl List for KubeGetOutput {
         for item in items {
             let created = metadata_time(item.json, "creationTimestamp");
             let mut cells = vec![
-                Cell::unwrapped(item.name),
+                Cell::from(item.name),
                 created.map_or_else(|| "".into(), |created| age(now - created)),
                 readable_size(item.size as u64).into(),
                 item.revision.into(),

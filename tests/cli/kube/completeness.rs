@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Kubernetes, assert_says, owned_by};
-use crate::support::{Finished, put, run, tool};
+use crate::support::{Finished, free_ports, offline, put, run, tool, words};
 
 const DEFINITION: &str = "apiextensions.k8s.io/customresourcedefinitions/things.example.com";
 
@@ -263,6 +263,11 @@ fn fields_that_the_definition_has_dropped_are_named_and_left_out() {
     let line = "restore crd/things.example.com --with-resources --from monday.db";
     let rolled_back = kubernetes.kube(line).expect(0);
     assert_eq!(rolled_back.stdout_text().matches("lost").count(), 2, "{rolled_back}");
+
+    let (backup, port) = (kubernetes.backup(), free_ports(1));
+    let line = format!("kube restore thing/a -n shop --from {backup} --endpoints 127.0.0.1:{port}");
+    let without_cluster = offline(words(&line)).run().expect(0);
+    assert_says(&without_cluster, &["next: kubectl create --validate=warn"]);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use serde_json::json;
 use unicode_width::UnicodeWidthStr;
 
-use super::{KEYS, Kubernetes};
+use super::{KEYS, Kubernetes, held};
 use crate::support::{Terminal, tool, words};
 
 const POD: &str = "kube-prometheus-stack-operator-6b7d9c5f84-x2x9k";
@@ -58,7 +58,6 @@ fn terminal_shows_each_difference_within_its_width() {
             ["diff monday.db", &log, &format!("{log} -o table"), "log -n monitoring -o table"]
         {
             let shown = screen(&kubernetes, line, columns);
-            println!("{shown}");
             assert!(shown.lines().all(|it| it.width() <= columns), "{line}:\n{shown}");
             for text in ["1.41.0", "1.42.0", "first: 2", "last: 2", "long values are cut"] {
                 assert!(shown.contains(text), "{text}: {line}:\n{shown}");
@@ -84,5 +83,21 @@ fn terminal_leaves_out_columns_that_repeat_the_command_line() {
         assert!(shown.contains("REVISION") && !shown.contains(column), "{shown}");
         assert!(kubernetes.kube(&line).stdout_text().contains(column));
         assert!(screen(&kubernetes, &format!("{command} pods -A -o table"), 80).contains(column));
+    }
+}
+
+#[test]
+fn findings_keep_their_object_in_one_piece() {
+    let kubernetes = Kubernetes::start();
+    kubernetes.store(&format!("configmaps/shop/{POD}"), "v1 ConfigMap", held("a", true));
+    for columns in [80, 160] {
+        for (line, text) in [("check", "finalizer"), ("undelete cm -A --dry-run", "cancelled")] {
+            let shown = screen(&kubernetes, &format!("{line} -o table"), columns);
+            let row = format!("configmap/{POD} -n shop");
+            assert!(
+                shown.lines().any(|it| it.starts_with(&row)) && shown.contains(text),
+                "{shown}"
+            );
+        }
     }
 }

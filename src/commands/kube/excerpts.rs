@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
-use similar::{Algorithm, capture_diff_slices_deadline, group_diff_ops};
+use similar::{Algorithm, DiffOp, DiffTag, capture_diff_slices_deadline, group_diff_ops};
 
 /// In plain text, values with more characters than this are cut.
 const MAX_PLAIN: usize = 80;
@@ -51,20 +51,35 @@ pub(super) fn differences(texts: &[String; 2], width: usize) -> Vec<[String; 2]>
 
     let mut found = Vec::new();
     for group in group_diff_ops(operations, CONTEXT_WORDS) {
-        let (Some(first), Some(last)) = (group.first(), group.last()) else {
+        let together = parts(&old, &new, &group);
+        if fit(&together, width) {
+            found.push(together);
             continue;
-        };
-        let parts = [
-            part(&old, first.old_range().start..last.old_range().end),
-            part(&new, first.new_range().start..last.new_range().end),
-        ];
-        if fit(&parts, width) {
-            found.push(parts);
-        } else {
-            found.push(first_difference(&parts, width.saturating_sub(2), "…"));
+        }
+
+        // Show nearby differences one by one, because a cut would hide the later ones.
+        for (index, _) in group.iter().enumerate().filter(|(_, it)| it.tag() != DiffTag::Equal) {
+            let with_context = group.get(index.saturating_sub(1)..group.len().min(index + 2));
+            let single = parts(&old, &new, with_context.unwrap_or_default());
+            if fit(&single, width) {
+                found.push(single);
+            } else {
+                found.push(first_difference(&single, width.saturating_sub(2), "…"));
+            }
         }
     }
     found
+}
+
+/// The old and the new words that consecutive operations cover.
+fn parts(old: &[&str], new: &[&str], operations: &[DiffOp]) -> [String; 2] {
+    let (Some(first), Some(last)) = (operations.first(), operations.last()) else {
+        return Default::default();
+    };
+    [
+        part(old, first.old_range().start..last.old_range().end),
+        part(new, first.new_range().start..last.new_range().end),
+    ]
 }
 
 fn are_equal<T: PartialEq>([old, new]: &[T; 2]) -> bool {

@@ -16,7 +16,7 @@ const MIN_WIDTH: usize = 40;
 /// The maximum width in a table, so that a wide terminal has room for the other columns.
 const MAX_CELL: usize = 96;
 /// The number of differences that are shown of one value.
-const MAX_DIFFERENCES: usize = 5;
+const MAX_DIFFERENCES: usize = 10;
 /// The start of the line with a new value.
 const ARROW: &str = "  -> ";
 

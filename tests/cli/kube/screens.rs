@@ -101,3 +101,16 @@ fn findings_keep_their_object_in_one_piece() {
         }
     }
 }
+
+#[test]
+fn terminal_shows_changes_on_adjacent_lines() {
+    let kubernetes = Kubernetes::start();
+    for value in ["old", "new"] {
+        let config: String = (1..=6)
+            .map(|line| format!("connectionTimeoutSeconds{line}: {value}{line}\n"))
+            .collect();
+        kubernetes.store("configmaps/default/app", "v1 ConfigMap", json!({"data": {"a": config}}));
+    }
+    let shown = screen(&kubernetes, "log cm/app", 80);
+    assert!((1..=6).all(|line| shown.contains(&format!("new{line}"))), "{shown}");
+}

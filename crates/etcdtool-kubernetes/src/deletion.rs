@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use etcdtool_client::Result;
-use kube_objects::{LeftOut, ObjectName};
+use kube_objects::{LeftOut, ObjectName, changes};
 use serde_json::Value;
 
 use crate::fields::list;
@@ -126,18 +126,29 @@ pub(super) struct EarlierDeletions {
     pub(super) objects: BTreeMap<String, EarlierDeletion>,
     /// The revision that created the newest restored object; 0 if that is compacted.
     last_creation: i64,
+    /// The revision of the last change to each object's manifest, by key.
+    updates: BTreeMap<String, i64>,
 }
 
 impl EarlierDeletions {
+    pub(super) fn latest_first(&self) -> Vec<&EarlierDeletion> {
+        let mut deletions: Vec<_> = self.objects.values().collect();
+        deletions.sort_by_key(|deletion| Reverse(deletion.last_revision));
+        deletions
+    }
+
+    /// The restored and deleted objects of which `revision` has an outdated version.
+    pub(super) fn changed_after(&self, revision: i64) -> impl Iterator<Item = ObjectName> {
+        let later = self.updates.iter().filter(move |(_, update)| **update > revision);
+        later.map(|(key, _)| ObjectName::of_key(key))
+    }
+
     /// The earliest revision to go back to without losing a newer object, and the number of deleted
     /// objects that it has.
     pub(super) fn best_revision(&self) -> Option<(i64, usize)> {
-        let mut latest_first: Vec<_> = self.objects.values().collect();
-        latest_first.sort_by_key(|deletion| Reverse(deletion.last_revision));
-
         let mut earliest = self.last_creation;
         let mut best = None;
-        for (index, deletion) in latest_first.into_iter().enumerate() {
+        for (index, deletion) in self.latest_first().into_iter().enumerate() {
             match deletion.last_revision {
                 Some(revision) if revision >= earliest => best = Some((revision, index + 1)),
                 _ => break,
@@ -173,6 +184,8 @@ pub(super) async fn earlier_deletions(
             deleted.objects.remove(&change.key);
             if new.writes == 1 {
                 creations.insert(change.key, change.revision);
+            } else if changes_manifest(change.old.as_ref(), new) {
+                deleted.updates.insert(change.key, change.revision);
             }
             return Ok(());
         }
@@ -192,9 +205,19 @@ pub(super) async fn earlier_deletions(
     read.await?;
 
     deleted.objects.retain(|key, _| !is_restored(key));
+    deleted.updates.retain(|key, _| is_restored(key) || deleted.objects.contains_key(key));
     creations.retain(|key, _| is_restored(key));
     deleted.last_creation = creations.into_values().max().unwrap_or(0);
     Ok(deleted)
+}
+
+/// Whether an update may have changed more than the status, and is not a step of a deletion.
+fn changes_manifest(old: Option<&StoredObject>, new: &StoredObject) -> bool {
+    match (old.map(|it| &it.content), &new.content) {
+        _ if is_terminating(new) => false,
+        (Some(Ok(old)), Ok(new)) => !changes(old, new, false).is_empty(),
+        _ => true,
+    }
 }
 
 impl Part {

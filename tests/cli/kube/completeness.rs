@@ -220,13 +220,14 @@ fn selection_by_label_names_the_revision_with_all_objects() {
     let restore =
         |kinds, revision| kubernetes.kube(&format!("restore {kinds} -l app=web --rev {revision}"));
 
-    let again = format!("missing objects, run the command again with --rev {complete}\n");
+    let again = format!("objects, run the command again with --rev {complete}\n");
     let partial = restore("cm,deploy,secret", last).expect(0);
-    assert_says(&partial, &["configmap/web -n default is missing", &format!("all 2 {again}")]);
+    assert_says(&partial, &["configmap/web -n default is missing", &format!("these 2 {again}")]);
     let none = restore("cm,deploy,secret", last + 1).expect(4);
-    assert_says(&none, &[&format!("all 3 {again}")]);
+    assert_says(&none, &[&format!("these 3 {again}")]);
     let with_old = restore("cm,deploy,secret,role", last).expect(0);
-    assert_says(&with_old, &[&format!("2 of the 3 {again}")]);
+    assert_says(&with_old, &[&format!("these 2 {again}"), "not in the manifest: role"]);
+    assert_lacks(&with_old, "later changes");
 
     assert_says(&restore("cm,deploy,secret", complete).expect(0), &["3 objects"]);
     assert_lacks(&restore("cm", complete).expect(0), "deleted before");
@@ -285,4 +286,17 @@ fn field_that_kubernetes_has_removed_is_no_loss() {
             assert_eq!(found.stderr_text().contains("newer Kubernetes"), is_reported, "{found}");
         }
     }
+}
+
+#[test]
+fn advised_revision_names_the_changes_that_it_lacks() {
+    let kubernetes = Kubernetes::start();
+    let store = |key, value| kubernetes.store(key, "v1 ConfigMap", json!({"data": {"a": value}}));
+    store("configmaps/default/wanted", "old");
+    let earlier = store("configmaps/default/temporary", "");
+    kubernetes.delete("configmaps/default/temporary");
+    let last = store("configmaps/default/wanted", "new");
+
+    let restored = kubernetes.kube(&format!("restore cm --rev {last}")).expect(0);
+    assert_says(&restored, &[&format!("--rev {earlier} lacks later changes of configmap/wanted")]);
 }

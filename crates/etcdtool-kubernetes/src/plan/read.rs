@@ -9,11 +9,14 @@ use kube_objects::{LeftOut, ObjectName};
 
 use super::{KubeRestorePlan, Owners, contents, in_order};
 use crate::conflicts::{Planned, arguments};
-use crate::deletion::{Part, earlier_deletions, is_losing_objects};
+use crate::deletion::{EarlierDeletions, Part, earlier_deletions, is_losing_objects};
 use crate::fields::text;
 use crate::volumes::UsedClaims;
 use crate::wording::naming;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
+
+/// The maximum number of objects that one warning lists.
+const MAX_LISTED: usize = 20;
 
 impl KubeRestorePlan {
     /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The
@@ -99,32 +102,13 @@ impl KubeRestorePlan {
         objects: &BTreeMap<String, Planned>,
     ) {
         let is_restored = |key: &str| objects.contains_key(key);
-        let deleted = match earlier_deletions(earlier, parts, is_restored).await {
-            Ok(deleted) => deleted,
+        match earlier_deletions(earlier, parts, is_restored).await {
+            Ok(deleted) => self.warnings.extend(deletion_warnings(&deleted)),
             Err(error) => {
                 let reason = error.reason();
                 let warning = format!("objects that were deleted earlier are unknown: {reason}");
-                return self.warnings.push(warning);
+                self.warnings.push(warning);
             }
-        };
-
-        for deletion in deleted.objects.values() {
-            let name = arguments(&deletion.name);
-            let source = match deletion.last_revision {
-                Some(revision) => format!("--rev {revision} has it"),
-                None => "use an earlier snapshot".to_owned(),
-            };
-            self.warnings
-                .push(format!("{name} is missing: it was deleted before the others; {source}"));
-        }
-        if let Some((revision, count @ 2..)) = deleted.best_revision() {
-            let share = match deleted.objects.len() {
-                total if total == count => format!("all {total}"),
-                total => format!("{count} of the {total}"),
-            };
-            self.warnings.push(format!(
-                "to add {share} missing objects, run the command again with --rev {revision}"
-            ));
         }
     }
 
@@ -205,6 +189,51 @@ impl KubeRestorePlan {
             Ok(())
         });
         read.await.map(drop)
+    }
+}
+
+/// Names the objects that an earlier revision would add, and what else that revision changes. Older
+/// deletions are rarely related, so they share one warning.
+fn deletion_warnings(deleted: &EarlierDeletions) -> Vec<String> {
+    let (revision, count) = deleted.best_revision().unwrap_or_default();
+    let mut warnings = Vec::new();
+    let mut older = Vec::new();
+    for (index, deletion) in deleted.latest_first().into_iter().enumerate() {
+        let name = arguments(&deletion.name);
+        let source = match deletion.last_revision {
+            Some(revision) => format!("--rev {revision} has it"),
+            None => "use an earlier snapshot".to_owned(),
+        };
+        if index < count {
+            warnings.push(format!("{name} is missing: it was deleted before the others; {source}"));
+        } else {
+            older.push(format!("{name} ({source})"));
+        }
+    }
+
+    if count > 1 {
+        warnings.push(format!(
+            "to add these {count} objects, run the command again with --rev {revision}"
+        ));
+    }
+    let outdated: Vec<_> = deleted.changed_after(revision).map(|name| arguments(&name)).collect();
+    if count > 0 && !outdated.is_empty() {
+        warnings.push(format!(
+            "--rev {revision} lacks later changes of {}: to keep them, restore each missing object by name with its own --rev",
+            listed(&outdated)
+        ));
+    }
+    if !older.is_empty() {
+        warnings.push(format!("deleted earlier, and not in the manifest: {}", listed(&older)));
+    }
+    warnings
+}
+
+fn listed(items: &[String]) -> String {
+    let first = items.get(..MAX_LISTED).unwrap_or(items).join(", ");
+    match items.len().saturating_sub(MAX_LISTED) {
+        0 => first,
+        more => format!("{first} and {more} more"),
     }
 }
 

@@ -58,7 +58,7 @@ fn prefix_advice(reader: &ObjectReader) -> Message {
 }
 
 fn unused_prefix(reader: &ObjectReader) -> String {
-    let source = if reader.source().address().is_some() { "snapshot" } else { "cluster" };
+    let source = if reader.source().address().is_some() { "file" } else { "cluster" };
     let revision = match reader.revision() {
         0 => String::new(),
         revision => format!(" at revision {revision}"),

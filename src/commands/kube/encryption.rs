@@ -228,7 +228,7 @@ fn warn_of_configuration(groups: &BTreeMap<GroupName, Group>, cx: &Context) {
             _ => continue,
         };
         warnings.insert(format!(
-            "{kind}: {problem}; {remedy} in the EncryptionConfiguration, and restart the API servers"
+            "{kind}: {problem}; {remedy} in the file of --encryption-provider-config, and restart the API servers"
         ));
     }
 

@@ -32,7 +32,7 @@ pub struct Planned {
 #[derive(Default)]
 pub struct Conflicts {
     /// Whether the cluster could not be read.
-    pub is_unknown: bool,
+    pub(super) is_unknown: bool,
     /// Warnings about data loss, and reasons why kubectl will fail.
     pub warnings: Vec<String>,
     pub notes: Vec<String>,

@@ -14,8 +14,8 @@ use crate::wording::{arguments, word};
 
 /// The start of the names of our own field managers.
 const OUR_MANAGER: &str = "etcdtool";
-/// The maximum length of a command in bytes. A terminal can cut a pasted line after 4,095.
-const MAX_COMMAND: usize = 4000;
+/// The maximum length of a command in bytes. A Deployment of a large chart needs about 4,000.
+const MAX_COMMAND: usize = 16_000;
 
 /// The step that follows kubectl for an object that a server-side apply manages.
 #[derive(Debug)]
@@ -31,17 +31,21 @@ pub struct Handover {
 
 /// The steps for the objects that `verb` writes.
 pub fn plan(objects: &[Planned], conflicts: &Conflicts, verb: Option<Verb>) -> Vec<Handover> {
+    let Some(verb) = verb else {
+        return Vec::new();
+    };
+
     let mut steps = Vec::new();
     for object in objects {
-        let Some(ownership) = verb.and_then(|verb| intended(object, conflicts, verb)) else {
+        let Some(ownership) = intended(object, conflicts, verb) else {
             continue;
         };
 
         let name = object.manifest.name();
-        let mut command = patch_command(&name, &ownership.json());
+        let mut command = patch_command(&name, verb, &ownership.json());
         let is_complete = command.len() <= MAX_COMMAND;
         if !is_complete {
-            command = patch_command(&name, &no_owners(object.manifest.version()));
+            command = patch_command(&name, verb, &no_owners(object.manifest.version()));
         }
         let managers = ownership.appliers().into_iter().map(str::to_owned).collect();
         steps.push(Handover { name, managers, command, is_complete });
@@ -76,12 +80,24 @@ fn applied_by_others(ownership: &Ownership) -> Option<Ownership> {
 /// give every field to the manager `before-first-apply`.
 fn no_owners(version: &str) -> Value {
     json!([{
-        "manager": OUR_MANAGER, "operation": "Update", "apiVersion": version,
+        "manager": "unowned", "operation": "Update", "apiVersion": version,
         "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:name": {}}},
     }])
 }
 
-fn patch_command(name: &ObjectName, managed_fields: &Value) -> String {
-    let patch = json!({"metadata": {"managedFields": managed_fields}});
-    format!("kubectl patch {} --type merge -p {}", arguments(name), word(&patch.to_string()))
+/// The command that sets the managed fields, but only while `verb` owns some. Otherwise the manager
+/// has recreated the object or the command has already run, and the current entries are newer.
+fn patch_command(name: &ObjectName, verb: Verb, managed_fields: &Value) -> String {
+    let writer = match verb {
+        Verb::Create => "kubectl-create",
+        Verb::Replace => "kubectl-replace",
+        Verb::Apply | Verb::Overwrite => OUR_MANAGER,
+    };
+    let name = arguments(name);
+    let managers =
+        format!("kubectl get {name} -o 'jsonpath={{.metadata.managedFields[*].manager}}'");
+    let patch = word(&json!({"metadata": {"managedFields": managed_fields}}).to_string());
+    format!(
+        "if {managers} | grep -q {writer}; then kubectl patch {name} --type merge -p {patch}; fi"
+    )
 }

@@ -17,7 +17,7 @@ fn store(kubernetes: &Kubernetes, name: &str, entries: Value) {
 /// The managed fields that the printed commands set.
 fn patches(restored: &Finished) -> Value {
     let lines = restored.stderr_text().lines().filter(|line| line.starts_with("then: "));
-    let patches = lines.map(|line| line.split('\'').nth(1).unwrap().parse::<Value>().unwrap());
+    let patches = lines.map(|line| line.split('\'').nth(3).unwrap().parse::<Value>().unwrap());
     patches.map(|patch| patch["metadata"]["managedFields"].clone()).collect()
 }
 
@@ -49,18 +49,18 @@ fn each_field_returns_to_the_manager_of_its_value() {
     delete("web");
     let created = restore("web");
     assert_eq!(patches(&created), json!([[helm]]));
-    assert_says(&created, &["belong to helm", "then: kubectl patch configmap/web -n shop"]);
+    assert_says(&created, &["belong to helm", "then kubectl patch configmap/web -n shop"]);
     assert!(!created.stdout_text().contains("helm"), "{created}");
 }
 
 #[test]
 fn manager_of_a_large_object_is_named_with_its_next_step() {
     let kubernetes = Kubernetes::start();
-    let fields = (0..500).map(|number| (format!("f:{number}"), json!({}))).collect();
+    let fields = (0..2000).map(|number| (format!("f:{number}"), json!({}))).collect();
     store(&kubernetes, "web", json!([entry("helm", "Apply", fields)]));
     kubernetes.save();
 
     let restored = kubernetes.kube("restore cm/web -n shop --from monday.db").expect(0);
     assert_says(&restored, &["let helm apply the unchanged configuration once"]);
-    assert_eq!(patches(&restored)[0][0]["manager"], "etcdtool");
+    assert_eq!(patches(&restored)[0][0]["manager"], "unowned");
 }

@@ -74,13 +74,6 @@ impl Report<'_> {
                 ));
             }
         }
-        for handover in self.handovers.iter().filter(|it| !it.is_complete) {
-            let name = arguments(&handover.name);
-            let managers = managers([handover]);
-            warn(&format!(
-                "{name} has too many fields to return to {managers} in a command, so its patch leaves them without an owner: let {managers} apply the unchanged configuration once, or fields that an upgrade removes will stay"
-            ));
-        }
         let has_data = |Planned { manifest, .. }: &Planned| {
             manifest.name().kind == "secret" && manifest.json().get("data").is_some()
         };
@@ -207,14 +200,22 @@ impl Report<'_> {
         self.status(&format!(
             "kubectl takes over fields that belong to {managers}: without the following commands, the next server-side apply cannot change or remove them"
         ));
-        if self.conflicts.is_unknown {
-            self.status(
-                "skip the objects that already existed, because their managers may have changed",
-            );
-        }
+        self.status("each one skips its object unless the kubectl command above has written it");
         for handover in &self.handovers {
             self.labelled("then", &handover.command);
         }
+        for handover in self.handovers.iter().filter(|it| !it.is_complete) {
+            self.warn_of_unowned_fields(handover);
+        }
+    }
+
+    fn warn_of_unowned_fields(&self, handover: &Handover) {
+        let name = arguments(&handover.name);
+        let managers = managers([handover]);
+        let warning = format!(
+            "{name} has too many fields to return to {managers} in a command, so its patch leaves them without an owner: let {managers} apply the unchanged configuration once, or fields that an upgrade removes will stay"
+        );
+        self.reporter.warn_always(&printable(warning.as_bytes()));
     }
 
     /// Lists the fields that were added later. They stay, because an apply does not remove other

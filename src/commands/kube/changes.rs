@@ -347,7 +347,7 @@ impl List for KubeLogOutput {
             cells.push(Cell::command(item.lines(self.screen.as_ref()).join("\n")));
             table.row(cells);
         }
-        table.if_empty("no changes").expendable(["CHANGE", "TIME", "MANAGER"])
+        table.if_empty("no changes").expendable(["CHANGE", "MANAGER", "TIME"])
     }
 }
 

@@ -114,3 +114,9 @@ fn terminal_shows_changes_on_adjacent_lines() {
     let shown = screen(&kubernetes, "log cm/app", 80);
     assert!((1..=6).all(|line| shown.contains(&format!("new{line}"))), "{shown}");
 }
+
+#[test]
+fn log_of_ordinary_pods_keeps_its_times() {
+    let shown = screen(&Kubernetes::start(), "log pods -n shop -o table", 80);
+    assert!(shown.contains("TIME") && !shown.contains("hidden"), "{shown}");
+}

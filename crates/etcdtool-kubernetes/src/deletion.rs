@@ -8,7 +8,7 @@ use etcdtool_client::Result;
 use kube_objects::{LeftOut, ObjectName, changes};
 use serde_json::Value;
 
-use crate::fields::list;
+use crate::fields::{list, text};
 use crate::history::{ObjectWrite, each_change};
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject};
 
@@ -126,6 +126,8 @@ pub(super) struct EarlierDeletions {
     pub(super) objects: BTreeMap<String, EarlierDeletion>,
     /// The revision that created the newest restored object; 0 if that is compacted.
     last_creation: i64,
+    /// The revision before the last `helm uninstall` marked its release.
+    before_uninstall: Option<i64>,
     /// The revision of the last change to each object's manifest, by key.
     updates: BTreeMap<String, i64>,
 }
@@ -155,7 +157,10 @@ impl EarlierDeletions {
             }
             earliest = earliest.max(deletion.created);
         }
-        best
+
+        let (revision, count) = best?;
+        let before_uninstall = self.before_uninstall.filter(|it| (earliest..revision).contains(it));
+        Some((before_uninstall.unwrap_or(revision), count))
     }
 }
 
@@ -184,6 +189,8 @@ pub(super) async fn earlier_deletions(
             deleted.objects.remove(&change.key);
             if new.writes == 1 {
                 creations.insert(change.key, change.revision);
+            } else if is_uninstalling(new) {
+                deleted.before_uninstall = Some(change.revision - 1);
             } else if changes_manifest(change.old.as_ref(), new) {
                 deleted.updates.insert(change.key, change.revision);
             }
@@ -237,6 +244,15 @@ impl Part {
 pub fn is_losing_objects(object: &StoredObject) -> bool {
     let kinds = ["namespace", "customresourcedefinition.apiextensions.k8s.io"];
     kinds.contains(&object.name.kind.as_str()) && is_terminating(object)
+}
+
+/// Whether the object is the record of a Helm release that is being uninstalled. Helm marks it
+/// before it deletes the release's objects, and cannot upgrade it afterwards.
+pub(super) fn is_uninstalling(object: &StoredObject) -> bool {
+    object.content.as_ref().is_ok_and(|it| {
+        text(it, "/metadata/labels/owner") == "helm"
+            && text(it, "/metadata/labels/status") == "uninstalling"
+    })
 }
 
 /// Whether `kube undelete` applies to this object, which is being deleted.

@@ -298,5 +298,30 @@ fn advised_revision_names_the_changes_that_it_lacks() {
     let last = store("configmaps/default/wanted", "new");
 
     let restored = kubernetes.kube(&format!("restore cm --rev {last}")).expect(0);
-    assert_says(&restored, &[&format!("--rev {earlier} lacks later changes of configmap/wanted")]);
+    assert_says(&restored, &[&format!("--rev {earlier} lacks later changes to configmap/wanted")]);
+}
+
+#[test]
+fn advised_revision_is_before_helm_began_to_uninstall() {
+    let kubernetes = Kubernetes::start();
+    let keys = ["configmaps/default/a", "configmaps/default/b", "secrets/default/release"];
+    let release = |status| {
+        let labels = json!({"owner": "helm", "status": status});
+        kubernetes.store(keys[2], "v1 Secret", json!({"metadata": {"labels": labels}}))
+    };
+    kubernetes.store(keys[0], "v1 ConfigMap", json!({}));
+    kubernetes.store(keys[1], "v1 ConfigMap", json!({}));
+    let deployed = release("deployed");
+    release("uninstalling");
+    let [.., last] = keys.map(|key| kubernetes.delete(key));
+    let restore =
+        |revision| kubernetes.kube(&format!("restore cm,secret --rev {revision}")).expect(0);
+
+    let late = restore(last);
+    assert_says(
+        &late,
+        &[&format!("again with --rev {deployed}\n"), &format!("use --rev {deployed}\n")],
+    );
+    assert_lacks(&late, "later changes to");
+    assert_lacks(&restore(deployed), "warning");
 }

@@ -9,7 +9,9 @@ use kube_objects::{LeftOut, ObjectName};
 
 use super::{KubeRestorePlan, Owners, contents, in_order};
 use crate::conflicts::{Planned, arguments};
-use crate::deletion::{EarlierDeletions, Part, earlier_deletions, is_losing_objects};
+use crate::deletion::{
+    EarlierDeletions, Part, earlier_deletions, is_losing_objects, is_uninstalling,
+};
 use crate::fields::text;
 use crate::volumes::UsedClaims;
 use crate::wording::naming;
@@ -51,6 +53,9 @@ impl KubeRestorePlan {
                     plan.warnings.push(format!(
                         "{name} was already being deleted, and may have lost objects: use an earlier snapshot"
                     ));
+                }
+                if is_uninstalling(&object) {
+                    plan.warnings.push(uninstall_warning(&object, revision));
                 }
                 if object.name.kind == "namespace" {
                     let names = namespaces.entry(revision).or_default();
@@ -219,7 +224,7 @@ fn deletion_warnings(deleted: &EarlierDeletions) -> Vec<String> {
     let outdated: Vec<_> = deleted.changed_after(revision).map(|name| arguments(&name)).collect();
     if count > 0 && !outdated.is_empty() {
         warnings.push(format!(
-            "--rev {revision} lacks later changes of {}: to keep them, restore each missing object by name with its own --rev",
+            "--rev {revision} lacks later changes to {}: to keep them, restore each missing object by name with its own --rev",
             listed(&outdated)
         ));
     }
@@ -227,6 +232,18 @@ fn deletion_warnings(deleted: &EarlierDeletions) -> Vec<String> {
         warnings.push(format!("deleted earlier, and not in the manifest: {}", listed(&older)));
     }
     warnings
+}
+
+/// The warning for a Helm release that is read at `revision`, in the middle of its uninstall.
+fn uninstall_warning(release: &StoredObject, revision: i64) -> String {
+    let name = arguments(&release.name);
+    let source = match revision {
+        0 => "an earlier snapshot or log entry".to_owned(),
+        _ => format!("--rev {}", release.revision - 1),
+    };
+    format!(
+        "{name} has the status uninstalling, so Helm could not upgrade the release: use {source}"
+    )
 }
 
 fn listed(items: &[String]) -> String {

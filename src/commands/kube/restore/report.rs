@@ -200,7 +200,7 @@ impl Report<'_> {
         self.status(&format!(
             "kubectl takes over fields that belong to {managers}: without the following commands, the next server-side apply cannot change or remove them"
         ));
-        self.status("each one skips its object unless the kubectl command above has written it");
+        self.status("run them before that apply, and suspend automatic syncs until then; they skip objects that kubectl did not restore");
         for handover in &self.handovers {
             self.labelled("then", &handover.command);
         }

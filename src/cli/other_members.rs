@@ -24,9 +24,8 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     let (Some(tunnel), [own]) = (&connection.tunnel, connection.endpoints.as_slice()) else {
         return error;
     };
-    // No hint for commands that defragment: following it would block the very members that keep the
-    // quorum.
-    let defragments = matches!(command, Command::Defrag(_) | Command::Space(_));
+    // No hint for `defrag`, because following it would defragment other members than intended.
+    let defragments = matches!(command, Command::Defrag(_));
     let is_failure = matches!(error.kind(), Kind::Unreachable | Kind::Unhealthy);
     if defragments
         || !is_failure

@@ -1,7 +1,7 @@
 //! Defragments members one at a time.
 //!
-//! A member serves no reads while it defragments. This cannot be cancelled: the server continues
-//! even if the connection is lost.
+//! A member keeps voting while it defragments, but serves no clients. This cannot be cancelled: the
+//! server continues even if the connection is lost.
 
 use std::str::FromStr;
 use std::time::Duration;
@@ -42,8 +42,7 @@ pub struct DefragTarget {
 /// The members to defragment, and those that can't be.
 #[derive(Debug, Default)]
 pub struct DefragTargets {
-    /// The leader comes last, because the cluster accepts no writes while the leader defragments,
-    /// and may elect a new one.
+    /// The leader comes last, because the load on its disk can cause an election.
     pub members: Vec<DefragTarget>,
     pub failed: Vec<(String, Error)>,
     /// The names of learners, which reject defragmentation requests.

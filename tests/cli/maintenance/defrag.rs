@@ -8,8 +8,7 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Action, Cluster, Members, Proxy, Running, Servers, free_url, newest, run, signal, tool,
-    wait_for, words,
+    Action, Cluster, Members, Proxy, Running, Servers, newest, run, signal, tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -222,26 +221,9 @@ fn size_without_a_unit_causes_a_warning() {
 }
 
 #[test]
-fn single_member_is_defragmented_with_a_warning_if_the_quorum_needs_it() {
-    let mut members = Members::start(&newest(), 3, &[]);
-    let defrag = |members: &Members| {
-        let program = members.tool(["defrag"]);
-        program.env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]).run()
-    };
-    let warning = "no quorum while m1 defragments, because m3 is down";
-    assert!(!defrag(&members).expect(0).stderr_text().contains("no quorum"));
-    members.kill(2);
-    // On a busy machine, the short check can leave the member's state unknown.
-    wait_for("the warning", || {
-        let defragmented = defrag(&members);
-        defragmented.code == 0 && defragmented.stderr_text().contains(warning)
-    });
-}
-
-#[test]
-fn member_that_only_this_client_cannot_reach_does_not_count_as_down() {
-    let members = Members::start(&newest(), 3, &["--advertise-client-urls", &free_url()]);
+fn member_that_the_quorum_needs_is_defragmented_without_a_warning() {
+    let members = Members::start(&newest(), 2, &[]);
     let defrag = members.tool(["defrag"]).env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]);
     let defragmented = defrag.run().expect(0);
-    assert!(!defragmented.stderr_text().contains("no quorum"), "{defragmented}");
+    assert!(!defragmented.stderr_text().contains("quorum"), "{defragmented}");
 }

@@ -19,9 +19,6 @@ pub struct MemberStatus {
     pub(super) refused_at: Option<Endpoint>,
     /// Whether the member appears to be up, if it does not respond here.
     pub presence: Presence,
-    /// Whether another member's metrics show that this member is down. `presence` is also `Down`
-    /// without such evidence.
-    pub is_confirmed_down: bool,
 }
 
 /// The state of a member that does not respond here.
@@ -40,13 +37,7 @@ pub enum Presence {
 
 impl MemberStatus {
     pub(super) fn new(member: PbMember, answer: Result<(Endpoint, PbStatusResponse)>) -> Self {
-        Self {
-            member,
-            answer,
-            refused_at: None,
-            presence: Presence::Down,
-            is_confirmed_down: false,
-        }
+        Self { member, answer, refused_at: None, presence: Presence::Down }
     }
 
     pub fn status(&self) -> Option<&PbStatusResponse> {

@@ -58,9 +58,9 @@ pub(super) async fn find(
     let without_metrics = if has_quorum { Presence::Unknown } else { Presence::Down };
     let explains_quorum =
         |found: &Vec<_>| found.iter().filter(|it| **it != Presence::Down).count() >= unseen;
-    let (found, is_measured) = match measured {
-        Ok(found) if !has_quorum || explains_quorum(&found) => (found, true),
-        _ => (vec![without_metrics; ids.len()], false),
+    let found = match measured {
+        Ok(found) if !has_quorum || explains_quorum(&found) => found,
+        _ => vec![without_metrics; ids.len()],
     };
     // Suggest a single --endpoint-map for all members, because only the last of repeated flags
     // counts.
@@ -76,7 +76,6 @@ pub(super) async fn find(
     let missing = members.iter_mut().filter(|it| it.is_unreached());
     for (member, presence) in missing.zip(found) {
         member.presence = presence;
-        member.is_confirmed_down = is_measured && presence == Presence::Down;
         let url = client_urls(&member.member, connector).next();
         if let (Err(error), Some(url)) = (&mut member.answer, url)
             && presence != Presence::Down

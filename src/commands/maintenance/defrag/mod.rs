@@ -2,7 +2,6 @@
 
 pub mod data_dir;
 pub mod output;
-mod quorum;
 
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -30,10 +29,10 @@ Examples:
   etcdtool defrag --endpoints 10.0.0.1:2379 --timeout 1m
   etcdtool defrag --data-dir /var/lib/etcd   # of a stopped member
 
-A member serves no reads or writes while it defragments. So members are defragmented one at a
-time, the leader last, and each has to be healthy before and after. There is no time limit,
-because the server continues even without the client: after a lost connection, the command waits
-until the member serves reads again. After a failure no other member is started.";
+A member keeps voting while it defragments, but serves no clients. So members are defragmented
+one at a time, the leader last, and each has to be healthy before and after. There is no time
+limit, because the server continues even without the client: after a lost connection, the command
+waits until the member serves reads again. After a failure no other member is started.";
 
 /// Defragment members, one at a time
 #[derive(Args, Clone, Debug)]
@@ -128,10 +127,6 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         });
     }
     warn_of_faults(&targets.members, cx);
-    // Without --keep-going, the command stops below if one of its own members does not respond.
-    if args.keep_going || (!args.cluster && failure.is_none()) {
-        Box::pin(quorum::warn_if_blocked(&targets.members, cx)).await;
-    }
     if args.dry_run {
         for target in targets.members {
             show.next(&DefragOutput::planned(target))?;
@@ -149,7 +144,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         {
             return Err(error.hint(hint));
         }
-        let hint = "a member is unavailable while it defragments, so all others must respond; --keep-going ignores this";
+        let hint = "a member keeps voting while it defragments, but its clients need another member; --keep-going defragments the members that respond";
         return Err(error.hint(hint));
     }
     if !targets.members.is_empty() {

@@ -128,6 +128,8 @@ fn cluster_that_stays_full_keeps_its_alarm() {
         let full = overfill(|line| tool(&cluster, words(line)), "");
         let full = full.expect(6);
         assert!(full.stderr_text().contains("still full: m1 uses"), "{full}");
+        let kept = reclaim(&cluster, "--yes --keep 5 --skip-keys").expect(6);
+        assert!(kept.stderr_text().contains("hint: delete keys"), "{kept}");
         assert!(alarms(&cluster).contains("NOSPACE"));
         run(&cluster, "put refused x").expect(1);
     }
@@ -272,6 +274,40 @@ fn reclaim_needs_all_members() {
     let row = shown.lines().find(|line| line.starts_with("m2 ")).unwrap();
     assert!(row.contains("unknown") && !row.contains("connect"), "{shown}");
     assert!(shown.contains("m2: connect: "), "{shown}");
+}
+
+#[test]
+fn printed_commands_free_a_cluster_with_a_dead_member() {
+    let cluster = start_with_quota(&newest(), 3);
+    signal(cluster.pids[2], Signal::KILL);
+    wait_for("a leader without it", || run(&cluster, "put a b --command-timeout 1s").code == 0);
+    fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
+
+    let refused = reclaim(&cluster, "--yes --keep 1").expect(6);
+    for text in ["--keep 1`", "needed later for m3"] {
+        assert!(refused.stderr_text().contains(text), "{refused}");
+    }
+
+    let commands = refused.stderr_text().split('`').filter_map(|it| it.strip_prefix("etcdtool "));
+    let codes = Vec::from_iter(commands.map(|line| run(&cluster, line).code));
+    assert_eq!(codes, [0, 6, 0], "{refused}");
+    run(&cluster, "put accepted x").expect(0);
+}
+
+#[test]
+fn smaller_keep_is_advised_if_the_history_fills_the_database() {
+    let mut members = Members::start(&newest(), 1, &[]);
+    for _ in 0..5 {
+        members.tool(["put", "k"]).stdin(vec![b'v'; 400_000]).run().expect(0);
+    }
+    members.stop(0);
+    members.start_one(0, &newest(), &["--quota-backend-bytes=2100000"]);
+    wait_for("the member", || members.tool(["get", "other"]).run().code == 0);
+
+    let full = members.tool(words("space reclaim --yes --keep 1000")).run().expect(6);
+    let hint = "the current keys take 400 kB, and --keep 1000 has kept old revisions";
+    assert!(full.stderr_text().contains(hint), "{full}");
+    members.tool(words("space reclaim --yes --keep 1")).run().expect(0);
 }
 
 #[test]

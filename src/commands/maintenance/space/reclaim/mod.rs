@@ -1,13 +1,14 @@
 //! `space reclaim`: compacts and defragments all members, and disarms NOSPACE.
 
+mod advice;
 pub mod output;
 
 use std::time::Duration;
 
 use clap::Args;
+use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::kv::CompactRequest;
 use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Endpoint, Error, Result, cluster, maintenance};
@@ -36,8 +37,8 @@ It drops old revisions, defragments the members one at a time, the leader last, 
 NOSPACE alarm once no member is known to use 90% of its quota. Current keys stay. It works while
 the alarm is raised, and can be interrupted and run again.
 
-A member serves no requests while it defragments. So all members have to respond, before the first
-defragmentation and between them. Exit code 6 if they don't, or if the databases are still full.";
+A member keeps voting while it defragments, but serves no clients. Exit code 6 if the databases
+are still full, or if a member does not respond; the hint then shows how to free the others.";
 
 /// The alarm stays raised if a member is known to use at least this fraction of its quota.
 const MAX_USED: f64 = 0.9;
@@ -82,7 +83,7 @@ pub(super) async fn run(
     }
     let connection = cx.connection_after_prompt();
     connection.confirm("reclaiming space").await?;
-    let done = free_space(&mut reclaim, cx).await;
+    let done = free_space(&mut reclaim, args.keep, cx).await;
     done.map_err(|error| match error.kind() {
         // Exit code 3 would mean that nothing was changed, so use 6.
         Kind::Unreachable => Error::new(Kind::Unhealthy, error.message())
@@ -101,12 +102,22 @@ pub(super) async fn run(
         ));
     }
     printer.print(&reclaim)?;
-    if full.is_empty() { Ok(Outcome::DONE) } else { Err(still_full(&full, has_full_voter)) }
+    if full.is_empty() {
+        return Ok(Outcome::DONE);
+    }
+
+    let hint = if has_full_voter {
+        advice::for_full_voter(&reclaim, args.keep, cx).await
+    } else {
+        "a learner can't be defragmented: run the command again after 'member promote' or 'member remove'".into()
+    };
+    let message = format!("the databases are still full: {}", full.join(", "));
+    Err(Error::new(Kind::Unhealthy, message).hint(hint))
 }
 
 /// Compacts, then defragments the members one at a time. A signal ends the command, but not a
 /// running defragmentation.
-async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()> {
+async fn free_space(reclaim: &mut SpaceReclaimOutput, keep: i64, cx: &Context) -> Result<()> {
     if let Some(revision) = reclaim.revision {
         let request = CompactRequest { revision, physical: true };
         match compact(request, cx, &cx.endless_connection()).await {
@@ -118,7 +129,8 @@ async fn free_space(reclaim: &mut SpaceReclaimOutput, cx: &Context) -> Result<()
     let mut signals = Signals::for_command()?;
     let count = reclaim.members.len();
     for (member, number) in reclaim.members.iter_mut().zip(1..) {
-        check_members(cx, "not all members respond: the next one is not defragmented").await?;
+        check_members(keep, cx, "not all members respond: the next one is not defragmented")
+            .await?;
         wait_for_compaction(&member.target, cx).await?;
         let position = (number, count);
         let status =
@@ -134,7 +146,8 @@ async fn plan(
     metrics: &[Endpoint],
     cx: &Context,
 ) -> Result<SpaceReclaimOutput> {
-    let targets = check_members(cx, "not all members respond: nothing was changed").await?;
+    let targets =
+        check_members(args.keep, cx, "not all members respond: nothing was changed").await?;
     for learner in &targets.learners {
         cx.reporter().status(&format!("skipping {learner}: a learner can't be defragmented"));
     }
@@ -169,14 +182,12 @@ async fn plan(
     })
 }
 
-/// Returns the members, the leader last. Fails if one doesn't respond: while another one
-/// defragments, the cluster could lose its quorum.
-async fn check_members(cx: &Context, message: &str) -> Result<DefragTargets> {
+/// Returns the members, the leader last. Fails if one doesn't respond, because it would stay
+/// full and raise the alarm again.
+async fn check_members(keep: i64, cx: &Context, message: &str) -> Result<DefragTargets> {
     let targets = DefragTargets::of_cluster(cx.connector()).await?;
     match no_answer(&targets, message) {
-        Some(error) => {
-            Err(error.hint("start the members that are down, or add the unreachable members' addresses to --endpoints"))
-        }
+        Some(error) => Err(error.hint(advice::for_missing_members(&targets, keep, cx).await)),
         None => Ok(targets),
     }
 }
@@ -254,16 +265,4 @@ async fn disarm(connection: &Connection) -> Result<Vec<String>> {
         });
     }
     Ok(names)
-}
-
-fn still_full(members: &[String], has_voter: bool) -> Error {
-    let message = format!("the databases are still full: {}", members.join(", "));
-    Error::new(Kind::Unhealthy, message).hint(if has_voter {
-        message!(
-            "delete keys and run the command again, or raise --quota-backend-bytes; `{}` shows the largest prefixes",
-            Suggestion::on_cluster("space --keys")
-        )
-    } else {
-        "a learner can't be defragmented: run the command again after 'member promote' or 'member remove'".into()
-    })
 }

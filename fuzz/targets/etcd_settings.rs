@@ -1,6 +1,6 @@
-//! The file of `upgrade check --flags-from`.
+//! The file of `upgrade check --flags-from` and of `member replace --settings`.
 
-use etcdtool_cluster::upgrade::EtcdSettings;
+use etcdtool_cluster::settings::EtcdSettings;
 
 pub(super) fn run(bytes: &[u8]) {
     let settings = EtcdSettings::of_file("file", &String::from_utf8_lossy(bytes));

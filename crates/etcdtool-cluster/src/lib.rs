@@ -8,7 +8,7 @@
 //! decides how a machine replaces a member, and [`recovery`] rebuilds a cluster that has lost its
 //! majority from a *survivor*, a member whose files are left. [`write_check`] checks whether the
 //! cluster has the writes in a stopped member's files. [`in_place`] swaps the contents of a data
-//! directory.
+//! directory. [`settings`] reads etcd's flags from a file or a process.
 //!
 //! [`playground`] runs local clusters of real members, for users and for the tests.
 //!
@@ -41,6 +41,7 @@ pub mod quorum;
 pub mod quota;
 pub mod recovery;
 pub mod set_aside;
+pub mod settings;
 mod survey;
 mod synced_rename;
 pub mod thresholds;

@@ -12,13 +12,16 @@ use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{ConnectionFlags, Outcome};
 use etcdtool_client::cluster::{Minor, Release};
 use etcdtool_client::{Result, auth, kv};
+use etcdtool_cluster::Survey;
 use etcdtool_cluster::health::{
     Finding, Level, Member, Observation, Scope, collect, describe_checks,
 };
+use etcdtool_cluster::settings::EtcdSettings;
 use etcdtool_cluster::upgrade::{
-    EtcdSettings, LocalMember, RollingUpgradeStep, Upgrade, gates, local_members, removed_flags,
-    steps, v2_data,
+    LocalMember, RollingUpgradeStep, Upgrade, gates, incompatible_flags, local_members,
+    serves_v2_api, steps, v2_data,
 };
+use futures_util::future::join_all;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -79,18 +82,23 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
     if let Some(upgrade) = upgrade {
-        // Behind a tunnel, ignore local processes: one that has a member's addresses is a different
-        // etcd.
-        let local = match cx.settings().connection.tunnel {
-            Some(_) => Vec::new(),
-            None => local_members(&seen),
-        };
+        let members = seen.members.as_deref().unwrap_or_default();
+        let urls = members.iter().map(|it| (it.shown_name().to_owned(), &it.client_urls[..]));
+        let local = local_members(&Vec::from_iter(urls), cx.connector());
         if sources.is_empty() {
             findings.extend(unknown_flags(&seen, &local));
         }
-        sources.extend(local.iter().map(|it| it.settings.clone()));
-        findings.extend(removed_flags(&sources, upgrade.to));
-        findings.extend(v2_data(&seen, &local, upgrade));
+        for file in &sources {
+            findings.extend(incompatible_flags(file, upgrade.from, upgrade.to));
+        }
+        for process in &local {
+            let from = version_of(process, members).unwrap_or(upgrade.from);
+            findings.extend(incompatible_flags(&process.settings, from, upgrade.to));
+        }
+
+        findings.extend(Box::pin(v2_api(members, &local, upgrade, cx)).await);
+        findings.extend(v2_data(&seen, &local, &sources, upgrade));
+        sources.extend(local.into_iter().map(|it| it.settings));
         findings.extend(authentication(upgrade, cx).await);
         findings.sort_by_key(|it| std::cmp::Reverse(it.level));
     }
@@ -107,6 +115,40 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     let failure = (!checked.allowed).then_some(Kind::ConditionNotMet);
     Outcome::of_verdict(printer.print(&checked), failure)
+}
+
+fn version_of(process: &LocalMember, members: &[Member]) -> Option<Minor> {
+    let member = members.iter().find(|it| it.shown_name() == process.name)?;
+    member.status.as_ref().ok()?.version.parse().ok()
+}
+
+/// Asks each member whether it serves the v2 API, because its settings may be on another machine.
+/// Omits the members whose local settings already show it.
+async fn v2_api(
+    members: &[Member],
+    local: &[LocalMember],
+    upgrade: Upgrade,
+    cx: &Context,
+) -> Vec<Finding> {
+    if upgrade.from != Minor::new(3, 5) || upgrade.to <= upgrade.from {
+        return Vec::new();
+    }
+
+    let connector = cx.connector();
+    let survey = Survey::without_leader(connector, connector.fresh_deadline()).await;
+    let requests = survey.iter().flat_map(Survey::answers).map(async |(endpoint, _)| {
+        let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
+        connection.v2_api_member().await
+    });
+    let serving: Vec<_> = join_all(requests).await.into_iter().flatten().collect();
+
+    let mut findings = Vec::new();
+    for member in members.iter().filter(|it| serving.contains(&it.id)) {
+        if !local.iter().any(|it| it.name == member.shown_name() && it.enables_v2()) {
+            findings.push(serves_v2_api(member));
+        }
+    }
+    findings
 }
 
 /// The finding for members on other machines, whose flags could not be checked.

@@ -1,5 +1,7 @@
 //! `upgrade check`: refusals, and an upgrade by the printed steps.
 
+mod flags;
+
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
@@ -165,6 +167,43 @@ fn data_of_the_v2_api_prevents_an_upgrade_to_3_6() {
     members.stop(0);
     members.start_one(0, &new, &[]);
     wait_for("the new version", || members.tool(["get", "k", "--raw"]).run().stdout == b"3");
+}
+
+#[test]
+#[ignore = "slow: older etcd"]
+fn v2_api_must_be_off_but_its_data_can_be_skipped() {
+    let old = installed(&[3, 5, 32]);
+    let check = |members: &Members| members.tool(words("upgrade check -o json"));
+    let write = |members: &Members| {
+        wait_for("a write", || members.tool(["put", "k", "v"]).run().code == 0);
+    };
+    let mut members = Members::planned(1);
+    members.start_by(&["env", "ETCD_ENABLE_V2=true"], 0, &old, &[]);
+    write(&members);
+    expect_refusal(check(&members).without_other_processes().run(), "m1 serves the v2 API");
+    let local = check(&members).run();
+    assert!(!local.stdout_text().contains("v2_data"), "the check wrote a v2 request: {local}");
+    expect_refusal(local, "m1 sets ETCD_ENABLE_V2: a single v2 request");
+
+    request_v2(&members.client_urls[0], "PUT", "old", "value=x");
+    let skip = "--v2-deprecation=write-only-skip-check";
+    members.stop(0);
+    members.start_one(0, &old, &[skip]);
+    write(&members);
+    expect_refusal(check(&members).run(), "would not start: restart it with --snapshot-count=1");
+
+    members.stop(0);
+    members.start_one(0, &old, &[skip, "--snapshot-count=1"]);
+    write(&members);
+    members.wait_for_log(0, 1, "saved snapshot");
+    wait_for("an upgrade that is allowed", || check(&members).run().code == 0);
+    expect_refusal(
+        members.tool(words("upgrade check --to 3.6.12 -o json")).run(),
+        "3.6.13 or later",
+    );
+    members.stop(0);
+    members.start_one(0, &installed(&[3, 6]), &[skip]);
+    write(&members);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Reads a member's metrics: HTTP/1.1 on the port for clients.
+//! Reads a member's metrics and statistics: HTTP/1.1 on the port for clients.
 
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -16,6 +16,7 @@ use crate::dial::error::{MAX_CLOSED, root_cause};
 use crate::http1;
 use crate::{Error, Result};
 
+const METRICS: &str = "/metrics";
 /// Maximum size of the metrics in bytes. Even a large cluster's metrics are below 1 MiB.
 const MAX_SIZE: usize = 32 << 20;
 
@@ -64,18 +65,26 @@ impl Connection {
         self.metrics_at(self.first_endpoint()?).await
     }
 
+    /// The ID of the member at the first endpoint, in hex, if it answers a request of the v2 API.
+    /// This request bypasses raft, so unlike `/health`, it cannot crash members that run etcd 3.6.
+    pub async fn v2_api_member(&self) -> Option<String> {
+        let response = self.http_get(self.first_endpoint().ok()?, "/v2/stats/self").await.ok()?;
+        let statistics: serde_json::Value = serde_json::from_str(&response.text).ok()?;
+        Some(statistics.get("id")?.as_str()?.to_owned())
+    }
+
     /// Reads the metrics of the endpoint's required member, or of any member if it requires none.
     async fn metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
         let Some(wanted) = endpoint.member() else {
-            return self.any_metrics_at(endpoint).await;
+            return self.http_get(endpoint, METRICS).await;
         };
         let attempt = async || {
-            let mut metrics = self.any_metrics_at(endpoint).await;
+            let mut metrics = self.http_get(endpoint, METRICS).await;
             for _ in 1..MAX_CLOSED {
                 if !metrics.as_ref().is_err_and(is_closed) {
                     break;
                 }
-                metrics = self.any_metrics_at(endpoint).await;
+                metrics = self.http_get(endpoint, METRICS).await;
             }
             let metrics = metrics.map_err(|error| (error, None))?;
             let Some(member) = metrics.member().filter(|it| *it != wanted.member) else {
@@ -89,7 +98,7 @@ impl Connection {
         found.map_err(|(error, _)| error)
     }
 
-    async fn any_metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
+    async fn http_get(&self, endpoint: &Endpoint, path: &str) -> Result<MetricsResponse> {
         let unread = |stage, reason| unread(endpoint, stage, reason);
         let mut dialer = self.dialer()?;
         if let Some(tls) = dialer.tls.as_mut() {
@@ -102,7 +111,7 @@ impl Connection {
         let mut sender = http1::connect(socket)
             .await
             .map_err(|error| unread(Stage::Connect, root_cause(&error)))?;
-        let request = request(endpoint)?;
+        let request = request(endpoint, path)?;
         let read = async {
             let sent = SystemTime::now();
             let answer = sender.send_request(request).await?;
@@ -149,12 +158,12 @@ fn difference(date: SystemTime, sent: SystemTime, received: SystemTime) -> [f64;
     [seconds(date) - seconds(received), seconds(date) + 1.0 - seconds(sent)]
 }
 
-fn request(endpoint: &Endpoint) -> Result<Request<Empty<Bytes>>> {
+fn request(endpoint: &Endpoint, path: &str) -> Result<Request<Empty<Bytes>>> {
     let origin: Uri = endpoint.origin()?;
     let host = origin.authority().map_or("", |host| host.as_str());
     Request::builder()
         .method(Method::GET)
-        .uri("/metrics")
+        .uri(path)
         .header(HOST, host)
         .body(Empty::new())
         .map_err(|error| Error::failed(error.to_string()))

@@ -1,9 +1,10 @@
-//! Settings of etcd that a later version no longer accepts.
+//! Settings of etcd that an earlier or a later version does not accept.
 
 use etcdtool_client::cluster::Minor;
 
-use super::settings::{EtcdSettings, Form, Setting};
-use crate::health::{Finding, Level};
+use self::Support::{Added, Removed};
+use crate::health::{Finding, Level, Member};
+use crate::settings::{EtcdSettings, Setting, Syntax};
 
 const FLAGS: &str = "flags";
 
@@ -12,83 +13,126 @@ const V3_6: Minor = Minor::new(3, 6);
 const V3_7: Minor = Minor::new(3, 7);
 const V3_8: Minor = Minor::new(3, 8);
 
-/// Removed settings: the version that removed each, the setting, and what to do instead. A setting
+enum Support {
+    Added(Minor),
+    Removed(Minor),
+}
+
+/// The version that added or removed some settings, the settings, and what to do instead. A setting
 /// is a flag name, `NAME=VALUE`, or a prefix that ends with a hyphen.
-const REMOVED: &[(Minor, &str, &str)] = &[
-    (V3_5, "debug", "use --log-level=debug"),
-    (V3_5, "experimental-backend-bbolt-freelist-type", "3.5 has it without 'experimental-'"),
-    (V3_5, "log-output", "use --log-outputs"),
-    (V3_5, "log-package-levels", "use --log-level"),
-    (V3_5, "logger=capnslog", "use --logger=zap"),
-    (V3_6, "discovery-fallback=proxy", "remove it"),
-    (V3_6, "enable-v2", "remove it"),
-    (V3_6, "experimental-enable-v2v3", "remove it"),
-    (V3_6, "proxy", "remove it"),
-    (V3_6, "proxy-", "remove it"),
-    (V3_6, "v2-deprecation=not-yet", "remove it"),
-    (V3_7, "discovery", "use --discovery-token"),
-    (V3_7, "discovery-proxy", "remove it"),
-    (V3_7, "experimental-", "3.6 has it without 'experimental-' or in --feature-gates"),
-    (V3_8, "max-snapshots", "remove it"),
-    (V3_8, "v2-deprecation", "remove it"),
+#[rustfmt::skip]
+const CHANGES: &[(Support, &str, &str)] = &[
+    (Removed(V3_5), "debug", "use --log-level=debug"),
+    (Removed(V3_5), "experimental-backend-bbolt-freelist-type", "3.5 has it without 'experimental-'"),
+    (Removed(V3_5), "log-output", "use --log-outputs"),
+    (Removed(V3_5), "log-package-levels", "use --log-level"),
+    (Removed(V3_5), "logger=capnslog", "use --logger=zap"),
+    (Removed(V3_6), "auto-compaction-mode=", "remove it, or set it to periodic"),
+    (Removed(V3_6), "discovery-fallback=proxy enable-v2 experimental-enable-v2v3 proxy proxy- v2-deprecation=not-yet", "remove it"),
+    (Removed(V3_7), "discovery", "use --discovery-token"),
+    (Removed(V3_7), "discovery-proxy", "remove it"),
+    (Removed(V3_7), "experimental-", "3.6 has it without 'experimental-' or in --feature-gates"),
+    (Removed(V3_8), "max-snapshots v2-deprecation", "remove it"),
+    (Added(V3_6), "feature-gates", "3.5 has --experimental-* flags instead"),
+    (Added(V3_6), "bootstrap-defrag-threshold-megabytes compact-hash-check-time compaction- corrupt-check-time distributed-tracing-
+        downgrade-check-time enable-distributed-tracing memory-mlock peer-skip-client-san-verification snapshot-catchup-entries
+        warning-apply-duration watch-progress-notify-interval", "3.5 has it with the prefix 'experimental-'"),
+    (Added(V3_6), "discovery-cacert discovery-cert discovery-dial-timeout discovery-endpoints discovery-insecure- discovery-keepalive-
+        discovery-key discovery-password discovery-request-timeout discovery-token discovery-user log-format max-learners
+        experimental-warning-unary-request-duration warning-unary-request-duration", "remove it"),
+    (Added(V3_7), "feature-gates=FastLeaseKeepAlive feature-gates=PriorityRequest", "remove that gate"),
 ];
 
-impl Setting {
-    /// Whether an entry of `REMOVED` is about this setting.
-    fn is(&self, removed: &str) -> bool {
-        match removed.split_once('=') {
-            Some((name, value)) => self.name == name && self.value == value,
-            None => {
-                self.name == removed || (removed.ends_with('-') && self.name.starts_with(removed))
-            }
+/// etcd checks the values of these flags while it parses them. So it rejects a wrong value even if
+/// a later flag overrides it, but not in a config file.
+const CHECKED_BY_PARSER: [&str; 2] = ["discovery-fallback", "v2-deprecation"];
+
+const V2_DANGER: &str = "a single v2 request or GET /health at a 3.5 member with the v2 API crashes all 3.6 members, and they do not start again";
+const V2_ADVICE: &str = "first restart each such member with etcd 3.5 and without enable-v2";
+
+/// Returns findings for settings that a member of version `from` cannot keep with version `to`, and
+/// for a source that could not be searched.
+pub fn incompatible_flags(settings: &EtcdSettings, from: Minor, to: Minor) -> Vec<Finding> {
+    let source = &settings.source;
+    let mut sorted = Vec::from_iter(&settings.all);
+    sorted.sort_by_key(|setting| (&setting.name, &setting.written));
+
+    let mut findings = Vec::new();
+    for setting in sorted {
+        if let Some((level, message)) = judge(setting, settings, from, to) {
+            findings.push(Finding::new(level, FLAGS, format!("{source} sets {message}")));
         }
     }
+    findings.dedup_by(|one, other| one.message == other.message);
 
-    /// How the new version reacts to a removed setting, and how serious that is.
-    fn effect(&self, removed: &str) -> (Level, &'static str) {
-        match self.form {
-            Form::Variable if !removed.contains('=') => (Level::Warn, "ignores"),
-            Form::ConfigKey if self.name != "logger" => (Level::Warn, "ignores"),
-            Form::Passed => (Level::Critical, "does not accept"),
-            _ => (Level::Critical, "does not accept, so that it would not start"),
-        }
+    if let Some(problem) = &settings.problem {
+        let message = format!(
+            "{source} cannot be searched for removed flags: {problem}; name the file as etcd or its service reads it"
+        );
+        findings.push(Finding::new(Level::Critical, FLAGS, message));
+    }
+    findings
+}
+
+/// The finding for a member that has answered a v2 request, but whose settings do not show why.
+pub fn serves_v2_api(member: &Member) -> Finding {
+    let message = format!("serves the v2 API: {V2_DANGER}; {V2_ADVICE}");
+    Finding::of(member, Level::Critical, FLAGS, message)
+}
+
+/// Describes how version `to` reacts to the setting; `None` if it accepts the setting.
+fn judge(setting: &Setting, all: &EtcdSettings, from: Minor, to: Minor) -> Option<(Level, String)> {
+    let written = &setting.written;
+    let enables_v2 = setting.name == "enable-v2" && !setting.is_off();
+    if enables_v2 && (from < V3_6) != (to < V3_6) && !is_overridden(setting, all) {
+        let advice = if from < to { V2_ADVICE } else { "remove it first" };
+        return Some((Level::Critical, format!("{written}: {V2_DANGER}; {advice}")));
+    }
+
+    let (entry, advice) = CHANGES.iter().find_map(|(support, entries, advice)| {
+        let is_missing = match *support {
+            Added(version) => to < version && version <= from,
+            Removed(version) => version <= to,
+        };
+        let mut entries = entries.split_whitespace();
+        Some((entries.find(|entry| is_missing && matches(setting, entry))?, advice))
+    })?;
+    let value = entry.split_once('=').map(|(_, value)| value);
+    let checks_final_value = value.is_some() && !CHECKED_BY_PARSER.contains(&&*setting.name);
+    if checks_final_value && setting.name != "feature-gates" && is_overridden(setting, all) {
+        return None;
+    }
+
+    let (level, effect) = match setting.syntax {
+        syntax if syntax.is_variable() && value.is_none() => (Level::Warn, "ignores"),
+        Syntax::ConfigKey if !checks_final_value => (Level::Warn, "ignores"),
+        Syntax::Passed => (Level::Critical, "does not accept"),
+        _ => (Level::Critical, "does not accept, so that it would not start"),
+    };
+    let shown = match value {
+        Some("") => format!("{written} to an empty value"),
+        Some(value) => format!("{written} {value}"),
+        None => written.clone(),
+    };
+    Some((level, format!("{shown}, which etcd {to} {effect}; {advice}")))
+}
+
+/// Whether an entry of `CHANGES` is about this setting.
+fn matches(setting: &Setting, entry: &str) -> bool {
+    match entry.split_once('=') {
+        None => setting.name == entry || (entry.ends_with('-') && setting.name.starts_with(entry)),
+        Some((name, _)) if setting.name != name => false,
+        // etcd treats an empty variable as unset.
+        Some((_, "")) => setting.value.as_deref() == Some("") && !setting.syntax.is_variable(),
+        Some((_, value)) => setting.value_or_default().split([',', '=']).any(|it| it == value),
     }
 }
 
-/// Returns findings for settings that version `to` no longer accepts, and for sources that could
-/// not be searched.
-pub fn removed_flags(sources: &[EtcdSettings], to: Minor) -> Vec<Finding> {
-    let applicable = REMOVED.iter().filter(|(version, ..)| *version <= to);
-    let mut findings = Vec::new();
-    for settings in sources {
-        let source = &settings.source;
-        let mut found = Vec::new();
-        for setting in &settings.all {
-            if let Some(&(_, removed, advice)) =
-                applicable.clone().find(|(_, it, _)| setting.is(it))
-            {
-                found.push((setting, removed, advice));
-            }
-        }
-        found.sort_by_key(|(it, ..)| (&it.name, &it.written, it.form));
-        found.dedup_by_key(|(it, ..)| (it.written.clone(), it.form));
-        for (setting, removed, advice) in found {
-            let (level, effect) = setting.effect(removed);
-            let written = &setting.written;
-            let value =
-                removed.split_once('=').map(|(_, value)| format!(" {value}")).unwrap_or_default();
-            let message =
-                format!("{source} sets {written}{value}, which etcd {to} {effect}; {advice}");
-            findings.push(Finding::new(level, FLAGS, message));
-        }
-        if let Some(problem) = &settings.problem {
-            let message = format!(
-                "{source} cannot be searched for removed flags: {problem}; name the file as etcd or its service reads it"
-            );
-            findings.push(Finding::new(Level::Critical, FLAGS, message));
-        }
-    }
-    findings
+/// Whether a repetition gives the setting another value. In a file with several members, it may
+/// belong to another member, and so does not count.
+fn is_overridden(setting: &Setting, all: &EtcdSettings) -> bool {
+    let last = all.named(&setting.name).filter(|it| it.syntax == setting.syntax).last();
+    all.named("name").count() <= 1 && last.is_some_and(|last| last.value != setting.value)
 }
 
 #[cfg(test)]
@@ -97,7 +141,7 @@ mod tests {
 
     fn removed(text: &str, to: Minor) -> Vec<(Level, String)> {
         let source = EtcdSettings::of_file("it", text);
-        let findings = removed_flags(&[source], to).into_iter();
+        let findings = incompatible_flags(&source, to, to).into_iter();
         let word = |message: &str| message.split([' ', ',']).nth(2).unwrap_or_default().to_owned();
         findings.map(|it| (it.level, word(&it.message))).collect()
     }

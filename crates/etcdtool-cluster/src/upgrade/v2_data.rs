@@ -6,28 +6,34 @@ use etcdtool_client::cluster::Minor;
 use super::LocalMember;
 use super::gates::{Upgrade, members};
 use crate::health::{Finding, Level, Member, Observation};
+use crate::settings::EtcdSettings;
 
 const V2_DATA: &str = "v2_data";
+const SKIP_CHECK: &str = "write-only-skip-check";
+/// The first patch of etcd 3.6 that has that value.
+const SKIP_CHECK_SINCE: u32 = 13;
 /// From this patch on, etcd 3.7 skips the v2 requests that etcd 3.5 has made itself.
 const SKIPS_OWN_REQUESTS_SINCE: u32 = 4;
 
 /// Returns findings for members that have v2 data, and for members whose files are not on this
-/// machine or cannot be read.
-pub fn v2_data(seen: &Observation, local: &[LocalMember], upgrade: Upgrade) -> Vec<Finding> {
+/// machine or cannot be read. `files` has the settings of `--flags-from`.
+pub fn v2_data(
+    seen: &Observation,
+    local: &[LocalMember],
+    files: &[EtcdSettings],
+    upgrade: Upgrade,
+) -> Vec<Finding> {
     let to = upgrade.to;
     let is_3_7 = to == Minor::new(3, 7);
     if !is_3_7 && to != Minor::new(3, 6) {
         return Vec::new();
     }
-    let (name, preparation) = if is_3_7 {
-        ("log entries of etcd 3.5", "")
-    } else {
-        ("data of the v2 API", "delete its v2 keys, ")
-    };
+    let name = if is_3_7 { "log entries of etcd 3.5" } else { "data of the v2 API" };
     let skips_own = upgrade.patch >= Some(SKIPS_OWN_REQUESTS_SINCE);
-    let prevents_start = |data: &V2Data| {
+    let prevents_start = |data: &V2Data, skips_check: bool| {
         if !is_3_7 {
-            data.in_snapshot || data.in_log
+            // Only the check of the snapshot can be skipped: a v2 request still causes a panic.
+            (data.in_snapshot && !skips_check) || data.in_log
         } else if skips_own {
             data.in_log
         } else {
@@ -46,8 +52,19 @@ pub fn v2_data(seen: &Observation, local: &[LocalMember], upgrade: Upgrade) -> V
         let shown = member.shown_name();
         let local = local.iter().find(|it| it.name == shown);
         let found = local.map(|it| V2Data::find(&it.data_dir(), it.wal_dir().as_deref()));
+        let mut sources = local.map(|it| &it.used).into_iter().chain(files);
+        let skips_check = sources.any(|it| it.value("v2-deprecation") == Some(SKIP_CHECK));
         match found {
-            Some(Ok(data)) if prevents_start(&data) => {
+            _ if skips_check
+                && !is_3_7
+                && upgrade.patch.is_some_and(|it| it < SKIP_CHECK_SINCE) =>
+            {
+                let message =
+                    format!("uses {SKIP_CHECK}, which needs etcd {to}.{SKIP_CHECK_SINCE} or later");
+                findings.push(Finding::of(member, Level::Critical, V2_DATA, message));
+            }
+            Some(Ok(data)) if prevents_start(&data, skips_check) => {
+                let preparation = if is_3_7 || skips_check { "" } else { "delete its v2 keys, " };
                 let mut message = format!(
                     "has {name}, with which etcd {to} would not start: {preparation}restart it with --snapshot-count=1, write two keys, then restart it without that flag"
                 );

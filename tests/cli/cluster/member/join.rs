@@ -56,6 +56,8 @@ fn wrong_machine_changes_nothing() {
     let real = site.0.folder().join("m3");
     site.write("yaml", &format!("name: m3\ndata-dir: {}\n", real.display()));
     site.write("compose", "environment:\n  ETCD_NAME: m3\n  ETCD_FORCE_NEW_CLUSTER:\n");
+    site.write("mention", "ETCD_NAME=m3\nMARKER=/run/force-new-cluster\n");
+    site.write("forced", "ETCD_NAME=m3\nDAEMON_ARGS=--force-new-cluster\n");
     site.write("with-log", "name: m3\nwal-dir: /var/lib/wal\n");
     site.write(
         "stranger",
@@ -86,6 +88,8 @@ fn wrong_machine_changes_nothing() {
         ("m3 --data-dir m3 --settings own -- ./missing", 2, "cannot run"),
         ("m3 --data-dir m3 --settings own --dry-run -- false", 0, "member.old"),
         ("m3 --data-dir m3 --settings compose", 5, "Compose takes it from your shell"),
+        ("m3 --data-dir m3 --settings mention --dry-run -q", 0, "line 2 of the settings mentions"),
+        ("m3 --data-dir m3 --settings forced", 5, "remove force-new-cluster in line 2"),
         ("--dry-run -- m3", 0, ""),
     ] {
         let way_forward = if code == 0 { "" } else { "hint:" };

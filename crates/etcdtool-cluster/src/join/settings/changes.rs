@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use etcdtool_client::base::unix_word;
 
-use super::syntax::{Occurrence, Syntax, assignment, is_comment, variable};
+use super::syntax::{assignment, variable};
 use super::{CONFLICTING_FLAGS, MEMBERS, NAME, PEER_URLS, STATE, Settings};
+use crate::settings::{Setting, Syntax};
 
 /// Text that can precede a variable in a script, a systemd unit or `docker run`.
 const VARIABLE_PREFIXES: [&str; 5] = ["export ", "Environment=", "-e ", "--env ", "--env="];
@@ -22,7 +23,7 @@ enum SettingState<'a> {
     Unset,
     Correct,
     /// This occurrence must be replaced.
-    Wrong(Occurrence<'a>),
+    Wrong(&'a Setting),
 }
 
 impl Change {
@@ -42,10 +43,10 @@ impl Settings {
         let is_listed =
             self.members().any(|(own, url)| own == name && urls.iter().any(|given| given == url));
         if !is_listed {
-            if self.occurrence(NAME).is_none() {
+            if self.found.effective(NAME).is_none() {
                 wanted.push((NAME, name.to_owned()));
             }
-            if self.occurrence(PEER_URLS).is_none() {
+            if self.found.effective(PEER_URLS).is_none() {
                 wanted.push((PEER_URLS, urls.join(",")));
             }
         }
@@ -67,7 +68,7 @@ impl Settings {
     /// occurrences are wrong, returns the last one found.
     fn compare(&self, flag: &str, value: &str) -> SettingState<'_> {
         let (literal, mut expanded): (Vec<_>, Vec<_>) =
-            self.effective_occurrences(flag).into_iter().partition(Occurrence::is_literal);
+            self.effective_occurrences(flag).into_iter().partition(|it| it.is_literal());
         // The result of an expansion is unknown, so judge by the literal values if there are any.
         // Otherwise nothing shows that the setting is correct.
         if literal.is_empty() {
@@ -78,28 +79,27 @@ impl Settings {
         }
         let wanted_items: BTreeSet<_> = value.split(',').collect();
         for occurrence in literal.into_iter().rev() {
-            let items: BTreeSet<_> = occurrence.value.split(',').collect();
-            if items != wanted_items || self.lacks_export(flag, &occurrence) {
+            let items: BTreeSet<_> = occurrence.text().split(',').collect();
+            if items != wanted_items || self.lacks_export(flag, occurrence) {
                 return SettingState::Wrong(occurrence);
             }
         }
         SettingState::Correct
     }
 
-    /// The occurrences that etcd may get: only the last one in an environment file, and any of them
-    /// in other files.
-    fn effective_occurrences(&self, flag: &str) -> Vec<Occurrence<'_>> {
-        let mut occurrences = self.occurrences(flag);
-        if self.is_editable()
-            && let Some(last) = occurrences.pop()
-        {
-            return vec![last];
+    /// The occurrences that etcd may get: only the last one in an environment file. Other files can
+    /// have branches, so the last one of each line counts.
+    pub(super) fn effective_occurrences(&self, flag: &str) -> Vec<&Setting> {
+        if self.is_editable() {
+            return Vec::from_iter(self.found.effective(flag));
         }
-        occurrences
+        let all: Vec<_> = self.found.named(flag).collect();
+        let repeats = all.chunk_by(|one, next| one.line == next.line && one.syntax == next.syntax);
+        repeats.filter_map(|repeated| repeated.last().copied()).collect()
     }
 
     /// Whether this variable is not exported, although the script exports other etcd variables.
-    fn lacks_export(&self, flag: &str, occurrence: &Occurrence<'_>) -> bool {
+    fn lacks_export(&self, flag: &str, occurrence: &Setting) -> bool {
         let name = variable(flag);
         let exported_words: Vec<_> = self
             .used_lines()
@@ -129,8 +129,7 @@ impl Settings {
         let export = if uses_export { "export " } else { "" };
         for Change { flag, value } in changes {
             let name = variable(flag);
-            let assigns_variable =
-                |line: &&mut String| !is_comment(line) && assignment(line) == Some(&name);
+            let assigns_variable = |line: &&mut String| assignment(line) == Some(&name);
             let Some(value) = value else {
                 for line in lines.iter_mut().filter(assigns_variable) {
                     line.insert_str(0, "# ");
@@ -159,23 +158,24 @@ impl Settings {
         };
         if let SettingState::Wrong(wrong) = self.compare(flag, value) {
             let line = wrong.line + 1;
-            let export = if self.lacks_export(flag, &wrong) { "export " } else { "" };
+            let export = if self.lacks_export(flag, wrong) { "export " } else { "" };
             let setting = wrong.syntax.setting(flag, value);
             return format!(
                 "replace the whole setting that begins in line {line} with {export}{setting}"
             );
         }
-        let model =
-            [MEMBERS, STATE, PEER_URLS, NAME].into_iter().find_map(|other| self.occurrence(other));
+        let model = [MEMBERS, STATE, PEER_URLS, NAME]
+            .into_iter()
+            .find_map(|other| self.found.effective(other));
         let Some(model) = model else {
             return format!("add {}", Syntax::Flag.setting(flag, value));
         };
-        let prefix = self.variable_prefix(&model).unwrap_or_default();
+        let prefix = self.variable_prefix(model).unwrap_or_default();
         format!("add {prefix}{}", model.syntax.setting(flag, value))
     }
 
     /// The text that introduces the variable in its line, such as `Environment=`.
-    fn variable_prefix(&self, occurrence: &Occurrence<'_>) -> Option<&'static str> {
+    fn variable_prefix(&self, occurrence: &Setting) -> Option<&'static str> {
         if occurrence.syntax != Syntax::Variable {
             return None;
         }

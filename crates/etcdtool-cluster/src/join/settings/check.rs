@@ -6,7 +6,6 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::{Error, Result};
 
-use super::syntax::Occurrence;
 use super::{NAME, PEER_URLS, Settings};
 
 impl Settings {
@@ -19,10 +18,8 @@ impl Settings {
 
     /// Fails if the settings name a configuration file, because etcd then ignores them.
     fn check_no_config_file(&self) -> Result<()> {
-        let config_file =
-            self.occurrences("config-file").into_iter().find(|occurrence| !occurrence.is_off());
-        if let Some(Occurrence { value: file, .. }) = config_file {
-            let reason = format!("etcd reads only {file}, and ignores all other settings");
+        if let Some(file) = self.found.named("config-file").find(|setting| !setting.is_off()) {
+            let reason = format!("etcd reads only {}, and ignores all other settings", file.text());
             return Err(refusal(&reason).hint("pass that file to --settings"));
         }
         Ok(())
@@ -31,13 +28,9 @@ impl Settings {
     /// Fails if the file describes several members, as a Compose file can. An environment file
     /// cannot, because only its last assignment counts.
     fn check_single_member(&self) -> Result<()> {
-        let distinct_peer_urls: BTreeSet<_> = self
-            .occurrences(PEER_URLS)
-            .into_iter()
-            .filter(Occurrence::is_literal)
-            .map(|occurrence| occurrence.value)
-            .collect();
-        if !self.is_editable() && distinct_peer_urls.len() > 1 {
+        let peer_urls = self.effective_occurrences(PEER_URLS);
+        let literal = peer_urls.iter().filter(|setting| setting.is_literal());
+        if BTreeSet::from_iter(literal.map(|setting| setting.text())).len() > 1 {
             return Err(refusal("the file contains settings for several members").hint(
                 "leave out --settings and the start command: the command then prints the settings",
             ));

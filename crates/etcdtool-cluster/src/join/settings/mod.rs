@@ -1,17 +1,18 @@
-//! Finds a member's settings in a file, and works out the changes needed to join a cluster.
+//! Works out the changes that a member's settings file needs to join a cluster.
 //!
 //! An environment file is edited line by line, so that everything else is preserved. Other files,
 //! such as a manifest, a systemd unit or etcd's own YAML, are only read.
 
 mod changes;
 mod check;
-mod force;
-mod search;
 mod syntax;
 
+use std::collections::BTreeSet;
+
 pub use self::changes::Change;
-use self::syntax::{Occurrence, Syntax, assignment, is_comment, variable, without_comment};
+use self::syntax::{assignment, variable};
 use crate::member_url::MemberUrl;
+use crate::settings::{EtcdSettings, Setting, Syntax, code_lines};
 
 const MEMBERS: &str = "initial-cluster";
 const STATE: &str = "initial-cluster-state";
@@ -23,20 +24,33 @@ const FORCE: &str = "force-new-cluster";
 const CONFLICTING_FLAGS: [&str; 5] =
     ["discovery", "discovery-srv", "discovery-endpoints", "discovery-token", FORCE];
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct Settings {
     /// The file's lines, including their line endings.
     lines: Vec<String>,
+    /// The lines without comments, with their indexes.
+    code: Vec<(usize, String)>,
+    found: EtcdSettings,
 }
 
 impl Settings {
     pub fn new(text: &str) -> Self {
         let lines = text.split_inclusive('\n').map(str::to_owned).collect();
-        Self { lines }
+        let mut found = EtcdSettings::of_file("", text);
+        // A passed argument may belong to another program, so only the dangerous one counts.
+        found.all.retain(|setting| setting.syntax != Syntax::Passed || setting.name == FORCE);
+        Self { lines, code: code_lines(text), found }
     }
 
+    /// The lines that have code, as they are written.
     fn used_lines(&self) -> impl Iterator<Item = (usize, &String)> {
-        self.lines.iter().enumerate().filter(|(_, line)| !is_comment(line))
+        self.code.iter().filter_map(|(index, _)| Some((*index, self.lines.get(*index)?)))
+    }
+
+    /// The indexes of the lines that set `flag`, except those that certainly turn it off.
+    fn lines_that_set(&self, flag: &str) -> BTreeSet<usize> {
+        let on = self.found.named(flag).filter(|it| !it.is_off() && !is_only_mention(it));
+        on.map(|setting| setting.line).collect()
     }
 
     fn has_only_variables(&self) -> bool {
@@ -47,17 +61,17 @@ impl Settings {
     /// An edit changes whole lines, so it would miss any other occurrence, and lose an assignment
     /// after a semicolon.
     fn has_own_lines(&self, flag: &str) -> bool {
-        if self.occurrences(flag).iter().any(|occurrence| occurrence.syntax == Syntax::Flag) {
+        if self.found.named(flag).any(|occurrence| occurrence.syntax == Syntax::Flag) {
             return false;
         }
         let name = variable(flag);
         let setting_lines = self.lines_that_set(flag);
-        self.used_lines().all(|(index, line)| {
+        self.code.iter().all(|(index, line)| {
             if assignment(line) == Some(&name) {
-                let (_, rest) = without_comment(line).split_once(';').unwrap_or_default();
+                let (_, rest) = line.split_once(';').unwrap_or_default();
                 !rest.contains('=')
             } else {
-                !setting_lines.contains(&index)
+                !setting_lines.contains(index)
             }
         })
     }
@@ -70,41 +84,50 @@ impl Settings {
             && self.lines_that_set("config-file").is_empty()
     }
 
-    /// Whether a Compose file names the variable of `--force-new-cluster` without a value. Compose
-    /// then takes the value from its own environment.
-    pub fn inherits_force(&self) -> bool {
-        self.occurrences(FORCE).iter().any(|occurrence| {
-            let line = self.lines.get(occurrence.line).map_or("", |line| without_comment(line));
-            // Check the line too, because an empty string in quotes is a value.
-            occurrence.syntax == Syntax::VariableInYaml
-                && occurrence.value.is_empty()
-                && line.trim_end().ends_with(':')
-        })
+    /// Returns a warning for each line that mentions `--force-new-cluster` other than as a setting
+    /// that is on or off. Only running the line would show its effect.
+    pub fn force_warnings(&self) -> Vec<String> {
+        let mut warnings = Vec::new();
+        for parts in self.code.chunk_by(|one, next| one.0 == next.0) {
+            let line = parts.first().map_or(0, |(line, _)| *line);
+            let code: String = parts.iter().map(|(_, code)| code.to_lowercase()).collect();
+            let code = code.replace('_', "-").replace("cluster-bump-amount", "");
+            let settings: Vec<_> = self.found.named(FORCE).filter(|it| it.line == line).collect();
+            let understood = settings.iter().filter(|it| !is_only_mention(it)).count();
+
+            let advice = if settings.iter().any(|it| is_inherited(it)) {
+                "its variable has no value, so Compose takes it from your shell or from .env; unset it there"
+            } else if code.matches(FORCE).count() > understood {
+                "make sure that this does not turn the flag on"
+            } else {
+                continue;
+            };
+            warnings.push(format!(
+                "line {} of the settings mentions {FORCE}: {advice}, or the member will leave the cluster when it restarts",
+                line + 1
+            ));
+        }
+        warnings
     }
 
     /// Returns the setting's value, or `None` if it is missing, empty, or expanded by a shell or
     /// systemd.
     pub fn value(&self, flag: &str) -> Option<&str> {
-        let occurrence = self.occurrence(flag)?;
-        if !occurrence.is_literal() || occurrence.value.is_empty() {
-            return None;
-        }
-        Some(occurrence.value)
+        if self.found.effective(flag)?.is_literal() { self.found.value(flag) } else { None }
     }
 
     /// Whether the file defines the member's peer URLs but leaves `flag` unset or off.
     pub(super) fn leaves_unset(&self, flag: &str) -> bool {
-        self.occurrence(PEER_URLS).is_some()
-            && self.occurrences(flag).iter().all(Occurrence::is_off)
+        self.found.effective(PEER_URLS).is_some() && self.found.named(flag).all(Setting::is_off)
     }
 
     /// Spells a setting's name in the file's syntax: as a flag, a YAML key or a variable.
     pub(super) fn name_of(&self, flag: &str) -> String {
         let model =
-            [flag, PEER_URLS, NAME].into_iter().find_map(|setting| self.occurrence(setting));
+            [flag, PEER_URLS, NAME].into_iter().find_map(|setting| self.found.effective(setting));
         match model.map_or(Syntax::Flag, |occurrence| occurrence.syntax) {
             Syntax::Flag => format!("--{flag}"),
-            Syntax::Yaml => flag.to_owned(),
+            Syntax::ConfigKey => flag.to_owned(),
             _ => variable(flag),
         }
     }
@@ -138,4 +161,13 @@ impl Settings {
             .filter_map(|(_, url)| Some(MemberUrl::parse(url)?.host_in_url()))
             .collect()
     }
+}
+
+/// Whether this is `--force-new-cluster` with a value that cannot be a boolean, such as `true//`.
+fn is_only_mention(setting: &Setting) -> bool {
+    setting.name == FORCE && setting.is_literal() && setting.text().contains(['/', '#'])
+}
+
+fn is_inherited(setting: &Setting) -> bool {
+    setting.syntax == Syntax::VariableInYaml && setting.value.is_none()
 }

@@ -1,63 +1,22 @@
-//! The syntaxes in which a file can hold a setting, and the parsing of a single line.
+//! Writes a setting in each syntax, and recognizes the lines that can be edited.
 
-use etcdtool_client::base::yaml;
-
-/// One occurrence of a setting in the file.
-pub(super) struct Occurrence<'a> {
-    pub line: usize,
-    pub value: &'a str,
-    pub syntax: Syntax,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Syntax {
-    Flag,
-    Variable,
-    /// `ETCD_NAME: value`, as in a Compose file.
-    VariableInYaml,
-    /// `name: ETCD_NAME`, as in a pod's `env`, with the value on the next line or in the same
-    /// braces.
-    NamedVariable,
-    Yaml,
-}
-
-impl Occurrence<'_> {
-    /// Whether the setting is certainly off. An empty value proves nothing for a flag, which needs
-    /// no value, or for a pod's variable, whose value may be elsewhere.
-    pub(super) fn is_off(&self) -> bool {
-        let is_off_if_empty = !matches!(self.syntax, Syntax::Flag | Syntax::NamedVariable);
-        is_false(self.value) || (self.value.is_empty() && is_off_if_empty)
-    }
-
-    /// Whether the value is used as written, with nothing for a shell or systemd to expand.
-    pub(super) fn is_literal(&self) -> bool {
-        !self.value.contains(['$', '%', '`'])
-    }
-}
+use crate::settings::Syntax;
 
 impl Syntax {
     /// Writes a setting with its value in this syntax.
     pub(super) fn setting(self, flag: &str, value: &str) -> String {
         match self {
-            Self::Flag => format!("--{flag}={value}"),
+            Self::Flag | Self::Passed => format!("--{flag}={value}"),
             Self::Variable => format!("{}={value}", variable(flag)),
             Self::VariableInYaml => format!("{}: {value}", variable(flag)),
             Self::NamedVariable => format!("{{name: {}, value: \"{value}\"}}", variable(flag)),
-            Self::Yaml => format!("{flag}: {value}"),
+            Self::ConfigKey => format!("{flag}: {value}"),
         }
     }
 }
 
-pub(super) fn is_false(value: &str) -> bool {
-    value == "0" || yaml::boolean(value.as_bytes()) == Some(false)
-}
-
 pub(super) fn variable(flag: &str) -> String {
     format!("ETCD_{}", flag.to_uppercase().replace('-', "_"))
-}
-
-pub(super) fn is_comment(line: &str) -> bool {
-    line.trim().is_empty() || line.trim_start().starts_with(['#', ';'])
 }
 
 /// The name of the variable that a line sets; `None` unless the line is a simple assignment.
@@ -82,35 +41,4 @@ pub(super) fn assignment(line: &str) -> Option<&str> {
         return None;
     }
     Some(name)
-}
-
-/// Cuts the line at a `#` that follows a blank and is outside quotes.
-pub(super) fn without_comment(line: &str) -> &str {
-    let is_continued = line.trim_end().ends_with('\\');
-    let mut open_quote = None;
-    for (index, character) in line.char_indices() {
-        let (before, rest) = line.split_at(index);
-        match (open_quote, character) {
-            (Some('"'), '"') if before.ends_with('\\') => {}
-            (Some(quote), _) if character == quote => open_quote = None,
-            // Open a quote only if it closes on this line or the line continues. Otherwise it is an
-            // apostrophe, or ends an earlier line's string.
-            (None, '"' | '\'') if is_continued || rest.matches(character).nth(1).is_some() => {
-                open_quote = Some(character);
-            }
-            (None, '#') if before.ends_with([' ', '\t']) => return before.trim_end(),
-            _ => {}
-        }
-    }
-    line
-}
-
-/// Returns the first word, without surrounding quotes or trailing commas, closing brackets and
-/// backslashes.
-pub(super) fn first_word(text: &str) -> &str {
-    let text = text.trim_start_matches(['"', '\'']);
-    text.split(|c: char| c.is_whitespace() || c == '"' || c == '\'')
-        .next()
-        .unwrap_or_default()
-        .trim_end_matches([',', ']', '}', '\\'])
 }

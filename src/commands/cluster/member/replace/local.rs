@@ -43,10 +43,8 @@ pub(super) async fn run(
     })?;
     let mut file =
         args.settings.as_deref().map(SettingsFile::read).transpose()?.unwrap_or_default();
-    if file.settings.inherits_force() {
-        cx.reporter().warn_always(
-            "ETCD_FORCE_NEW_CLUSTER has no value in the settings, so Compose takes it from your shell or from .env; unset it there, or the member will leave the cluster when it restarts",
-        );
+    for warning in file.settings.force_warnings() {
+        cx.reporter().warn_always(&warning);
     }
     let wal_dir = check_directories(data_dir, args.wal_dir.as_deref(), &file)?;
     let mut files = read_files(data_dir, wal_dir.as_deref())?;

@@ -1,13 +1,13 @@
-use super::Form::{ConfigKey, Flag, Passed, Variable};
+use super::Syntax::{ConfigKey, Flag, NamedVariable, Passed, Variable, VariableInYaml};
 use super::*;
 
 /// The forms in which the text has `--logger=capnslog`.
-fn forms(text: &str) -> Vec<Form> {
+fn forms(text: &str) -> Vec<Syntax> {
     let settings = EtcdSettings::of_file("it", text);
     assert_eq!(settings.problem, None, "{text}");
     let all = settings.all.into_iter();
-    let found = all.filter(|it| it.name == "logger" && it.value == "capnslog");
-    found.map(|it| it.form).collect()
+    let found = all.filter(|it| it.name == "logger" && it.value_or_default() == "capnslog");
+    found.map(|it| it.syntax).collect()
 }
 
 #[test]
@@ -35,12 +35,14 @@ fn setting_is_found_in_each_format() {
         ("{\"spec\":{\"containers\":[{\"args\":[\"--logger\",\"capnslog\"]}]}}", Flag),
         ("[{\"Config\": {\"Env\": [\"ETCD_LOGGER=capnslog\"]}}]", Variable),
         ("kind: Service\n---\ncommand:\n- sh\n- -c\n- |\n  exec etcd \\\n  --logger=capnslog\n", Flag),
-        ("env:\n- value: capnslog\n  name: ETCD_LOGGER", Variable),
-        ("services:\n  etcd:\n    environment:\n      ETCD_LOGGER: capnslog", Variable),
+        ("env:\n- value: capnslog\n  name: ETCD_LOGGER", NamedVariable),
+        ("services:\n  etcd:\n    environment:\n      ETCD_LOGGER: capnslog", VariableInYaml),
         ("etcd:\n  local:\n    extraArgs:\n      name: a\n      logger: capnslog", Flag),
         ("etcd:\n  local:\n    extraArgs:\n    - name: logger\n      value: capnslog", Flag),
         ("data:\n  kubeadm: |\n    etcd:\n      local:\n        extraArgs: {logger: capnslog}\n", Flag),
         ("etcd-arg:\n- name=a\n- --logger=capnslog", Passed),
+        ("cat > kubeadm.yaml <<EOF\netcd:\n  extraArgs:\n    logger: capnslog\nEOF", Flag),
+        (r#"{"data": {"a": "kind: b\netcd:\n  extraArgs:\n    logger: \"capnslog\"\n"}}"#, Flag),
         ("etcd-arg+: logger=capnslog", Passed),
     ];
     for (text, form) in cases {
@@ -72,11 +74,10 @@ fn name_of_a_flag_counts_in_an_unknown_place() {
         "etcd_settings:\n  enable-v2: 'true'",
         "options:\n- name: enable-v2\n  value: 'true'",
         "- op: add\n  path: /cluster/etcd/extraArgs/enable-v2",
-        "cat > kubeadm.yaml <<EOF\netcd:\n  extraArgs:\n    enable-v2: true\nEOF",
     ] {
         let all = EtcdSettings::of_file("it", text).all;
         let found = all.iter().find(|it| it.name == "enable-v2");
-        assert_eq!(found.map(|it| it.form), Some(Passed), "{text}");
+        assert_eq!(found.map(|it| it.syntax), Some(Passed), "{text}");
     }
 }
 
@@ -110,11 +111,11 @@ fn included_files_are_named() {
 
 #[test]
 fn value_is_that_which_etcd_uses() {
-    let environment = ["ETCD_DATA_DIR=b", "ETCD_WAL_DIR=w"];
-    let mut settings = EtcdSettings::of_process(&["--data-dir", "my data"], &environment);
-    assert_eq!(settings.value("data-dir"), Some("my data"));
-    assert_eq!(settings.value("wal-dir"), Some("w"));
-    assert_eq!(settings.value("name"), None);
-    settings.all.extend(EtcdSettings::of_file("it", "data-dir: c").all);
-    assert_eq!(settings.value("data-dir"), Some("c"));
+    let settings = EtcdSettings::of_process(&["--name=a", "--name", "b c"], &["ETCD_NAME="]);
+    assert_eq!((settings.value("name"), settings.value("wal-dir")), (Some("b c"), None));
+
+    for text in ["etcd --name a \\\n --name b", "name: a\nargs: -e ETCD_NAME=b --name c"] {
+        let settings = EtcdSettings::of_file("it", text);
+        assert_eq!(settings.effective("name").map(|it| (it.text(), it.line)), Some(("b", 1)));
+    }
 }

@@ -8,7 +8,9 @@ use serde::Serialize;
 use crate::{MemberStatus, Survey, naming};
 
 /// The first version whose members can convert their data.
-const FIRST: Minor = Minor::new(3, 6);
+pub const FIRST_VERSION: Minor = Minor::new(3, 6);
+pub const WAY_TO_3_4: &str =
+    "to go to etcd 3.4.32 or later, follow https://etcd.io/docs/v3.5/downgrades/downgrade_3_5/";
 
 /// The phase of a downgrade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
@@ -72,24 +74,31 @@ impl Progress {
     }
 }
 
-/// Returns the next step when no downgrade is enabled.
+/// Returns the next step when no downgrade is enabled. etcd keeps no record of a finished or
+/// cancelled downgrade, so the direction is unknown.
 fn first_step(survey: &Survey) -> Message {
     let versions = survey.members.iter().filter_map(version);
-    match (versions.clone().min(), versions.max()) {
-        (Some(oldest), Some(newest)) if oldest < newest => message!(
-            "an upgrade is in progress: to go back, restart the members that run etcd {newest} with {oldest}, one at a time"
-        ),
-        (Some(present), _) if present >= FIRST => {
-            let target = Minor::new(present.major, present.minor.saturating_sub(1));
-            let command = Suggestion::on_cluster("downgrade enable").arg(target);
-            message!(
-                "all members run etcd {present}; to go to {target}, save a snapshot and run `{}`",
-                command
-            )
-        }
-        _ => message!(
-            "a downgrade needs etcd {FIRST} or later: to go back, restore a snapshot that the earlier version has made"
-        ),
+    let (Some(oldest), Some(newest)) = (versions.clone().min(), versions.max()) else {
+        return "check --endpoints, because the cluster lists no members".into();
+    };
+    if oldest < newest {
+        let [older, newer] = [newest, oldest]
+            .map(|goal| names(survey, |it| version(it) != Some(goal)).unwrap_or_default());
+        return message!(
+            "the versions differ, as during an upgrade or after a cancelled downgrade: either restart {older} with etcd {newest}, or restart {newer} with etcd {oldest}, one member at a time"
+        );
+    }
+
+    let finished =
+        format!("all members run etcd {oldest}, so any downgrade to {oldest} is finished");
+    let target = Minor::new(oldest.major, oldest.minor.saturating_sub(1));
+    if oldest >= FIRST_VERSION {
+        let command = Suggestion::on_cluster("downgrade enable").arg(target);
+        message!("{finished}; to go to {target}, save a snapshot and run `{}`", command)
+    } else if oldest.next() == FIRST_VERSION {
+        message!("{finished}; {WAY_TO_3_4}")
+    } else {
+        message!("{finished}; to go to {target}, restore a snapshot that {target} has made")
     }
 }
 
@@ -104,7 +113,7 @@ fn names(survey: &Survey, is_selected: impl Fn(&MemberStatus) -> bool) -> Option
     (!names.is_empty()).then(|| names.join(", "))
 }
 
-fn version(member: &MemberStatus) -> Option<Minor> {
+pub fn version(member: &MemberStatus) -> Option<Minor> {
     member.status()?.version.parse().ok()
 }
 

@@ -46,7 +46,7 @@ fn downgrade_is_validated_enabled_and_cancelled() {
         if !server.version.at_least(&[3, 6]) {
             // After that, no member would start again.
             let refused = run(server, &format!("downgrade enable {below}")).expect(5);
-            let reason = "cannot be downgraded: its members would not start";
+            let reason = "cannot be downgraded with this command: its members would not start";
             assert!(refused.stderr_text().contains(reason), "{refused}");
             let none = run(server, "downgrade cancel").expect(5);
             assert!(none.stderr_text().contains("no inflight downgrade"), "{none}");
@@ -157,4 +157,37 @@ fn downgrade_status_leads_through_a_downgrade() {
     }
     assert_ne!(restarted[0], restarted[1]);
     wait_for("the end", || status(&members).expect(0).json()["phase"] == "none");
+    let finished = status(&members).expect(0);
+    assert!(finished.stdout_text().contains("downgrade to 3.6 is finished"), "{finished}");
+}
+
+#[test]
+#[ignore = "slow: older etcd"]
+fn downgrade_warns_of_flags_and_is_cancelled_at_a_downgraded_member() {
+    let mut members = Members::planned(2);
+    let gate = "--feature-gates=InitialCorruptCheck=false";
+    members.start_by(&["env", "ETCD_ENABLE_V2=true"], 0, &installed(&[3, 6]), &[gate]);
+    members.start_one(1, &installed(&[3, 6]), &[]);
+    wait_for("the version of the cluster", || {
+        members.tool(words("downgrade validate 3.5")).run().code == 0
+    });
+
+    for line in ["downgrade validate 3.5", "downgrade enable 3.5", "downgrade status"] {
+        let warned = members.tool(words(line)).run().expect(0);
+        for text in ["m1 sets --feature-gates, which etcd 3.5 does not", "crashes all 3.6"] {
+            assert!(warned.stderr_text().contains(text), "{warned}");
+        }
+    }
+    let elsewhere = members.tool(words("downgrade status")).without_other_processes().run();
+    assert!(elsewhere.stderr_text().contains("were not checked"), "{elsewhere}");
+
+    members.stop(0);
+    members.start_one(0, &installed(&[3, 5]), &[]);
+    let at_m1 = |line| members.tool(words(line)).env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]);
+    wait_for("the member", || at_m1("downgrade status").run().code == 0);
+    at_m1("downgrade cancel").run().expect(0);
+
+    let status = at_m1("downgrade status").run().expect(0);
+    let step = "either restart m1 with etcd 3.6, or restart m2 with etcd 3.5";
+    assert!(status.stdout_text().contains(step), "{status}");
 }

@@ -1,20 +1,23 @@
 //! `downgrade`: prepares the cluster for members of the previous minor version.
 
+mod flags;
 pub mod output;
 pub mod status;
 
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
+use etcd_client::proto::PbDowngradeResponse;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::cluster::Minor;
 use etcdtool_client::{Connection, Error, Result, maintenance};
-use etcdtool_cluster::downgrade::has_converted;
+use etcdtool_cluster::downgrade::{WAY_TO_3_4, has_converted, version};
 use etcdtool_cluster::{MemberStatus, Survey, naming};
 use tokio::time::{Instant, sleep};
 
 use self::output::{DowngradeAction, DowngradeOutput};
+use crate::commands::shared::lost_response;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
@@ -106,6 +109,10 @@ impl DowngradeCommand {
                 refuse_without_conversion(&survey)?;
             }
         }
+        if let Some(Ok(target)) = target.map(str::parse) {
+            flags::warn(&survey, target, cx);
+        }
+
         let mut connection = cx.connection();
         if let (Self::Enable(args), Some(target)) = (self, target) {
             if args.guard.dry_run {
@@ -119,7 +126,10 @@ impl DowngradeCommand {
                 connection = cx.connection_after_prompt();
             }
         }
-        let response = request(action, target.unwrap_or_default(), &connection).await?;
+        let response = match target {
+            Some(target) => request(action, target, &connection).await?,
+            None => Box::pin(cancel(&survey, &connection, cx)).await?,
+        };
         let downgrade = DowngradeOutput::new(action, target, response, &survey.members);
         printer.print(&downgrade)?;
         if let (DowngradeAction::Enable, Some(target)) = (action, target) {
@@ -140,12 +150,35 @@ pub(crate) async fn request(
     action: DowngradeAction,
     target: &str,
     connection: &Connection,
-) -> Result<etcd_client::proto::PbDowngradeResponse> {
+) -> Result<PbDowngradeResponse> {
     match action {
         DowngradeAction::Validate => maintenance::validate_downgrade(connection, target).await,
         DowngradeAction::Enable => maintenance::enable_downgrade(connection, target).await,
         DowngradeAction::Cancel => maintenance::cancel_downgrade(connection).await,
     }
+}
+
+/// Cancels the downgrade. etcd 3.5 applies that request but never answers it, so a timeout is
+/// followed by a check.
+async fn cancel(
+    survey: &Survey,
+    connection: &Connection,
+    cx: &Context,
+) -> Result<PbDowngradeResponse> {
+    let answer = maintenance::cancel_downgrade(connection).await;
+    let Some(oldest) = survey.members.iter().filter_map(version).min() else {
+        return answer;
+    };
+
+    // etcd validates a further downgrade only if none is enabled, so success is the proof.
+    let further = Minor::new(oldest.major, oldest.minor.saturating_sub(1)).to_string();
+    let find_applied =
+        async |reading: &Connection| match maintenance::validate_downgrade(reading, &further).await
+        {
+            Err(error) if error.kind() == Kind::ConditionNotMet => Ok(None),
+            validated => validated.map(Some),
+        };
+    lost_response::recover(cx, connection, answer, find_applied).await
 }
 
 /// Fails if this downgrade is already enabled. The server would only say that the target version is
@@ -172,10 +205,11 @@ fn refuse_without_conversion(survey: &Survey) -> Result<()> {
     let Some(old) = statuses.find(|it| is_3_5(&it.version)) else {
         return Ok(());
     };
-    let message =
-        format!("etcd {} cannot be downgraded: its members would not start again", old.version);
-    Err(Error::new(Kind::ConditionNotMet, message)
-        .hint("to go back, restore a snapshot taken with the earlier version"))
+    let message = format!(
+        "etcd {} cannot be downgraded with this command: its members would not start again",
+        old.version
+    );
+    Err(Error::new(Kind::ConditionNotMet, message).hint(WAY_TO_3_4))
 }
 
 /// Fails if a member does not respond, because members convert their data only once all of them

@@ -29,6 +29,10 @@ pub struct StatusArgs {}
 pub(super) async fn run(cx: &Context) -> Result<DowngradeStatusOutput> {
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
     let progress = Progress::of(&survey);
+    if let Some(target) = progress.target {
+        super::flags::warn(&survey, target, cx);
+    }
+
     Ok(DowngradeStatusOutput {
         phase: progress.phase,
         target_version: progress.target.map(|target| target.to_string()),

@@ -14,7 +14,7 @@ pub(crate) use self::words::code_lines;
 /// How a setting is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Syntax {
-    /// An argument that another program passes on in its own way, such as k3s's `etcd-arg`.
+    /// A flag's name in the configuration of a program that starts etcd, as in k3s's `etcd-arg`.
     Passed,
     ConfigKey,
     Flag,
@@ -66,6 +66,14 @@ impl Setting {
     /// The value, or the default in `${NAME:-DEFAULT}`.
     pub(crate) fn value_or_default(&self) -> &str {
         self.text().split_once(":-").map_or(self.text(), |(_, rest)| rest.trim_end_matches('}'))
+    }
+
+    /// Whether a boolean setting is on, or has a default that is on. An unknown value is neither on
+    /// nor off.
+    pub(crate) fn is_on(&self) -> bool {
+        let is_bare = self.value.is_none() && matches!(self.syntax, Syntax::Flag | Syntax::Passed);
+        is_bare
+            || ["1", "t", "true", "yes", "on"].contains(&&*self.value_or_default().to_lowercase())
     }
 
     /// Whether the setting is certainly off. A missing value proves nothing for a flag, which needs

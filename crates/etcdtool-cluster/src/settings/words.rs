@@ -5,19 +5,32 @@ const QUOTES: [char; 4] = ['"', '\'', '“', '”'];
 /// Flags whose value matters to us, and which take one only after `=`.
 const SWITCHES: [&str; 2] = ["force-new-cluster", "enable-v2"];
 
-/// Returns the lines that have code, with their indexes and without comments. An escaped line break
-/// starts another line with the same index, because a JSON string can hold a whole file.
+/// Returns the lines that have code, with their indexes and without comments.
 pub(crate) fn code_lines(text: &str) -> Vec<(usize, String)> {
     let mut lines = Vec::new();
     let mut quote = None;
     for (index, line) in text.lines().enumerate().filter(|(_, line)| !is_comment(line)) {
-        let code = without_comment(line, &mut quote).replace("\\\"", "\"");
-        let separator = if code.contains(['"', '\'']) { "\\n" } else { "\n" };
-        for part in code.split(separator).filter(|part| !is_comment(part)) {
-            lines.push((index, part.trim_end().to_owned()));
-        }
+        lines.push((index, without_comment(line, &mut quote).trim_end().replace("\\\"", "\"")));
     }
     lines
+}
+
+/// Splits lines at escaped line breaks, because a JSON string can hold a whole file.
+fn embedded_lines(lines: &[(usize, String)]) -> Vec<(usize, &str)> {
+    let mut parts = Vec::new();
+    for (index, code) in lines {
+        let mut rest = code.as_str();
+        while let Some((part, later)) = rest.split_once("\\n")
+            && code.contains(QUOTES)
+        {
+            if !is_comment(part) {
+                parts.push((*index, part));
+            }
+            rest = later;
+        }
+        parts.push((*index, rest));
+    }
+    parts
 }
 
 fn is_comment(line: &str) -> bool {
@@ -29,12 +42,13 @@ fn is_comment(line: &str) -> bool {
 fn without_comment<'a>(line: &'a str, quote: &mut Option<char>) -> &'a str {
     let mut before = ' ';
     for (offset, character) in line.char_indices() {
+        let (code, rest) = line.split_at(offset);
         match character {
-            '#' if quote.is_none() && before.is_whitespace() => return line.split_at(offset).0,
+            '#' if quote.is_none() && before.is_whitespace() => return code,
             _ if before == '\\' => {}
             _ if *quote == Some(character) => *quote = None,
-            // This is an apostrophe, so it opens no quote.
-            '\'' if before.is_alphabetic() => {}
+            // Inside a word, an unpaired `'` is an apostrophe, so it opens no quote.
+            '\'' if before.is_alphanumeric() && rest.matches('\'').nth(1).is_none() => {}
             '"' | '\'' if quote.is_none() => *quote = Some(character),
             _ => {}
         }
@@ -54,10 +68,11 @@ pub(super) struct Word<'a> {
 
 pub(super) fn words(lines: &[(usize, String)]) -> Vec<Word<'_>> {
     let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '_' || c == '-';
+    let lines = embedded_lines(lines);
     let mut words = Vec::new();
     for (index, (line, code)) in lines.iter().enumerate() {
         let next_line = lines.get(index + 1).map_or("", |(_, code)| code);
-        let mut rest = code.as_str();
+        let mut rest = *code;
         while let Some(gap) = rest.find(|c| is_in_name(c) || c == '{' || c == '}') {
             let (before, tail) = code.split_at(code.len() - rest.len() + gap);
             let length = tail.find(|c| !is_in_name(c)).unwrap_or(tail.len()).max(1);
@@ -108,7 +123,7 @@ impl<'a> Word<'a> {
         if let Some(rest) = self.after.trim_start().strip_prefix('=') {
             let rest = if rest == "\\" { self.next_line } else { rest };
             // systemd allows blanks around `=`, but in a command line, a blank ends the value.
-            let is_padded = self.after.starts_with(' ') || self.before.is_empty();
+            let is_padded = self.after.starts_with(' ') || self.before.trim().is_empty();
             let is_variable = self.text.starts_with("ETCD_");
             return Some(first_value(if is_padded && is_variable { rest.trim() } else { rest }));
         }
@@ -138,9 +153,10 @@ impl<'a> Word<'a> {
 
 /// Returns the value at the start of the text, without quotes and without the punctuation after it.
 pub(super) fn first_value(text: &str) -> &str {
-    if let Some(quoted) = text.strip_prefix(QUOTES) {
+    if text.starts_with(QUOTES) {
+        let quoted = text.trim_start_matches(QUOTES);
         // In `"--name=", …`, the quote closes a string, so the value is empty.
-        let is_closing = quoted.starts_with([' ', ',', ']']);
+        let is_closing = quoted.starts_with([' ', '\t', ',', ';', ']', '}', ')', '\\']);
         return if is_closing { "" } else { quoted.split(QUOTES).next().unwrap_or_default() };
     }
 

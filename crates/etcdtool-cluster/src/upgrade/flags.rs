@@ -36,7 +36,7 @@ const CHANGES: &[(Support, &str, &str)] = &[
     (Added(V3_6), "feature-gates", "3.5 has --experimental-* flags instead"),
     (Added(V3_6), "bootstrap-defrag-threshold-megabytes compact-hash-check-time compaction- corrupt-check-time distributed-tracing-
         downgrade-check-time enable-distributed-tracing memory-mlock peer-skip-client-san-verification snapshot-catchup-entries
-        warning-apply-duration watch-progress-notify-interval", "3.5 has it with the prefix 'experimental-'"),
+        warning-apply-duration watch-progress-notify-interval", "the newest 3.5 has it with the prefix 'experimental-'"),
     (Added(V3_6), "discovery-cacert discovery-cert discovery-dial-timeout discovery-endpoints discovery-insecure- discovery-keepalive-
         discovery-key discovery-password discovery-request-timeout discovery-token discovery-user log-format max-learners
         experimental-warning-unary-request-duration warning-unary-request-duration", "remove it"),
@@ -48,7 +48,7 @@ const CHANGES: &[(Support, &str, &str)] = &[
 const CHECKED_BY_PARSER: [&str; 2] = ["discovery-fallback", "v2-deprecation"];
 
 const V2_DANGER: &str = "a single v2 request or GET /health at a 3.5 member with the v2 API crashes all 3.6 members, and they do not start again";
-const V2_ADVICE: &str = "first restart each such member with etcd 3.5 and without enable-v2";
+const V2_ADVICE: &str = "first restart the member without enable-v2, still with etcd 3.5";
 
 /// Returns findings for settings that a member of version `from` cannot keep with version `to`, and
 /// for a source that could not be searched.
@@ -83,7 +83,7 @@ pub fn serves_v2_api(member: &Member) -> Finding {
 /// Describes how version `to` reacts to the setting; `None` if it accepts the setting.
 fn judge(setting: &Setting, all: &EtcdSettings, from: Minor, to: Minor) -> Option<(Level, String)> {
     let written = &setting.written;
-    let enables_v2 = setting.name == "enable-v2" && !setting.is_off();
+    let enables_v2 = setting.name == "enable-v2" && setting.is_on();
     if enables_v2 && (from < V3_6) != (to < V3_6) && !is_overridden(setting, all) {
         let advice = if from < to { V2_ADVICE } else { "remove it first" };
         return Some((Level::Critical, format!("{written}: {V2_DANGER}; {advice}")));
@@ -128,8 +128,8 @@ fn matches(setting: &Setting, entry: &str) -> bool {
     }
 }
 
-/// Whether a repetition gives the setting another value. In a file with several members, it may
-/// belong to another member, and so does not count.
+/// Whether a later occurrence changes the setting's value. Always false in a file with several
+/// members, because each occurrence may then belong to a different member.
 fn is_overridden(setting: &Setting, all: &EtcdSettings) -> bool {
     let last = all.named(&setting.name).filter(|it| it.syntax == setting.syntax).last();
     all.named("name").count() <= 1 && last.is_some_and(|last| last.value != setting.value)
@@ -198,6 +198,19 @@ mod tests {
                 assert_eq!(removed(&text, to), [(level, written)], "{text}");
             }
             assert_eq!(removed(&format!("--{name}=other"), to), []);
+        }
+    }
+
+    #[test]
+    fn unknown_values_do_not_block_an_upgrade() {
+        for (text, level) in [
+            ("- ETCD_ENABLE_V2=${V2:-true}", Some(Level::Critical)),
+            ("- ETCD_ENABLE_V2=${V2:-false}", Some(Level::Warn)),
+            ("- name: ETCD_ENABLE_V2\n  valueFrom: {}", Some(Level::Warn)),
+            ("sh -c 'etcd --auto-compaction-mode='\"$M\"", None),
+        ] {
+            let findings = incompatible_flags(&EtcdSettings::of_file("it", text), V3_5, V3_6);
+            assert_eq!(findings.first().map(|it| it.level), level, "{text}");
         }
     }
 

@@ -49,7 +49,7 @@ impl LocalMember {
     }
 
     pub fn enables_v2(&self) -> bool {
-        self.used.effective("enable-v2").is_some_and(|setting| !setting.is_off())
+        self.used.effective("enable-v2").is_some_and(|setting| setting.is_on())
     }
 
     pub(super) fn data_dir(&self) -> PathBuf {

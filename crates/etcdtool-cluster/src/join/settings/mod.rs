@@ -88,11 +88,9 @@ impl Settings {
     /// that is on or off. Only running the line would show its effect.
     pub fn force_warnings(&self) -> Vec<String> {
         let mut warnings = Vec::new();
-        for parts in self.code.chunk_by(|one, next| one.0 == next.0) {
-            let line = parts.first().map_or(0, |(line, _)| *line);
-            let code: String = parts.iter().map(|(_, code)| code.to_lowercase()).collect();
-            let code = code.replace('_', "-").replace("cluster-bump-amount", "");
-            let settings: Vec<_> = self.found.named(FORCE).filter(|it| it.line == line).collect();
+        for (line, code) in &self.code {
+            let code = code.to_lowercase().replace('_', "-").replace("cluster-bump-amount", "");
+            let settings: Vec<_> = self.found.named(FORCE).filter(|it| it.line == *line).collect();
             let understood = settings.iter().filter(|it| !is_only_mention(it)).count();
 
             let advice = if settings.iter().any(|it| is_inherited(it)) {

@@ -284,12 +284,12 @@ fn printed_commands_free_a_cluster_with_a_dead_member() {
     fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
 
     let refused = reclaim(&cluster, "--yes --keep 1").expect(6);
-    for text in ["--keep 1`", "needed later for m3"] {
+    for text in ["--physical --keep 1`", "4. when m3", "reclaim --keep 1`"] {
         assert!(refused.stderr_text().contains(text), "{refused}");
     }
 
     let commands = refused.stderr_text().split('`').filter_map(|it| it.strip_prefix("etcdtool "));
-    let codes = Vec::from_iter(commands.map(|line| run(&cluster, line).code));
+    let codes = Vec::from_iter(commands.take(3).map(|line| run(&cluster, line).code));
     assert_eq!(codes, [0, 6, 0], "{refused}");
     run(&cluster, "put accepted x").expect(0);
 }

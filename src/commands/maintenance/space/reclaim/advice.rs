@@ -25,16 +25,26 @@ pub(super) async fn for_missing_members(
         return REACH_MEMBERS.into();
     }
 
-    let compaction = match keep {
-        0 => Suggestion::on_cluster("compaction --physical --latest"),
-        _ => Suggestion::on_cluster("compaction --physical --keep").arg(keep),
-    };
+    let mut compaction = Suggestion::on_cluster("compaction --physical");
+    let mut reclaim = Suggestion::on_cluster("space reclaim");
+    if keep == 0 {
+        compaction = compaction.words("--latest");
+    } else {
+        compaction = compaction.words("--keep").arg(keep);
+        reclaim = reclaim.words("--keep").arg(keep);
+    }
+
     let missing = Vec::from_iter(targets.failed.iter().map(|(name, _)| name.as_str())).join(", ");
     message!(
-        "{REACH_MEMBERS}. To free only the members that respond, drop the history with `{}`, run `{}` (it exits with code 6), and then `{}`. The same is needed later for {missing}, because a full member raises the alarm again: repeat this command when all members respond",
+        "{REACH_MEMBERS}. To free only the members that respond:
+        1. drop the history: `{}`
+        2. defragment, and ignore exit code 6: `{}`
+        3. allow writes: `{}`
+        4. when {missing} is back, free it too, or it can raise the alarm again: `{}`",
         compaction,
         Suggestion::on_cluster("defrag --cluster --keep-going"),
-        Suggestion::on_cluster("alarm disarm --type nospace")
+        Suggestion::on_cluster("alarm disarm --type nospace"),
+        reclaim
     )
 }
 

@@ -89,16 +89,19 @@ fn first_step(survey: &Survey) -> Message {
         );
     }
 
-    let finished =
-        format!("all members run etcd {oldest}, so any downgrade to {oldest} is finished");
+    let finished = format!(
+        "all members run etcd {oldest}: if that was your target, the downgrade is finished"
+    );
     let target = Minor::new(oldest.major, oldest.minor.saturating_sub(1));
     if oldest >= FIRST_VERSION {
         let command = Suggestion::on_cluster("downgrade enable").arg(target);
-        message!("{finished}; to go to {target}, save a snapshot and run `{}`", command)
+        message!("{finished}. Otherwise, to go to {target}, save a snapshot and run `{}`", command)
     } else if oldest.next() == FIRST_VERSION {
-        message!("{finished}; {WAY_TO_3_4}")
+        message!("{finished}. Otherwise, {WAY_TO_3_4}")
     } else {
-        message!("{finished}; to go to {target}, restore a snapshot that {target} has made")
+        message!(
+            "{finished}. Otherwise, to go to {target}, restore a snapshot that {target} has made"
+        )
     }
 }
 

@@ -158,7 +158,7 @@ fn downgrade_status_leads_through_a_downgrade() {
     assert_ne!(restarted[0], restarted[1]);
     wait_for("the end", || status(&members).expect(0).json()["phase"] == "none");
     let finished = status(&members).expect(0);
-    assert!(finished.stdout_text().contains("downgrade to 3.6 is finished"), "{finished}");
+    assert!(finished.stdout_text().contains("the downgrade is finished"), "{finished}");
 }
 
 #[test]

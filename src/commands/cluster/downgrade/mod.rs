@@ -137,7 +137,7 @@ impl DowngradeCommand {
             let target = target.parse().map_err(Error::usage)?;
             wait_for_conversion(target, cx).await?;
             let message = message!(
-                "now replace the etcd binary on each member, one at a time: `{}` names the next one",
+                "now replace the etcd binary on each member with the newest {target}, one at a time: `{}` names the next one",
                 Suggestion::on_cluster("downgrade status")
             );
             cx.reporter().status(&message);

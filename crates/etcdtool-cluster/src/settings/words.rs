@@ -10,7 +10,8 @@ pub(crate) fn code_lines(text: &str) -> Vec<(usize, String)> {
     let mut lines = Vec::new();
     let mut quote = None;
     for (index, line) in text.lines().enumerate().filter(|(_, line)| !is_comment(line)) {
-        lines.push((index, without_comment(line, &mut quote).trim_end().replace("\\\"", "\"")));
+        let code = without_comment(line, &mut quote).trim_end();
+        lines.push((index, code.replace("\\\"", "\"").replace("\\t-", " -")));
     }
     lines
 }
@@ -47,9 +48,13 @@ fn without_comment<'a>(line: &'a str, quote: &mut Option<char>) -> &'a str {
             '#' if quote.is_none() && before.is_whitespace() => return code,
             _ if before == '\\' => {}
             _ if *quote == Some(character) => *quote = None,
-            // Inside a word, an unpaired `'` is an apostrophe, so it opens no quote.
-            '\'' if before.is_alphanumeric() && rest.matches('\'').nth(1).is_none() => {}
-            '"' | '\'' if quote.is_none() => *quote = Some(character),
+            '"' | '\'' if quote.is_none() => {
+                // A lone quote may be an apostrophe, so it counts only where a string can continue.
+                let is_paired = rest.matches(character).nth(1).is_some();
+                if is_paired || before == '=' || line.ends_with('\\') {
+                    *quote = Some(character);
+                }
+            }
             _ => {}
         }
         before = character;

@@ -88,14 +88,26 @@ impl Settings {
     }
 
     /// The occurrences that etcd may get: only the last one in an environment file. Other files can
-    /// have branches, so the last one of each line counts.
+    /// have branches, so the last one of each command counts.
     pub(super) fn effective_occurrences(&self, flag: &str) -> Vec<&Setting> {
         if self.is_editable() {
             return Vec::from_iter(self.found.effective(flag));
         }
         let all: Vec<_> = self.found.named(flag).collect();
-        let repeats = all.chunk_by(|one, next| one.line == next.line && one.syntax == next.syntax);
+        let repeats = all.chunk_by(|one, next| self.is_repetition(one, next));
         repeats.filter_map(|repeated| repeated.last().copied()).collect()
+    }
+
+    /// Whether `next` is in the same line as `first`, or in the lines of flags that follow it. Peer
+    /// URLs in different lines never count as repeated, because they may be those of two members.
+    fn is_repetition(&self, first: &Setting, next: &Setting) -> bool {
+        let mut later =
+            self.code.iter().filter(|(line, _)| first.line < *line && *line <= next.line);
+        first.syntax == next.syntax
+            && later.all(|(_, code)| {
+                let code = code.trim_start().trim_start_matches("- ");
+                first.name != PEER_URLS && code.trim_start_matches(['"', '\'']).starts_with("--")
+            })
     }
 
     /// Whether this variable is not exported, although the script exports other etcd variables.

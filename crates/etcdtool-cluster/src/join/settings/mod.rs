@@ -91,7 +91,11 @@ impl Settings {
         for (line, code) in &self.code {
             let code = code.to_lowercase().replace('_', "-").replace("cluster-bump-amount", "");
             let settings: Vec<_> = self.found.named(FORCE).filter(|it| it.line == *line).collect();
-            let understood = settings.iter().filter(|it| !is_only_mention(it)).count();
+            // Unusual quoting can look like an empty value, so trust one only at the line's end.
+            let ends_empty = code.trim_end_matches(['"', '\'', ' ']).ends_with(['=', ':']);
+            let is_clear = |it: &Setting| ends_empty || it.value.as_deref() != Some("");
+            let understood =
+                settings.iter().filter(|it| is_clear(it) && !is_only_mention(it)).count();
 
             let advice = if settings.iter().any(|it| is_inherited(it)) {
                 "its variable has no value, so Compose takes it from your shell or from .env; unset it there"

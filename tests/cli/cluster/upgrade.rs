@@ -158,6 +158,9 @@ fn data_of_the_v2_api_prevents_an_upgrade_to_3_6() {
         checked.stderr_text().contains("custom content in v2store")
     });
     expect_refusal(check_upgrade(&members), reason);
+    let unit = file("skip.sh", "etcd --config-file a.yaml --v2-deprecation=write-only-skip-check");
+    let line = format!("upgrade check -o json --flags-from {}", unit.display());
+    expect_refusal(members.tool(words(&line)).run(), "delete its v2 keys");
 
     // The printed steps.
     request_v2(&members.client_urls[0], "DELETE", "old", "");

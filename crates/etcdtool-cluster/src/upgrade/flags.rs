@@ -83,10 +83,17 @@ pub fn serves_v2_api(member: &Member) -> Finding {
 /// Describes how version `to` reacts to the setting; `None` if it accepts the setting.
 fn judge(setting: &Setting, all: &EtcdSettings, from: Minor, to: Minor) -> Option<(Level, String)> {
     let written = &setting.written;
-    let enables_v2 = setting.name == "enable-v2" && setting.is_on();
-    if enables_v2 && (from < V3_6) != (to < V3_6) && !is_overridden(setting, all) {
+    let may_serve_v2 =
+        setting.name == "enable-v2" && !setting.is_off() && (from < V3_6) != (to < V3_6);
+    if may_serve_v2 && setting.is_on() && !is_overridden(setting, all) {
         let advice = if from < to { V2_ADVICE } else { "remove it first" };
         return Some((Level::Critical, format!("{written}: {V2_DANGER}; {advice}")));
+    }
+    if may_serve_v2 && setting.syntax.is_variable() {
+        return Some((
+            Level::Warn,
+            format!("{written}: make sure that it is off, because {V2_DANGER}"),
+        ));
     }
 
     let (entry, advice) = CHANGES.iter().find_map(|(support, entries, advice)| {

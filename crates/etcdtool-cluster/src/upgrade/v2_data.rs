@@ -52,6 +52,8 @@ pub fn v2_data(
         let shown = member.shown_name();
         let local = local.iter().find(|it| it.name == shown);
         let found = local.map(|it| V2Data::find(&it.data_dir(), it.wal_dir().as_deref()));
+        // etcd ignores the other settings of a file that names a config file.
+        let files = files.iter().filter(|file| file.value("config-file").is_none());
         let mut sources = local.map(|it| &it.used).into_iter().chain(files);
         let skips_check = sources.any(|it| it.value("v2-deprecation") == Some(SKIP_CHECK));
         match found {

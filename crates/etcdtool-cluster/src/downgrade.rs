@@ -90,7 +90,7 @@ fn first_step(survey: &Survey) -> Message {
     }
 
     let finished = format!(
-        "all members run etcd {oldest}: if that was your target, the downgrade is finished"
+        "all members run etcd {oldest}: if you were downgrading to it, the downgrade is finished"
     );
     let target = Minor::new(oldest.major, oldest.minor.saturating_sub(1));
     if oldest >= FIRST_VERSION {

@@ -167,7 +167,7 @@ fn downgrade_warns_of_flags_and_is_cancelled_at_a_downgraded_member() {
     let mut members = Members::planned(2);
     let gate = "--feature-gates=InitialCorruptCheck=false";
     members.start_by(&["env", "ETCD_ENABLE_V2=true"], 0, &installed(&[3, 6]), &[gate]);
-    members.start_one(1, &installed(&[3, 6]), &[]);
+    members.start_one(1, &installed(&[3, 6]), &["--log-format=json"]);
     wait_for("the version of the cluster", || {
         members.tool(words("downgrade validate 3.5")).run().code == 0
     });
@@ -188,6 +188,7 @@ fn downgrade_warns_of_flags_and_is_cancelled_at_a_downgraded_member() {
     at_m1("downgrade cancel").run().expect(0);
 
     let status = at_m1("downgrade status").run().expect(0);
+    assert!(status.stderr_text().contains("m2 sets --log-format"), "{status}");
     let step = "either restart m1 with etcd 3.6, or restart m2 with etcd 3.5";
     assert!(status.stdout_text().contains(step), "{status}");
 }

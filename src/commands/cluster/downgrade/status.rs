@@ -6,7 +6,7 @@ use clap::Args;
 use etcdtool_client::Result;
 use etcdtool_client::base::error::Kind;
 use etcdtool_cluster::Survey;
-use etcdtool_cluster::downgrade::{Phase, Progress};
+use etcdtool_cluster::downgrade::{Phase, Progress, version};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -29,7 +29,10 @@ pub struct StatusArgs {}
 pub(super) async fn run(cx: &Context) -> Result<DowngradeStatusOutput> {
     let survey = Survey::before_change(cx.connector(), cx.connector().deadline()).await?;
     let progress = Progress::of(&survey);
-    if let Some(target) = progress.target {
+
+    // Mixed versions can go back without a downgrade, so check the flags in that case too.
+    let oldest = survey.members.iter().filter_map(version).min();
+    if let Some(target) = progress.target.or(oldest) {
         super::flags::warn(&survey, target, cx);
     }
 

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use etcdtool_client::base::printable;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Connection, Result};
 use serde::Deserialize;
@@ -22,6 +23,19 @@ struct CustomResource {
 pub fn is_object(value: &[u8]) -> bool {
     KUBERNETES.iter().any(|start| value.starts_with(start))
         || value.starts_with(b"{") && serde_json::from_slice::<CustomResource>(value).is_ok()
+}
+
+/// A warning for a value that gets `new_key`, if its encryption authenticates the original key.
+pub fn moved_value_warning(new_key: &[u8], value: &[u8]) -> Option<String> {
+    let provider = match value.strip_prefix(b"k8s:enc:")?.split(|byte| *byte == b':').next()? {
+        b"aesgcm" => "aesgcm",
+        b"kms" => "KMS",
+        _ => return None,
+    };
+    Some(format!(
+        "Kubernetes values that are encrypted with {provider} cannot be decrypted under any key but their original one; the first such value gets the key '{}'",
+        printable(new_key)
+    ))
 }
 
 /// Whether the write could make an object unreadable. API server keys always start with a slash,

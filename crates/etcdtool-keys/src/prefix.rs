@@ -1,14 +1,22 @@
 //! Replaces the prefix of keys.
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+use std::sync::{Arc, OnceLock};
+
+use etcdtool_client::base::Reporter;
+
+use crate::kubernetes::moved_value_warning;
+
+#[derive(Clone, Debug, Default)]
 pub struct PrefixRewrite {
     from: Vec<u8>,
     to: Vec<u8>,
+    /// Shared by all clones, so that a command with several passes warns once.
+    warned: Arc<OnceLock<()>>,
 }
 
 impl PrefixRewrite {
     pub fn new(from: impl Into<Vec<u8>>, to: impl Into<Vec<u8>>) -> Self {
-        Self { from: from.into(), to: to.into() }
+        Self { from: from.into(), to: to.into(), warned: Arc::default() }
     }
 
     pub fn from(&self) -> &[u8] {
@@ -31,6 +39,16 @@ impl PrefixRewrite {
     pub fn apply(&self, key: &[u8]) -> Vec<u8> {
         let rest = key.strip_prefix(self.from.as_slice()).unwrap_or(key);
         [self.to.as_slice(), rest].concat()
+    }
+
+    /// Warns of the first value that cannot be decrypted under its new key.
+    pub(crate) fn warn_if_undecryptable(&self, new_key: &[u8], value: &[u8], reporter: &Reporter) {
+        if self.from != self.to
+            && self.warned.get().is_none()
+            && let Some(warning) = moved_value_warning(new_key, value)
+        {
+            self.warned.get_or_init(|| reporter.warn_always(&warning));
+        }
     }
 
     /// The key that would become empty, if there is one.

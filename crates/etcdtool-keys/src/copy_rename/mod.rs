@@ -200,6 +200,8 @@ impl KeyCopies {
             return Ok(None);
         };
         let new_key = self.request.rewrite.apply(&kv.key);
+        let reporter = self.request.source.reporter();
+        self.request.rewrite.warn_if_undecryptable(&new_key, &kv.value, reporter);
         let new_lease = if self.request.is_one_cluster { kv.lease } else { 0 };
         let current = self.destination.find(&new_key).await?;
         let target_revision = current.as_ref().map_or(0, |current| current.mod_revision);

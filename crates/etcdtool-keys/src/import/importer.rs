@@ -250,7 +250,13 @@ impl Importer {
     fn valid_records(&mut self, chunk: RecordChunk) -> Vec<Record> {
         let stats = &mut self.writer.stats;
         let file_error = &mut self.file_error;
-        valid_records(chunk, &self.options, stats, file_error)
+        let records = valid_records(chunk, &self.options, stats, file_error);
+
+        let reporter = self.writer.connection.reporter();
+        for record in &records {
+            self.options.rewrite.warn_if_undecryptable(&record.key, &record.value, reporter);
+        }
+        records
     }
 
     /// Removes the records whose key has a later value, and returns their number.

@@ -136,6 +136,7 @@ impl Comparison<'_> {
                         Some(_) => differences.changed += 1,
                         None => differences.new += 1,
                     }
+                    self.rewrite.warn_if_undecryptable(key, value, self.source.reporter());
                     Write::Put { key, value, lease: 0 }
                 }
                 (None, Some(PbKeyValue { key, value, .. })) => {

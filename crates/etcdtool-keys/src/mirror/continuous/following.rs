@@ -223,6 +223,11 @@ impl<'a> Following<'a> {
                 continue;
             }
             self.mirror.warn_of_leases(u64::from(kv.lease != 0));
+            self.mirror.options.rewrite.warn_if_undecryptable(
+                &key,
+                &kv.value,
+                &self.mirror.reporter,
+            );
             self.queue.push(QueuedChange {
                 revision: kv.mod_revision,
                 key,

@@ -113,21 +113,17 @@ impl Screen {
         self.resume()
     }
 
-    /// Lets another program use the terminal. A signal is an error, except Ctrl-C, which is for the
-    /// other program.
-    pub(crate) async fn lend<T>(&mut self, work: impl Future<Output = T>) -> Result<T> {
+    /// Lets another program use the terminal. `work` handles the signals meanwhile. If it fails
+    /// because of a signal other than Ctrl-C, that is the outer error, which ends the view.
+    pub(crate) async fn lend<T>(
+        &mut self,
+        work: impl AsyncFnOnce(&mut Signals) -> Result<T>,
+    ) -> Result<Result<T>> {
         self.pause()?;
-        let mut work = std::pin::pin!(work);
-        loop {
-            tokio::select! {
-                done = &mut work => {
-                    self.resume()?;
-                    return Ok(done);
-                }
-                signal = self.signals.next() => if signal != Signal::Interrupt {
-                    return Err(signal.into());
-                },
-            }
+        let interrupt = Signal::Interrupt.exit_code();
+        match work(&mut self.signals).await {
+            Err(error) if error.signal_code().is_some_and(|code| code != interrupt) => Err(error),
+            done => self.resume().map(|()| done),
         }
     }
 

@@ -1,5 +1,6 @@
 //! Confirmation prompts, and the rules for when to skip them.
 
+use std::io::{BufRead, BufReader};
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -50,10 +51,23 @@ impl Context {
         } else {
             prompt::line_from_terminal(ask)?
         };
-        if is_yes(&answer) {
-            return Ok(());
-        }
-        Err(Error::declined("not confirmed: nothing was changed"))
+        require_yes(&answer)
+    }
+
+    /// Like [`Context::agree`] on a terminal, for a command that handles signals during the prompt.
+    /// After it is cancelled, standard input is empty.
+    pub async fn agree_cancellably(&self, question: &str) -> Result<()> {
+        self.reporter.prompt(&format!("{question} [y/N] "));
+        let mut stdin = self.take_stdin();
+        let reading = tokio::task::spawn_blocking(move || {
+            let answer = BufReader::new(&mut stdin).lines().next();
+            // A terminal that cannot be read has not confirmed anything.
+            (answer.and_then(|line| line.ok()).unwrap_or_default(), stdin)
+        });
+
+        let (answer, stdin) = reading.await.map_err(anyhow::Error::from)?;
+        *self.lock_stdin() = stdin;
+        require_yes(&answer)
     }
 
     /// Offers on the terminal to fix the cause of an error, and returns whether the user or `--yes`
@@ -79,6 +93,13 @@ impl Context {
         };
         answer.is_ok_and(|answer| is_yes(&answer))
     }
+}
+
+fn require_yes(answer: &str) -> Result<()> {
+    if is_yes(answer) {
+        return Ok(());
+    }
+    Err(Error::declined("not confirmed: nothing was changed"))
 }
 
 fn is_yes(answer: &str) -> bool {

@@ -1,14 +1,10 @@
 //! `edit`: an editor changes a value, also while other clients do.
 
 mod filter;
+mod leaving;
+mod merging;
 
-use std::path::Path;
-
-use rustix::process::Signal;
-
-use crate::support::{
-    Program, Running, Screen, Servers, Terminal, put, run, scratch, stdout_of, tool, wait_for,
-};
+use crate::support::{Program, Servers, Terminal, put, run, scratch, stdout_of, tool};
 
 static SERVERS: Servers = Servers::new();
 
@@ -114,48 +110,18 @@ fn edit_leaves_out_what_editors_add() {
     }
 }
 
-/// An editor that writes a backup, prints the permissions of its folder, and runs until the folder
-/// is gone.
-const WAITING_EDITOR: &str = "cp $1 $1~; ls -ld ${1%/*}; while [ -e $1 ]; do sleep 0.1; done";
-
-fn is_empty(folder: &Path) -> bool {
-    folder.read_dir().unwrap().next().is_none()
-}
-
 #[test]
-fn edit_leaves_no_file_after_a_signal() {
-    put(SERVERS.newest(), "edit/secret", "hunter2");
-    let folder = tempfile::tempdir().unwrap();
-    let start = |script| edit("edit/secret", script).env("TMPDIR", folder.path());
-    start("cp $1 $1~").run().expect(0);
-    assert!(is_empty(folder.path()));
-    for signal in [Signal::INT, Signal::TERM, Signal::HUP, Signal::KILL] {
-        let mut editing = Running::start(start(WAITING_EDITOR));
-        assert!(editing.line().starts_with("drwx------"));
-        assert_eq!(editing.signal(signal).0, 128 + signal.as_raw());
-        wait_for("an empty folder", || is_empty(folder.path()));
-    }
-    let mut terminal = Terminal::start(start("echo other > $1"));
-    terminal.wait_for("Write this value? [y/N] ");
-    terminal.press_control('c');
-    assert_eq!(terminal.end().1, 130);
-    assert!(is_empty(folder.path()));
-}
-
-#[test]
-fn editor_of_browse_leaves_no_file_after_a_signal() {
+fn changed_binary_value_is_written_with_a_warning() {
     let server = SERVERS.newest();
-    put(server, "browsed/secret", "hunter2");
-    let folder = tempfile::tempdir().unwrap();
-    let browse = tool(server, ["browse", "browsed/"]).env("TMPDIR", folder.path());
-    let mut screen =
-        Screen::start(browse.env("VISUAL", format!("sh -c '{WAITING_EDITOR}' editor")));
-    screen.wait_for("hunter2");
-    screen.press("e");
-    screen.wait_for("drwx------");
-    screen.signal(Signal::TERM);
-    assert_eq!(screen.end(), 143);
-    wait_for("an empty folder", || is_empty(folder.path()));
+    for (before, warns) in [("\n\x01a\x12\x01/", true), ("\x1b[31ma\x1b[m\t.", false)] {
+        let filter = tool(server, ["edit", "edit/proto", "--", "sed", "s/a/bb/"]);
+        for program in [edit("edit/proto", "sed -i s/a/bb/ $1"), filter] {
+            put(server, "edit/proto", before);
+            let edited = program.run().expect(0);
+            assert_eq!(edited.stderr_text().contains("the value is binary"), warns, "{edited}");
+            assert_eq!(value("edit/proto"), before.replace('a', "bb"));
+        }
+    }
 }
 
 #[test]

@@ -49,6 +49,8 @@ pub(super) struct Heading {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Status {
     Loading,
+    /// A confirmed change is pending.
+    Writing,
     /// The watch is running, so other clients' changes appear.
     Live,
     Disconnected,
@@ -88,6 +90,7 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
     let alarm = Style::new().fg(Color::Red).add_modifier(Modifier::REVERSED);
     let status = match heading.status {
         Status::Loading => Span::raw("loading"),
+        Status::Writing => Span::styled("writing", Modifier::REVERSED),
         // Padded to the length of `loading`, so that the rest of the line does not shift.
         Status::Live => Span::styled("live   ", Style::new().fg(Color::Green)),
         Status::Disconnected => Span::styled("no connection", alarm),

@@ -100,7 +100,7 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
         timeout: cx.command_timeout(),
     };
     let heading = Heading {
-        source: match args.source().file() {
+        source: match reader.source.address() {
             Some(file) => printable(file.as_written().as_os_str().as_encoded_bytes()).into_owned(),
             None => cluster_name(cx),
         },
@@ -112,11 +112,5 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut browser = Box::new(Browser::new(heading, reader, first_directory, cx));
     let ended = Box::pin(browser.run()).await;
     cx.reporter().set_silent(false);
-    // Print the undo commands again, because the screen wraps long commands so that they cannot be
-    // pasted.
-    for command in &browser.undo_commands {
-        let command = command.render(cx.connection_flags());
-        cx.reporter().labelled("undo", &command);
-    }
-    ended
+    Box::pin(browser.close(ended)).await
 }

@@ -9,13 +9,19 @@ use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
 use etcdtool_client::kv::{Batch, CompareTarget, GetRequest, KeyRange, OPERATIONS, Write};
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::diff::KeyDifference;
-use etcdtool_keys::kubernetes::is_object;
+use etcdtool_keys::kubernetes::{is_object, moved_value_warning};
 use etcdtool_keys::past::earlier::replace_ended_leases;
 
 use super::changes::{DiffText, diff_line};
 use super::content::{Content, lines};
+use crate::commands::kv::del::output::DelOutput;
 use crate::commands::kv::shared::condition;
 use crate::commands::shared::wrap::without_middle;
+
+/// The servers' default limit on the size of a request, in bytes.
+const MAX_REQUEST: usize = 3 << 19;
+/// An upper bound for the bytes that a key adds to a transaction besides its name and value.
+const KEY_OVERHEAD: usize = 64;
 
 /// What the user has asked for.
 #[derive(Clone, Debug, PartialEq)]
@@ -63,11 +69,11 @@ pub(super) fn quoted(name: &[u8]) -> String {
 }
 
 impl Written {
-    /// The command that undoes a deletion of more keys than one transaction can restore.
+    /// The command that undoes a deletion that one transaction cannot restore.
     pub(super) fn undelete_command(&self) -> Suggestion {
         Suggestion::on_cluster("undelete --rev")
             .arg(self.revision - 1)
-            .words("--prefix")
+            .words(if self.ranges.iter().all(KeyRange::is_single) { "" } else { "--prefix" })
             .operand(self.ranges.first().map(KeyRange::key).unwrap_or_default())
     }
 
@@ -84,6 +90,7 @@ pub(super) struct Plan {
     pub(super) is_undo: bool,
     /// The number of keys that come back without their lease.
     lost_leases: usize,
+    warning: Option<String>,
 }
 
 type Keys = BTreeMap<Vec<u8>, PbKeyValue>;
@@ -107,7 +114,12 @@ impl Plan {
     }
 
     fn of(changes: Vec<KeyDifference>, question: String, description: Description) -> Self {
-        Self { changes, question, description, is_undo: false, lost_leases: 0 }
+        Self { changes, question, description, is_undo: false, lost_leases: 0, warning: None }
+    }
+
+    /// Whether this undoes a deletion.
+    pub(super) fn is_undelete(&self) -> bool {
+        self.is_undo && self.changes.iter().all(|it| it.old.is_none())
     }
 
     /// The first key that exists after the write.
@@ -142,6 +154,9 @@ impl Plan {
         let mut current = self.changes.iter().filter_map(|it| it.old.as_ref());
         if current.any(|kv| is_object(&kv.value)) {
             summary += "; it bypasses the API server of Kubernetes, which owns these objects";
+        }
+        if let Some(warning) = &self.warning {
+            summary += &format!("; {warning}");
         }
         Ok(Content::of_lines(summary, lines(&text, diff_line)))
     }
@@ -199,7 +214,9 @@ async fn rename(
     require_absent(connection, &names).await?;
     let object = format!("{} to {}", quoted(from), quoted(to));
     let description = Description::new("renamed", "renaming", &object);
-    Ok(Plan::of(changes, question, description))
+    let mut moved = changes.iter().filter_map(|it| it.new.as_ref());
+    let warning = moved.find_map(|kv| moved_value_warning(&kv.key, &kv.value));
+    Ok(Plan { warning, ..Plan::of(changes, question, description) })
 }
 
 /// Plans writing an earlier value again. The key keeps its current lease, as in an edit.
@@ -278,6 +295,25 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let description = Description::new("undone:", "undo", name);
     let plan = Plan::of(changes, format!("Undo {name}?"), description);
     Ok(Plan { is_undo: true, lost_leases, ..plan })
+}
+
+/// Whether one request can restore the deleted keys. False if they cannot be read.
+pub(super) async fn can_undo_deletion(
+    connection: &Connection,
+    range: &KeyRange,
+    deleted: &DelOutput,
+) -> bool {
+    if deleted.deleted > OPERATIONS as i64 {
+        return false;
+    }
+    let before = deleted.header.revision - 1;
+    let Ok(keys) = read(connection, std::slice::from_ref(range), before).await else {
+        return false;
+    };
+
+    // Each name is in a condition and in a put.
+    let sizes = keys.values().map(|kv| 2 * kv.key.len() + kv.value.len() + KEY_OVERHEAD);
+    sizes.sum::<usize>() <= MAX_REQUEST
 }
 
 async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()> {

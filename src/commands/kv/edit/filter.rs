@@ -15,7 +15,8 @@ use etcdtool_keys::syntax::Syntax;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use super::step::{
-    SAME, difference, exists, missing, mistake, put_if_unchanged, read, refuse_object,
+    SAME, binary_warning, difference, exists, missing, mistake, put_if_unchanged, read,
+    refuse_object,
 };
 use super::{EditArgs, confirm};
 use crate::commands::kv::put::output::PutOutput;
@@ -64,8 +65,9 @@ pub(super) async fn run(
             let error = Error::failed(format!("nothing was written: {damage}"));
             return Err(error.hint("--dry-run shows the change, and --yes writes it"));
         }
-        let mistake = damage.or_else(|| new_mistake(&current, &value));
-        if !confirm(args, &difference(&current, &value), mistake, cx, printer)? {
+        let mistake =
+            damage.or_else(|| binary_warning(&current)).or_else(|| new_mistake(&current, &value));
+        if !confirm(args, &difference(&current, &value), mistake, cx, printer).await? {
             return Ok(Outcome::DONE);
         }
         if args.asks(cx) {

@@ -1,15 +1,19 @@
 //! `edit`: changes a value in the user's editor, or with a filter.
 
 mod editor;
+mod file;
 mod filter;
 mod merge;
 mod step;
 
 use std::ffi::OsString;
 use std::io;
+use std::path::Path;
 
 use clap::Args;
-use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::{Error, Result};
 
 use super::put::output::PutOutput;
@@ -20,7 +24,7 @@ use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, OutputChoice, bytes_of};
 
-pub(crate) use self::step::{Edit, SAME, WRITE_PROMPT};
+pub(crate) use self::step::{Attempt, Edit, Layout, SAME, WRITE_PROMPT};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -32,7 +36,8 @@ Examples:
 
 VISUAL or EDITOR is the editor, by default vi, and notepad on Windows. The key keeps its lease.
 JSON in one line opens indented, except in scripts and with --yes, and is written back in one line.
-If another client changes the value meanwhile, the editor opens again with both versions.
+If another client changes the value meanwhile, both changes are merged; the editor opens again if
+they conflict. A change that is not written stays in a private file, except with --dry-run.
 
 FILTER gets the value on standard input and prints the new one. It runs again if another client
 changes the key meanwhile. Nothing is written if FILTER fails or prints nothing, and without --yes
@@ -90,46 +95,95 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
     if args.default.is_some() {
         return Err(Error::usage("--default needs a filter after the key"));
     }
-    let mut edit = Edit::open(&key, &cx.connection()).await?;
+
     // Do not indent JSON in a script or with --yes, because an editor such as sed expects the
     // stored text.
-    if !args.asks(cx) {
-        edit.keep_layout();
-    }
+    let layout = if args.asks(cx) { Layout::Indented } else { Layout::Stored };
+    let mut edit = Edit::open(&key, layout, &cx.connection()).await?;
+
     match write(args, &mut edit, cx, printer).await {
-        Ok(Some(put)) => printer.print(&put).map(|()| Outcome::DONE),
-        Ok(None) => Ok(Outcome::DONE),
+        Ok(()) => {
+            edit.discard();
+            Ok(Outcome::DONE)
+        }
+        // Such an error has no message, and --quiet would hide its hint.
+        Err(error) if error.is_silent() => {
+            let path = edit.path().to_owned();
+            drop(edit);
+            if cx.is_interactive() {
+                cx.reporter().text("\n");
+            }
+            report_kept_file(&key, &path, cx);
+            Err(error)
+        }
         Err(error) => Err(edit.keep_text(error)),
     }
 }
 
-/// Edits, confirms and writes the value, repeating after each conflict. Returns `None` if nothing
-/// was written.
+/// Names the file of an edit that has ended, if the file was kept.
+pub(crate) fn report_kept_file(key: &[u8], path: &Path, cx: &Context) {
+    if path.exists() {
+        cx.reporter().warn_always(&format!(
+            "the edit of '{}' was not completed; your text is in {}",
+            printable(key),
+            path.display()
+        ));
+    }
+}
+
+/// Edits, confirms and writes the value, repeating after each change by another client.
 async fn write(
     args: &EditArgs,
     edit: &mut Edit,
     cx: &Context,
     printer: &mut Printer,
-) -> Result<Option<PutOutput>> {
-    loop {
-        let Some(value) = edit.change().await? else {
-            cx.reporter().status(SAME);
-            return Ok(None);
-        };
-        if !confirm(args, &edit.difference(&value), edit.mistake(&value), cx, printer)? {
-            return Ok(None);
+) -> Result<()> {
+    let mut signals = Signals::for_command()?;
+    let mut changed = edit.change(&mut signals).await?;
+
+    while let Some(value) = changed {
+        let difference = edit.difference(&value);
+        let confirming = confirm(args, &difference, edit.mistake(&value), cx, printer);
+        if !signals.until_signal(confirming).await? {
+            return Ok(());
         }
+
         let connection = cx.connection_after_prompt();
-        if let Some(put) = edit.write(&value, &connection).await? {
-            return Ok(Some(put));
-        }
-        cx.reporter().status(&edit.conflict());
+        let attempt = signals.until_signal(edit.write(&value, &connection)).await?;
+        let other_change = edit.other_change();
+        changed = match attempt {
+            Attempt::Written(put) => return printer.print(&*put),
+            Attempt::Merged(merged) => {
+                if !args.asks(cx)
+                    && let Some(mistake) = edit.mistake(&merged)
+                {
+                    let message =
+                        format!("not written: {other_change}, and the merge needs a check");
+                    return Err(Error::new(Kind::ConditionNotMet, message).local_cause(mistake));
+                }
+                cx.reporter().status(&format!("{other_change}: merged both changes"));
+                Some(merged)
+            }
+            Attempt::Same if args.asks(cx) => {
+                cx.reporter().status(&other_change);
+                None
+            }
+            // Run a script's editor again after an equal change, because two increments of a
+            // counter would otherwise count once.
+            Attempt::Same | Attempt::Conflict => {
+                cx.reporter().status(&format!("{other_change}: merge both versions"));
+                edit.change(&mut signals).await?
+            }
+        };
     }
+
+    cx.reporter().status(SAME);
+    Ok(())
 }
 
 /// Shows the change and asks on a terminal. Warns of a `mistake` in the document. Returns false
 /// with --dry-run.
-fn confirm(
+async fn confirm(
     args: &EditArgs,
     difference: &DiffOutput,
     mistake: Option<String>,
@@ -149,7 +203,7 @@ fn confirm(
         cx.reporter().warn_always(&mistake);
     }
     if asks {
-        cx.agree(WRITE_PROMPT)?;
+        cx.agree_cancellably(WRITE_PROMPT).await?;
     }
     Ok(!args.guard.dry_run)
 }

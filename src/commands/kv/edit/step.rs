@@ -1,8 +1,12 @@
 //! The steps of an edit: open the value, change it in the editor, and write it unless another
 //! client has changed it.
 
+use std::path::Path;
+
 use etcd_client::proto::{PbKeyValue, PbResponseHeader};
 use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::printable::is_binary;
+use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::kv::{CompareTarget, PutRequest};
 use etcdtool_client::{Connection, Error, Result};
@@ -10,7 +14,8 @@ use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::kubernetes::is_object;
 use etcdtool_keys::syntax::Syntax;
 
-use super::editor::Editor;
+use super::editor::{Editor, failed};
+use super::file::EditedFile;
 use super::merge::{has_markers, merge};
 use crate::commands::kv::put::output::PutOutput;
 use crate::commands::kv::put::put_if;
@@ -23,46 +28,22 @@ use crate::output::key_value::OwnedKeyValue;
 pub(crate) const WRITE_PROMPT: &str = "Write this value?";
 pub(crate) const SAME: &str = "the value is the same: nothing was written";
 
-pub(crate) struct Edit {
-    editor: Editor,
-    current: PbKeyValue,
-    syntax: Option<Syntax>,
-    /// Whether JSON in one line is indented for the editor.
-    indents: bool,
-    /// Both versions after a conflict, which the editor opens instead of the value.
-    merged: Option<String>,
+/// How the editor shows JSON that is stored in one line.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Layout {
+    Indented,
+    Stored,
 }
 
-impl Edit {
-    pub(crate) async fn open(key: &[u8], connection: &Connection) -> Result<Self> {
-        let hint = || message!("`{}` creates keys", Suggestion::on_cluster("put"));
-        let (current, _) = read(key, connection).await?;
-        let current = current.ok_or_else(|| missing(key).hint(hint()))?;
-        let syntax = Syntax::of(text_of(&current)?);
-        let extension = match syntax {
-            Some(syntax) => syntax.name().to_lowercase(),
-            None => "txt".to_owned(),
-        };
-        Ok(Self { editor: Editor::new(&extension)?, current, syntax, indents: true, merged: None })
+impl Layout {
+    /// The one-line form to restore after editing `stored`; `None` if it is edited as it is.
+    fn form(self, stored: &str) -> Option<OneLine> {
+        if self == Self::Indented { OneLine::of(stored) } else { None }
     }
 
-    /// Makes the editor open the value as it is stored, without indenting JSON.
-    pub(super) fn keep_layout(&mut self) {
-        self.indents = false;
-    }
-
-    /// The one-line layout to restore after editing indented JSON; `None` if the value is edited as
-    /// stored.
-    fn form(&self) -> Option<OneLine> {
-        if !self.indents {
-            return None;
-        }
-        OneLine::of(text_of(&self.current).ok()?)
-    }
-
-    /// A value as the editor shows it.
-    fn shown(&self, value: &str) -> String {
-        if self.form().is_some()
+    /// A version of the `stored` value as the editor shows it.
+    fn shown(self, value: &str, stored: &str) -> String {
+        if self.form(stored).is_some()
             && let Some(json) = indented(value)
         {
             return json;
@@ -70,20 +51,65 @@ impl Edit {
         value.to_owned()
     }
 
+    /// The reverse of [`Layout::shown`]. Invalid JSON stays exactly as it was saved.
+    fn value(self, text: String, stored: &str) -> String {
+        self.form(stored).and_then(|form| form.compact(&text)).unwrap_or(text)
+    }
+}
+
+/// The result of [`Edit::write`].
+pub(crate) enum Attempt {
+    Written(Box<PutOutput>),
+    /// Another client has already made the user's change.
+    Same,
+    /// Another client has changed other lines. This value has both changes, and is not confirmed.
+    Merged(String),
+    /// Another client has changed the same lines. The editor's file now has both versions.
+    Conflict,
+}
+
+/// An edit of one key. Dropping it keeps a changed file, unless its text is in etcd.
+pub(crate) struct Edit {
+    editor: Editor,
+    file: EditedFile,
+    current: PbKeyValue,
+    syntax: Option<Syntax>,
+    layout: Layout,
+}
+
+impl Edit {
+    pub(crate) async fn open(key: &[u8], layout: Layout, connection: &Connection) -> Result<Self> {
+        let hint = || message!("`{}` creates keys", Suggestion::on_cluster("put"));
+        let (current, _) = read(key, connection).await?;
+        let current = current.ok_or_else(|| missing(key).hint(hint()))?;
+        let text = text_of(&current)?;
+
+        let editor = Editor::find()?;
+        let syntax = Syntax::of(text);
+        let extension = syntax.map_or("txt", Syntax::name).to_lowercase();
+        let file = EditedFile::create(&layout.shown(text, text), &extension);
+        let file = file.map_err(|error| failed("cannot create a temporary file", &error))?;
+        Ok(Self { editor, file, current, syntax, layout })
+    }
+
     pub(crate) fn key(&self) -> &[u8] {
         &self.current.key
     }
 
+    /// The editor's file.
+    pub(crate) fn path(&self) -> &Path {
+        self.file.path()
+    }
+
     /// Runs the editor. Returns none if the value stays the same.
-    pub(crate) async fn change(&mut self) -> Result<Option<String>> {
+    pub(crate) async fn change(&mut self, signals: &mut Signals) -> Result<Option<String>> {
         let before = text_of(&self.current)?;
-        let shown = self.shown(before);
-        let text = self.merged.as_deref().unwrap_or(&shown);
-        let edited = without_additions(&self.editor.edit(text).await?, &shown);
-        // If the text is no longer valid JSON, keep it exactly as it was saved.
-        let compact = self.form().and_then(|form| form.compact(&edited));
-        let value = compact.unwrap_or(edited);
+        let saved = self.editor.edit(self.file.path(), signals).await?;
+        let edited = without_additions(&saved, &self.layout.shown(before, before));
+        let value = self.layout.value(edited, before);
+
         if value == before {
+            self.file.discard();
             return Ok(None);
         }
         if has_markers(&value) && !has_markers(before) {
@@ -97,43 +123,71 @@ impl Edit {
         difference(&self.current, value.as_bytes())
     }
 
-    /// The first syntax error in `value`, if the stored value is a valid document.
+    /// Why writing `value` is probably a mistake.
     pub(crate) fn mistake(&self, value: &str) -> Option<String> {
-        mistake(self.syntax?, value)
+        binary_warning(&self.current).or_else(|| mistake(self.syntax?, value))
     }
 
-    /// Writes the value. Returns none if another client has changed it: the editor then opens both
-    /// versions.
-    pub(crate) async fn write(
-        &mut self,
-        value: &str,
-        connection: &Connection,
-    ) -> Result<Option<PutOutput>> {
-        let put = put_if_unchanged(&self.current, value.as_bytes(), connection).await?;
-        if put.written {
-            return Ok(Some(put));
+    /// Writes the value, or merges it with another client's change.
+    pub(crate) async fn write(&mut self, value: &str, connection: &Connection) -> Result<Attempt> {
+        // Retry if the same value was written again, as by a heartbeat. The connection's deadline
+        // ends the loop.
+        loop {
+            let put = put_if_unchanged(&self.current, value.as_bytes(), connection).await?;
+            if put.written {
+                self.file.discard();
+                return Ok(Attempt::Written(Box::new(put)));
+            }
+
+            let Some(OwnedKeyValue(present)) = put.present else {
+                return Err(condition::not_met(&self.current.key, None, "written"));
+            };
+            let base = std::mem::replace(&mut self.current, present);
+            if base.value != self.current.value {
+                return self.merge(text_of(&base)?, value);
+            }
         }
-        let Some(OwnedKeyValue(present)) = put.present else {
-            return Err(condition::not_met(&self.current.key, None, "written"));
-        };
-        self.current = present;
-        let ours = self.shown(value);
-        let theirs = self.shown(text_of(&self.current)?);
-        self.merged = Some(merge(&ours, &theirs, self.current.mod_revision));
-        Ok(None)
     }
 
-    /// The message for a conflict, after [`Edit::write`] has returned `None`.
-    pub(crate) fn conflict(&self) -> String {
-        let revision = self.current.mod_revision;
-        format!("another client has changed the value at revision {revision}: merge both versions")
+    fn merge(&self, base: &str, ours: &str) -> Result<Attempt> {
+        let stored = text_of(&self.current)?;
+        let [base, ours, theirs] = [base, ours, stored].map(|it| self.layout.shown(it, stored));
+        let merged = merge(&base, &ours, &theirs, self.current.mod_revision);
+
+        // Save the merge, so that a kept file does not lack the other client's change.
+        let saved = self.file.replace(&merged.text);
+        saved.map_err(|error| failed("not written: cannot save the merged text", &error))?;
+        if merged.has_conflicts {
+            return Ok(Attempt::Conflict);
+        }
+
+        let value = self.layout.value(merged.text, stored);
+        Ok(if value == stored { Attempt::Same } else { Attempt::Merged(value) })
     }
 
-    /// If the user has changed the text, saves it to a file and names that file in the error's
-    /// hint.
+    /// Describes the write that [`Edit::write`] has run into.
+    pub(crate) fn other_change(&self) -> String {
+        format!("another client has changed the value at revision {}", self.current.mod_revision)
+    }
+
+    /// Marks the user's text as no longer needed.
+    pub(crate) fn discard(&mut self) {
+        self.file.discard();
+    }
+
+    /// Ends the edit. If the user has changed the text, names its file in the error's hint.
     pub(crate) fn keep_text(self, error: Error) -> Error {
-        self.editor.keep_text(error)
+        if !self.file.is_kept() {
+            return error;
+        }
+        error.hint(format!("your text is in {}", self.path().display()))
     }
+}
+
+/// A warning if the value is binary, although it may be valid UTF-8.
+pub(super) fn binary_warning(current: &PbKeyValue) -> Option<String> {
+    let warning = "the value is binary: changing it as text can break lengths and checksums in it";
+    is_binary(&current.value).then(|| warning.to_owned())
 }
 
 pub(super) fn difference(current: &PbKeyValue, value: &[u8]) -> DiffOutput {

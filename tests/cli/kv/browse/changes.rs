@@ -205,3 +205,18 @@ fn undo_selects_a_key_that_matches_only_by_its_value() {
     screen.press("m");
     screen.wait_for("New name: chosen/a");
 }
+
+#[test]
+fn deletion_that_is_larger_than_a_request_names_undelete() {
+    let server = SERVERS.newest();
+    for key in ["heavy/dir/a", "heavy/dir/b"] {
+        put(server, key, &"x".repeat(800_000));
+    }
+    put(server, "heavy/z", "1");
+    let mut screen = start(server, "heavy/");
+    screen.wait_for("2 keys with");
+    confirm(&mut screen, "d", "Delete 2 keys", "undelete");
+
+    confirm(&mut screen, "u", "Undo the deletion", "do not fit into one request");
+    screen.wait_for("undelete");
+}

@@ -1,8 +1,10 @@
 //! The event loop: key presses and responses change the state, which is then drawn.
 
+mod close;
 mod filter;
 mod write;
 
+use std::path::PathBuf;
 use std::pin::Pin;
 use std::time::Duration;
 
@@ -48,10 +50,16 @@ pub(super) struct Browser<'c> {
     proposal: Option<Proposal>,
     /// The running write, or the read that prepares it.
     write: Option<Write<'c>>,
+    /// Whether `write` is a change that the user has confirmed.
+    is_writing: bool,
+    /// The error of a write, until the next key press. A user who quits may not have seen it.
+    last_failure: Option<Error>,
+    /// The key and the file of each edit.
+    edited_files: Vec<(Vec<u8>, PathBuf)>,
     /// The writes that can be undone, the newest one last.
     written: Vec<Written>,
     /// The `undelete` commands for deletions that are too large to undo with `u`.
-    pub(super) undo_commands: Vec<Suggestion>,
+    undo_commands: Vec<Suggestion>,
     /// An edit for which the event loop has to open the editor.
     opened: Option<Box<Edit>>,
     /// The last filter, whose matches `n` and `N` find.
@@ -83,6 +91,9 @@ impl<'c> Browser<'c> {
             ),
             proposal: None,
             write: None,
+            is_writing: false,
+            last_failure: None,
+            edited_files: Vec::new(),
             written: Vec::new(),
             undo_commands: Vec::new(),
             opened: None,
@@ -114,7 +125,10 @@ impl<'c> Browser<'c> {
                 input = screen.next() => match input? {
                     Input::Key(key) => match self.state.press(key) {
                         Action::Quit => return Ok(Outcome::DONE),
-                        action => self.act(action, &mut screen)?,
+                        action => {
+                            self.last_failure = None;
+                            self.act(action, &mut screen)?;
+                        }
                     },
                     Input::Paste(text) => {
                         let action = self.state.paste(&text);
@@ -131,6 +145,7 @@ impl<'c> Browser<'c> {
                 }
                 step = finished(&mut self.write) => {
                     self.write = None;
+                    self.is_writing = false;
                     self.finish(step)?;
                 }
                 message = self.loads.next() => {
@@ -145,6 +160,7 @@ impl<'c> Browser<'c> {
 
     fn status(&self) -> Status {
         match (self.loads.reader.live_cluster(), self.watch) {
+            _ if self.is_writing => Status::Writing,
             (Some(cluster), Some(_)) if !cluster.is_open() => Status::Disconnected,
             (Some(_), Some(status)) if status != Status::Live => status,
             _ if self.loads.is_loading() => Status::Loading,
@@ -187,6 +203,12 @@ impl<'c> Browser<'c> {
         } else {
             self.state.notice = "not started: the last change still runs".into();
         }
+    }
+
+    /// Like [`Browser::start`], for a confirmed change, which quitting waits for.
+    fn start_confirmed(&mut self, write: impl Future<Output = Step> + 'c) {
+        self.is_writing |= self.write.is_none();
+        self.start(write);
     }
 
     fn find(&mut self, is_backward: bool) {

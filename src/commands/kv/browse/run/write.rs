@@ -1,21 +1,23 @@
 //! Changing keys: prompts, confirmations, the editor and the writes.
 
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Message, message};
-use etcdtool_client::kv::{KeyRange, OPERATIONS};
-use etcdtool_client::{Error, Protection, Result};
+use etcdtool_client::kv::KeyRange;
+use etcdtool_client::{Connection, Error, Protection, Result};
 
 use super::Browser;
 use crate::commands::kv::browse::changes::{DiffText, diff_line};
 use crate::commands::kv::browse::content::{Content, lines, number_of_keys};
-use crate::commands::kv::browse::plan::{Description, Intent, Plan, Written, quoted};
+use crate::commands::kv::browse::plan::{
+    Description, Intent, Plan, Written, can_undo_deletion, quoted,
+};
 use crate::commands::kv::browse::prompt::{Confirmed, Prompt, Purpose};
 use crate::commands::kv::browse::state::Outage;
 use crate::commands::kv::del::output::DelOutput;
 use crate::commands::kv::del::{delete_unchanged, delete_unchanged_prefix};
-use crate::commands::kv::edit::{Edit, SAME, WRITE_PROMPT};
-use crate::commands::kv::put::output::PutOutput;
+use crate::commands::kv::edit::{Attempt, Edit, Layout, SAME, WRITE_PROMPT};
 use crate::commands::shared::screen::Screen;
+use crate::settings::context::Context;
 
 /// A change that is waiting for confirmation.
 pub(super) enum Proposal {
@@ -29,10 +31,16 @@ pub(super) enum Step {
     /// An editor can be opened.
     Opened(Result<Box<Edit>>),
     Planned(Result<Plan>),
-    /// The result of writing an edit; `Ok(None)` if another client has changed the value.
-    Edited(Box<Edit>, Result<Option<Box<PutOutput>>>),
-    Deleted(KeyRange, Result<DelOutput>),
+    Edited(Box<Edit>, Result<Attempt>),
+    Deleted(Result<Deletion>),
     Written(Plan, Result<Written>),
+}
+
+pub(super) struct Deletion {
+    range: KeyRange,
+    deleted: DelOutput,
+    /// Whether one request can restore the keys.
+    can_undo: bool,
 }
 
 impl Browser<'_> {
@@ -103,33 +111,25 @@ impl Browser<'_> {
 
     pub(super) fn start_edit(&mut self, key: Vec<u8>) {
         let connection = self.cx.connection_after_prompt();
-        self.start(async move { Step::Opened(Edit::open(&key, &connection).await.map(Box::new)) });
+        self.start(async move {
+            Step::Opened(Edit::open(&key, Layout::Indented, &connection).await.map(Box::new))
+        });
     }
 
     fn write(&mut self, write: Confirmed) {
         let cx = self.cx;
         let connection = cx.connection_after_prompt();
         match (write, self.proposal.take()) {
-            (Confirmed::Delete { name, keys, revision }, _) => self.start(async move {
-                match keys {
-                    Some(keys) => {
-                        let deleted =
-                            delete_unchanged_prefix(&connection, &name, keys, revision, cx).await;
-                        Step::Deleted(KeyRange::prefix(name), deleted)
-                    }
-                    None => {
-                        let deleted = delete_unchanged(&connection, &name, revision).await;
-                        Step::Deleted(KeyRange::single(name), deleted)
-                    }
-                }
+            (Confirmed::Delete { name, keys, revision }, _) => self.start_confirmed(async move {
+                Step::Deleted(delete(name, keys, revision, &connection, cx).await)
             }),
             (Confirmed::Proposal, Some(Proposal::Edit(mut edit, value))) => {
-                self.start(async move {
-                    let written = edit.write(&value, &connection).await;
-                    Step::Edited(edit, written.map(|put| put.map(Box::new)))
+                self.start_confirmed(async move {
+                    let attempt = edit.write(&value, &connection).await;
+                    Step::Edited(edit, attempt)
                 })
             }
-            (Confirmed::Proposal, Some(Proposal::Plan(plan))) => self.start(async move {
+            (Confirmed::Proposal, Some(Proposal::Plan(plan))) => self.start_confirmed(async move {
                 let written = plan.write(&connection).await;
                 Step::Written(plan, written)
             }),
@@ -137,7 +137,7 @@ impl Browser<'_> {
         }
     }
 
-    /// Cancels the proposed change and shows why. An edited text is saved to a file.
+    /// Cancels the proposed change and shows why. An edited text stays in its file.
     fn refuse(&mut self, error: Error) {
         let error = match self.proposal.take() {
             Some(Proposal::Edit(edit, _)) => edit.keep_text(error),
@@ -179,35 +179,64 @@ impl Browser<'_> {
         mut edit: Box<Edit>,
         screen: &mut Screen,
     ) -> Result<()> {
-        let changed = screen.lend(edit.change()).await?;
-        match changed {
-            Ok(Some(value)) => {
-                let text = DiffText::new().text(&edit.difference(&value))?;
-                let summary = edit.mistake(&value).unwrap_or_else(|| "the change".to_owned());
-                let content = Content::of_lines(summary, lines(&text, diff_line));
-                self.state.propose(edit.key(), content, WRITE_PROMPT);
-                self.proposal = Some(Proposal::Edit(edit, value));
-            }
+        match screen.lend(async |signals| edit.change(signals).await).await? {
+            Ok(Some(value)) => self.propose_edit(edit, value, WRITE_PROMPT)?,
             Ok(None) => self.state.notice = SAME.into(),
+            Err(error) if error.is_signal() => {
+                let error = Error::failed("nothing was written: Ctrl-C has ended the editor");
+                self.report(&edit.keep_text(error));
+            }
             Err(error) => self.report(&edit.keep_text(error)),
         }
         Ok(())
     }
 
+    fn propose_edit(&mut self, edit: Box<Edit>, value: String, question: &str) -> Result<()> {
+        let text = DiffText::new().text(&edit.difference(&value))?;
+        let summary = edit.mistake(&value).unwrap_or_else(|| "the change".to_owned());
+        let content = Content::of_lines(summary, lines(&text, diff_line));
+        self.state.propose(edit.key(), content, question);
+        self.proposal = Some(Proposal::Edit(edit, value));
+        Ok(())
+    }
+
     pub(super) fn finish(&mut self, step: Step) -> Result<()> {
         self.state.is_outdated = true;
+        self.last_failure = match &step {
+            Step::Edited(_, Err(error))
+            | Step::Deleted(Err(error))
+            | Step::Written(_, Err(error)) => Some(error.clone()),
+            _ => None,
+        };
+
         match step {
             // Drop this change, because another prompt is open by now and its answer must not
             // confirm the change.
             Step::Opened(Ok(_)) | Step::Planned(Ok(_)) if self.state.prompt.is_some() => {}
-            // After a conflict, reopen the editor, which then shows both versions.
-            Step::Opened(Ok(edit)) | Step::Edited(edit, Ok(None)) => self.opened = Some(edit),
+            Step::Edited(edit, Ok(Attempt::Merged(_))) if self.state.prompt.is_some() => {
+                // Open the merge in the editor, so that the answer to the other prompt does not
+                // confirm it.
+                self.opened = Some(edit);
+            }
+            Step::Opened(Ok(edit)) => {
+                self.edited_files.push((edit.key().to_vec(), edit.path().to_owned()));
+                self.opened = Some(edit);
+            }
+            Step::Edited(edit, Ok(Attempt::Conflict)) => self.opened = Some(edit),
+            Step::Edited(edit, Ok(Attempt::Merged(value))) => {
+                let question = "Another client has changed the value. Write the merged value?";
+                self.propose_edit(edit, value, question)?;
+            }
+            Step::Edited(mut edit, Ok(Attempt::Same)) => {
+                edit.discard();
+                self.state.notice = format!("{}; {SAME}", edit.other_change()).into();
+            }
             Step::Planned(Ok(plan)) => {
                 let content = plan.content(self.state.shows_secrets)?;
                 self.state.propose(plan.first_key(), content, &plan.question);
                 self.proposal = Some(Proposal::Plan(plan));
             }
-            Step::Edited(edit, Ok(Some(put))) => {
+            Step::Edited(edit, Ok(Attempt::Written(put))) => {
                 let ranges = vec![KeyRange::single(edit.key())];
                 self.record(Written {
                     ranges,
@@ -217,11 +246,11 @@ impl Browser<'_> {
             }
             // Record no undo: without a deletion, the revision belongs to another client's write,
             // which `u` must not undo.
-            Step::Deleted(_, Ok(deleted)) if deleted.deleted == 0 => {
+            Step::Deleted(Ok(Deletion { deleted, .. })) if deleted.deleted == 0 => {
                 self.state.notice = "deleted 0 keys".into();
                 self.state.go_to_tree();
             }
-            Step::Deleted(range, Ok(deleted)) => {
+            Step::Deleted(Ok(Deletion { range, deleted, can_undo })) => {
                 let mut object = quoted(range.key());
                 if !range.is_single() {
                     let keys = number_of_keys(deleted.deleted.unsigned_abs());
@@ -231,12 +260,9 @@ impl Browser<'_> {
                 let done = description.done.clone();
                 let written =
                     Written { ranges: vec![range], revision: deleted.header.revision, description };
-                let hint = written.undelete_hint();
-                let undelete = written.undelete_command();
                 self.record(written);
-                if deleted.deleted > OPERATIONS as i64 {
-                    self.state.notice = message!("{done}; {}", hint);
-                    self.undo_commands.push(undelete);
+                if !can_undo {
+                    self.offer_undelete(&done);
                 }
                 self.state.go_to_tree();
             }
@@ -259,6 +285,13 @@ impl Browser<'_> {
                     self.state.reveal(&kv.key, false);
                 }
             }
+            // The server can have lower limits than the default ones.
+            Step::Written(plan, Err(error))
+                if plan.is_undelete()
+                    && error.server_error().is_some_and(ServerError::is_about_size) =>
+            {
+                self.offer_undelete("nothing was changed: the keys do not fit into one request");
+            }
             Step::Edited(edit, Err(error)) => {
                 // Keep the hint after an outage, because it names the file with the edited text.
                 let error = edit.keep_text(error);
@@ -266,14 +299,45 @@ impl Browser<'_> {
             }
             Step::Opened(Err(error))
             | Step::Planned(Err(error))
-            | Step::Deleted(_, Err(error))
+            | Step::Deleted(Err(error))
             | Step::Written(_, Err(error)) => self.report_failure("the last change", &error, None),
         }
         Ok(())
+    }
+
+    /// Names the command that undoes the last write, which is a deletion.
+    fn offer_undelete(&mut self, result: &str) {
+        let Some(deletion) = self.written.last() else {
+            return;
+        };
+        self.state.notice = message!("{result}; {}", deletion.undelete_hint());
+
+        let command = deletion.undelete_command();
+        if !self.undo_commands.contains(&command) {
+            self.undo_commands.push(command);
+        }
     }
 
     fn record(&mut self, written: Written) {
         self.state.notice = message!("{}; u undoes it", &written.description.done);
         self.written.push(written);
     }
+}
+
+/// Deletes a key, or a prefix with this number of `keys`, unless it has changed since `revision`.
+async fn delete(
+    name: Vec<u8>,
+    keys: Option<i64>,
+    revision: i64,
+    connection: &Connection,
+    cx: &Context,
+) -> Result<Deletion> {
+    let deleted = match keys {
+        Some(keys) => delete_unchanged_prefix(connection, &name, keys, revision, cx).await?,
+        None => delete_unchanged(connection, &name, revision).await?,
+    };
+
+    let range = if keys.is_some() { KeyRange::prefix(name) } else { KeyRange::single(name) };
+    let can_undo = can_undo_deletion(connection, &range, &deleted).await;
+    Ok(Deletion { range, deleted, can_undo })
 }

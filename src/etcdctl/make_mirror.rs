@@ -3,7 +3,7 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use etcdtool_client::base::Outcome;
+use etcdtool_client::base::{Outcome, shell_bytes};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_keys::mirror::{MakeMirror, SharedStats};
 use tokio::time::{Instant, interval_at};
@@ -26,12 +26,21 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
     let destination = connect(settings, cx).await?;
     let ignores_prefix = args.rev > 1;
     let options = args.options(ignores_prefix, RetryPolicy::Etcdctl)?;
+    let rewrite = &options.rewrite;
+    if !rewrite.from().is_empty() && rewrite.to().is_empty() && !args.no_dest_prefix {
+        let prefix = shell_bytes(rewrite.from());
+        cx.reporter().warn_always(&format!(
+            "with --rev, etcdctl strips the prefix, so this overwrites and deletes keys outside {prefix} at the destination; add --dest-prefix {prefix} to keep it"
+        ));
+    }
+
     destination.confirm("mirroring").await?;
     let source = cx.endless_connection();
     let stats = SharedStats::default();
     let mirror = MakeMirror {
         source: &source,
         destination: &destination,
+        was_reached: false,
         options: &options,
         stats: &stats,
         reporter: cx.reporter(),

@@ -25,7 +25,8 @@ Examples:
 
 It copies all keys as of one revision, then every later change, with a transaction for each
 revision. It runs until interrupted, and prints every 30 seconds how many keys it has written and
-deleted. Leases are not mirrored. Other keys at the destination stay.";
+deleted. Leases are not mirrored. Other keys at the destination stay. It waits up to 5 minutes
+for a destination that restarts.";
 
 /// Copy changes of keys to another cluster, as etcdctl does
 #[derive(Args, Clone, Debug)]
@@ -54,7 +55,7 @@ pub struct MakeMirrorArgs {
     dest_prefix: OsString,
     /// Strip --prefix at the destination
     #[arg(long)]
-    no_dest_prefix: bool,
+    pub(crate) no_dest_prefix: bool,
     #[command(flatten)]
     pub(crate) destination_options: DestinationOptions,
 }
@@ -107,6 +108,7 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
     let mirror = MakeMirror {
         source: &source,
         destination: &destination,
+        was_reached: destination.with_command_timeout().connect().await.is_ok(),
         options: &options,
         stats: &stats,
         reporter: cx.reporter(),

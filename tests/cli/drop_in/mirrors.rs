@@ -26,7 +26,7 @@ pub(super) fn cases() -> Vec<Case> {
         "make-mirror {address} --rev=2",
         "make-mirror {url} --rev 2",
         "make-mirror --rev=2 {address} -w json",
-        "make-mirror {address} --rev=2 --prefix w/ --max-txn-ops=0x10",
+        "make-mirror {address} --rev=2 --prefix w/ --dest-prefix w/ --max-txn-ops=0x10",
         "make-mirror {address} --rev=2 --dest-user root:pw",
         "make-mirror {address} --rev=2 --dest-user root --dest-password pw",
     ]);

@@ -1,6 +1,7 @@
 //! `make-mirror`: copies keys like etcdctl does.
 
 use std::convert::Infallible;
+use std::time::Duration;
 
 use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::base::{Reporter, Unit};
@@ -8,9 +9,10 @@ use etcdtool_client::kv::{DeleteRequest, GetRequest, KeyRange, Operation, PutReq
 use etcdtool_client::watch::{DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher};
 use etcdtool_client::{Connection, Error, Result};
 use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
+use tokio::time::Instant;
 
 use super::{SharedStats, source_error, write_error};
-use crate::retry::retry_unreachable;
+use crate::retry::{can_retry, report_and_wait};
 use crate::{PrefixRewrite, Scan, ScanOptions};
 
 /// The number of concurrent transactions of the first copy.
@@ -18,6 +20,8 @@ const IN_FLIGHT: usize = 8;
 /// The maximum size of a transaction, unless a single key is larger. Servers allow 1.5 MiB by
 /// default.
 const MAX_BYTES: usize = 1 << 20;
+/// How long to wait for a destination that was reachable at the start.
+const RESTART_TIMEOUT: Duration = Duration::from_secs(300);
 
 #[derive(Clone, Debug)]
 pub struct MakeMirrorOptions {
@@ -32,6 +36,8 @@ pub struct MakeMirrorOptions {
 pub struct MakeMirror<'a> {
     pub source: &'a Connection,
     pub destination: &'a Connection,
+    /// Whether the destination was reachable at the start, so that its address is right.
+    pub was_reached: bool,
     pub options: &'a MakeMirrorOptions,
     pub stats: &'a SharedStats,
     pub reporter: &'a Reporter,
@@ -54,7 +60,7 @@ impl MakeMirror<'_> {
             only: None,
         });
         loop {
-            let message = watcher.next().await?;
+            let message = watcher.next().await.map_err(|error| self.with_next_revision(error))?;
             if message.response.canceled {
                 return Err(watch_ended(&message));
             }
@@ -63,12 +69,18 @@ impl MakeMirror<'_> {
             for events in events.chunk_by(|a, b| revision_of(a) == revision_of(b)) {
                 let operations = events.iter().map(|event| self.operation(event));
                 for batch in self.batches(operations.collect::<Result<_>>()?) {
-                    self.write(batch).await?;
+                    self.write(batch).await.map_err(|error| self.with_next_revision(error))?;
                 }
                 let revision = events.first().map_or(0, revision_of);
                 self.stats.update(|stats| stats.revision = revision);
             }
         }
+    }
+
+    /// Adds how to continue, because a new copy of all keys would miss the deletions.
+    fn with_next_revision(&self, error: Error) -> Error {
+        let next = (self.stats.get().revision + 1).max(self.options.from_revision.unwrap_or(0));
+        error.add_hint(format!("to continue, run the same command with --rev {next}"))
     }
 
     /// Copies all keys, and returns their revision.
@@ -104,7 +116,7 @@ impl MakeMirror<'_> {
         Ok(revision)
     }
 
-    /// The retry policy for single calls: unlimited when imitating etcdctl, otherwise no retries.
+    /// The retry policy for reading the source: unlimited when imitating etcdctl, otherwise none.
     fn call_retry_policy(&self) -> RetryPolicy {
         match self.options.retry_policy {
             RetryPolicy::Etcdctl => RetryPolicy::Etcdctl,
@@ -113,11 +125,11 @@ impl MakeMirror<'_> {
     }
 
     fn put(&self, key: &[u8], value: Vec<u8>) -> Operation {
-        Operation::Put(PutRequest {
-            key: self.options.rewrite.apply(key),
-            value,
-            ..PutRequest::default()
-        })
+        let key = self.options.rewrite.apply(key);
+        if self.options.retry_policy != RetryPolicy::Etcdctl {
+            self.options.rewrite.warn_if_undecryptable(&key, &value, self.reporter);
+        }
+        Operation::Put(PutRequest { key, value, ..PutRequest::default() })
     }
 
     fn operation(&self, event: &Event) -> Result<Operation> {
@@ -159,17 +171,37 @@ impl MakeMirror<'_> {
         batches
     }
 
+    /// Sends a transaction, and repeats it while the destination restarts.
+    async fn send(&self, request: &TxnRequest) -> Result<()> {
+        let start = Instant::now();
+        loop {
+            let sent = async { Ok(self.destination.kv().await?.txn(request.into()).await?) };
+            match sent.await {
+                Ok(_) => return Ok(()),
+                Err(error) if self.should_retry(&error, start.elapsed()) => {
+                    report_and_wait(self.destination, &error).await;
+                }
+                Err(error) => return Err(error),
+            }
+        }
+    }
+
+    fn should_retry(&self, error: &Error, elapsed: Duration) -> bool {
+        if self.options.retry_policy == RetryPolicy::Etcdctl {
+            return can_retry(error, false);
+        }
+
+        // Retry after a lost response too, because the same puts and deletes give the same state.
+        let has_written = self.stats.get().puts + self.stats.get().deletes > 0;
+        (self.was_reached || has_written) && can_retry(error, true) && elapsed < RESTART_TIMEOUT
+    }
+
     /// Writes the operations in one transaction, or in several if the server refuses its size.
     async fn write(&self, operations: Vec<Operation>) -> Result<()> {
         let mut rest = vec![operations];
         while let Some(operations) = rest.pop() {
             let request = TxnRequest { success: operations, ..TxnRequest::default() };
-            let written =
-                retry_unreachable(self.destination, self.call_retry_policy(), async || {
-                    let mut kv = self.destination.kv().await?;
-                    Ok(kv.txn((&request).into()).await?)
-                });
-            let written = written.await;
+            let written = self.send(&request).await;
             let mut operations = request.success;
             match written {
                 Ok(_) => {

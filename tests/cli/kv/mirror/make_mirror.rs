@@ -4,7 +4,8 @@ use rustix::process::Signal;
 
 use super::{Keys, Pair, keys};
 use crate::support::{
-    Cluster, Running, Servers, Terminal, etcdctl, newest, run, tool, versions, wait_for, words,
+    Cluster, Member, Running, Servers, Terminal, drop_in, etcdctl, newest, put, run, tool,
+    versions, wait_for, words,
 };
 
 pub(super) static SOURCES: Servers = Servers::new();
@@ -236,4 +237,33 @@ fn make_mirror_reports_mistakes_and_unreachable_clusters() {
     let running = Running::start(tool(server, line));
     wait_for_key(server, "alive/a");
     drop(running);
+}
+
+#[test]
+fn make_mirror_survives_a_restart_and_names_the_revision_if_it_gives_up() {
+    let source = SOURCES.newest();
+    let mut destination = Member::start(&newest(), &["--max-request-bytes=10000"]);
+    put(source, "restart/a", "1");
+    let line = ["make-mirror", "--prefix", "restart/", &destination.url];
+    let mut running = Running::start(tool(source, line));
+    destination.tool(words("wait restart/a")).run().expect(0);
+
+    destination.end(Signal::KILL);
+    run(source, "del restart/a").expect(0);
+    running.wait_for_stderr("refused");
+    destination.restart();
+    destination.wait_until_ready();
+    destination.tool(words("wait restart/a --absent")).run().expect(0);
+
+    let next = put(source, "restart/b", "1") + 1;
+    put(source, "restart/large", &"x".repeat(20_000));
+    let (code, _, stderr) = running.end();
+    assert!(code != 0 && stderr.contains(&format!("--rev {next}\n")), "{stderr}");
+}
+
+#[test]
+fn drop_in_warns_that_a_revision_strips_the_prefix() {
+    let source = SOURCES.newest();
+    let line = format!("make-mirror --prefix stripped/ --rev 2 {}", source.endpoints[0]);
+    Running::start(drop_in(source, words(&line))).wait_for_stderr("add --dest-prefix stripped/");
 }

@@ -3,6 +3,7 @@
 use std::fs::File;
 use std::io::{self, BufReader, Read};
 use std::path::PathBuf;
+use std::sync::{Arc, OnceLock};
 use std::thread;
 use std::time::Duration;
 
@@ -13,7 +14,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use crate::bulk::Stop;
 use crate::records::{
-    Header, Problem, ReadOptions, Record, RecordError, RecordFormat, Records, open_text,
+    Doubt, Header, Problem, ReadOptions, Record, RecordError, RecordFormat, Records, open_text,
 };
 use crate::scan::{KeySource, Scan, ScanOptions};
 
@@ -38,6 +39,7 @@ pub struct Feed {
     format: RecordFormat,
     header: Option<Header>,
     chunks: mpsc::Receiver<RecordChunk>,
+    doubts: Arc<OnceLock<Vec<Doubt>>>,
 }
 
 impl Feed {
@@ -52,13 +54,16 @@ impl Feed {
         let (opened_sender, opened) = oneshot::channel();
         let (chunk_sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
         let file = name.to_owned();
+        let doubts = Arc::new(OnceLock::new());
+        let found_doubts = Arc::clone(&doubts);
         // A blocking read cannot be cancelled, so the thread is detached and ends with the input or
         // the process.
         thread::spawn(move || match open(input, options, &file) {
-            Ok(records) => {
+            Ok(mut records) => {
                 let start = (records.format(), records.header().cloned());
                 let _ = opened_sender.send(Ok(start));
-                send_chunks(records, &chunk_sender);
+                send_chunks(&mut records, &chunk_sender);
+                let _ = found_doubts.set(records.doubts());
             }
             Err(error) => drop(opened_sender.send(Err(error))),
         });
@@ -69,7 +74,7 @@ impl Feed {
         };
         let failed = |_| Err(Error::failed(format!("reading {name} failed")));
         let (format, header) = opened.unwrap_or_else(failed)?;
-        Ok(Some(Self { format, header, chunks }))
+        Ok(Some(Self { format, header, chunks, doubts }))
     }
 
     /// Reads keys from a snapshot. Returns `None` if stopped before the first key.
@@ -103,7 +108,12 @@ impl Feed {
                 }
             }
         });
-        Ok(Some(Self { format: RecordFormat::Snapshot, header: None, chunks }))
+        Ok(Some(Self {
+            format: RecordFormat::Snapshot,
+            header: None,
+            chunks,
+            doubts: Arc::default(),
+        }))
     }
 
     pub fn format(&self) -> RecordFormat {
@@ -112,6 +122,11 @@ impl Feed {
 
     pub fn header(&self) -> Option<&Header> {
         self.header.as_ref()
+    }
+
+    /// The doubts about the file; none until it is read to its end.
+    pub fn doubts(&self) -> &[Doubt] {
+        self.doubts.get().map_or(&[], Vec::as_slice)
     }
 
     /// Returns the next chunk, or `None` at the end of the input or after a stop.
@@ -153,7 +168,7 @@ fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'stati
     Records::open(text, &options).map_err(|error| error.explained(name))
 }
 
-fn send_chunks(records: Records<'_>, chunks: &mpsc::Sender<RecordChunk>) {
+fn send_chunks(records: &mut Records<'_>, chunks: &mpsc::Sender<RecordChunk>) {
     let mut chunk = Vec::new();
     let mut size = 0;
     for item in records {

@@ -48,7 +48,7 @@ impl Inspected {
 
 /// Reads a whole file. `label` names the file in problem reports when there are several files.
 pub async fn inspect(
-    mut feed: Feed,
+    feed: &mut Feed,
     label: Option<Arc<str>>,
     options: &ImportOptions,
     stop: &mut Stop,

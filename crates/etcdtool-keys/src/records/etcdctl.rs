@@ -125,6 +125,8 @@ pub(super) struct Fields<R> {
     record: Option<Record>,
     /// Whether the last response is complete.
     is_complete: bool,
+    /// `More` of the last response.
+    has_more: bool,
 }
 
 /// A field's value cannot be parsed.
@@ -132,7 +134,7 @@ struct InvalidValue;
 
 impl<R: BufRead> Fields<R> {
     pub(super) fn new(input: R) -> Self {
-        Self { lines: LineReader::new(input), record: None, is_complete: true }
+        Self { lines: LineReader::new(input), record: None, is_complete: true, has_more: false }
     }
 
     /// Sets a field. Returns the previous record if this field starts a new one.
@@ -143,6 +145,7 @@ impl<R: BufRead> Fields<R> {
                 return Ok(self.record.replace(Record { key, line, ..Record::default() }));
             }
             "ClusterID" => self.is_complete = false,
+            "More" => self.has_more = value == "true",
             "Count" => self.is_complete = true,
             _ => {}
         }
@@ -163,6 +166,10 @@ impl<R: BufRead> Fields<R> {
 }
 
 impl<R: BufRead + Send> Reader for Fields<R> {
+    fn is_partial(&self) -> bool {
+        self.has_more
+    }
+
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some(line) = self.lines.next()? {
             let number = line.number;

@@ -14,6 +14,8 @@ pub(super) struct KeyList<'r> {
     document: Box<dyn Document + 'r>,
     format: RecordFormat,
     nesting: Nesting,
+    /// `more` of the last response. Earlier ones do not count, because they can be earlier pages.
+    has_more: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,13 +31,22 @@ enum Nesting {
 
 impl<'r> KeyList<'r> {
     pub(super) fn open(input: Input<'r>, format: RecordFormat) -> Result<Self, RecordError> {
-        Ok(Self { document: document::open_json_or_yaml(input)?, format, nesting: Nesting::Top })
+        Ok(Self {
+            document: document::open_json_or_yaml(input)?,
+            format,
+            nesting: Nesting::Top,
+            has_more: false,
+        })
     }
 
-    fn skip_value(&mut self) -> Result<(), RecordError> {
+    /// Reads the next value, and returns it unless it is a map or a list.
+    fn scalar(&mut self) -> Result<Option<Scalar>, RecordError> {
         match self.document.next()? {
-            Some((Event::Map | Event::List, _)) => document::skip_rest(&mut *self.document),
-            _ => Ok(()),
+            Some((Event::Map | Event::List, _)) => {
+                document::skip_rest(&mut *self.document).map(|()| None)
+            }
+            Some((Event::Scalar(scalar), _)) => Ok(Some(scalar)),
+            _ => Ok(None),
         }
     }
 
@@ -125,10 +136,17 @@ impl<'r> KeyList<'r> {
 }
 
 impl Reader for KeyList<'_> {
+    fn is_partial(&self) -> bool {
+        self.has_more
+    }
+
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some((event, line)) = self.document.next()? {
             self.nesting = match (self.nesting, event) {
-                (Nesting::Top, Event::Map) => Nesting::Response,
+                (Nesting::Top, Event::Map) => {
+                    self.has_more = false;
+                    Nesting::Response
+                }
                 (Nesting::Top, Event::List) => Nesting::Keys { in_response: false },
                 (Nesting::Top, Event::Scalar(scalar)) if scalar.is_null() => Nesting::Top,
                 (Nesting::Response, Event::End) => Nesting::Top,
@@ -138,8 +156,12 @@ impl Reader for KeyList<'_> {
                         Some((Event::Scalar(scalar), _)) if scalar.is_null() => Nesting::Response,
                         _ => return Err(RecordError::file(line, "kvs is not a list")),
                     },
-                    b"header" | b"count" | b"more" => {
-                        self.skip_value()?;
+                    b"more" => {
+                        self.has_more = self.scalar()?.is_some_and(|it| it.bytes == b"true");
+                        Nesting::Response
+                    }
+                    b"header" | b"count" => {
+                        self.scalar()?;
                         Nesting::Response
                     }
                     // The document is a single key.

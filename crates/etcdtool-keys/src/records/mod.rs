@@ -6,6 +6,7 @@ mod csv;
 mod detect;
 mod digest;
 mod document;
+mod doubt;
 mod env;
 mod error;
 mod etcd_v2;
@@ -29,6 +30,8 @@ pub(super) use self::bytes::{bytes_of_fields, hex, serialize_bytes};
 pub use self::csv::ColumnNames;
 use self::csv::Csv;
 pub use self::document::node::{Content, Field, Node};
+pub use self::doubt::Doubt;
+use self::doubt::is_base64_text;
 use self::env::Env;
 pub use self::error::{Problem, RecordError, Remedy, STDIN};
 use self::etcd_v2::V2Keys;
@@ -109,6 +112,11 @@ trait Reader: Send {
     /// Returns the next record, or `None` at the end. After an error, call it again only if the
     /// error affects just one record.
     fn next(&mut self) -> Result<Option<Record>, RecordError>;
+
+    /// Whether the file says that it is only a part of a result. Valid after the last record.
+    fn is_partial(&self) -> bool {
+        false
+    }
 }
 
 /// The records of a file, in the file's order.
@@ -121,6 +129,8 @@ pub struct Records<'r> {
     reader: Box<dyn Reader + 'r>,
     keys: u64,
     is_over: bool,
+    /// Whether the format was detected as plain JSON, and all keys so far look like base64.
+    may_be_base64: bool,
 }
 
 impl<'r> Records<'r> {
@@ -167,7 +177,23 @@ impl<'r> Records<'r> {
                 open()?
             }
         };
-        Ok(Self { format, header, reader, keys: 0, is_over: false })
+
+        let may_be_base64 = options.format.is_none()
+            && header.is_none()
+            && matches!(format, RecordFormat::Jsonl | RecordFormat::Records | RecordFormat::Tree);
+        Ok(Self { format, header, reader, keys: 0, is_over: false, may_be_base64 })
+    }
+
+    /// The doubts about the whole file. Valid after the last record.
+    pub(crate) fn doubts(&self) -> Vec<Doubt> {
+        let mut doubts = Vec::new();
+        if self.reader.is_partial() {
+            doubts.push(Doubt::Partial);
+        }
+        if self.may_be_base64 && self.keys > 0 {
+            doubts.push(Doubt::Base64(self.format));
+        }
+        doubts
     }
 
     pub fn format(&self) -> RecordFormat {
@@ -199,7 +225,10 @@ impl Iterator for Records<'_> {
         }
         let mut next = self.reader.next();
         match &mut next {
-            Ok(Some(_)) => self.keys += 1,
+            Ok(Some(record)) => {
+                self.keys += 1;
+                self.may_be_base64 = self.may_be_base64 && is_base64_text(&record.key);
+            }
             Ok(None) => self.is_over = true,
             Err(error) => {
                 self.is_over = !error.affects_one_record();

@@ -92,7 +92,7 @@ impl ImportSource {
     /// Whether the source can be read only once.
     fn is_stream(&self) -> bool {
         let is_file = self.snapshot.is_some() || self.path.is_file();
-        self.is_stdin() || (self.path.exists() && !is_file)
+        self.is_stdin() || (self.path.exists() && !is_file && !self.path.is_dir())
     }
 
     /// Fails if the file was changed after it was checked.
@@ -149,12 +149,13 @@ impl ImportSource {
         }
         let progress = progress("checking", None, cx);
         let mut stop = stop.clone();
-        let Some(feed) = self.open(Check::NotDone, cx, &mut stop).await? else {
+        let Some(mut feed) = self.open(Check::NotDone, cx, &mut stop).await? else {
             return Ok(Some(Inspected::default()));
         };
         let is_env = feed.format() == RecordFormat::Env;
-        let inspected = inspect(feed, self.label(), plan, &mut stop, &progress).await;
+        let inspected = inspect(&mut feed, self.label(), plan, &mut stop, &progress).await;
         drop(progress);
+        self.report_doubts(&feed, plan.prune.is_some(), cx);
         if is_env
             && inspected.keys + inspected.invalid.failed == 0
             && inspected.file_error.is_none()
@@ -163,6 +164,24 @@ impl ImportSource {
         }
         report_repeated(&self.name(), &inspected.repeated, cx);
         Ok(Some(inspected))
+    }
+
+    /// Reports the doubts about a stream that has ended. [`Self::inspect`] does so for a file.
+    pub(super) fn report_doubts_of_stream(&self, feed: &Feed, cx: &Context) {
+        if self.is_stream() {
+            self.report_doubts(feed, false, cx);
+        }
+    }
+
+    fn report_doubts(&self, feed: &Feed, prunes: bool, cx: &Context) {
+        for doubt in feed.doubts() {
+            let warning = doubt.warning(&self.name(), prunes);
+            if prunes {
+                cx.reporter().warn_always(&warning);
+            } else {
+                cx.reporter().warn(&warning);
+            }
+        }
     }
 
     /// Fails if the file is damaged, before anything is sent.

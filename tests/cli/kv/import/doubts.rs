@@ -1,0 +1,56 @@
+//! Valid files that probably do not have the keys that the user expects.
+
+use std::fs;
+
+use crate::support::{Servers, put, stderr_of, stdout_of, tool, words};
+
+static SERVERS: Servers = Servers::new();
+
+/// Imports the text, which is both in `keys.json` and on standard input. Returns stderr.
+fn import(text: &str, arguments: &str) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("keys.json"), text).unwrap();
+    let program = tool(SERVERS.newest(), words(&format!("import {arguments}")));
+    stderr_of(program.in_folder(folder.path()).stdin(text), 0)
+}
+
+#[test]
+fn part_of_a_result_is_reported_once() {
+    let server = SERVERS.newest();
+    put(server, "part/a", "1");
+    put(server, "part/b", "2");
+    for format in ["-w json", "-w fields", "-o json"] {
+        let first = stdout_of(server, &format!("get part/ --prefix --limit 1 {format}"));
+        for arguments in ["keys.json", "-", "- --dry-run"] {
+            assert_eq!(import(&first, arguments).matches("only a part").count(), 1, "{format}");
+        }
+        let pruned = import(&first, "keys.json --prefix part/ --prune --dry-run -q");
+        assert_eq!(pruned.matches("--prune deletes the other keys").count(), 1, "{pruned}");
+
+        let pages = first + &stdout_of(server, &format!("get part/b {format}"));
+        assert!(!import(&pages, "-").contains("only a part"), "{format}");
+    }
+}
+
+#[test]
+fn keys_in_base64_are_reported_with_the_format_that_decodes_them() {
+    let record = r#"{"key":"YjY0L2E=","value":"b24="}"#;
+    for text in [format!("[{record}]"), format!("{record}\n{record}\n")] {
+        assert!(import(&text, "keys.json").contains("use --format etcdctl-json"), "{text}");
+        put(SERVERS.newest(), "b64/a", "off");
+        assert!(!import(&text, "keys.json --format etcdctl-json").contains("base64"));
+        assert_eq!(stdout_of(SERVERS.newest(), "get b64/a --raw"), "on");
+    }
+
+    for text in [r#"{"host":"a","port":"1"}"#, r#"{"YjY0L2E=":"a","b":"1"}"#] {
+        assert!(!import(text, "keys.json").contains("base64"), "{text}");
+    }
+}
+
+#[test]
+fn prune_names_a_directory() {
+    let folder = tempfile::tempdir().unwrap();
+    let program = tool(SERVERS.newest(), words("import . --prefix a/ --prune"));
+    let error = stderr_of(program.in_folder(folder.path()), 2);
+    assert!(error.contains("directory"), "{error}");
+}

@@ -9,7 +9,7 @@ use etcdtool_client::base::prompt::exposure;
 use etcdtool_client::{Error, Result};
 
 use crate::Address;
-use crate::store::{Bucket, StoreSettings, settings_warning};
+use crate::store::{Bucket, StoreSettings, expiry_warning, settings_warning};
 
 #[derive(Debug, Default)]
 pub struct StorageSettings {
@@ -80,6 +80,15 @@ impl Storage {
             self.reporter.warn_always(&format!(
                 "this is a local path: write {url} for an object store, or begin a local path with ./"
             ));
+        }
+    }
+
+    /// Warns if the credentials for the address expire, for a long-running command.
+    pub fn warn_if_expiring(&self, address: &Address) {
+        if let (Address::Object(url), Some(stores)) = (address, &self.settings.stores)
+            && let Some(warning) = expiry_warning(url, stores)
+        {
+            self.reporter.warn_always(&warning);
         }
     }
 

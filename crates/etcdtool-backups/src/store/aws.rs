@@ -13,6 +13,8 @@ use super::token_file::TokenFile;
 
 pub(super) const ENDPOINT: &str = "AWS_ENDPOINT_URL";
 pub(super) const CHECKSUM: &str = "AWS_CHECKSUM_ALGORITHM";
+/// The alternatives to temporary keys in variables, for a command that runs for long.
+pub(super) const RENEWABLE: &str = "use a web identity, the role of the container or machine, permanent keys, or a profile whose keys another program renews";
 
 /// The sources of credentials, each with the variables that it needs. The first one whose first
 /// variable is set applies.
@@ -46,6 +48,15 @@ pub(super) fn has_credentials(settings: &StoreSettings) -> Result<bool> {
     Ok(variables.any(|(name, _)| settings.get(name).is_some())
         || settings.get(TOKEN_FILE).is_some()
         || is_metadata_service_on(settings)?)
+}
+
+/// A warning if the keys are temporary and come from variables. A profile needs none, because it is
+/// read again after a failure.
+pub(super) fn expiry_warning(settings: &StoreSettings) -> Option<String> {
+    settings.get("AWS_ACCESS_KEY_ID").and(settings.get("AWS_SESSION_TOKEN"))?;
+    Some(format!(
+        "the keys for S3 are temporary (AWS_SESSION_TOKEN) and cannot be renewed, so nothing is stored once they have expired; {RENEWABLE}"
+    ))
 }
 
 /// A builder with the first configured source of credentials. Fails if there is no complete source,

@@ -53,6 +53,14 @@ pub(crate) fn settings_warning(url: &str, settings: &StoreSettings) -> Option<St
     }
 }
 
+/// A warning if the credentials for the store at a URL expire, and cannot be renewed.
+pub(crate) fn expiry_warning(url: &str, settings: &StoreSettings) -> Option<String> {
+    match Provider::of(url)?.0 {
+        Provider::S3 => aws::expiry_warning(settings),
+        Provider::Azure => None,
+    }
+}
+
 /// Whether a URL's query contains a signature or a token. A user name needs no check, because it
 /// makes the bucket name invalid.
 fn has_credentials(url: &str) -> bool {

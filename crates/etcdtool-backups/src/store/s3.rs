@@ -15,7 +15,7 @@ use object_store::path::Path as Key;
 use object_store::{Attribute, Attributes, ClientOptions, ObjectStoreExt};
 use url::Url;
 
-use super::aws::{CHECKSUM, ENDPOINT, amazon_url, has_credentials, with_credentials};
+use super::aws::{CHECKSUM, ENDPOINT, RENEWABLE, amazon_url, has_credentials, with_credentials};
 use super::client::{CONTENT_MD5, Client, Completion, MARK, Store, content_md5};
 use super::dialect::{Advice, Dialect};
 use super::error::{Refusal, wrap};
@@ -249,8 +249,7 @@ fn page_problem(page: &str) -> Option<&'static str> {
 fn advice(refusal: &Refusal) -> Option<Advice> {
     let help = Suggestion::local("help object-stores");
     let list = Suggestion::local("backup list");
-    const KEYS: &str =
-        "check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or the profile";
+    const KEYS: &str = "check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or the profile; temporary keys may have expired";
     const REGION: &str = "set AWS_REGION to the region of the bucket";
     const SERVER_ONLY: &str =
         "check AWS_ENDPOINT_URL: it must name the object store, without the bucket or a path";
@@ -271,7 +270,8 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
         "AccessDenied" if refusal.is_of_write => (Kind::Refused, message!("`{}` lists the permissions; if the bucket demands encryption, set AWS_SERVER_SIDE_ENCRYPTION", &help)),
         "AccessDenied" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
         "AuthorizationHeaderMalformed" => (Kind::Usage, REGION.into()),
-        "ExpiredToken" | "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS.into()),
+        "ExpiredToken" => (Kind::Refused, message!("the temporary keys have expired, and keys in variables cannot be renewed: start again with new ones, or {RENEWABLE}")),
+        "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS.into()),
         "NoSuchBucket" => (Kind::Usage, "create the bucket, or check its name and AWS_ENDPOINT_URL".into()),
         // A listing names no object, so the store has read a part of the address as a key, or the
         // server is no store.

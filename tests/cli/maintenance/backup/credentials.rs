@@ -212,3 +212,15 @@ fn response_of_a_wrong_server_points_to_the_endpoint() {
         assert!(refused.contains(hint), "{refused}");
     }
 }
+
+#[test]
+fn follower_warns_of_temporary_keys_and_explains_their_expiry() {
+    let mock = HttpMock::start(|_| Reply::error(400, "ExpiredToken"));
+    for token in ["session", ""] {
+        let follow = with_keys(tool(SERVERS.newest(), words("backup follow s3://backups/etcd")));
+        let follow = follow.env("AWS_ENDPOINT_URL", &mock.url).env("AWS_SESSION_TOKEN", token);
+        let error = stderr_of(follow, 7);
+        assert_eq!(error.contains("the keys for S3 are temporary"), !token.is_empty(), "{error}");
+        assert!(error.contains("start again with new ones, or use a web identity"), "{error}");
+    }
+}

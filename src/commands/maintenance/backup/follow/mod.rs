@@ -21,7 +21,7 @@ use etcdtool_backups::changes::ChangeFolder;
 use etcdtool_backups::changes::follow::Event;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::base::{Outcome, counted, message};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::metrics_server::{self, Server};
 use tokio::sync::Notify;
@@ -105,6 +105,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
     let encoding = args.encoding.encoding(cx.environment())?;
     let mut signals = Signals::for_command()?;
     let location = create::open(&args.location, cx)?;
+    cx.storage().warn_if_expiring(&args.location);
     let server = match &args.metrics_addr {
         Some(address) => Some(Server::bind(address).await?),
         None => None,
@@ -212,6 +213,11 @@ impl<'a> Failures<'a> {
         self.follower.metrics.progress().add_failure(self.work);
         if self.last_reason.replace(error.reason()) != Some(error.reason()) {
             let warning = format!("{} failed and will be retried: {error}", self.work);
+            let warning = match error.hint_message() {
+                // Add the hint, because a retry alone does not fix refused credentials.
+                Some(hint) if error.kind() == Kind::Refused => message!("{warning}; {}", hint),
+                _ => warning.into(),
+            };
             self.follower.cx.reporter().warn_always(&warning);
         }
     }

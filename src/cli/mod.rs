@@ -6,6 +6,7 @@ mod command;
 mod complete;
 mod etcdctl;
 mod flag_groups;
+mod from_glob;
 mod grammar;
 mod groups;
 mod help;

@@ -1,5 +1,6 @@
 //! Runs a command line and returns its exit code.
 
+use std::ffi::OsString;
 use std::io::Write;
 use std::time::Duration;
 
@@ -14,7 +15,8 @@ use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
 use crate::cli::{
-    self, Cli, Command, Parsed, complete, lock_command, other_members, snapshot_of_etcdctl,
+    self, Cli, Command, Parsed, complete, from_glob, lock_command, other_members,
+    snapshot_of_etcdctl,
 };
 use crate::etcdctl::{self, Failure};
 use crate::etcdutl;
@@ -61,6 +63,7 @@ pub fn run(process: Process) -> u8 {
             let reporter = Reporter::new(process.stderr, called_as.program(), false, 0)
                 .on_terminal(process.terminals.stderr);
             warn_of_name(resembled, style, &reporter);
+            warn_of_glob(&process.words, called_as, style, &reporter);
             finish(Err(error), called_as, style, &reporter)
         }
         Parsed::Run(cli) => resolve_and_run(&cli, called_as, resembled, style, process),
@@ -73,6 +76,14 @@ fn warn_of_name(resembled: Option<Mode>, style: Style, reporter: &Reporter) {
         reporter.clone().structured(style.structured).warn(&format!(
             "using etcdtool's output and exit codes: to behave like {name}, the program must be named exactly {name}"
         ));
+    }
+}
+
+fn warn_of_glob(words: &[OsString], mode: Mode, style: Style, reporter: &Reporter) {
+    if mode.is_native()
+        && let Some(warning) = from_glob::warning(words)
+    {
+        reporter.clone().structured(style.structured).warn_always(&warning);
     }
 }
 
@@ -102,6 +113,7 @@ fn resolve_and_run(
     let terminals = process.terminals;
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
+        warn_of_glob(&process.words, cli.behaviour, style, reporter);
         // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
         if let Some(warning) = lock_command::warning(&cli.command, &process.words, called_as) {
             reporter.clone().structured(style.structured).warn_always(&warning);

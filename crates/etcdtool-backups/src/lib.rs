@@ -20,10 +20,12 @@
 mod address;
 pub mod catalog;
 pub mod changes;
+mod newest;
 pub mod save;
 pub mod snapshot;
 mod storage;
 pub mod store;
 
 pub use address::{Address, database_path};
+pub use newest::snapshot_or_newest_backup;
 pub use storage::{Storage, StorageSettings};

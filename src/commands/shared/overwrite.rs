@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use clap::Args;
-use etcdtool_backups::catalog::Location;
+use etcdtool_backups::catalog::{BackupName, Location};
 use etcdtool_backups::store::{Bucket, Upload};
 use etcdtool_backups::{Address, database_path};
 use etcdtool_client::base::error::Kind;
@@ -51,6 +51,23 @@ impl OverwriteOptions {
             }
         }
         self.confirm_replacing(&replaced, cx)
+    }
+
+    /// Like [`Self::confirm`], for content that is no snapshot, and so must not replace a backup.
+    pub fn confirm_export<P: AsRef<Path>>(
+        self,
+        files: impl IntoIterator<Item = P>,
+        source: Option<&Path>,
+        cx: &Context,
+    ) -> Result<()> {
+        let files = Vec::from_iter(files);
+        if !self.no_overwrite
+            && let Some(file) = files.iter().map(P::as_ref).find(|file| is_part_of_backup(file))
+        {
+            let message = format!("{} cannot be replaced: it belongs to a backup", file.display());
+            return Err(Error::usage(message).hint("specify another output file"));
+        }
+        self.confirm(files, source, cx)
     }
 
     /// Like [`Self::confirm`], for an object in an object store.
@@ -119,6 +136,17 @@ impl OverwriteOptions {
     pub fn protect(self, draft: Draft) -> Draft {
         if self.no_overwrite { draft.without_replacing() } else { draft }
     }
+}
+
+/// Whether the path leads to the snapshot or the JSON file of a backup that has its JSON file.
+pub(crate) fn is_part_of_backup(file: &Path) -> bool {
+    let Ok(target) = file.canonicalize() else {
+        return false;
+    };
+    [file, &target].into_iter().any(|path| {
+        let name = path.file_name().and_then(|it| BackupName::of_file(it.to_str()?));
+        name.is_some_and(|name| path.with_file_name(name.record()).exists())
+    })
 }
 
 /// Refuses to replace the command's own source, or a member's database, without which etcd does not

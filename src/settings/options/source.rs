@@ -30,7 +30,7 @@ impl SourceOptions {
 /// The latest state of a cluster or of a file, for commands that judge the whole of it.
 #[derive(Args, Clone, Debug)]
 pub struct FromOptions {
-    /// Read keys from a snapshot instead of a cluster
+    /// Read a snapshot, or a directory's newest backup
     #[arg(long, value_name = "FILE", conflicts_with = "consistency", value_hint = clap::ValueHint::AnyPath)]
     from: Option<Address>,
     #[command(flatten)]

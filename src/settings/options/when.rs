@@ -81,7 +81,7 @@ pub struct WhenOptions {
     pub rev: Option<i64>,
     #[command(flatten)]
     pub time: TimeOptions,
-    /// Read keys from a snapshot instead of a cluster
+    /// Read a snapshot, or a directory's newest backup
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with = "at")]
     pub from: Option<Address>,
 }

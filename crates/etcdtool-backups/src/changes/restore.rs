@@ -13,7 +13,7 @@ pub struct ChosenBackup<'a> {
     /// The good backup before it.
     pub previous: Option<BackupName>,
     /// The last backup before a restore of the cluster that precedes it.
-    before_restore: Option<BackupName>,
+    pub(crate) before_restore: Option<BackupName>,
 }
 
 pub struct RestorePlan {

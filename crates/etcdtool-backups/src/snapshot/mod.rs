@@ -115,6 +115,12 @@ impl Snapshot {
         Self { size, ..self }
     }
 
+    /// Makes each read return this error.
+    #[must_use]
+    pub(super) fn failed(self, error: Error) -> Self {
+        Self { opened: OnceLock::from(Err(error)), ..self.without_log() }
+    }
+
     /// Opens a file that may be damaged. Of an incomplete compressed file, it has the first part.
     pub fn open_damaged(address: &Address, storage: &Storage) -> Result<Self> {
         let mut snapshot = Self::new(address, storage);

@@ -41,7 +41,7 @@ use std::sync::Arc;
 use etcd_files::Backend;
 use etcdtool_backups::changes::{Damage, Route};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
-use etcdtool_backups::{Address, Storage};
+use etcdtool_backups::{Address, Storage, snapshot_or_newest_backup};
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Connector, Result};
@@ -124,7 +124,7 @@ impl When {
         Self::Wal { log: Arc::clone(log), index, rules: None }
     }
 
-    /// Resolves this state to a key source, which may lack keys outside `range`. A plain snapshot
+    /// Resolves this state to a key source, which may lack keys outside `range`. A local snapshot
     /// or the cluster is not read yet.
     pub async fn open(
         &self,
@@ -137,7 +137,7 @@ impl When {
                 (access.connector.endless_connection().into(), *revision, None)
             }
             Self::Snapshot { address, revision } => {
-                (access.file(address, purpose), *revision, None)
+                (access.file_or_newest_backup(address, purpose), *revision, None)
             }
             Self::Time { at, backups } => {
                 if let Some(warning) = &at.warning {
@@ -180,10 +180,14 @@ impl Access<'_> {
         KeyFile::new(Snapshot::new(address, &self.storage), purpose).into()
     }
 
+    fn file_or_newest_backup(&self, address: &Address, purpose: Purpose) -> KeySource {
+        KeyFile::new(snapshot_or_newest_backup(address, &self.storage), purpose).into()
+    }
+
     /// The snapshot at `address` if one is given, otherwise the cluster.
     pub fn file_or_cluster(&self, address: Option<&Address>) -> KeySource {
         match address {
-            Some(address) => self.file(address, Purpose::Show),
+            Some(address) => self.file_or_newest_backup(address, Purpose::Show),
             None => self.connector.endless_connection().into(),
         }
     }

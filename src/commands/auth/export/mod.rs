@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcdtool_auth::Definitions;
-use etcdtool_backups::Address;
-use etcdtool_backups::snapshot::{Snapshot, Verify};
+use etcdtool_backups::snapshot::Verify;
+use etcdtool_backups::{Address, snapshot_or_newest_backup};
 use etcdtool_client::base::files::{is_stdout, is_stream};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_client::{Error, Result};
@@ -78,9 +78,9 @@ pub(super) async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) 
     args.check()?;
     printer.check::<AuthExportOutput>()?;
     let source = args.from.as_ref().and_then(Address::file);
-    args.overwrite.confirm(args.file(), source, cx)?;
+    args.overwrite.confirm_export(args.file(), source, cx)?;
     let definitions = match &args.from {
-        Some(address) => Snapshot::new(address, &cx.storage())
+        Some(address) => snapshot_or_newest_backup(address, &cx.storage())
             .read(Verify::Checksum, |backend| Ok(Definitions::of_backup(backend)?))?,
         None => read_definitions(&mut connect(cx).await?).await?,
     };

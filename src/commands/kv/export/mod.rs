@@ -135,7 +135,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         format::mention_tree(args.format, file, cx);
         let files = jobs::names(file, args.jobs);
         let source = state.keys.address().and_then(Address::file);
-        args.overwrite.confirm(files, source, cx)?;
+        args.overwrite.confirm_export(files, source, cx)?;
     }
     // A signal drops the export future, which removes the incomplete file.
     let work = export(args, state, tree, cx, printer);

@@ -3,6 +3,7 @@
 mod backups;
 pub mod log;
 pub mod output;
+mod snapshot;
 
 use std::ffi::OsString;
 
@@ -27,6 +28,7 @@ Examples:
   etcdtool history config
   etcdtool history config --diff              # only the changed lines
   etcdtool history app/ --prefix --rev 4711   # from that revision on
+  etcdtool history config --from backup.db    # needs no server
   etcdtool history config --backups /var/backups/etcd --at '1 day ago'
   etcdtool history app/ --prefix --from /var/lib/etcd --wal   # also compacted
   etcdtool history app/ --prefix -o jsonl | jq 'select(.type == \"delete\")'
@@ -68,8 +70,10 @@ pub struct HistoryArgs {
     /// Show the changed lines instead of the values
     #[arg(long)]
     diff: bool,
-    /// Data directory of a member, which may be running, for --wal
-    #[arg(long, value_name = "DATA_DIR", value_hint = clap::ValueHint::DirPath, requires = "wal")]
+    /// Read a snapshot or a data directory instead of a cluster
+    ///
+    /// A directory or a bucket of backups means its newest one.
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with = "backups")]
     from: Option<Address>,
     #[command(flatten)]
     log: LogOptions,
@@ -77,7 +81,7 @@ pub struct HistoryArgs {
 
 impl HistoryArgs {
     pub fn reads_file(&self) -> bool {
-        self.log.wal
+        self.from.is_some()
     }
 }
 
@@ -91,6 +95,9 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
         return log::show(&log, &range, args.at.as_ref().map(|it| it.seconds), cx, printer);
     }
     let mut show = printer.list::<HistoryOutput>()?;
+    if let Some(address) = &args.from {
+        return snapshot::show(args, &range, address, cx, show);
+    }
     if let Some(backups) = args.timeline.of(args.backups.as_ref()) {
         return backups::show(args, range, &backups.at(args.at.as_ref()), cx, show).await;
     }
@@ -109,9 +116,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
         let compacted = history.compact_revision();
         if compacted > list.compact_revision {
             list.compact_revision = compacted;
-            cx.reporter().warn(&format!(
-                "changes before revision {compacted} were compacted, except for the last one of each key"
-            ));
+            warn_of_compaction(compacted, cx);
         }
         let Some(events) = next else {
             break;
@@ -126,6 +131,12 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     list.warnings = cx.reporter().warnings();
     show.end(&list)?;
     Ok(Outcome::DONE)
+}
+
+fn warn_of_compaction(revision: i64, cx: &Context) {
+    cx.reporter().warn(&format!(
+        "changes before revision {revision} were compacted, except for the last one of each key"
+    ));
 }
 
 /// Explains why there are no changes from revision `first` on.

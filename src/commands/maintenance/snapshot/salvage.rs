@@ -60,7 +60,7 @@ pub(super) async fn run(
         ));
     }
     export::check_name(&args.keys)?;
-    args.overwrite.confirm([&args.keys], args.damaged.file(), cx)?;
+    args.overwrite.confirm_export([&args.keys], args.damaged.file(), cx)?;
     printer.check::<SnapshotSalvageOutput>()?;
     let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;
     let log = file.snapshot().missing_writes();

@@ -5,8 +5,8 @@ pub mod reclaim;
 
 use clap::{Args, Subcommand};
 use etcd_files::Backend;
-use etcdtool_backups::Address;
-use etcdtool_backups::snapshot::{Snapshot, Verify, summarize};
+use etcdtool_backups::snapshot::{Verify, summarize};
+use etcdtool_backups::{Address, snapshot_or_newest_backup};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
@@ -111,7 +111,7 @@ fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Databas
 }
 
 fn of_file(file: &Address, cx: &Context) -> Result<SpaceOutput> {
-    let snapshot = Snapshot::new(file, &cx.storage());
+    let snapshot = snapshot_or_newest_backup(file, &cx.storage());
     let (size, in_use, keys) = snapshot.read(Verify::Checksum, |backend: &Backend<'_>| {
         let summary = summarize(backend, cx.reporter())?;
         let keys = KeySpace::of_file(backend, &summary)?;

@@ -59,6 +59,8 @@ fn create_list_check_and_prune(store: &Store, server: &Cluster) {
     for other in &others {
         copy(store, &created, other, 3);
     }
+    let read = stderr_of(program(store, server, &format!("get k --from STORE/{prefix}")), 0);
+    assert!(read.contains(created["file"].as_str().unwrap()), "{read}");
     let backups = listed(store, &prefix);
     assert!(backups.len() == 3 && backups.iter().all(|it| it["problem"].is_null()), "{backups:?}");
     run("status", "").expect(0);

@@ -64,6 +64,17 @@ impl SavedHistory {
         })
     }
 
+    /// Reads the changes of one snapshot. Also returns the revisions from its last compaction to
+    /// its end.
+    pub fn of_snapshot(
+        snapshot: &Snapshot,
+        range: KeyRange,
+    ) -> Result<(Self, RangeInclusive<i64>)> {
+        let period = Period::read(snapshot, &range)?;
+        let changes = by_revision(period.changes.into_iter()).collect();
+        Ok((Self { changes, ..Self::new(range) }, period.compact_revision..=period.revision))
+    }
+
     /// The revision of the source that was added last.
     pub(super) fn oldest_revision(&self) -> i64 {
         self.oldest.as_ref().map_or(i64::MAX, |it| it.revision)

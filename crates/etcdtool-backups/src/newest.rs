@@ -1,0 +1,76 @@
+//! What `--from` reads: a snapshot, or the newest backup of a location.
+
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::{Suggestion, message, shell_word};
+use etcdtool_client::{Error, Result};
+
+use crate::catalog::{Catalog, Location};
+use crate::changes::{ChangeListing, Changes, ChosenBackup};
+use crate::snapshot::Snapshot;
+use crate::{Address, Storage};
+
+/// The snapshot at the address, or the newest backup if the address is a location of backups. As
+/// with [`Snapshot::new`], an error is returned by the first read.
+pub fn snapshot_or_newest_backup(address: &Address, storage: &Storage) -> Snapshot {
+    let snapshot = Snapshot::new(address, storage);
+    let may_be_location = match address {
+        Address::Stdin => false,
+        Address::File(path) => path.is_dir() && !etcd_files::member_dir(path).exists(),
+        // Try the object first, because the user may not be allowed to list the bucket.
+        Address::Object(_) => snapshot
+            .file()
+            .is_err_and(|it| matches!(it.kind(), Kind::Usage | Kind::Refused | Kind::Unhealthy)),
+    };
+
+    if may_be_location
+        && let Ok(location) = Location::new(address, storage)
+        && location.has_backups()
+    {
+        return newest_backup(&location, storage).unwrap_or_else(|error| snapshot.failed(error));
+    }
+    snapshot
+}
+
+/// Chooses the backup as `backup restore` does, and names it.
+fn newest_backup(location: &Location, storage: &Storage) -> Result<Snapshot> {
+    let catalog = Catalog::read(location)?;
+    let listing = ChangeListing::of(&catalog)?;
+    let catalog = catalog.with_restores_in(&listing);
+
+    // Replace the hints, because they name flags of `backup restore`.
+    let hint = message!(
+        "`{}` lists the backups; to read one of them, specify {}",
+        Suggestion::local("backup list").operand(location.to_string()),
+        location.address_of("NAME").to_string()
+    );
+    let Some(chosen) = ChosenBackup::of(&catalog, None).map_err(|error| error.hint(&hint))? else {
+        // This is a usage error, because exit code 4 would mean that the backup lacks the key.
+        return Err(Error::usage(format!("{location} has no good backup")).hint(hint));
+    };
+
+    let backup = chosen.backup;
+    let snapshot = backup.snapshot(location, storage);
+    let reporter = storage.reporter();
+    for warning in catalog.skipped(backup.name, None) {
+        reporter.warn_always(&warning);
+    }
+    reporter.labelled("backup", &snapshot.address().to_string());
+
+    if let Some(before) = chosen.before_restore {
+        reporter.warn_always(&format!(
+            "the cluster was restored or has started empty before this backup; the last one before that is {}",
+            location.address_of(&before.to_string())
+        ));
+    }
+    let changes = Changes::new(&listing, catalog.backups(), backup.name.cluster);
+    if let Some(file) = changes.last_file_after(backup.name)
+        && Some(file.last) > backup.revision
+    {
+        reporter.warn(&format!(
+            "this backup lacks the later changes up to revision {} that `backup follow` has saved; to read them, use --backups {} with --rev or --at",
+            file.last,
+            shell_word(&location.to_string())
+        ));
+    }
+    Ok(snapshot)
+}

@@ -1,0 +1,31 @@
+//! Warns if the shell has expanded `--from backups/*.db` to several files. The second one then
+//! becomes a key, the end of a range or an output file.
+
+use std::ffi::OsString;
+use std::path::Path;
+
+use etcdtool_backups::snapshot::open::Content;
+
+use crate::commands::shared::overwrite::is_part_of_backup;
+
+pub(super) fn warning(words: &[OsString]) -> Option<String> {
+    let options = words.iter().take_while(|word| *word != "--");
+    let mut files = options.skip_while(|word| *word != "--from").skip(1).map(Path::new);
+    let first = files.next()?;
+    let second = files.next()?;
+
+    let is_snapshot = Content::of_file(second).is_ok_and(|content| content != Content::Other);
+    if !is_snapshot && !is_part_of_backup(second) {
+        return None;
+    }
+
+    let mut warning = format!(
+        "a glob has probably matched several files: --from takes only {}, and {} is another argument",
+        first.display(),
+        second.display()
+    );
+    if is_part_of_backup(first) {
+        warning += "; to read the newest backup, pass its directory to --from";
+    }
+    Some(warning)
+}

@@ -1,6 +1,7 @@
 //! A full-screen view. The terminal is always restored, even after a panic.
 
 use std::io::{self, IsTerminal, Stdout, Write};
+use std::mem::ManuallyDrop;
 use std::time::Duration;
 
 use crossterm::event::{
@@ -25,7 +26,8 @@ use crate::settings::context::Context;
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
 pub(crate) struct Screen {
-    terminal: Terminal<CrosstermBackend<Stdout>>,
+    /// Never dropped, because that panics if the terminal is gone. [`leave`] restores the cursor.
+    terminal: ManuallyDrop<Terminal<CrosstermBackend<Stdout>>>,
     /// The input events; `None` while another program uses the terminal.
     keyboard: Option<EventStream>,
     signals: Signals,
@@ -59,6 +61,7 @@ impl Screen {
             print_panic(panic);
         }));
         let terminal = Terminal::new(CrosstermBackend::new(io::stdout())).map_err(failed)?;
+        let terminal = ManuallyDrop::new(terminal);
         let mut screen = Self { terminal, keyboard: None, signals, jobs, has_mouse: false };
         screen.resume()?;
         Ok(screen)

@@ -26,13 +26,7 @@ pub(crate) struct Terminal {
 
 impl Terminal {
     pub(crate) fn start(program: Program) -> Self {
-        let (master, slave) = open();
-        let child = (program.started_by(&["setsid", "--ctty"]).command())
-            .stdin(slave.try_clone().unwrap())
-            .stdout(slave.try_clone().unwrap())
-            .stderr(slave)
-            .spawn()
-            .unwrap();
+        let (master, child) = spawn(program);
         // A real terminal reads all the time, so that the program never waits for it.
         let (sender, output) = channel();
         let mut reader = master.try_clone().unwrap();
@@ -43,6 +37,20 @@ impl Terminal {
             {}
         });
         Self { child, master, output, unread: Vec::new() }
+    }
+
+    /// Closes the terminal once the program has printed the text. Returns the exit code.
+    pub(crate) fn hang_up_after(program: Program, text: &str) -> i32 {
+        let (mut master, mut child) = spawn(program);
+        let mut output = Vec::new();
+        while !output.ends_with(text.as_bytes()) {
+            let mut byte = [0];
+            master.read_exact(&mut byte).unwrap();
+            output.extend(byte);
+        }
+
+        drop(master);
+        code(child.wait().unwrap())
     }
 
     /// Waits for the text; returns the output before it.
@@ -130,6 +138,18 @@ impl Drop for Terminal {
             std::thread::sleep(Duration::from_millis(100));
         }
     }
+}
+
+/// Starts the program on a new terminal, whose other side it returns.
+fn spawn(program: Program) -> (File, Child) {
+    let (master, slave) = open();
+    let child = (program.started_by(&["setsid", "--ctty"]).command())
+        .stdin(slave.try_clone().unwrap())
+        .stdout(slave.try_clone().unwrap())
+        .stderr(slave)
+        .spawn()
+        .unwrap();
+    (master, child)
 }
 
 /// Opens both sides of a new terminal. The programs of other tests inherit neither.

@@ -83,6 +83,15 @@ fn saved_text_ends_up_in_etcd_or_in_a_named_private_file() {
     in_parallel(&cases, |(number, case)| check(&format!("leaving/{number}/key"), case));
 }
 
+#[test]
+fn closed_terminal_ends_browse_without_a_panic() {
+    put(SERVERS.newest(), "closed/key", "§§§");
+    let browse = tool(SERVERS.newest(), ["browse", "closed/"]).with_size(24, 100);
+    // Drawing can fail before the signal arrives.
+    let code = Terminal::hang_up_after(browse, "§§§");
+    assert!([1, 129].contains(&code), "{code}");
+}
+
 fn check(key: &str, case: &Case) {
     let (command, editor, steps, code, text) = *case;
     let server = SERVERS.newest();

@@ -36,7 +36,7 @@ Examples:
 
 VISUAL or EDITOR is the editor, by default vi, and notepad on Windows. The key keeps its lease.
 JSON in one line opens indented, except in scripts and with --yes, and is written back in one line.
-If another client changes the value meanwhile, both changes are merged; the editor opens again if
+If another client changes the value meanwhile, you confirm a merge; the editor opens again if
 they conflict. A change that is not written stays in a private file, except with --dry-run.
 
 FILTER gets the value on standard input and prints the new one. It runs again if another client
@@ -149,18 +149,21 @@ async fn write(
         }
 
         let connection = cx.connection_after_prompt();
-        let attempt = signals.until_signal(edit.write(&value, &connection)).await?;
+        let attempt = signals.until_signal(edit.write(&value, &connection)).await;
+        if attempt.as_ref().is_err_and(Error::is_signal) {
+            cx.reporter().warn_always("the value may or may not have been written");
+        }
+
         let other_change = edit.other_change();
-        changed = match attempt {
+        changed = match attempt? {
             Attempt::Written(put) => return printer.print(&*put),
+            // Never write a merge without a prompt, because even a clean one can be wrong.
+            Attempt::Merged(_) if !args.asks(cx) => {
+                let message =
+                    format!("not written: {other_change}, and a merge needs a confirmation prompt");
+                return Err(Error::new(Kind::ConditionNotMet, message));
+            }
             Attempt::Merged(merged) => {
-                if !args.asks(cx)
-                    && let Some(mistake) = edit.mistake(&merged)
-                {
-                    let message =
-                        format!("not written: {other_change}, and the merge needs a check");
-                    return Err(Error::new(Kind::ConditionNotMet, message).local_cause(mistake));
-                }
                 cx.reporter().status(&format!("{other_change}: merged both changes"));
                 Some(merged)
             }
@@ -171,7 +174,8 @@ async fn write(
             // Run a script's editor again after an equal change, because two increments of a
             // counter would otherwise count once.
             Attempt::Same | Attempt::Conflict => {
-                cx.reporter().status(&format!("{other_change}: merge both versions"));
+                cx.reporter()
+                    .status(&format!("{other_change}: resolve the conflict in the editor"));
                 edit.change(&mut signals).await?
             }
         };

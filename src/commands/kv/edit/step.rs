@@ -1,6 +1,7 @@
 //! The steps of an edit: open the value, change it in the editor, and write it unless another
 //! client has changed it.
 
+use std::collections::HashSet;
 use std::path::Path;
 
 use etcd_client::proto::{PbKeyValue, PbResponseHeader};
@@ -22,7 +23,7 @@ use crate::commands::kv::put::put_if;
 use crate::commands::kv::shared::condition;
 use crate::commands::kv::shared::fence::FenceOptions;
 use crate::output::diff::DiffOutput;
-use crate::output::json_text::{OneLine, indented};
+use crate::output::json_text::{OneLine, Token, indented, tokens};
 use crate::output::key_value::OwnedKeyValue;
 
 pub(crate) const WRITE_PROMPT: &str = "Write this value?";
@@ -125,7 +126,18 @@ impl Edit {
 
     /// Why writing `value` is probably a mistake.
     pub(crate) fn mistake(&self, value: &str) -> Option<String> {
-        binary_warning(&self.current).or_else(|| mistake(self.syntax?, value))
+        binary_warning(&self.current)
+            .or_else(|| mistake(self.syntax?, value))
+            .or_else(|| self.new_duplicate(value))
+    }
+
+    /// Describes a duplicate JSON field, as after a merge in which both sides have added it.
+    fn new_duplicate(&self, value: &str) -> Option<String> {
+        let stored = text_of(&self.current).ok()?;
+        if self.syntax != Some(Syntax::Json) || duplicate_field(stored).is_some() {
+            return None;
+        }
+        Some(format!("the value has the field {} twice", duplicate_field(value)?))
     }
 
     /// Writes the value, or merges it with another client's change.
@@ -182,6 +194,21 @@ impl Edit {
         }
         error.hint(format!("your text is in {}", self.path().display()))
     }
+}
+
+/// The first name that an object has twice, with its quotes.
+fn duplicate_field(json: &str) -> Option<&str> {
+    let mut objects = Vec::new();
+    for (token, text) in tokens(json) {
+        if text == "{" {
+            objects.push(HashSet::new());
+        } else if text == "}" {
+            objects.pop();
+        } else if token == Token::Name && !objects.last_mut()?.insert(text) {
+            return Some(text);
+        }
+    }
+    None
 }
 
 /// A warning if the value is binary, although it may be valid UTF-8.

@@ -42,17 +42,23 @@ fn browse_asks_before_it_writes_a_merge() {
 }
 
 #[test]
-fn script_writes_a_merge_unless_it_is_doubtful() {
+fn script_writes_no_merge() {
+    put(SERVERS.newest(), "merging/script", "a\n-\nb");
     let script = r#"sed -i s/a/A/ $1; "$TOOL" put merging/script "$THEIRS""#;
-    for (before, theirs, code, after) in
-        [("a\n-\nb", "a\n-\nB", 0, "A\n-\nB"), ("a\n-\n\x01b", "a\n-\n\x01B", 5, "a\n-\n\x01B")]
-    {
-        put(SERVERS.newest(), "merging/script", before);
-        edit("merging/script", script)
-            .env("TOOL", binary())
-            .env("THEIRS", theirs)
-            .run()
-            .expect(code);
-        assert_eq!(value("merging/script"), after);
-    }
+    let program = edit("merging/script", script).env("TOOL", binary()).env("THEIRS", "a\n-\nB");
+    let refused = program.run().expect(5);
+
+    assert_eq!(value("merging/script"), "a\n-\nB");
+    let (_, kept) = refused.stderr_text().split_once("your text is in ").unwrap();
+    assert_eq!(std::fs::read(kept.trim()).unwrap(), b"A\n-\nB");
+}
+
+#[test]
+fn field_that_both_have_added_is_reported() {
+    put(SERVERS.newest(), "merging/twice", r#"{"a":{"x":0},"b":2}"#);
+    let mut terminal = Terminal::start(edit("merging/twice", r#"sed -i "1a\"x\":1," $1"#));
+    assert!(!terminal.wait_for("[y/N]").contains("warning"));
+    put(SERVERS.newest(), "merging/twice", r#"{"a":{"x":0},"b":2,"x":4}"#);
+    terminal.type_line("y");
+    assert!(terminal.wait_for("[y/N]").contains(r#"the field "x" twice"#));
 }

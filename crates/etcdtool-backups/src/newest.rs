@@ -28,6 +28,18 @@ pub fn snapshot_or_newest_backup(address: &Address, storage: &Storage) -> Snapsh
     {
         return newest_backup(&location, storage).unwrap_or_else(|error| snapshot.failed(error));
     }
+
+    if may_be_location
+        && address.file().is_some_and(|directory| directory.read_dir().is_ok())
+        && let Err(missing) = snapshot.file()
+    {
+        let mut error =
+            Error::usage(format!("{address} has no backups, and is not a data directory"));
+        if let Some(hint) = missing.hint_message() {
+            error = error.hint(hint);
+        }
+        return snapshot.failed(error);
+    }
     snapshot
 }
 

@@ -33,7 +33,7 @@ pub fn moved_value_warning(new_key: &[u8], value: &[u8]) -> Option<String> {
         _ => return None,
     };
     Some(format!(
-        "Kubernetes values that are encrypted with {provider} cannot be decrypted under any key but their original one; the first such value gets the key '{}'",
+        "Kubernetes values that are encrypted with {provider} cannot be decrypted under any etcd key but their original one; the first such value gets the key '{}'",
         printable(new_key)
     ))
 }

@@ -21,6 +21,7 @@ fn directory_means_its_newest_good_backup() {
     let member = Logged::start(&newest());
     let [older, newer] = back_up(&member);
     member.run("del k");
+    assert!(stderr_of(member.tool("get k --from ."), 2).contains(". has no backups"));
     for command in ["get k", "ls", "export", "auth export", "space", "history k", "undelete k"] {
         let read = member.run(&format!("{command} --from b"));
         assert_eq!(read.stderr_text().matches(&format!("backup: {newer}")).count(), 1, "{read}");

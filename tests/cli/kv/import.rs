@@ -1,6 +1,5 @@
 //! `import`: every key of a file is written, also after interruptions; undo files revert an import.
 
-mod doubts;
 mod encodings;
 mod formats;
 mod interrupted;
@@ -11,6 +10,7 @@ mod several_files;
 mod snapshots;
 mod terminal;
 mod undo;
+mod warnings;
 
 use std::collections::BTreeMap;
 use std::path::Path;

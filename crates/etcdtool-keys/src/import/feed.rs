@@ -14,7 +14,8 @@ use tokio::sync::{mpsc, oneshot};
 
 use crate::bulk::Stop;
 use crate::records::{
-    Doubt, Header, Problem, ReadOptions, Record, RecordError, RecordFormat, Records, open_text,
+    FileWarning, Header, Problem, ReadOptions, Record, RecordError, RecordFormat, Records,
+    open_text,
 };
 use crate::scan::{KeySource, Scan, ScanOptions};
 
@@ -39,7 +40,7 @@ pub struct Feed {
     format: RecordFormat,
     header: Option<Header>,
     chunks: mpsc::Receiver<RecordChunk>,
-    doubts: Arc<OnceLock<Vec<Doubt>>>,
+    warnings: Arc<OnceLock<Vec<FileWarning>>>,
 }
 
 impl Feed {
@@ -54,8 +55,8 @@ impl Feed {
         let (opened_sender, opened) = oneshot::channel();
         let (chunk_sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
         let file = name.to_owned();
-        let doubts = Arc::new(OnceLock::new());
-        let found_doubts = Arc::clone(&doubts);
+        let warnings = Arc::new(OnceLock::new());
+        let found_warnings = Arc::clone(&warnings);
         // A blocking read cannot be cancelled, so the thread is detached and ends with the input or
         // the process.
         thread::spawn(move || match open(input, options, &file) {
@@ -63,7 +64,7 @@ impl Feed {
                 let start = (records.format(), records.header().cloned());
                 let _ = opened_sender.send(Ok(start));
                 send_chunks(&mut records, &chunk_sender);
-                let _ = found_doubts.set(records.doubts());
+                let _ = found_warnings.set(records.warnings());
             }
             Err(error) => drop(opened_sender.send(Err(error))),
         });
@@ -74,7 +75,7 @@ impl Feed {
         };
         let failed = |_| Err(Error::failed(format!("reading {name} failed")));
         let (format, header) = opened.unwrap_or_else(failed)?;
-        Ok(Some(Self { format, header, chunks, doubts }))
+        Ok(Some(Self { format, header, chunks, warnings }))
     }
 
     /// Reads keys from a snapshot. Returns `None` if stopped before the first key.
@@ -112,7 +113,7 @@ impl Feed {
             format: RecordFormat::Snapshot,
             header: None,
             chunks,
-            doubts: Arc::default(),
+            warnings: Arc::default(),
         }))
     }
 
@@ -124,9 +125,9 @@ impl Feed {
         self.header.as_ref()
     }
 
-    /// The doubts about the file; none until it is read to its end.
-    pub fn doubts(&self) -> &[Doubt] {
-        self.doubts.get().map_or(&[], Vec::as_slice)
+    /// The warnings about the file; none until it is read to its end.
+    pub fn warnings(&self) -> &[FileWarning] {
+        self.warnings.get().map_or(&[], Vec::as_slice)
     }
 
     /// Returns the next chunk, or `None` at the end of the input or after a stop.

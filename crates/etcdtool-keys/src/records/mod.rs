@@ -6,7 +6,6 @@ mod csv;
 mod detect;
 mod digest;
 mod document;
-mod doubt;
 mod env;
 mod error;
 mod etcd_v2;
@@ -20,6 +19,7 @@ mod lines;
 mod properties;
 mod tree;
 mod tree_writer;
+mod warning;
 mod writer;
 mod yaml_scalar;
 
@@ -30,8 +30,6 @@ pub(super) use self::bytes::{bytes_of_fields, hex, serialize_bytes};
 pub use self::csv::ColumnNames;
 use self::csv::Csv;
 pub use self::document::node::{Content, Field, Node};
-pub use self::doubt::Doubt;
-use self::doubt::is_base64_text;
 use self::env::Env;
 pub use self::error::{Problem, RecordError, Remedy, STDIN};
 use self::etcd_v2::V2Keys;
@@ -48,6 +46,8 @@ pub use self::tree::Lists;
 use self::tree::Tree;
 pub use self::tree_writer::TreeSyntax;
 pub(crate) use self::tree_writer::TreeWriter;
+pub use self::warning::FileWarning;
+use self::warning::is_base64_text;
 pub use self::writer::{RecordWriter, Written};
 pub use self::yaml_scalar::inline as yaml_inline;
 use etcdtool_client::kv::Pair;
@@ -113,7 +113,7 @@ trait Reader: Send {
     /// error affects just one record.
     fn next(&mut self) -> Result<Option<Record>, RecordError>;
 
-    /// Whether the file says that it is only a part of a result. Valid after the last record.
+    /// Whether the file is marked as only a part of a result. Valid after the last record.
     fn is_partial(&self) -> bool {
         false
     }
@@ -184,16 +184,16 @@ impl<'r> Records<'r> {
         Ok(Self { format, header, reader, keys: 0, is_over: false, may_be_base64 })
     }
 
-    /// The doubts about the whole file. Valid after the last record.
-    pub(crate) fn doubts(&self) -> Vec<Doubt> {
-        let mut doubts = Vec::new();
+    /// The warnings about the whole file. Valid after the last record.
+    pub(crate) fn warnings(&self) -> Vec<FileWarning> {
+        let mut warnings = Vec::new();
         if self.reader.is_partial() {
-            doubts.push(Doubt::Partial);
+            warnings.push(FileWarning::Partial);
         }
         if self.may_be_base64 && self.keys > 0 {
-            doubts.push(Doubt::Base64(self.format));
+            warnings.push(FileWarning::Base64(self.format));
         }
-        doubts
+        warnings
     }
 
     pub fn format(&self) -> RecordFormat {

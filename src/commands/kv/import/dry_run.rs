@@ -76,7 +76,7 @@ pub(super) async fn preview(
         };
         importer.begin_file(source.label());
         importer.preview(&mut feed, &mut stop, &progress, &mut preview).await?;
-        source.report_doubts_of_stream(&feed, cx);
+        source.report_warnings_of_stream(&feed, cx);
         ended = ended.and(check_end(args, &source.name(), importer.file_error()));
     }
     preview.failed = importer.stats().clone();

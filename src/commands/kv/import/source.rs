@@ -155,7 +155,7 @@ impl ImportSource {
         let is_env = feed.format() == RecordFormat::Env;
         let inspected = inspect(&mut feed, self.label(), plan, &mut stop, &progress).await;
         drop(progress);
-        self.report_doubts(&feed, plan.prune.is_some(), cx);
+        self.report_warnings(&feed, plan.prune.is_some(), cx);
         if is_env
             && inspected.keys + inspected.invalid.failed == 0
             && inspected.file_error.is_none()
@@ -166,16 +166,16 @@ impl ImportSource {
         Ok(Some(inspected))
     }
 
-    /// Reports the doubts about a stream that has ended. [`Self::inspect`] does so for a file.
-    pub(super) fn report_doubts_of_stream(&self, feed: &Feed, cx: &Context) {
+    /// Reports the warnings about a stream that has ended. [`Self::inspect`] does so for a file.
+    pub(super) fn report_warnings_of_stream(&self, feed: &Feed, cx: &Context) {
         if self.is_stream() {
-            self.report_doubts(feed, false, cx);
+            self.report_warnings(feed, false, cx);
         }
     }
 
-    fn report_doubts(&self, feed: &Feed, prunes: bool, cx: &Context) {
-        for doubt in feed.doubts() {
-            let warning = doubt.warning(&self.name(), prunes);
+    fn report_warnings(&self, feed: &Feed, prunes: bool, cx: &Context) {
+        for warning in feed.warnings() {
+            let warning = warning.text(&self.name(), prunes);
             if prunes {
                 cx.reporter().warn_always(&warning);
             } else {

@@ -104,7 +104,7 @@ async fn write(
             importer.begin_file(source.label());
             formats.push(feed.format());
             importer.run(&mut feed, &mut stop, &progress).await?;
-            source.report_doubts_of_stream(&feed, cx);
+            source.report_warnings_of_stream(&feed, cx);
             let broken = importer.file_error();
             let ended = check_end(args, &source.name(), broken).and(source.check_unchanged());
             is_whole &= broken.is_none() && ended.is_ok();

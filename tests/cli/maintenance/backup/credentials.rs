@@ -220,7 +220,11 @@ fn follower_warns_of_temporary_keys_and_explains_their_expiry() {
         let follow = with_keys(tool(SERVERS.newest(), words("backup follow s3://backups/etcd")));
         let follow = follow.env("AWS_ENDPOINT_URL", &mock.url).env("AWS_SESSION_TOKEN", token);
         let error = stderr_of(follow, 7);
-        assert_eq!(error.contains("the keys for S3 are temporary"), !token.is_empty(), "{error}");
+        assert_eq!(
+            error.contains("the S3 credentials are temporary"),
+            !token.is_empty(),
+            "{error}"
+        );
         assert!(error.contains("start again with new ones, or use a web identity"), "{error}");
     }
 }

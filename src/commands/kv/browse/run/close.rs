@@ -49,7 +49,7 @@ impl Browser<'_> {
         let step = tokio::select! {
             step = write => step,
             signal = signals.next() => {
-                reporter.warn_always("the last change may have been applied or not");
+                reporter.warn_always("the last change may or may not have been applied");
                 return Err(signal.into());
             }
         };

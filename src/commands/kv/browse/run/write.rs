@@ -164,7 +164,7 @@ impl Browser<'_> {
         self.report(error);
         let result = match error.kind() {
             Kind::Unreachable => "failed",
-            Kind::OutcomeUnknown => "may have been applied or not",
+            Kind::OutcomeUnknown => "may or may not have been applied",
             _ => return,
         };
         let mut parts = vec![message!("the cluster was unavailable, so {action} {result}")];

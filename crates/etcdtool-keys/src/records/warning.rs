@@ -6,16 +6,16 @@ use base64::engine::general_purpose::STANDARD;
 use super::RecordFormat;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Doubt {
-    /// The last response in the file says that its range has more keys.
+pub enum FileWarning {
+    /// The last response in the file reports that its range has more keys.
     Partial,
     /// All keys look like base64, which this format does not decode.
     Base64(RecordFormat),
 }
 
-impl Doubt {
+impl FileWarning {
     /// The warning for the file with this name.
-    pub fn warning(self, name: &str, prunes: bool) -> String {
+    pub fn text(self, name: &str, prunes: bool) -> String {
         match self {
             Self::Partial => {
                 let effect = if prunes { ", and --prune deletes the other keys" } else { "" };

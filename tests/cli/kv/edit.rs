@@ -78,7 +78,7 @@ fn edit_opens_again_with_both_versions() {
         env!("CARGO_BIN_EXE_etcdtool")
     );
     let merged = edit("edit/both", &script).run().expect(0);
-    assert!(merged.stderr_text().contains("resolve the conflict"), "{merged}");
+    assert!(merged.stderr_text().contains("opening the editor again"), "{merged}");
     assert_eq!(value("edit/both"), "ours");
     let script = script.replace("sed -i /[\\<=\\>]/d\\;/theirs/d $1", "true");
     put(SERVERS.newest(), "edit/both", "mine");

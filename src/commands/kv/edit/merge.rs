@@ -22,6 +22,11 @@ pub(super) fn merge(base: &str, ours: &str, theirs: &str, revision: i64) -> Merg
     Merged { text, has_conflicts: merge.is_conflicted() }
 }
 
+/// Adds a marker that the user must delete. A script's editor leaves it, so nothing is written.
+pub(super) fn with_marker(merged: &str, revision: i64) -> String {
+    format!(">>>>>>> merged with revision {revision}: delete this line to confirm\n{merged}")
+}
+
 /// Whether the text still has a conflict marker.
 pub(super) fn has_markers(text: &str) -> bool {
     text.lines().any(|it| it.starts_with(">>>>>>> ") || it.strip_prefix("<<<<<<< ") == Some(OURS))

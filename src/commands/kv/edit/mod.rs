@@ -11,7 +11,6 @@ use std::io;
 use std::path::Path;
 
 use clap::Args;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::{Error, Result};
@@ -36,8 +35,8 @@ Examples:
 
 VISUAL or EDITOR is the editor, by default vi, and notepad on Windows. The key keeps its lease.
 JSON in one line opens indented, except in scripts and with --yes, and is written back in one line.
-If another client changes the value meanwhile, you confirm a merge; the editor opens again if
-they conflict. A change that is not written stays in a private file, except with --dry-run.
+If another client changes the value meanwhile, you confirm a merge; the editor opens again if the
+changes conflict. A change that is not written stays in a private file, except with --dry-run.
 
 FILTER gets the value on standard input and prints the new one. It runs again if another client
 changes the key meanwhile. Nothing is written if FILTER fails or prints nothing, and without --yes
@@ -157,14 +156,16 @@ async fn write(
         let other_change = edit.other_change();
         changed = match attempt? {
             Attempt::Written(put) => return printer.print(&*put),
-            // Never write a merge without a prompt, because even a clean one can be wrong.
-            Attempt::Merged(_) if !args.asks(cx) => {
-                let message =
-                    format!("not written: {other_change}, and a merge needs a confirmation prompt");
-                return Err(Error::new(Kind::ConditionNotMet, message));
+            // Even a clean merge can be wrong, so without a prompt it is confirmed in the editor.
+            Attempt::Merged(merged) if !args.asks(cx) => {
+                cx.reporter().status(&format!("{other_change}: check the merge in the editor"));
+                edit.mark_unconfirmed(&merged)?;
+                edit.change(&mut signals).await?
             }
             Attempt::Merged(merged) => {
-                cx.reporter().status(&format!("{other_change}: merged both changes"));
+                cx.reporter().line(&format!("{other_change}:"));
+                show_on_stderr(&edit.other_difference(), printer)?;
+                cx.reporter().line("merged both changes; yours is now:");
                 Some(merged)
             }
             Attempt::Same if args.asks(cx) => {
@@ -174,8 +175,7 @@ async fn write(
             // Run a script's editor again after an equal change, because two increments of a
             // counter would otherwise count once.
             Attempt::Same | Attempt::Conflict => {
-                cx.reporter()
-                    .status(&format!("{other_change}: resolve the conflict in the editor"));
+                cx.reporter().status(&format!("{other_change}: opening the editor again"));
                 edit.change(&mut signals).await?
             }
         };
@@ -198,10 +198,7 @@ async fn confirm(
     if args.guard.dry_run {
         printer.print(difference)?;
     } else if asks {
-        let plain = Format::Ours(OutputChoice::Plain);
-        let color = printer.is_colorful();
-        let mut printer = Printer::new(Box::new(io::stderr()), plain, false, color, true);
-        printer.print(difference)?;
+        show_on_stderr(difference, printer)?;
     }
     if let Some(mistake) = mistake {
         cx.reporter().warn_always(&mistake);
@@ -210,4 +207,11 @@ async fn confirm(
         cx.agree_cancellably(WRITE_PROMPT).await?;
     }
     Ok(!args.guard.dry_run)
+}
+
+fn show_on_stderr(difference: &DiffOutput, printer: &Printer) -> Result<()> {
+    let plain = Format::Ours(OutputChoice::Plain);
+    let color = printer.is_colorful();
+    let mut printer = Printer::new(Box::new(io::stderr()), plain, false, color, true);
+    printer.print(difference)
 }

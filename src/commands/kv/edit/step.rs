@@ -17,7 +17,7 @@ use etcdtool_keys::syntax::Syntax;
 
 use super::editor::{Editor, failed};
 use super::file::EditedFile;
-use super::merge::{has_markers, merge};
+use super::merge::{has_markers, merge, with_marker};
 use crate::commands::kv::put::output::PutOutput;
 use crate::commands::kv::put::put_if;
 use crate::commands::kv::shared::condition;
@@ -74,6 +74,8 @@ pub(crate) struct Edit {
     editor: Editor,
     file: EditedFile,
     current: PbKeyValue,
+    /// The key before the last write of another client.
+    base: PbKeyValue,
     syntax: Option<Syntax>,
     layout: Layout,
 }
@@ -90,7 +92,7 @@ impl Edit {
         let extension = syntax.map_or("txt", Syntax::name).to_lowercase();
         let file = EditedFile::create(&layout.shown(text, text), &extension);
         let file = file.map_err(|error| failed("cannot create a temporary file", &error))?;
-        Ok(Self { editor, file, current, syntax, layout })
+        Ok(Self { editor, file, base: current.clone(), current, syntax, layout })
     }
 
     pub(crate) fn key(&self) -> &[u8] {
@@ -154,27 +156,43 @@ impl Edit {
             let Some(OwnedKeyValue(present)) = put.present else {
                 return Err(condition::not_met(&self.current.key, None, "written"));
             };
-            let base = std::mem::replace(&mut self.current, present);
-            if base.value != self.current.value {
-                return self.merge(text_of(&base)?, value);
+            self.base = std::mem::replace(&mut self.current, present);
+            if self.base.value != self.current.value {
+                return self.merge(text_of(&self.base)?, value);
             }
         }
     }
 
     fn merge(&self, base: &str, ours: &str) -> Result<Attempt> {
         let stored = text_of(&self.current)?;
-        let [base, ours, theirs] = [base, ours, stored].map(|it| self.layout.shown(it, stored));
+        // Indent each version that is in one line, because the other client may have indented it.
+        let versions = [base, ours, stored].map(|it| self.layout.shown(it, it));
+        let [base, ours, theirs] = versions.map(|it| self.layout.shown(&it, stored));
         let merged = merge(&base, &ours, &theirs, self.current.mod_revision);
 
         // Save the merge, so that a kept file does not lack the other client's change.
-        let saved = self.file.replace(&merged.text);
-        saved.map_err(|error| failed("not written: cannot save the merged text", &error))?;
+        self.save(&merged.text)?;
         if merged.has_conflicts {
             return Ok(Attempt::Conflict);
         }
 
         let value = self.layout.value(merged.text, stored);
         Ok(if value == stored { Attempt::Same } else { Attempt::Merged(value) })
+    }
+
+    /// Makes the user confirm the merge in the editor.
+    pub(super) fn mark_unconfirmed(&self, merged: &str) -> Result<()> {
+        self.save(&with_marker(merged, self.current.mod_revision))
+    }
+
+    fn save(&self, merged: &str) -> Result<()> {
+        let saved = self.file.replace(merged);
+        saved.map_err(|error| failed("not written: cannot save the merged text", &error))
+    }
+
+    /// The other client's change that was merged.
+    pub(crate) fn other_difference(&self) -> DiffOutput {
+        difference(&self.base, &self.current.value)
     }
 
     /// Describes the write that [`Edit::write`] has run into.

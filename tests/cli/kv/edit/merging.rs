@@ -15,7 +15,8 @@ fn same_value_is_no_conflict_and_a_merge_is_confirmed() {
     put(server, "merging/edit", THEIRS);
     terminal.type_line("y");
 
-    assert!(terminal.wait_for("[y/N]").contains("merged both changes"));
+    assert!(terminal.wait_for("merged both changes").contains(r#"+  "b": 3"#));
+    terminal.wait_for("[y/N]");
     assert_eq!(value("merging/edit"), THEIRS);
     put(server, "merging/edit", THEIRS);
     terminal.type_line("y");
@@ -35,22 +36,38 @@ fn browse_asks_before_it_writes_a_merge() {
     put(server, "merging/browse/key", THEIRS);
     screen.press("y\r");
 
-    screen.wait_for("Write the merged value?");
+    assert!(screen.wait_for("Write the merged value?").contains(r#"+  "b": 3"#));
     screen.press("y\r");
     screen.wait_for("u undoes it");
     assert_eq!(value("merging/browse/key"), r#"{"a":11,"between":0,"b":3}"#);
 }
 
 #[test]
-fn script_writes_no_merge() {
-    put(SERVERS.newest(), "merging/script", "a\n-\nb");
-    let script = r#"sed -i s/a/A/ $1; "$TOOL" put merging/script "$THEIRS""#;
-    let program = edit("merging/script", script).env("TOOL", binary()).env("THEIRS", "a\n-\nB");
-    let refused = program.run().expect(5);
+fn merge_without_a_prompt_is_confirmed_in_the_editor() {
+    for (second_run, code, after) in [("true", 5, "a\n-\nB"), ("sed -i 1d $1", 0, "A\n-\nB")] {
+        put(SERVERS.newest(), "merging/script", "a\n-\nb");
+        let script = format!(
+            r#"if grep -q B $1; then {second_run}; else sed -i s/a/A/ $1; "$TOOL" put merging/script "$THEIRS"; fi"#
+        );
+        let program = edit("merging/script", &script).env("TOOL", binary());
+        program.env("THEIRS", "a\n-\nB").run().expect(code);
+        assert_eq!(value("merging/script"), after);
+    }
+}
 
-    assert_eq!(value("merging/script"), "a\n-\nB");
-    let (_, kept) = refused.stderr_text().split_once("your text is in ").unwrap();
-    assert_eq!(std::fs::read(kept.trim()).unwrap(), b"A\n-\nB");
+#[test]
+fn json_that_the_other_client_has_indented_is_merged() {
+    let indented = "{\n  \"a\": 1,\n  \"between\": 0,\n  \"b\": 3\n}\n";
+    put(SERVERS.newest(), "merging/indented", BEFORE);
+    let mut terminal = Terminal::start(edit("merging/indented", "sed -i s/1/11/ $1"));
+    terminal.wait_for("[y/N]");
+    put(SERVERS.newest(), "merging/indented", indented);
+    terminal.type_line("y");
+
+    terminal.wait_for("[y/N]");
+    terminal.type_line("y");
+    assert_eq!(terminal.end().1, 0);
+    assert_eq!(value("merging/indented"), indented.replace('1', "11"));
 }
 
 #[test]

@@ -180,7 +180,7 @@ impl Browser<'_> {
         screen: &mut Screen,
     ) -> Result<()> {
         match screen.lend(async |signals| edit.change(signals).await).await? {
-            Ok(Some(value)) => self.propose_edit(edit, value, WRITE_PROMPT)?,
+            Ok(Some(value)) => self.propose_edit(edit, value, "", WRITE_PROMPT)?,
             Ok(None) => self.state.notice = SAME.into(),
             Err(error) if error.is_signal() => {
                 let error = Error::failed("nothing was written: Ctrl-C has ended the editor");
@@ -191,8 +191,15 @@ impl Browser<'_> {
         Ok(())
     }
 
-    fn propose_edit(&mut self, edit: Box<Edit>, value: String, question: &str) -> Result<()> {
-        let text = DiffText::new().text(&edit.difference(&value))?;
+    /// Asks whether to write `value`. The pane shows `preface` above the change.
+    fn propose_edit(
+        &mut self,
+        edit: Box<Edit>,
+        value: String,
+        preface: &str,
+        question: &str,
+    ) -> Result<()> {
+        let text = preface.to_owned() + &DiffText::new().text(&edit.difference(&value))?;
         let summary = edit.mistake(&value).unwrap_or_else(|| "the change".to_owned());
         let content = Content::of_lines(summary, lines(&text, diff_line));
         self.state.propose(edit.key(), content, question);
@@ -225,7 +232,9 @@ impl Browser<'_> {
             Step::Edited(edit, Ok(Attempt::Conflict)) => self.opened = Some(edit),
             Step::Edited(edit, Ok(Attempt::Merged(value))) => {
                 let question = "Another client has changed the value. Write the merged value?";
-                self.propose_edit(edit, value, question)?;
+                let theirs = DiffText::new().text(&edit.other_difference())?;
+                let preface = format!("of the other client:\n{theirs}yours:\n");
+                self.propose_edit(edit, value, &preface, question)?;
             }
             Step::Edited(mut edit, Ok(Attempt::Same)) => {
                 edit.discard();

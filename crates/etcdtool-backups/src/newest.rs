@@ -78,7 +78,7 @@ fn newest_backup(location: &Location, storage: &Storage) -> Result<Snapshot> {
     if let Some(file) = changes.last_file_after(backup.name)
         && Some(file.last) > backup.revision
     {
-        reporter.warn(&format!(
+        reporter.warn_always(&format!(
             "this backup lacks the later changes up to revision {} that `backup follow` has saved; to read them, use --backups {} with --rev or --at",
             file.last,
             shell_word(&location.to_string())

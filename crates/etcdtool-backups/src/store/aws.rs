@@ -55,7 +55,7 @@ pub(super) fn has_credentials(settings: &StoreSettings) -> Result<bool> {
 pub(super) fn expiry_warning(settings: &StoreSettings) -> Option<String> {
     settings.get("AWS_ACCESS_KEY_ID").and(settings.get("AWS_SESSION_TOKEN"))?;
     Some(format!(
-        "the S3 credentials are temporary (AWS_SESSION_TOKEN) and cannot be renewed, so nothing is stored once they have expired; {RENEWABLE}"
+        "the S3 credentials are temporary (AWS_SESSION_TOKEN) and cannot be renewed, so uploads will fail when they expire; {RENEWABLE}"
     ))
 }
 

@@ -270,7 +270,7 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
         "AccessDenied" if refusal.is_of_write => (Kind::Refused, message!("`{}` lists the permissions; if the bucket demands encryption, set AWS_SERVER_SIDE_ENCRYPTION", &help)),
         "AccessDenied" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
         "AuthorizationHeaderMalformed" => (Kind::Usage, REGION.into()),
-        "ExpiredToken" => (Kind::Refused, message!("the temporary credentials have expired, and variables cannot renew them: start again with new ones, or {RENEWABLE}")),
+        "ExpiredToken" => (Kind::Refused, message!("the temporary credentials have expired: restart with new ones, or {RENEWABLE}")),
         "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS.into()),
         "NoSuchBucket" => (Kind::Usage, "create the bucket, or check its name and AWS_ENDPOINT_URL".into()),
         // A listing names no object, so the store has read a part of the address as a key, or the

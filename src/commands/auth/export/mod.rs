@@ -34,7 +34,7 @@ pub struct ExportArgs {
     /// File to write: JSON for .json, else YAML [default: standard output]
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: Option<PathBuf>,
-    /// Read a snapshot instead of a cluster
+    /// Read a snapshot, or a directory's newest backup
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
     from: Option<Address>,
     /// Also write the password hashes; needs --from and FILE

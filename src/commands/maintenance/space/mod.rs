@@ -41,7 +41,7 @@ pub struct SpaceArgs {
     /// Read all keys, and show the largest prefixes
     #[arg(long)]
     keys: bool,
-    /// Read a snapshot or a member's data directory instead of a cluster
+    /// Read a snapshot, a data directory, or a directory's newest backup
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
     from: Option<Address>,
     #[command(flatten)]

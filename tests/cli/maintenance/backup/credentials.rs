@@ -225,6 +225,6 @@ fn follower_warns_of_temporary_keys_and_explains_their_expiry() {
             !token.is_empty(),
             "{error}"
         );
-        assert!(error.contains("start again with new ones, or use a web identity"), "{error}");
+        assert!(error.contains("restart with new ones, or use a web identity"), "{error}");
     }
 }

@@ -293,3 +293,13 @@ fn history_needs_no_good_snapshot() {
         assert!(shown.stdout_text().contains("precious"), "{shown}");
     }
 }
+
+#[test]
+fn newest_backup_is_read_with_a_warning_of_later_changes() {
+    let it = Followed::start();
+    let _follower = it.follow("");
+    // The first write can still be in the snapshot.
+    it.wait_until_saved(it.write("put k 1"));
+    it.wait_until_saved(it.write("put k 2"));
+    assert_ends(it.run("get k --from b -q"), 0, &["this backup lacks the later changes"]);
+}

@@ -161,7 +161,7 @@ impl<'a> ShowObjects<'a> {
             names_only: printer.format() == Format::Ours(OutputChoice::Name),
             shows_namespaces: filter.has_all_namespaces()
                 || printer.is_wide()
-                || !printer.is_human_readable(),
+                || !printer.audience().is_person(),
         };
         let mut show = if output.names_only { printer.plain_list()? } else { printer.list()? };
         show.begin(&output)?;

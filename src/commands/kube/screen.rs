@@ -9,6 +9,7 @@ use unicode_width::UnicodeWidthStr;
 
 use super::excerpts::{self, Values};
 use crate::output::Printer;
+use crate::settings::options::OutputChoice;
 
 /// The most space that an output puts before a line.
 const INDENT: usize = 4;
@@ -31,9 +32,9 @@ impl Screen {
     /// `None` in a pipe, and for formats whose bytes are fixed.
     pub(super) fn of(printer: &Printer) -> Option<Self> {
         let room = printer.columns().unwrap_or(MAX_CELL).saturating_sub(INDENT).max(MIN_WIDTH);
-        let width = if printer.is_auto_on_terminal() {
+        let width = if printer.audience().is_person_with(&[OutputChoice::Auto]) {
             Some(room)
-        } else if printer.is_table_on_terminal() {
+        } else if printer.audience().is_person_with(&[OutputChoice::Table]) {
             (!printer.is_wide()).then_some(room.min(MAX_CELL))
         } else {
             return None;

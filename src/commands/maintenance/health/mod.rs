@@ -254,7 +254,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     if args.save.as_deref() == Some(Path::new("-")) {
         return Err(Error::usage("--save needs a file name"));
     }
-    args.overwrite.confirm(&args.save, None, cx)?;
+    args.overwrite.confirm_export(&args.save, None, cx)?;
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;
     let draft = draft.map(|draft| args.overwrite.protect(draft));
     let waited = cx.settings().connection.tunnel.as_ref().map(|tunnel| tunnel.waited());

@@ -2,17 +2,20 @@
 
 use std::ffi::OsString;
 use std::path::Path;
+use std::process::ExitStatus;
 use std::time::Duration;
 use std::{env, fs, io};
 
 use etcdtool_client::base::process::{self, Signal, Signals};
 use etcdtool_client::{Error, Result};
-use tokio::time::timeout;
+use tokio::process::Child;
+use tokio::time::{sleep, timeout};
 
 /// The editor to use if VISUAL and EDITOR are not set.
 const DEFAULT: &str = if cfg!(windows) { "notepad" } else { "vi" };
 /// How long the editor gets after a signal to finish saving and to restore the terminal.
 const GRACE_PERIOD: Duration = Duration::from_secs(2);
+const SIGNAL_DELAY: Duration = Duration::from_millis(50);
 
 pub(super) struct Editor {
     command: Vec<OsString>,
@@ -48,7 +51,7 @@ impl Editor {
                 // Take signals first, so that the editor's Ctrl-C does not cancel the next step.
                 biased;
                 signal = signals.next() => signal,
-                status = child.wait() => break status.map_err(cannot_run)?,
+                status = wait_for_exit(&mut child) => break status.map_err(cannot_run)?,
             };
             if signal != Signal::Interrupt {
                 process::send(&child, signal);
@@ -71,6 +74,14 @@ impl Editor {
         String::from_utf8(saved)
             .map_err(|_| Error::failed("nothing was written: the saved text is not UTF-8"))
     }
+}
+
+/// Waits a little longer than for the exit, because the runtime can report the exit before a signal
+/// that both processes have received.
+async fn wait_for_exit(child: &mut Child) -> io::Result<ExitStatus> {
+    let status = child.wait().await?;
+    sleep(SIGNAL_DELAY).await;
+    Ok(status)
 }
 
 pub(super) fn failed(message: &str, error: &io::Error) -> Error {

@@ -118,11 +118,13 @@ impl DefragTargets {
         {
             connector.reporter().warn(several.message());
         }
+
         // The list only supplies names, so continue without it if the call fails.
         let listed = cluster::list_members(&connector.connection_within(deadline), false)
             .await
             .map(|list| list.members)
             .unwrap_or_default();
+
         let mut targets = Self::default();
         for (endpoint, (text, answer)) in endpoints.iter().zip(answers) {
             let id = answer.as_ref().map_or(0, id);
@@ -143,6 +145,7 @@ impl DefragTargets {
                 }
             }
         }
+
         targets.members.sort_by_key(DefragTarget::leads);
         targets
     }
@@ -203,6 +206,7 @@ impl DefragTarget {
     /// and nothing was freed.
     pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
         self.read(connector, Read::Linearizable).await?;
+
         let connection = connector.endless_connection_to(self.endpoint.clone());
         let lost = match maintenance::defragment(&connection).await {
             Ok(()) => None,
@@ -216,10 +220,12 @@ impl DefragTarget {
             ));
             self.wait_until_readable(connector).await?;
         }
+
         self.read(connector, Read::Linearizable).await.map_err(|error| {
             let message = "the member was defragmented, but is unhealthy now";
             Error::new(Kind::Unhealthy, message).because(&error)
         })?;
+
         let connection =
             connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
         let after = maintenance::status(&connection).await?;

@@ -45,6 +45,7 @@ impl Progress {
             .filter(|it| it.enabled)
             .find_map(|it| it.target_version.parse().ok());
         let in_phase = |phase, next_step| Self { phase, target, next_member: None, next_step };
+
         if let Some(missing) = names(survey, |it| version(it).is_none() || !it.is_healthy()) {
             let step =
                 message!("restart no other member until {missing} responds and has a leader");
@@ -59,6 +60,7 @@ impl Progress {
             );
             return in_phase(Phase::Converting, step);
         }
+
         // Followers come first, so that the leader changes only once.
         let leader = survey.leader().map(|it| it.member.id);
         let left = survey.members.iter().filter(|it| version(it) > Some(target));

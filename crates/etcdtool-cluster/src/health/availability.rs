@@ -17,6 +17,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         Ok(members) => members,
         Err(problem) => return vec![unlisted(problem)],
     };
+
     let mut findings = match &seen.proxy {
         Some(proxy) => through_proxy(proxy, members).into(),
         None => vec![quorum(members)],
@@ -26,6 +27,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     if has_quorum(members) {
         findings.extend(notable(members.iter().filter_map(read)));
     }
+
     if !seen.other_clusters.is_empty() {
         // This is critical, because clients may read from and write to any of the clusters.
         let message = format!(
@@ -45,6 +47,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             format!("{first} and {other} have the same IDs, and were not shown to be one server");
         Finding::new(Level::Note, MEMBERS, message).command(Suggestion::on_cluster("health --deep"))
     }));
+
     findings.push(leader(members).unwrap_or_else(|| stability(members, seen)));
     findings
 }
@@ -126,6 +129,7 @@ fn quorum(members: &[Member]) -> Finding {
         counted(all, "voter", "voters"),
         if up == 1 { "s" } else { "" }
     );
+
     if has_quorum(members) {
         let untried = voters().filter(|it| it.is_untried()).count();
         let elsewhere =
@@ -136,6 +140,7 @@ fn quorum(members: &[Member]) -> Finding {
             0 => respond,
             _ => format!("{respond} here, {} up", counted(seen, "other is", "others are")),
         };
+
         let message = if untried > 0 {
             format!("{respond}, and {untried} could not be asked")
         } else if all == 2 {
@@ -150,6 +155,7 @@ fn quorum(members: &[Member]) -> Finding {
         let level = if up + seen + unknown < all || all == 2 { Level::Warn } else { Level::Ok };
         return Finding::new(level, QUORUM, message);
     }
+
     let problems = members
         .iter()
         .filter(|member| member.is_up())
@@ -200,6 +206,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
     if member.name.is_empty() && !member.is_up() {
         return Some(finding("has not started yet").command(Suggestion::on_cluster("member list")));
     }
+
     match &member.status {
         Ok(status) if status.leader.is_none() => {
             Some(finding("has no leader").command(Suggestion::on_cluster("diagnose")))
@@ -254,6 +261,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         return Finding::new(Level::Warn, LEADER, message)
             .command(Suggestion::on_cluster("endpoint status --cluster"));
     }
+
     // Metrics have no timestamps, so the rate is known only for a recently started process.
     // Subtract the initial election.
     let young = metrics()
@@ -268,6 +276,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         let finding = Finding::new(Level::Warn, LEADER, message).since(Some(started as i64));
         return finding.command(Suggestion::on_cluster("endpoint status --cluster"));
     }
+
     let leader = super::replication::leader(members);
     let message = match leader {
         Some((member, status)) => {

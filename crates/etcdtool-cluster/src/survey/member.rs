@@ -97,6 +97,7 @@ impl MemberStatus {
                 (endpoint, maintenance::status(&connection).await)
             })
             .collect();
+
         while self.endpoint().is_err()
             && let Some((endpoint, answer)) = attempts.next().await
         {

@@ -31,6 +31,7 @@ pub(super) async fn find(
     if !members.iter().any(MemberStatus::is_unreached) {
         return false;
     }
+
     let candidates = members.iter().filter_map(|candidate| {
         let (endpoint, status) = candidate.answer.as_ref().ok()?;
         (status.leader != 0).then_some((&candidate.member, endpoint, status.leader))
@@ -46,6 +47,7 @@ pub(super) async fn find(
         leader,
         leads: member.id == leader,
     };
+
     let voters = members.iter().filter(|it| !it.member.is_learner);
     let responding = voters.clone().filter(|it| it.is_healthy()).count();
     let unseen = majority(voters.count()).saturating_sub(responding);
@@ -55,6 +57,7 @@ pub(super) async fn find(
         async { unseen > 0 && kv::read_from_majority(&witness.connection).await.is_ok() },
         witness.presence_of(&ids, limit),
     );
+
     let without_metrics = if has_quorum { Presence::Unknown } else { Presence::Down };
     let explains_quorum =
         |found: &Vec<_>| found.iter().filter(|it| **it != Presence::Down).count() >= unseen;
@@ -62,6 +65,7 @@ pub(super) async fn find(
         Ok(found) if !has_quorum || explains_quorum(&found) => found,
         _ => vec![without_metrics; ids.len()],
     };
+
     // Suggest a single --endpoint-map for all members, because only the last of repeated flags
     // counts.
     let map = members
@@ -73,6 +77,7 @@ pub(super) async fn find(
         .collect::<Vec<_>>()
         .join(",");
     let remedy = format!("add an address of it to --endpoints, or use --endpoint-map {map}");
+
     let missing = members.iter_mut().filter(|it| it.is_unreached());
     for (member, presence) in missing.zip(found) {
         member.presence = presence;
@@ -106,12 +111,14 @@ impl Witness {
         if first.member().is_none() {
             return Err(Error::failed("these are not the metrics of an etcd member"));
         }
+
         let of = |sample: &Sample, name, label: &str, id: u64| {
             let label = format!("{label}=\"{id:x}\"");
             sample.value_where(name, |it| it.contains(&label)).unwrap_or(0.0)
         };
         let is_connected = |id| of(&first, CONNECTED, "Remote", id) > 0.0;
         let sends = |id| self.leads || id == self.leader;
+
         let mut silent = ids.to_vec();
         silent.retain(|id| is_connected(*id) && sends(*id));
         let wait = async {
@@ -125,6 +132,7 @@ impl Witness {
             Ok::<_, Error>(())
         };
         limit.capped(MAX_SILENCE).limit(wait).await;
+
         let is_down = |id| !is_connected(id) || silent.contains(&id);
         let has_leader = !ids.contains(&self.leader) || !is_down(self.leader);
         let presence = |id: &u64| {

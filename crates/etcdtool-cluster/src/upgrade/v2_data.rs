@@ -28,6 +28,7 @@ pub fn v2_data(
     if !is_3_7 && to != Minor::new(3, 6) {
         return Vec::new();
     }
+
     let name = if is_3_7 { "log entries of etcd 3.5" } else { "data of the v2 API" };
     let skips_own = upgrade.patch >= Some(SKIPS_OWN_REQUESTS_SINCE);
     let prevents_start = |data: &V2Data, skips_check: bool| {
@@ -40,12 +41,14 @@ pub fn v2_data(
             data.has_requests
         }
     };
+
     // etcd 3.6 writes no v2 entries, so a member that has since taken a raft snapshot no longer has
     // any.
     let has_new_log = |member: &Member| {
         let metrics = member.metrics.as_ref().ok();
         is_3_7 && metrics.and_then(|it| it.raft_snapshots) > Some(0.0)
     };
+
     let mut findings = Vec::new();
     let mut unknown = Vec::new();
     for (member, _) in members(seen).filter(|(_, status)| upgrade.concerns(status)) {
@@ -56,6 +59,7 @@ pub fn v2_data(
         let files = files.iter().filter(|file| file.value("config-file").is_none());
         let mut sources = local.map(|it| &it.used).into_iter().chain(files);
         let skips_check = sources.any(|it| it.value("v2-deprecation") == Some(SKIP_CHECK));
+
         match found {
             _ if skips_check
                 && !is_3_7
@@ -83,6 +87,7 @@ pub fn v2_data(
             Some(Err(_)) | None => unknown.push(shown),
         }
     }
+
     if !unknown.is_empty() {
         let message = format!(
             "the files of {} were not searched for {name}, with which etcd {to} would not start: run this on their machines as root",

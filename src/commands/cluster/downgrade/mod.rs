@@ -238,6 +238,7 @@ const PAUSE: Duration = Duration::from_millis(250);
 async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
     let reporter = cx.reporter();
     reporter.status("waiting until all members have converted their data");
+
     let start = Instant::now();
     loop {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await;
@@ -256,6 +257,7 @@ async fn wait_for_conversion(target: Minor, cx: &Context) -> Result<()> {
             }
             Err(error) => error.reason(),
         };
+
         if start.elapsed() >= CONVERSION_TIME {
             let message = format!("the downgrade is enabled, but {problem}");
             let hint = message!(

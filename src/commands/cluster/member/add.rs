@@ -62,6 +62,7 @@ pub struct AddArgs {
 pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let urls = peer_urls::parse(&args.peer_urls)?;
     args.change.check_format::<MemberAddOutput>(printer)?;
+
     let survey = match Survey::before_change(cx.connector(), cx.connector().deadline()).await {
         Ok(survey) => survey,
         // An earlier run may have added a voter that has not started, which can cost the quorum. So
@@ -71,6 +72,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         }
         Err(error) => return Err(error),
     };
+
     let members = survey.members.iter().map(|it| it.member.clone());
     if args.if_absent
         && let Some(existing) = find(&urls, survey.header, members.collect())
@@ -83,12 +85,14 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     {
         return Err(has_other_urls(&namesake.member, args));
     }
+
     let before: Vec<_> = survey.members.iter().map(|it| it.member.id).collect();
     let role = if args.learner { NewRole::Learner } else { NewRole::Voter };
     let plan = MembershipPlan::add(survey, &args.name, &urls, role);
     let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
         return Ok(Outcome::DONE);
     };
+
     let connection = cx.connector().connection_within(deadline);
     let add = async |connection: &Connection| add(&urls, role, &before, connection, cx).await;
     let response = Waiting::for_change(&plan, cx).repeat(&connection, cx, is_unsettled, add).await;
@@ -97,6 +101,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         // A concurrent run may have added the member.
         Err(error) => return show_if_listed(args, &urls, error, cx, printer).await,
     };
+
     let added = MemberAddOutput::new(&args.name, &args.peer_urls, response);
     cx.reporter().status(&added.sentence());
     printer.print(&added)?;
@@ -175,6 +180,7 @@ fn show_existing(
         let error = Error::usage(format!("--peer-urls: member {name} has the same URL"));
         return Err(error.hint("use that name, or other peer URLs"));
     }
+
     cx.reporter().status(&format!("member {name} already exists: nothing was changed"));
     if has_started {
         cx.reporter().status("it has started before, and needs its data directory; without one, use 'member replace'");
@@ -187,6 +193,7 @@ fn show_existing(
         cx.reporter()
             .warn(&format!("member {name} is a learner: 'member promote' makes it a voter"));
     }
+
     printer.print(&MemberAddOutput {
         added: false,
         ..MemberAddOutput::new(&args.name, &args.peer_urls, existing)

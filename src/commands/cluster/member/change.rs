@@ -105,6 +105,7 @@ impl ChangeOptions {
                 cx.reporter().warn(&warning);
             }
         }
+
         if self.guard.dry_run {
             plan.check_peer_urls()?;
             printer.print(&PlanOutput(plan))?;
@@ -113,6 +114,7 @@ impl ChangeOptions {
             }
             return Ok(None);
         }
+
         let mut lines = plan.summary();
         if self.force
             && let Some(refusal) = &refusal
@@ -127,12 +129,14 @@ impl ChangeOptions {
                 cx.reporter().status(&line)
             }
         }
+
         if !self.force
             && let Some(refusal) = refusal
         {
             let message = format!("refused to {}: {refusal}", plan.headline());
             return Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()));
         }
+
         if asks {
             cx.agree(&plan.question())?;
             return Ok(Some(cx.connector().fresh_deadline()));

@@ -78,6 +78,7 @@ async fn show(
         let status = connection.status_of_member(cx.command_timeout() / 2).await;
         output.set_leader(status.map_or(0, |status| status.leader));
     }
+
     let mut note = None;
     if shows_states(printer) {
         output.terminal_table = Some(if kv::is_of_kine(&listed) {
@@ -101,6 +102,7 @@ async fn show(
             states::surveyed(&survey)
         });
     }
+
     printer.print(&output)?;
     if let Some(note) = note {
         cx.reporter().status(&message!("note: {}", note));

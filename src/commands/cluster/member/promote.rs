@@ -71,23 +71,27 @@ pub(super) async fn run_after(
         None => Waiting::off(),
     };
     args.change.check_format::<MemberChangeOutput>(printer)?;
+
     let survey = started(args, &mut waiting, cx).await?;
     let member = survey.member_to_change(&args.member)?;
     let id = member.id;
     if !member.is_learner {
         return already_voter(survey, &member, cx, printer);
     }
+
     let may_be_running = survey
         .find(&args.member)
         .is_ok_and(|learner| learner.is_healthy() || learner.presence == Presence::Unknown);
     if may_be_running {
         check().await?;
     }
+
     let is_awaited = args.is_added && args.change.is_dry_run();
     let plan = MembershipPlan::promote(survey, member, is_awaited);
     if args.change.confirm(&plan, cx, printer)?.is_none() {
         return Ok(Outcome::DONE);
     }
+
     let (answer, connection) = promote_when_ready(id, &plan.survey, &mut waiting, cx).await;
     let is_voter =
         |members: &[PbMember]| members.iter().any(|member| member.id == id && !member.is_learner);
@@ -125,6 +129,7 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         "{reload}start etcd on the learner's machine. If etcd exits, look for an old member's files in its --data-dir and --wal-dir. If etcd is already running, check that it listens at its peer URLs, and pass its log output to `{}`",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
     );
+
     loop {
         let survey = Survey::of(cx.connector(), cx.connector().fresh_deadline()).await?;
         let is_started = match survey.find(&args.member) {
@@ -141,12 +146,14 @@ async fn started(args: &PromoteArgs, waiting: &mut Waiting, cx: &Context) -> Res
         if is_started {
             return Ok(survey);
         }
+
         let mut learners = survey.members.iter().filter(|it| it.member.is_learner);
         if learners.any(|it| !it.member.name.is_empty() && it.status().is_none()) {
             // Log in again, because a learner that has received a snapshot lacks the old token and
             // accepts no login itself.
             cx.connector().renew_log_in();
         }
+
         if !waiting.pause("waiting for the learner to start", &advice, cx).await {
             // Report a timeout only if the learner was found. Before its first start it has no
             // name, so the lookup can fail; the caller reports that.
@@ -177,6 +184,7 @@ async fn promote_when_ready(
         "a large database takes minutes to arrive; `{}` shows whether the learner makes progress",
         Suggestion::on_cluster("endpoint status --cluster")
     );
+
     let mut leader = survey.leader().and_then(|it| it.endpoint().ok());
     loop {
         // Use a fresh deadline, because the learner may have taken longer to start than the command

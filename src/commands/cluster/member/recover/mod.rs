@@ -106,6 +106,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     for path in &args.others {
         others.extend(read_other(path, reporter)?);
     }
+
     let is_report = args.survivor.metadata().is_ok_and(|it| !it.is_dir());
     if is_dry_run && is_report {
         let survivors = [read_other(&args.survivor, reporter)?, others].concat();
@@ -117,6 +118,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
             "specify the survivor's data directory first; only --dry-run compares reports alone",
         ));
     }
+
     let data_dir = &absolute(&args.survivor).map_err(anyhow::Error::from)?;
     let wal_dir = args.wal_dir.as_deref().map(absolute).transpose().map_err(anyhow::Error::from)?;
     let old = Directories { data_dir, wal_dir: wal_dir.as_deref() };
@@ -125,9 +127,11 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     } else {
         None
     };
+
     let files = SurvivorFiles::read(data_dir, old.wal_dir, reporter)?;
     let mut output = compare([vec![files.survivor.clone()], others].concat(), reporter)?;
     check_old_cluster(args, &files, cx).await?;
+
     // Return before the checks below, so that a dry run also shows a survivor that is damaged or
     // not the best.
     if is_dry_run && args.until_index.is_none() {
@@ -138,12 +142,14 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     if is_dry_run {
         return Ok(output);
     }
+
     check_best(&output.survivors)?;
     let is_alone =
         files.own().is_some() && files.others().next().is_none() && !files.has_logged_members;
     if args.in_place && !args.force && is_alone && files.survivor.damage.is_none() {
         check_needs_recovery(&files.survivor, old, reporter)?;
     }
+
     if files.survivor.is_corrupt(&output.survivors) {
         reporter.warn_always("etcd has raised the alarm CORRUPT for this member, so its values may be wrong: prefer another survivor, or a backup");
     }
@@ -151,6 +157,7 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     if let Some(doubt) = in_place.as_ref().and_then(|it| it.doubt.as_ref()) {
         reporter.warn_always(doubt);
     }
+
     let cluster = new_cluster(args, &files)?;
     let target = match in_place {
         Some(in_place) => Target::InPlace(Box::new(in_place)),
@@ -158,8 +165,10 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
     };
     let etcd = write::etcd_if_needed(&files, end, &args.etcd, reporter).await?;
     confirm(args, &files, cx)?;
+
     let written = write::run(files, etcd, end, (cluster, target), old, cx);
     let recovered = Box::pin(written).await?;
+
     if recovered.has_other_members() {
         reporter.status(&message!(
             "run the steps in the printed order, beginning with the survivor. Each printed `etcd` command works only after the members before it have joined. If a machine is still missing, skip its steps, and let the others join with `{}`",
@@ -250,6 +259,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
     } else {
         &[]
     };
+
     for sighting in recovery::look_for_members(given, files.others(), cx.connector()).await {
         match sighting {
             Sighting::Quorum(endpoint) if !args.ignore_endpoints.contains(&endpoint) => {

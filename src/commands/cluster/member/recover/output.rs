@@ -104,6 +104,7 @@ impl MemberRecoverOutput {
             survivor.data_dir,
             counted(*keys, "key", "keys")
         )];
+
         if let Some(damage) = &survivor.damage {
             lines.push(format!("  the end of the write-ahead log is lost: {damage}"));
         }
@@ -123,6 +124,7 @@ impl MemberRecoverOutput {
                 (alarm, id) => lines.push(format!("  alarm {alarm} for the member {id}")),
             }
         }
+
         let writes = |count| counted(count, "write", "writes");
         if survivor.logged_writes > 0 {
             lines
@@ -134,6 +136,7 @@ impl MemberRecoverOutput {
                 "  not known to be committed, so clients may not know the outcome: {count}"
             ));
         }
+
         for write in survivor.uncommitted.iter().take(MAX_LISTED) {
             let fate = match end {
                 Some(end) if write.index <= end => " (kept)",
@@ -145,6 +148,7 @@ impl MemberRecoverOutput {
         if survivor.uncommitted.len() > MAX_LISTED {
             lines.push("    … -o json lists more".to_owned());
         }
+
         if survivor.uncommitted_writes > 0 && end.is_none() {
             lines.push(format!("  a recovery keeps them; --until-index {commit_index} drops them, also if a client has a confirmation"));
         }
@@ -164,12 +168,14 @@ impl Output for MemberRecoverOutput {
                 writeln!(out, "{prefix}{}", printable(line.as_bytes()))?;
             }
         }
+
         let Some(recovered) = &self.recovered else {
             if self.survivors.len() > 1 {
                 writeln!(out, "the best survivor is {}", self.best_label)?;
             }
             return writeln!(out, "nothing was changed; {NOT_KNOWN}");
         };
+
         let Recovered { cluster_id, last_revision, revision, .. } = recovered;
         let data_dir = printable(recovered.data_dir.as_bytes());
         let keys = counted(recovered.keys, "key", "keys");
@@ -177,6 +183,7 @@ impl Output for MemberRecoverOutput {
             out,
             "# {data_dir} has the new cluster {cluster_id}: {keys}, revision {last_revision} raised to {revision}"
         )?;
+
         for note in &recovered.notes {
             if out.audience().is_person() && recovered.manual_notes.contains(note) {
                 continue;
@@ -186,6 +193,7 @@ impl Output for MemberRecoverOutput {
         if let Some(old) = &recovered.old_data {
             old.write(out)?;
         }
+
         let steps =
             if out.audience().is_person() { &recovered.service_steps } else { &recovered.steps };
         for RecoveryStep { member, purpose, command, .. } in steps {

@@ -78,6 +78,7 @@ pub(super) async fn run(
         }
         None => None,
     };
+
     let (data_dir, wal_dir) = match &target {
         Target::InPlace(_) => (old.data_dir.to_owned(), old.wal_dir),
         Target::New(path) => (path.clone(), None),
@@ -90,6 +91,7 @@ pub(super) async fn run(
     let source = replayed.as_ref().map_or(&*files.database, |it| &it.file);
     let content = Content::of(source, old.data_dir, cx.reporter())?;
     let bump = Bump::rising(content.revision).revisions;
+
     let (named, unnamed): (Vec<_>, Vec<_>) =
         files.others().cloned().partition(|it| !it.name.is_empty());
     let directories = Directories { data_dir: &data_dir, wal_dir };
@@ -98,6 +100,7 @@ pub(super) async fn run(
     let owner = Owner::of(old.data_dir);
     let steps = site.steps(owner.as_ref());
     let service_steps = site.service_steps(recovery::settings_file(), owner.as_ref());
+
     let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
     let user_note = owner.map(|owner| {
         format!(
@@ -117,6 +120,7 @@ pub(super) async fn run(
             "the old data is unchanged: etcd needs the new --data-dir, and no --wal-dir".into(),
         );
     }
+
     let cluster_id = Id(cluster.id());
     let name = member.name.clone();
     let path = data_dir.clone();
@@ -135,6 +139,7 @@ pub(super) async fn run(
             };
             restore.run(source, is_cancelled).map_err(|error| explain(error, &path))
         };
+
         let Target::InPlace(mut in_place) = target else {
             return write(&path, None).map(|()| None);
         };
@@ -144,6 +149,7 @@ pub(super) async fn run(
         in_place.swap()
     })
     .await?;
+
     if let Some(note) = owner_note(&data_dir)
         && old_data.is_none()
     {
@@ -201,10 +207,12 @@ fn notes(content: &Content, member: &Member, named: &[Member], unnamed: &[Member
                 .into(),
         );
     }
+
     let is_local = |urls: &[String]| !urls.is_empty() && urls.iter().all(|url| is_loopback(url));
     if is_local(&member.client_urls) && !is_local(&member.peer_urls) {
         notes.push("the survivor serves clients only on its own machine: give it a client URL that the others reach, and use that as --endpoints".into());
     }
+
     let mut urls = member.peer_urls.iter().chain(&member.client_urls);
     let has_tls = urls.any(|url| url.starts_with("https:"));
     if has_tls || content.has_auth {
@@ -217,6 +225,7 @@ fn notes(content: &Content, member: &Member, named: &[Member], unnamed: &[Member
     if has_tls {
         notes.push(TLS_FLAGS.into());
     }
+
     if content.has_alarms {
         let list = Suggestion::on_cluster("alarm list");
         notes.push(message!("the data has an alarm, which can forbid writes: see `{}`", list));

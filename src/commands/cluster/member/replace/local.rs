@@ -202,6 +202,7 @@ fn check_directories(
     let configured = |flag| {
         file.settings.value(flag).map(Path::new).filter(|it| it.is_absolute() && is_local(it))
     };
+
     let real = |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).ok();
     for (flag, given) in [("data-dir", Some(data_dir)), ("wal-dir", wal_dir)] {
         if let Some(own) = configured(flag)
@@ -215,6 +216,7 @@ fn check_directories(
             )));
         }
     }
+
     match (wal_dir.or(configured("wal-dir")), file.settings.value("wal-dir")) {
         (None, Some(own)) => Err(Error::usage(format!(
             "the settings have the wal-dir {}",
@@ -302,6 +304,7 @@ async fn plan_moves(
             files.write_verdict = WriteVerdict::Incomplete(EARLIER_CLUSTER.to_owned())
         }
     }
+
     safety::check_directory(files, &id).map_err(refusal)?;
     let is_confirmed = guard.yes || guard.dry_run || is_forced || cx.must_ask(guard);
     if *data == OldData::OfEarlierCluster && !is_confirmed {
@@ -309,11 +312,13 @@ async fn plan_moves(
             Error::new(Kind::ConditionNotMet, format!("nothing was moved: {EARLIER_CLUSTER}"));
         return Err(error.hint("--yes moves them aside"));
     }
+
     let mut plan = set_aside::plan(files, is_forced, exists).map_err(refusal)?;
     plan.moves.retain(|it| exists(&it.from));
     if is_configured {
         plan.warnings.retain(|warning| *warning != set_aside::EMPTY_CLUSTER);
     }
+
     if let Some(doubt) = &plan.doubt {
         cx.reporter().warn_always(doubt);
     }

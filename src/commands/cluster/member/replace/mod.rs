@@ -347,6 +347,7 @@ impl Progress {
         earlier: Option<&JoiningMember>,
     ) -> Result<Self> {
         let name = earlier.map_or(member, |it| &it.name);
+
         // A dead member at these URLs is the old one, unless an earlier run has added it.
         let is_new = |seen: &&MemberStatus| {
             let is_added = if seen.member.is_learner {
@@ -357,6 +358,7 @@ impl Progress {
             is_added && is_at(&seen.member, urls)
         };
         let new = survey.members.iter().find(is_new).map(|seen| seen.member.clone());
+
         let mut others: Vec<_> = survey.members.iter().map(|it| it.member.clone()).collect();
         others.retain(|it| Some(it.id) != new.as_ref().map(|new| new.id));
         let old = match naming::find(&others, member) {
@@ -370,6 +372,7 @@ impl Progress {
             }
             Err(error) => return Err(error),
         };
+
         others.retain(|it| Some(it.id) != old.as_ref().map(|old| old.id));
         peer_urls::check_unused(urls, others.iter())?;
         if let (Some(old), Some(new)) = (&old, &new) {

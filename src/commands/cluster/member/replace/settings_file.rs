@@ -67,6 +67,7 @@ impl SettingsFile {
             return Err(Error::failed(format!("{} has changed in the meantime", shown(path)))
                 .hint(super::CONTINUE));
         }
+
         let write = |draft: Result<Draft>, text: &str| {
             let written = draft.and_then(|mut draft| {
                 draft.keep_access_of(path);
@@ -75,6 +76,7 @@ impl SettingsFile {
             });
             written.map_err(or_without_settings)
         };
+
         if !self.has_copy {
             self.has_copy = true;
             let copy = free_name(path, exists);
@@ -87,6 +89,7 @@ impl SettingsFile {
             cx.reporter().status("to undo this change to the settings, run:");
             cx.reporter().status_verbatim(&format!("  cp -p {} {}", word(&copy), word(path)));
         }
+
         let new = self.settings.edited(&changes);
         write(Draft::beside(path), &new)?;
         self.settings = Settings::new(&new);

@@ -43,6 +43,7 @@ pub(super) async fn failure_of(
     let Some((program, arguments)) = start.split_first() else {
         return pending().await;
     };
+
     let mut command = process::command(program, arguments);
     // Send the child's output to stderr, because stdout is reserved for this command's result.
     command.kill_on_drop(false).stdin(Stdio::null()).stdout(std::io::stderr());
@@ -60,6 +61,7 @@ pub(super) async fn failure_of(
         Ok(status) => format!("exit code {}", process::exit_code(status)),
         Err(error) => system_reason(&error),
     };
+
     let error = Error::failed(format!("the start command failed: {reason}")).hint(message!(
         "run `{}` to analyze etcd's log; after fixing the problem, {CONTINUE}",
         Suggestion::on_cluster("diagnose --log").arg("FILE")
@@ -108,6 +110,7 @@ pub(super) async fn check_peer_urls(
         PeerPort::Closed => ("connection refused".to_owned(), closed().reason(is_own)),
         PeerPort::Silent(problem) => (problem, None),
     };
+
     let urls = printable(learner.peer_ur_ls.join(",").as_bytes()).into_owned();
     let Some(reason) = reason else {
         cx.reporter().warn_always(&format!(
@@ -115,6 +118,7 @@ pub(super) async fn check_peer_urls(
         ));
         return Ok(());
     };
+
     let problem = format!("the new member does not listen at its peer URL {urls}: {reason}");
     if is_forced {
         cx.reporter().warn_always(&problem);

@@ -120,18 +120,21 @@ pub async fn resolve(
         }
     });
     read.await?;
+
     conflicts.check_nodes(cluster, objects).await?;
     conflicts.release_taken_addresses(cluster, objects).await?;
     // Protect the disks first, so that the Retain commands come before any command that waits for a
     // deletion.
     conflicts.protect_disks(cluster, objects, &terminating).await?;
     let reserved = conflicts.check_volumes(cluster, objects).await?;
+
     for name in terminating.values() {
         conflicts
             .warnings
             .push(format!("{name} is still being deleted: kubectl fails until it is gone"));
         conflicts.commands.push(format!("kubectl wait --for delete {name} --timeout 10m"));
     }
+
     // Free volumes by manifest only if that is safe: it needs --force-conflicts, which overwrites
     // existing objects, and it can be applied only once.
     let frees_volumes =
@@ -187,6 +190,7 @@ impl Conflicts {
             }
         });
         read.await?;
+
         let keys: Vec<_> = objects.iter().map(|it| it.key.clone()).collect();
         for key in &keys {
             missing.remove(key);
@@ -197,6 +201,7 @@ impl Conflicts {
                 "{name} is needed, and is missing or being deleted: restore it, too"
             ));
         }
+
         let read = cluster.each_of(&keys, |index, current| {
             let Some(object) = objects.get_mut(index) else {
                 return;
@@ -210,6 +215,7 @@ impl Conflicts {
                 terminating.insert(current.key, name);
                 return;
             }
+
             object.exists = true;
             let is_derived = current.content.as_ref().is_ok_and(LeftOut::is_derived);
             self.has_current_data |= !is_derived;
@@ -217,11 +223,13 @@ impl Conflicts {
             let Ok(current) = current.content else {
                 return;
             };
+
             let current_restart = text(&current, RESTARTED);
             let earlier_restart = text(object.manifest.json(), RESTARTED);
             if !current_restart.is_empty() && current_restart != earlier_restart {
                 self.restarted.push((object.manifest.name(), !earlier_restart.is_empty()));
             }
+
             self.needs_merge |= !Manifest::can_replace(&current);
             if let Some(field) = object.manifest.immutable_difference(&current) {
                 self.is_immutable = true;
@@ -239,6 +247,7 @@ impl Conflicts {
                     ));
                 }
             }
+
             let managed = list(&current, "/metadata/managedFields");
             let now = Manifest::of(current.clone());
             self.ownerships.insert(object.key.clone(), now.ownership().clone());
@@ -279,6 +288,7 @@ impl Conflicts {
             self.warnings
                 .push(format!("{name} ends with its owner: a restored owner does not keep it"));
         }
+
         let mut keys: BTreeSet<_> = objects
             .iter()
             .map(|it| it.key.as_str())
@@ -291,6 +301,7 @@ impl Conflicts {
         if keys.is_empty() {
             return Ok(());
         }
+
         for ending in ending_volumes(cluster, &keys, &doomed).await? {
             let volume = &ending.volume;
             let name = &ending.volume.name.name;
@@ -308,6 +319,7 @@ impl Conflicts {
                 ));
                 self.commands.push(policy_command(name, "Retain"));
             }
+
             let has_claim = objects.iter().any(|it| it.key == ending.claim);
             match objects.iter_mut().find(|it| it.key == volume.key) {
                 // Set Retain in the manifest too, because applying it would otherwise undo the
@@ -352,6 +364,7 @@ impl Conflicts {
         if objects.iter().all(|it| it.manifest.addresses().is_empty()) {
             return Ok(());
         }
+
         let taken = taken_addresses(cluster).await?;
         for Planned { manifest, .. } in objects {
             let name = manifest.name();
@@ -360,6 +373,7 @@ impl Conflicts {
             for address in asked.iter().filter(|it| owner(*it).is_some()) {
                 manifest.release_address(address);
             }
+
             // Releasing the first cluster IP also releases the second, so read the addresses again.
             let kept = manifest.addresses();
             for address in asked.iter().filter(|it| !kept.contains(it)) {
@@ -392,6 +406,7 @@ impl Conflicts {
             let current = cluster.names("/persistentvolumes/").await?;
             self.missing_volumes.extend(new.difference(&current).cloned());
         }
+
         let mut reserved = Vec::new();
         for Planned { manifest, .. } in objects.iter_mut().filter(|it| !it.exists) {
             let Some(volume) = manifest.volume().filter(|it| !new.contains(*it)) else {

@@ -63,10 +63,12 @@ impl KubectlPlan {
         } else {
             Some(Verb::Create)
         };
+
         let refused = match verb {
             Some(Verb::Apply | Verb::Overwrite) => refused_by_apply(objects),
             _ => Vec::new(),
         };
+
         let has_custom_resources = objects.iter().any(|object| object.definition().is_some());
         let existing = objects.iter().filter(|object| object.exists);
         Self {

@@ -49,6 +49,7 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
         }
         Ok(())
     })?;
+
     // Clocks differ, so choose the cut that leaves the fewest times on the wrong side.
     let balances = times.iter().enumerate().scan(0_i64, |balance, (position, (_, time))| {
         *balance += if *time < at { 1 } else { -1 };
@@ -74,6 +75,7 @@ pub fn entry_before(log: &LoggedHistory, at: i64, reporter: &Reporter) -> Result
         );
         return Err(Error::new(Kind::NotFound, message).hint(hint));
     };
+
     let describe = |index: u64, time| format!("{} (entry {index})", time::date_and_time(time));
     let chosen = describe(*index, *time);
     match later.first() {
@@ -107,6 +109,7 @@ pub fn before_deletion(
             return Err(Error::usage(message).hint(find_entry_hint()));
         }
     };
+
     let mut start = None;
     let mut is_ending = false;
     log.each_write(&reader.key_range(&part.range), end, |write| {
@@ -121,6 +124,7 @@ pub fn before_deletion(
         is_ending = ends;
         Ok(())
     })?;
+
     start.map(|start| start.saturating_sub(1)).ok_or_else(|| {
         let message =
             format!("the write-ahead log has no deletion of the {named} below {}", reader.prefix());

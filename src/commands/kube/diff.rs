@@ -99,6 +99,7 @@ impl KubeDiffArgs {
             };
             (keys, reader)
         };
+
         keys.prefix = format!("{}/", reader.prefix()).into_bytes();
         Ok((keys, reader))
     }

@@ -59,6 +59,7 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     let selection = args.filter.selection(&args.objects)?;
     let wanted = selection.single_key();
+
     let when = args.source.when.get();
     let all = KeyRange::prefix("");
     let state = when.open(&all, Purpose::Show, &cx.access()).await?;
@@ -66,6 +67,7 @@ pub(super) async fn run(
     let reader = args.reader.open_for(wanted.as_deref(), state.keys, serializable, cx);
     let reader = reader.await?.at(state.revision);
     let selected = selection.resolve(&reader).await?;
+
     let mut show = if selection.is_single() {
         ShowObjects::single(printer, &args.filter)?
     } else {
@@ -75,6 +77,7 @@ pub(super) async fn run(
     let needs_content = show.has_content() || args.filter.has_labels();
     // Without the content, decode only the creation time, which the AGE column needs.
     let fields = if show.has_content() { [""] } else { ["/metadata/creationTimestamp"] };
+
     let mut found = 0;
     let mut missing = Vec::new();
     for part in &selected {
@@ -103,6 +106,7 @@ pub(super) async fn run(
             missing.push(named);
         }
     }
+
     show.end()?;
     problems.end()?;
     if let Some(first) = missing.first() {

@@ -151,6 +151,7 @@ impl ReaderOptions {
             None
         };
         let prefix = self.prefix.etcd_prefix.as_ref().or(own.etcd_prefix.as_ref()).or(of_variable);
+
         let has_own_keys = self.encryption_config.is_none() && own.encryption_config.is_some();
         let key_ring = if has_own_keys {
             match self.key_ring(own, cx) {
@@ -166,6 +167,7 @@ impl ReaderOptions {
         } else {
             self.key_ring(current, cx)?
         };
+
         let prefix = prefix.map(String::as_str);
         let reader =
             ObjectReader::open(source, false, cx.command_timeout(), prefix, None, key_ring);

@@ -84,6 +84,7 @@ pub(super) async fn wait(
             Error::new(Kind::NotFound, message).hint("use --etcd-prefix to select another prefix")
         );
     }
+
     let mut waiting = Waiting {
         prefix,
         start: revision,
@@ -92,6 +93,7 @@ pub(super) async fn wait(
         live: cx.reporter().live(),
         cx,
     };
+
     let leases = counted(waiting.holders.len() as u64, "lease", "leases");
     cx.reporter().status(&format!("waiting for the control plane to renew {leases}"));
     while !waiting.holders.is_empty() {
@@ -139,6 +141,7 @@ impl Waiting<'_> {
             progress_notify: false,
             only: None,
         });
+
         while !self.holders.is_empty() {
             self.show();
             let response = watcher.next().await?.response;
@@ -153,6 +156,7 @@ impl Waiting<'_> {
                 let reason = &response.cancel_reason;
                 return Err(refusal("waiting failed", watcher.endpoint(), reason));
             }
+
             for event in response.events {
                 let is_deleted = event.r#type == DELETE;
                 let Some(lease) = event.kv else { continue };

@@ -122,6 +122,7 @@ impl KubeRestorePlan {
                 }
             }
         }
+
         self.controllers = controllers;
         Ok(())
     }

@@ -41,6 +41,7 @@ impl KubeRestorePlan {
             is_revision_chosen || parts.iter().any(|part| part.revision != asked);
         // The parts with several objects, of which a deletion may already have removed some.
         let mut incomplete = Vec::new();
+
         parts.reverse();
         while let Some(part) = parts.pop() {
             let Selected { range, named } = &part.selected;
@@ -68,6 +69,7 @@ impl KubeRestorePlan {
                 Ok(())
             });
             let found = read.await?;
+
             if found == 0
                 && let Some(named) = named
             {
@@ -81,12 +83,14 @@ impl KubeRestorePlan {
                 incomplete.push(part);
             }
         }
+
         plan.find_earlier_deletions(earlier, &incomplete, &objects).await;
         plan.find_controllers(earlier, &objects).await?;
         plan.objects = in_order(objects);
         plan.read_definitions(earlier).await?;
         plan.read_volumes(earlier).await?;
         plan.read_claims(earlier).await?;
+
         for (revision, names) in namespaces {
             earlier.move_to(revision);
             match other_prefixes::keys(earlier, &names).await {

@@ -104,6 +104,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
         Some(Wait::UntilReady) => Box::pin(renewal::wait(&reader, args.timeout, cx)).await?,
         Some(Wait::AtMost(limit)) => Box::pin(renewal::wait(&reader, Some(limit), cx)).await?,
     }
+
     let reader = reader.at_current_revision().await?;
     let is_backup = args.source.file().is_some();
     let config = configuration(&reader, cx);
@@ -112,6 +113,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
     if report.objects == 0 {
         return Err(no_objects(&reader));
     }
+
     if !has_config && !is_backup && !report.has_encrypted {
         cx.reporter().status(
             "no value is encrypted; if the API server has an EncryptionConfiguration, check it with --encryption-config",
@@ -125,6 +127,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
     }
     // Orphans are only warnings, because most deletions are intended.
     warn_of_orphans(&report.warnings, cx);
+
     let findings = [&report.problems, &report.warnings, &report.unchecked];
     let mut has_commands = !report.notes.is_empty() || findings.iter().any(|it| !it.is_empty());
     if !is_backup {
@@ -134,6 +137,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
             has_commands = true;
         }
     }
+
     for note in &report.notes {
         cx.reporter().status_verbatim(note);
     }
@@ -144,6 +148,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
     if has_commands && !is_backup {
         kubectl_context::warn(cx);
     }
+
     Ok(KubeCheckOutput {
         ok: report.problems.is_empty() && (report.unchecked.is_empty() || args.allow_unchecked),
         objects: report.objects,

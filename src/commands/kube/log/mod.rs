@@ -89,11 +89,13 @@ pub(super) async fn run(
     if let Some(warning) = args.since.as_ref().and_then(|it| it.warning.as_ref()) {
         cx.reporter().warn(warning);
     }
+
     let saved = match args.timeline.of(args.backups.as_ref()) {
         Some(backups) => Some(Saved::find(&backups, args.since(), cx).await?),
         None => None,
     };
     let saved = saved.as_ref();
+
     let (reader, selected, entries) = match args.log.open(args.source.file(), &cx.storage())? {
         Some(log) => {
             let (source, entries) =
@@ -120,6 +122,7 @@ pub(super) async fn run(
             (reader, selected, None)
         }
     };
+
     // With -A, a name can be in several namespaces.
     let single = selected.first().filter(|it| selection.is_single() && it.range.is_single);
     let scope = match single {
@@ -132,6 +135,7 @@ pub(super) async fn run(
         Some(object) => args.versions(&reader, object, saved, cx).await?,
         None => overview(args, &reader, &selected, saved, &mut problems, cx).await?,
     };
+
     if let Some(since) = args.since() {
         let start = time::date_and_time(since);
         let had_changes = !logged.is_empty();
@@ -149,9 +153,11 @@ pub(super) async fn run(
             cx.reporter().status(&format!("changes since {start}"));
         }
     }
+
     if let Some(entries) = &entries {
         add_indexes(&mut logged, entries, args.log.has_base(), cx);
     }
+
     let log = KubeLogOutput::new(scope, entries.is_some(), screen);
     show.begin(&log)?;
     for change in &logged {
@@ -254,6 +260,7 @@ impl KubeLogArgs {
         let key = &object.range.key;
         let mut versions = History::new();
         let mut receipts = BTreeMap::new();
+
         // If nothing is found after the start, read the older files too, to tell an object deleted
         // long ago from a wrong name.
         for is_whole in [false, true] {
@@ -281,6 +288,7 @@ impl KubeLogArgs {
                 break;
             }
         }
+
         // After a gap, the last readable state is older than the last changes, so drop the deletion
         // inferred from that state.
         if let Some(Saved { chosen, .. }) = saved.filter(|it| !it.chosen.is_live)
@@ -289,17 +297,20 @@ impl KubeLogArgs {
         {
             versions.remove(&history::UNKNOWN_REVISION);
         }
+
         if versions.is_empty() {
             let named = object.named.as_deref().unwrap_or("such object");
             let error = not_found(named, std::slice::from_ref(object));
             return Err(empty::explain(error, reader).await);
         }
+
         let last = versions.values().rev().flatten().next();
         let name = match last {
             Some(version) => ObjectName::of(version),
             None => ObjectName::of_key(key),
         };
         let mut logged = self.logged(&name.into(), &versions);
+
         let mut times = Times::default();
         for change in &mut logged {
             let receipt = change.revision.and_then(|it| receipts.get(&it)).copied();

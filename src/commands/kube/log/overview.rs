@@ -96,6 +96,7 @@ pub(super) async fn overview(
     let is_shown = |object: &StoredObject| {
         !args.objects.is_empty() || !object.content.as_ref().is_ok_and(LeftOut::is_derived)
     };
+
     let mut log = Log::default();
     let mut changed = HashSet::new();
     let mut objects = 0;
@@ -105,6 +106,7 @@ pub(super) async fn overview(
             if !old.iter().chain(&new).any(is_shown) && (old.is_some() || new.is_some()) {
                 return Ok(());
             }
+
             let name = ObjectNames::from(match new.as_ref().or(old.as_ref()) {
                 Some(known) => known.name.clone(),
                 None => ObjectName::of_key(&key),
@@ -116,6 +118,7 @@ pub(super) async fn overview(
             let (Ok(old), Ok(new)) = (content(old), content(new)) else {
                 return Ok(());
             };
+
             if changed.insert(key)
                 && let Some(first) = &old
             {
@@ -139,6 +142,7 @@ pub(super) async fn overview(
             }
             Ok(())
         };
+
         let range = &selected.range;
         if let Some((lineage, start)) = &saved {
             let saved = (lineage, &storage);
@@ -146,6 +150,7 @@ pub(super) async fn overview(
         } else {
             history::each_change(reader, range, |change| add(change, None)).await?;
         }
+
         let read = reader.each(&selected.range, |object| {
             objects += 1;
             problems.check(&object);
@@ -159,6 +164,7 @@ pub(super) async fn overview(
         });
         read.await?;
     }
+
     if objects == 0 && changed.is_empty() {
         if let [Selected { named: Some(named), .. }] = parts
             && !args.filter.has_labels()
@@ -167,6 +173,7 @@ pub(super) async fn overview(
         }
         empty::report(parts, reader, cx).await;
     }
+
     log.times.warn_of_late(cx);
     Ok(log.sorted())
 }

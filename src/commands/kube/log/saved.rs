@@ -30,6 +30,7 @@ impl Saved {
         if backups.has_end() {
             return Ok(Self { chosen, snapshots });
         }
+
         let found = own.catalog.snapshots(own.cluster, &cx.storage());
         let listed: HashSet<_> = own
             .known_times
@@ -41,6 +42,7 @@ impl Saved {
         let count = found.addresses.len();
         snapshots
             .extend(found.addresses.into_iter().filter(|it| !listed.contains(&it.to_string())));
+
         if chosen.base().is_none() {
             let left_out = found.before_restore + count.saturating_sub(snapshots.len());
             warn_of_left_out(left_out, BEFORE_RESTORE, reporter);

@@ -34,6 +34,7 @@ pub(super) async fn earlier(
     let is_chosen = args.wal.has_end(&args.when);
     let standard_prefix = wal::prefix(log)?;
     let options = args.reader.or_prefix(standard_prefix, cx);
+
     let last = When::entry(log, end).open(&all, Purpose::Restore, &access).await?;
     let last = options.open(last.keys, false, cx).await?;
     if standard_prefix != Some(last.prefix()) && empty::is_prefix_unused(&last).await {
@@ -41,6 +42,7 @@ pub(super) async fn earlier(
     }
     let selected = options.resolve_in_log(selection, &last, cx).await?;
     let options = options.or_prefix(Some(last.prefix()), cx);
+
     let mut parts = Vec::new();
     for part in &selected {
         let index = if is_chosen {
@@ -54,6 +56,7 @@ pub(super) async fn earlier(
         }
         parts.push((part, index));
     }
+
     let objects = LoggedObjects::new(last, &parts, is_chosen, args.wal.certain);
     let objects = Arc::new(objects.with_contents(args.with_resources));
     let when = When::Wal {
@@ -63,6 +66,7 @@ pub(super) async fn earlier(
     };
     let state = when.open(&all, Purpose::Restore, &access).await?;
     let reader = options.open(state.keys, false, cx).await?;
+
     let doubts = state.doubts.unwrap_or_default();
     let mut lacking = 0;
     let mut later = Vec::new();
@@ -77,6 +81,7 @@ pub(super) async fn earlier(
             derived += 1;
             continue;
         }
+
         // The default service account is not counted as missing, because each namespace recreates
         // it and few users change it.
         let is_account = name.kind == "serviceaccount" && name.name == "default";
@@ -87,12 +92,14 @@ pub(super) async fn earlier(
             later.push(name);
         }
     }
+
     if derived > 0 {
         let objects = counted(derived, "object", "objects");
         reporter.warn_always(&format!(
             "leaving out {objects} without a value in the write-ahead log: the cluster usually recreates endpoints, endpoint slices, replica sets and controller revisions itself"
         ));
     }
+
     let mut contents = Vec::new();
     for (part, index) in parts.iter().filter(|(part, _)| part.range.is_single) {
         let key = &part.range.key;
@@ -105,6 +112,7 @@ pub(super) async fn earlier(
             contents.push((key.clone(), ObjectRange::namespace(namespace)));
             continue;
         }
+
         let hint = match wal::removal(log, &reader, part, *index)? {
             Some(entry) => format!("--until-index {entry} selects the version before its deletion"),
             None => remedy(args).to_owned(),
@@ -112,6 +120,7 @@ pub(super) async fn earlier(
         let message = format!("the write-ahead log has no value of the {named} at entry {index}");
         return Err(Error::new(Kind::NotFound, message).hint(hint));
     }
+
     let is_index_chosen = is_chosen && args.when.time.at.is_none();
     let follows_deletion = is_index_chosen || parts.iter().any(|(_, index)| *index != end);
     if follows_deletion && !objects.are_all_named() {
@@ -123,6 +132,7 @@ pub(super) async fn earlier(
             log.log().describe()
         ));
     }
+
     // If the WAL lacks the namespace object itself, still restore the objects in that namespace.
     let mut selected = selected;
     for (key, range) in contents {

@@ -196,6 +196,7 @@ async fn conflicts(
     if plan.objects.is_empty() && controllers.is_empty() {
         return Conflicts::default();
     }
+
     let found = async {
         let source = KeySource::Cluster(cx.endless_connection());
         let cluster = args.reader.open(source, false, cx).await?;
@@ -204,6 +205,7 @@ async fn conflicts(
         let resolved = conflicts::resolve(&cluster, objects, &controllers, args.free_volumes);
         let mut conflicts = Box::pin(resolved).await?;
         Box::pin(conflicts.add_consequences(&cluster, objects, volumes)).await?;
+
         if empty::is_prefix_unused(&cluster).await {
             empty::warn_of_prefix(&cluster, cx);
         }
@@ -218,6 +220,7 @@ async fn conflicts(
         }
         Ok(conflicts)
     };
+
     let found = found.await;
     found.unwrap_or_else(|error: Error| {
         let reason = error.reason();

@@ -62,6 +62,7 @@ impl Report<'_> {
         for key in &self.plan.elsewhere {
             warn(&format!("{key} is left out: it is below another prefix"));
         }
+
         for object in &self.kubectl.refused {
             let name = arguments(&object.name);
             let item = &object.duplicate;
@@ -74,6 +75,7 @@ impl Report<'_> {
                 ));
             }
         }
+
         let has_data = |Planned { manifest, .. }: &Planned| {
             manifest.name().kind == "secret" && manifest.json().get("data").is_some()
         };
@@ -147,6 +149,7 @@ impl Report<'_> {
             print_first();
             return self.reporter.status_verbatim("all of them exist");
         };
+
         let file = output_file().unwrap_or_else(|| "-".to_owned());
         // Use a new field manager for each restore, because a manager can replace and remove its
         // own fields without a conflict.
@@ -160,6 +163,7 @@ impl Report<'_> {
             Verb::Overwrite => format!("kubectl {apply} --force-conflicts -f {file}"),
             Verb::Replace => format!("kubectl replace -f {file}"),
         };
+
         if verb == Verb::Overwrite {
             self.list_added_fields();
         }
@@ -173,10 +177,12 @@ impl Report<'_> {
             let message = format!("all of them exist{effect}; next: {}", command(verb));
             return self.reporter.status_verbatim(&printable(message.as_bytes()));
         }
+
         self.list_existing(verb);
         if plan.has_unchecked_fields && verb == Verb::Apply {
             self.status("if kubectl reports a field that is not declared in the schema, its CRD has dropped it: remove it from the manifest");
         }
+
         print_first();
         if !plan.new_definitions.is_empty() {
             self.status("kubectl finds a custom kind only once its CRD exists: the first attempt reports errors");

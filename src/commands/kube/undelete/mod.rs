@@ -78,15 +78,18 @@ pub(super) async fn run(
     if reader.is_empty().await? {
         return Err(empty::no_objects(&reader));
     }
+
     let selected = selection.resolve(&reader).await?;
     let named = selected_keys(&reader, &selected).await?;
     if named.is_empty() {
         return Err(empty::not_found("no such object is being deleted", &selected));
     }
+
     let mut before = Box::pin(Reading::read(&mut reader, &named, &[])).await?;
     let writer = Writer { reader: &reader };
     writer.check(&mut before);
     let mut plan = KubeUndeletePlan::new(&before.facts, &named);
+
     let mut saved = None;
     let mut after = None;
     let earlier_warnings = cx.reporter().warnings().len();
@@ -100,18 +103,21 @@ pub(super) async fn run(
             cx.reporter().warn_always(warning);
         }
     }
+
     let now = &after.as_ref().unwrap_or(&before).facts;
     // Look up the deleted objects only now, so that reading the history does not delay the writes.
     let restore = args.reader.add_to(Suggestion::on_cluster("kube restore"));
     for warning in Box::pin(list_gone(&mut reader, &mut plan, (&before, now), &restore)).await {
         cx.reporter().warn_always(&warning);
     }
+
     let output =
         KubeUndeleteOutput::new(&plan, args.guard.dry_run, saved.as_deref(), cx.connection_flags());
     let shown = printer.print(&output);
     if let Some(after) = &after {
         mention_effects(&plan, after, cx);
     }
+
     // Errors, warnings and the advice on restoring a reclaim policy contain kubectl commands, so
     // they need the context warning.
     let has_advice =
@@ -143,6 +149,7 @@ async fn write(
     }
     let connection = cx.endless_connection();
     connection.confirm("cancelling a deletion").await?;
+
     let save = |file: &Path| Writer::save(before, &plan.steps, file);
     let saved = match &args.save_to {
         Some(file) => save(file).map(|()| file.clone()),
@@ -153,6 +160,7 @@ async fn write(
         error.hint("use --save-to to save the old values to another file")
     })?;
     cx.reporter().status(&format!("the old values are in {}", shell_word(&file.to_string_lossy())));
+
     let skipped = writer.write(&connection, before, &plan.steps).await?;
     // Warn about endangered disks now, because the warning is too urgent to wait for the
     // verification.
@@ -160,6 +168,7 @@ async fn write(
     for warning in warned.values() {
         cx.reporter().warn_always(warning);
     }
+
     let time = go_duration(args.verify_after);
     cx.reporter().status(&format!(
         "written, but not verified yet: reading the objects again in {time}; a deletion that takes longer is not detected"
@@ -172,6 +181,7 @@ async fn write(
         let unknown = Error::new(Kind::OutcomeUnknown, message).because(&error);
         unknown.hint("run the command again")
     })?;
+
     plan.verify(&before.facts, &after.facts, &skipped);
     for (key, warning) in plan.disk_warnings(&after.facts) {
         if !warned.contains_key(key) {

@@ -86,6 +86,7 @@ fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
         "write-out" => has("output"),
         _ => false,
     };
+
     let mut found = Vec::new();
     let keys = settings().filter(|it| it.sources.config_file && it.sources.flag);
     for setting in keys.filter(|setting| !is_outranked(setting.name)) {

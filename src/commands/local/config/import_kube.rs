@@ -44,6 +44,7 @@ pub struct ImportKubeArgs {
 pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigChangeOutput>()?;
     config::check_name(&args.name).map_err(Error::usage)?;
+
     let tunnel = cx.settings().connection.tunnel.as_deref();
     let found = match tunnel {
         None => find(Path::new("/")),
@@ -66,6 +67,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     let [access] = found.as_slice() else {
         return Err(not_one(&found, &args.name, tunnel));
     };
+
     let mut settings = vec![("endpoints", access.endpoints.clone())];
     match tunnel {
         Some(tunnel) => settings.extend(settings_on_host(access, tunnel, cx).await?),
@@ -75,6 +77,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     if let Some(prefix) = &access.prefix {
         settings.push(("etcd-prefix", prefix.clone()));
     }
+
     let path = file(cx)?;
     let name = args.name.as_str();
     edit(&path, |before, editor| {
@@ -86,6 +89,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
         }
         Ok(())
     })?;
+
     let overrides = access.overrides.iter().flat_map(|list| list.split(','));
     for (resource, servers) in overrides.filter_map(|it| it.split_once('#')) {
         let resource = resource.trim_start_matches('/');
@@ -94,6 +98,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
             "--etcd-servers-overrides keeps {resource} in another etcd, which needs its own context: {servers}"
         ));
     }
+
     if let Err(error) = Box::pin(try_context(name, cx)).await {
         let mut warning = message!("the context is saved, but does not work now: {error}");
         if let Some(hint) = error.hint_message() {
@@ -106,6 +111,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
             cx.reporter().warn_always("a cluster on kine, such as k3s with SQLite, has only a Unix socket, which no tunnel reaches");
         }
     }
+
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
         context: Some(name.to_owned()),
@@ -123,6 +129,7 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
     let mut settings = of_context(&format!("@{name}"), cx)?;
     // Reuse the open tunnel, so that the user logs in only once.
     settings.connection.tunnel.clone_from(&cx.settings().connection.tunnel);
+
     let config = settings.encryption_config.as_deref();
     let tunnel = settings.connection.tunnel.as_ref();
     let key_ring = KeyRing::open(config, tunnel, cx.reporter())?;
@@ -131,6 +138,7 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
     {
         cx.reporter().warn(&format!("encrypted objects cannot be read: {error}"));
     }
+
     settings.connection.discover(cx.reporter()).await?;
     let connector = Connector::new(settings.connection, cx.reporter().clone());
     let connection = connector.connection();
@@ -145,6 +153,7 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
             reader.prefix()
         ));
     }
+
     if let endpoints @ [_, _, ..] = connector.settings().endpoints.as_slice() {
         let ask = async |connection: Connection| status(&connection).await;
         let answers = connector.ask_each_within(connector.fresh_deadline(), endpoints, ask);

@@ -40,6 +40,7 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let settings = args.settings.iter().map(|setting| pair(setting)).collect::<Result<Vec<_>>>()?;
     let path = file(cx)?;
     let name = args.name.as_str();
+
     let record = kube_record(name, &settings, cx).await?;
     let mut recorded = Vec::new();
     if let Some((context, server)) = &record {
@@ -51,6 +52,7 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
             recorded.push(("follow-kubectl", ""));
         }
     }
+
     let is_new = edit(&path, |before, draft| {
         draft.context(name)?;
         for &(key, value) in &recorded {
@@ -63,6 +65,7 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
         }
         Ok(before.context(name).is_err())
     })?;
+
     if let Some((context, _)) = record
         && !context.is_empty()
     {
@@ -70,6 +73,7 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
             "this context will keep using kubectl's context {context}; kube-context=NAME selects another one, and follow-kubectl=true the current one"
         ));
     }
+
     let done = if is_new { "created" } else { "changed" };
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
@@ -91,6 +95,7 @@ async fn kube_record(
     let is_kube =
         given("via").is_some_and(|via| Via::parse(via).is_ok_and(|via| via.names_cluster()));
     let follows_kubectl = given("follow-kubectl").and_then(boolean::parse) == Some(true);
+
     let context = match given("kube-context") {
         Some("") => return Ok(Some(Default::default())),
         Some(context) => context.to_owned(),
@@ -113,6 +118,7 @@ async fn kube_record(
         }
         None => return Ok(None),
     };
+
     let server = match api_server(&context).await {
         ApiServer::Known(server) => server,
         ApiServer::NoContext | ApiServer::Unknown => {

@@ -37,11 +37,13 @@ pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcom
         draft.set_current(Some(name));
         Ok(())
     })?;
+
     let message = if name.is_empty() {
         "there is no current context".to_owned()
     } else {
         format!("the current context is {name}")
     };
+
     let mut variables = ["context", "endpoints", "via"]
         .into_iter()
         .filter_map(|name| Some(setting_named(name)?.variable()));
@@ -51,6 +53,7 @@ pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcom
             "{variable} has priority over the current context: unset it, or specify the context with --context"
         ));
     }
+
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
         context: (!name.is_empty()).then(|| name.to_owned()),

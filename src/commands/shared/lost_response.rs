@@ -32,12 +32,14 @@ pub async fn recover<A>(
         Err(error) if error.kind() == Kind::OutcomeUnknown => error,
         answer => return answer,
     };
+
     let failed = lost.causes().iter().find_map(|cause| cause.endpoint.as_deref());
     // Try to learn the member's cluster ID, so that the reads below reject members of other
     // clusters.
     if let Some(member) = failed.and_then(|failed| connection.cluster_id_probe(failed)) {
         let _ = maintenance::status(&member.with_capped_timeout(STATUS_TIMEOUT)).await;
     }
+
     let reading = connection.elsewhere(failed);
     let reading = if lost.is(ServerError::TimedOut) {
         // The member only timed out and answers once the large change is complete, so allow the
@@ -46,6 +48,7 @@ pub async fn recover<A>(
     } else {
         reading.with_capped_timeout(reading.dial_timeout())
     };
+
     for _ in 0..READS {
         match find_applied(&reading).await {
             Ok(Some(answer)) => {

@@ -84,6 +84,7 @@ impl Screen {
             event = event => event,
             () = closed() => return Ok(end(Signal::Hangup)),
         };
+
         Ok(match event {
             Some(Ok(Event::Key(key))) if key.kind != KeyEventKind::Release => {
                 let has_control = key.modifiers.contains(KeyModifiers::CONTROL);

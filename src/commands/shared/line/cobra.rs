@@ -38,6 +38,7 @@ fn argument(argument: Arg, mode: Mode) -> Arg {
         }
         _ => argument,
     };
+
     if argument.is_positional() {
         return argument;
     }

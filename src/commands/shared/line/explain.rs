@@ -103,6 +103,7 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
             "expected a number".to_owned()
         }
     });
+
     let known = match error.get(ContextKind::ValidValue) {
         Some(ContextValue::Strings(known)) if !known.is_empty() => {
             // Leave out the empty value, which some of etcdctl's flags accept.
@@ -113,12 +114,14 @@ fn invalid_value(error: &clap::Error, argument: &str) -> String {
         _ => None,
     };
     let why = reason.or(known);
+
     if value.is_empty() {
         return match why {
             Some(why) => format!("{argument} needs a value: {why}"),
             None => format!("{argument} needs a value"),
         };
     }
+
     let is_quoted = is_short(&value);
     let mut message = if is_quoted {
         format!("invalid value '{value}' for {argument}")

@@ -104,6 +104,7 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
         None if auth_enabled => auth::user_name(&cx.settings().connection),
         None => None,
     };
+
     let mut is_granted = false;
     let mut roles = Vec::new();
     if let Some(user) = &user {
@@ -117,6 +118,7 @@ pub(super) async fn can_i(args: &CanIArgs, cx: &Context) -> Result<CanIOutput> {
         let error = Error::usage("no user to check");
         return Err(error.hint("log in with --user, or specify the user with --as"));
     }
+
     if !auth_enabled {
         let later = match &user {
             Some(user) if is_granted => format!("; once it is on, {user} still may"),

@@ -87,6 +87,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
     for warning in warnings {
         cx.reporter().warn(&warning.to_string());
     }
+
     let mut output = AuthApplyOutput::new(&changes);
     // JSON and YAML are printed only once, after the changes, so that they include the result.
     let is_document = matches!(
@@ -101,6 +102,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
             printed => printed?,
         }
     }
+
     let count = counted(changes.len(), "change", "changes");
     let summary = if changes.is_empty() {
         "no changes: the users and roles match the file".to_owned()
@@ -119,6 +121,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
         output.applied = true;
         format!("{count} made")
     };
+
     cx.reporter().status(&summary);
     if is_document {
         printer.print(&output)?;

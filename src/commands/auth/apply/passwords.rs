@@ -48,6 +48,7 @@ impl Passwords<'_> {
         let reporter = self.cx.reporter();
         let mut kept_hashes = Vec::new();
         let mut is_unchecked = false;
+
         for (name, user) in &wanted.users {
             let shown = printable(name.as_bytes());
             let location = format!("line {}, user {shown}", user.line);
@@ -68,12 +69,14 @@ impl Passwords<'_> {
                     continue;
                 }
             };
+
             let password = self.read(source).map_err(|error| error.about(&location))?;
             if is_new && name == ROOT && password.is_none() {
                 reporter.warn_always(
                     "the user root gets no password: without a client certificate for the name root, 'auth enable' locks everybody out",
                 );
             }
+
             if matches!(step, PasswordStep::Update(_)) {
                 let check = self.check(name, password.as_ref()).await;
                 match check.map_err(|error| error.about(&location))? {
@@ -82,10 +85,12 @@ impl Passwords<'_> {
                     PasswordCheck::AuthIsOff => is_unchecked = true,
                 }
             }
+
             if let Some(password) = password {
                 passwords.insert(name.clone(), password);
             }
         }
+
         if is_unchecked {
             reporter.warn(
                 "authentication is off, so passwords are not checked: etcd can neither remove a password, nor give one to a user that was added without one",
@@ -97,6 +102,7 @@ impl Passwords<'_> {
                 "existing users keep their passwords without --update-passwords: {users}"
             ));
         }
+
         if passwords.values().any(|password| matches!(password, Password::Hash(_))) {
             Box::pin(check_hashes_are_supported(self.cx)).await?;
         }
@@ -129,6 +135,7 @@ impl Passwords<'_> {
                 }
             },
         };
+
         match password.expose_secret().len() {
             0 => Err(Error::usage("the password is empty")),
             1..=MAX_BYTES => Ok(Some(Password::Plain(password))),

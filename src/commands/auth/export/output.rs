@@ -114,6 +114,7 @@ impl AuthExportOutput {
     pub(super) fn yaml(&self) -> String {
         let inline = |text: &str| yaml_inline(text.as_bytes());
         let empty = |is_empty, brackets| if is_empty { brackets } else { "" };
+
         let mut lines = vec![format!("roles:{}", empty(self.roles.is_empty(), " {}"))];
         for (name, lists) in &self.roles {
             let brackets = empty(lists.is_empty(), " {}");
@@ -130,6 +131,7 @@ impl AuthExportOutput {
                 }));
             }
         }
+
         lines.push(format!("users:{}", empty(self.users.is_empty(), " {}")));
         for (name, user) in &self.users {
             lines.push(format!("  {}:", inline(name)));
@@ -144,6 +146,7 @@ impl AuthExportOutput {
                 lines.push(format!("    password_hash: {}", inline(hash.expose_secret())));
             }
         }
+
         lines.join("\n") + "\n"
     }
 }

@@ -57,6 +57,7 @@ impl AccessOptions {
                 }
             }
         }
+
         // Reject an empty prefix, so that an unset variable in a script cannot grant access to all
         // keys.
         if types.keys().any(Vec::is_empty) {
@@ -69,6 +70,7 @@ impl AccessOptions {
             let error = Error::usage("the role root always has all permissions");
             return Err(error.hint("use --role root, or another name for the user"));
         }
+
         let prefixes: BTreeSet<_> =
             self.read.iter().chain(&self.write).chain(&self.readwrite).collect();
         for prefix in prefixes {
@@ -77,6 +79,7 @@ impl AccessOptions {
                 cx.reporter().warn(&warning);
             }
         }
+
         let permissions = types.into_iter().map(|(prefix, wanted)| {
             let range = KeyRange::prefix(prefix);
             Permission::new(wanted, range.key()).with_range_end(range.end().unwrap_or_default())
@@ -113,6 +116,7 @@ impl Account {
                 Suggestion::on_cluster("role grant-permission")
             )));
         }
+
         let mut account = Self {
             user: user.to_owned(),
             permissions,

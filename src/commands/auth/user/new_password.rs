@@ -104,6 +104,7 @@ pub(super) async fn check_effect(
         }
         Err(error) => error.reason(),
     };
+
     connection.reporter().warn(&format!("the new password was not checked: {reason}"));
     Ok(())
 }

@@ -76,12 +76,14 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     if args.null {
         printer.allow_controls();
     }
+
     let levels = args.levels.levels()?;
     // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with
     // them.
     let needs_values = args.has_sizes() || printer.shows_fields();
     let fetch = if needs_values { Fetch::KeysAndValues } else { Fetch::KeysOnly };
     let (source, request) = args.levels.open(fetch, cx).await?;
+
     let names = if args.null { None } else { args.levels.names(&source, printer, cx).await };
     let style = ListStyle { long: args.long, null: args.null, names };
     let is_for_person = printer.audience().is_person_with(&[OutputChoice::Table])
@@ -92,6 +94,7 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     } else {
         ShowRows::new(style, printer)?
     };
+
     let timeout = cx.command_timeout();
     if args.recursive {
         let scan = Scan::start(source, request, ScanOptions::new(timeout)).await?;

@@ -91,6 +91,7 @@ impl RenameArgs {
 pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CopyOutput>()?;
     git_bash::warn_if_converted(&bytes_of(&args.destination), cx);
+
     let mut request = args.request(cx)?;
     let is_dry = args.guard.dry_run;
     let asks = !is_dry && cx.must_ask(args.guard);
@@ -101,16 +102,19 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
             mistake.report_renamed(&request, cx);
         }
     };
+
     let total = Some(selection.keys);
     let progress = cx.reporter().progress("reading", total, Unit::Items);
     let preview = preview_rename(&request, &progress).await?;
     drop(progress);
     check_new_names(args, &preview)?;
     kubernetes::warn(&preview.stats.broken_objects, cx);
+
     let offers_batches = asks && !args.batched && is_too_large(args, &preview, &request).await;
     if asks {
         ask(&preview, offers_batches, cx)?;
     }
+
     let mut answer = CopyOutput {
         what: Relocation::Rename,
         dry_run: is_dry,
@@ -137,6 +141,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         };
         return run_until_signal(Box::pin(work), stopper, cx).await;
     }
+
     printer.print(&answer)?;
     report_mistake();
     Ok(Outcome::DONE)

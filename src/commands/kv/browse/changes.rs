@@ -90,6 +90,7 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
     let KeySource::Cluster(connection) = &reader.source else {
         return Err(Error::usage("the history is only in a cluster"));
     };
+
     // Start at the key's creation, because the member has to read every revision after the starting
     // one.
     let current = reader.value(key).await?;
@@ -99,6 +100,7 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
     };
     let range = KeyRange::single(key);
     let mut history = History::start(connection.clone(), range, created, true).await?;
+
     let mut diff = DiffText::new();
     let mut changes = VecDeque::new();
     let mut text_size = 0;
@@ -121,6 +123,7 @@ pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) ->
             }
         }
     }
+
     let mut content = Content {
         summary: format!("{} {since}", counted(count, "change", "changes")),
         revision: current.map_or(0, |kv| kv.mod_revision),

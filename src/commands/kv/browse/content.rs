@@ -68,11 +68,13 @@ impl Content {
             Some(text) => Self::of_text(summary, text),
             None => Self::of_lines(summary, hex(&kv.value).into_iter().map(Line::from).collect()),
         };
+
         let original = std::str::from_utf8(&kv.value).ok();
         let is_whole = text.as_deref() == original
             && original.is_some_and(|stored| {
                 stored.len() <= MAX_TEXT && !stored.contains(|c: char| c.is_control() && c != '\n')
             });
+
         // Copy the stored text, because the displayed text may be reformatted. Kubernetes objects
         // are copied as displayed.
         let copies_original = text.is_some() && !syntax.starts_with("Kubernetes");
@@ -80,6 +82,7 @@ impl Content {
             Some(original) if copies_original => Some(original.to_owned()),
             _ => text,
         };
+
         Self {
             is_whole,
             stored: kv.value.clone(),

@@ -98,6 +98,7 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
         Status::ReadOnly => Span::raw("read-only"),
     };
     let mut line = Line::from(vec![status, Span::raw("  ")]);
+
     if let Some(filter) = &state.filter {
         let part = if filter.has_values { "key or value" } else { "key" };
         // Leaves room for the number of matches.
@@ -107,6 +108,7 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
         line.push_span(Span::styled(text, Modifier::REVERSED));
         line.push_span("  ");
     }
+
     let mut numbers = String::new();
     if let Some(counts) = counts(state) {
         numbers += &format!("  {counts}");
@@ -116,6 +118,7 @@ fn top_line(state: &State, heading: &Heading) -> Line<'static> {
     {
         numbers += &format!("  {position}%");
     }
+
     let mut room = usize::from(state.areas.top.width).saturating_sub(line.width());
     // Drop the numbers if they do not fit, because a truncated number would be misleading.
     if numbers.len() > room {

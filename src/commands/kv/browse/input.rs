@@ -51,6 +51,7 @@ impl State {
         if std::mem::take(&mut self.shows_help) && key.code != KeyCode::Char('q') {
             return Action::Draw;
         }
+
         let page = isize::try_from(self.height()).unwrap_or(isize::MAX);
         let has_control = key.modifiers.contains(KeyModifiers::CONTROL);
         let is_in_tree = self.focus == Focus::Tree;
@@ -171,6 +172,7 @@ impl State {
                 return self.apply_typed(prompt);
             }
         }
+
         self.prompt = Some(prompt);
         Action::Draw
     }
@@ -293,6 +295,7 @@ impl State {
                 return self.pane.version().cloned().map_or(Action::Draw, Action::Revert);
             }
         };
+
         self.notice = notice.into();
         Action::Draw
     }

@@ -129,10 +129,12 @@ impl Loads {
                 Message::Page(reader.page(wanted).await)
             }));
         }
+
         self.request_content(state);
         self.request_previews(state);
         self.request_counts(state);
         self.request_lease(state.pane.content.lease);
+
         if self.check.is_none()
             && let Some(directory) = state.tree.take_doubtful()
         {

@@ -77,6 +77,7 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
             Suggestion::on_cluster("get")
         )));
     }
+
     let (source, request) = args.levels.open(Fetch::KeysAndValues, cx).await?;
     // Warn now, because the reporter is silent while the screen is open. The screen shows a file
     // that cannot be opened.
@@ -85,12 +86,14 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
     {
         file.snapshot().warn(&transfer);
     }
+
     let mut levels = args.levels.levels()?;
     let first_directory = [&*levels.prefix, &levels.separator].concat();
     // Cut the prefix back to its last separator, so that rows show whole names even if the prefix
     // ends inside one.
     let length = common_directory(&levels, &levels.prefix, &levels.prefix, 0);
     levels.prefix.truncate(length);
+
     let reader = Reader {
         source,
         levels,
@@ -107,6 +110,7 @@ pub async fn run(args: &BrowseArgs, cx: &Context, printer: &mut Printer) -> Resu
         status: Status::Loading,
         has_colors: printer.is_colorful(),
     };
+
     // Silence the reporter, because its messages would overwrite the screen.
     cx.reporter().set_silent(true);
     let mut browser = Box::new(Browser::new(heading, reader, first_directory, cx));

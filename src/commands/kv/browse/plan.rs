@@ -201,6 +201,7 @@ async fn rename(
     if keys.is_empty() {
         return Err(refusal(&format!("'{}' does not exist", printable(from))));
     }
+
     let question = format!("Rename {}?", counted(keys.len(), "key", "keys"));
     let mut changes = Vec::new();
     let mut names = Vec::new();
@@ -212,6 +213,7 @@ async fn rename(
         changes.push(KeyDifference { old: None, new });
     }
     require_absent(connection, &names).await?;
+
     let object = format!("{} to {}", quoted(from), quoted(to));
     let description = Description::new("renamed", "renaming", &object);
     let mut moved = changes.iter().filter_map(|it| it.new.as_ref());
@@ -252,10 +254,12 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     if before.len() > OPERATIONS {
         return Err(too_many().hint(written.undelete_hint()));
     }
+
     let after = read(connection, ranges, written.revision).await?;
     let keys: BTreeSet<_> = before.keys().chain(after.keys()).cloned().collect();
     let singles: Vec<_> = keys.iter().map(|key| KeyRange::single(&**key)).collect();
     let mut now = read(connection, &singles, 0).await?;
+
     let mut changes = Vec::new();
     for key in keys {
         let mut old = before.remove(&key);
@@ -274,23 +278,27 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
         if !is_unchanged {
             return Err(refusal(&format!("'{}' has changed since your write", printable(&key))));
         }
+
         if let (Some(old), Some(new)) = (&mut old, &new) {
             old.lease = new.lease;
         }
         changes.push(KeyDifference { old, new });
     }
+
     let mut permanent = replace_ended_leases(&mut changes, connection).await?;
     let lost_leases = permanent.len();
     for old in permanent.iter_mut().filter_map(|it| it.old.as_mut()) {
         old.lease = 0;
     }
     changes.extend(permanent);
+
     for change in &mut changes {
         std::mem::swap(&mut change.old, &mut change.new);
     }
     if changes.is_empty() {
         return Err(refusal("your last write has changed no key"));
     }
+
     let name = &written.description.name;
     let description = Description::new("undone:", "undo", name);
     let plan = Plan::of(changes, format!("Undo {name}?"), description);

@@ -97,6 +97,7 @@ impl Reader {
             (true, false) => (DRAFT_KEYS, DRAFT_BYTES),
             (false, _) => (i64::MAX, usize::MAX),
         };
+
         'ranges: for range in self.readable(range) {
             let request = GetRequest {
                 range,
@@ -117,6 +118,7 @@ impl Reader {
                     }
                     keys_left -= 1;
                     bytes_left = bytes_left.saturating_sub(pair.key.len() + pair.value.len());
+
                     if !filter.matches(pair.key, pair.value) {
                         continue;
                     }
@@ -130,6 +132,7 @@ impl Reader {
                 }
             }
         }
+
         let without_value = |key| PbKeyValue { key, ..PbKeyValue::default() };
         response.kvs = found.into_iter().map(without_value).collect();
         Ok(response)
@@ -165,6 +168,7 @@ impl Reader {
         let Some(kv) = all.kvs.into_iter().next() else {
             return Ok(range.clone());
         };
+
         let mut rest = range.clone();
         // Most keys of a level share a prefix, so begin by splitting at the prefixes of the first
         // key.
@@ -187,6 +191,7 @@ impl Reader {
                 }
                 first = Some(kv.key);
             }
+
             parts = split(&rest);
             if let Some(first) = first {
                 let end = range.end().unwrap_or_default();

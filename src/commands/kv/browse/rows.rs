@@ -27,6 +27,7 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
         };
         return vec![Line::styled(text, Modifier::DIM)];
     };
+
     let deepest = rows.clone().map(|row| row.depth).max().unwrap_or(0);
     let indent = Indent::new(width, deepest, selected.depth);
     let count = |row: &Row| if row.is_directory() { state.counts.get(&row.name) } else { None };
@@ -39,6 +40,7 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
         };
         lines.push(name_line(state, row, indent.of(row), room));
     }
+
     let column = lines.iter().map(Line::width).max().unwrap_or(0) + SPACE;
     for (line, row) in lines.iter_mut().zip(rows) {
         if state.marks.is_marked(row) {
@@ -54,6 +56,7 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
         };
         pad(line, start);
         line.push_span(Span::styled(detail, Modifier::DIM));
+
         if row == selected {
             // Pad the line, so that the selection highlight spans the whole tree.
             pad(line, width);

@@ -104,6 +104,7 @@ impl CopyArgs {
                 (source.clone(), true)
             }
         };
+
         check_names(&rewrite, self.exact, is_one_cluster)
             .map_err(|error| error.hint("--to points to the source cluster"))?;
         Ok(CopyRequest {
@@ -121,6 +122,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     printer.check::<CopyOutput>()?;
     git_bash::warn_if_converted(&bytes_of(&args.destination), cx);
     check_names(&args.rewrite(), args.exact, args.to.is_none())?;
+
     let mut request = args.request(cx).await?;
     let is_dry = args.guard.dry_run;
     let asks = !is_dry && cx.must_ask(args.guard);
@@ -130,6 +132,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     if asks && selection.is_ambiguous {
         cx.agree(&format!("Copy {total} keys?"))?;
     }
+
     let (stopper, stop) = tokio::sync::watch::channel(false);
     let mut confirmed_at = None;
     if !is_dry {
@@ -138,6 +141,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
             confirmed_at = ask(&request, total, &stop, cx).await?;
         }
     }
+
     let work = async {
         let pass = Pass { if_absent: args.if_absent, confirmed_at, is_dry_run: is_dry };
         let (revision, counts) = copy_or_count(&request, pass, total, &stop, cx).await?;
@@ -147,6 +151,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
             let message = format!("keys without their lease in the other cluster: {dropped}");
             cx.reporter().warn(&message);
         }
+
         let is_complete = !*stop.borrow();
         let answer = CopyOutput {
             what: Relocation::Copy,
@@ -165,6 +170,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         }
         Ok(())
     };
+
     if is_dry {
         return work.await.map(|()| Outcome::DONE);
     }

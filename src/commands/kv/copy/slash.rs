@@ -50,6 +50,7 @@ pub(crate) async fn warn(
     if from.is_empty() || to.is_empty() || is_folder(from) == is_folder(to) || selection.keys == 0 {
         return Ok(None);
     }
+
     let with_slash = |name: &[u8]| [name, b"/"].concat();
     let source = printable(from);
     let destination = printable(to);
@@ -58,6 +59,7 @@ pub(crate) async fn warn(
         let warning = message!("{effect}; you probably meant `{}`", meant);
         cx.reporter().warn_always(&warning);
     };
+
     if selection.is_key && is_folder(to) {
         let name = from.rsplit(|byte| *byte == b'/').next().unwrap_or(from);
         let meant = [to, name].concat();
@@ -68,6 +70,7 @@ pub(crate) async fn warn(
         let is_single = selection.keys == 1;
         return Ok(Some(if is_single { Mistake::Key(meant) } else { Mistake::Prefix }));
     }
+
     if is_folder(to) {
         // If no key is below `from/`, the slash is probably intended, as in renaming `job-1` to
         // `jobs/1`.

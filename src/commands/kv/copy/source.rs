@@ -57,6 +57,7 @@ pub(crate) async fn select(
     if request.is_exact && keys == 0 {
         return Err(Error::new(Kind::NotFound, format!("no such key: '{name}'")));
     }
+
     let exists = async |key: &[u8]| Ok::<_, Error>(request.count(KeyRange::single(key)).await? > 0);
     let is_key = request.is_exact || (!is_folder(from) && keys > 0 && exists(from).await?);
     if !request.is_exact && request.is_one_cluster && rewrite.overlaps() {
@@ -67,6 +68,7 @@ pub(crate) async fn select(
         request.is_exact = true;
         keys = 1;
     }
+
     let is_ambiguous = is_key && keys > 1;
     if is_ambiguous {
         let others = counted(keys - 1, "other key", "other keys");

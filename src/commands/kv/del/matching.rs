@@ -58,6 +58,7 @@ async fn delete(
 ) -> Result<()> {
     let scope = undo_scope(&selected);
     arrange_for_deletion(&mut selected);
+
     let progress = cx.reporter().progress("deleting", Some(selected.len() as u64), Unit::Items);
     let options = BulkOptions { stop: Some(stop.clone()), ..BulkOptions::default() };
     let mut writer = BulkWriter::new(connection, options);
@@ -77,6 +78,7 @@ async fn delete(
     }
     let written = written.and(writer.finish().await);
     drop(progress);
+
     let mut deleted = 0;
     let mut changed = 0_usize;
     let mut refused = Ok(());
@@ -97,6 +99,7 @@ async fn delete(
             WriteResult::Refused(error) => refused = refused.and(Err(*error)),
         }
     }
+
     undo::report(&revisions, checksum, writer.has_unknown_revisions(), &scope, cx);
     let is_stopped = *stop.borrow();
     match refused.and(written) {
@@ -105,6 +108,7 @@ async fn delete(
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
         written => written.map_err(|error| error.after_writing(deleted))?,
     }
+
     if is_stopped {
         report_interruption(deleted, Some(selected.len() as u64), "deleted", cx);
         return Ok(());
@@ -116,6 +120,7 @@ async fn delete(
         );
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
+
     printer.print(&DelOutput::from(PbDeleteResponse {
         header: Some(header),
         deleted: i64::try_from(deleted).unwrap_or(i64::MAX),

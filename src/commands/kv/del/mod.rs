@@ -90,6 +90,7 @@ impl DelArgs {
             let message = "--if-value and --if-mod-rev work only on a single key";
             return Err(Error::usage(message));
         }
+
         let is_filtered = !self.filter.is_empty();
         self.filter.check_range(&request.range)?;
         self.conditions.fence.check()?;
@@ -101,6 +102,7 @@ impl DelArgs {
                 "--match and --grep cannot be combined with --prev-kv, --if-value or --if-mod-rev";
             return Err(Error::usage(message));
         }
+
         if self.keys.range_end.is_some() && !self.range {
             return Err(Error::usage("two keys are a range, which needs --range").hint(
                 "to remove two keys, call del twice; to remove all keys in between, add --range",
@@ -124,6 +126,7 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
     if args.guard.dry_run {
         return dry_run(args, &request, cx, printer).await;
     }
+
     printer.check::<DelOutput>()?;
     if !args.filter.is_empty() {
         if args.filter.accepts_all() && !args.all {
@@ -131,6 +134,7 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
         }
         return matching::run(args, cx, printer).await;
     }
+
     let mut connection = cx.connection();
     let fence = &args.conditions.fence;
     if cx.must_ask(args.guard) && !request.range.is_single() {
@@ -147,10 +151,12 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
             }
         }
     }
+
     let conditions = args.conditions.compares(request.range.key());
     if !conditions.is_empty() || fence.is_given() {
         return printer.run(delete_if(&connection, &request, &conditions, fence)).await;
     }
+
     let deleted = if request.range.is_single() || request.prev_kv {
         delete(&connection, &request).await?
     } else {
@@ -185,6 +191,7 @@ async fn delete_range(
     let before = kv.get(key, None).await.ok().and_then(|found| Some(found.header()?.revision()));
     let sent = kv.delete(key, Some(request.options())).await;
     let answer = sent.map(|response| response.0).map_err(Error::from);
+
     let find_applied = async |reading: &Connection| {
         let count_at = async |revision| {
             let counting =
@@ -208,6 +215,7 @@ async fn delete_range(
             prev_kvs: Vec::new(),
         }))
     };
+
     let response = lost_response::recover(cx, connection, answer, find_applied).await?;
     Ok(response.into())
 }

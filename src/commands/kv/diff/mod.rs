@@ -131,9 +131,11 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     if args.sources().iter().all(Compared::is_stdin) {
         return Err(Error::usage("only one of OLD and NEW can be standard input"));
     }
+
     // Reject an unsupported output format before anything is sent.
     printer.check::<DiffSummaryOutput>()?;
     let mut show = if args.summary { None } else { Some(printer.stream::<DiffOutput>()?) };
+
     let started = start(args, cx).await;
     let mut diff = started.map_err(|error| mention_format(args, error))?;
     while let Some(difference) = diff.next().await? {
@@ -147,6 +149,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
             break;
         }
     }
+
     let stats = diff.stats();
     let (old_revision, new_revision) = diff.revisions();
     // Drop the diff now to remove its progress bar.
@@ -155,6 +158,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     if Some(stats.different()) != args.limit {
         warn_of_wrong_prefix(args, stats, text_files, cx);
     }
+
     let only_in_store = match text_files {
         [true, false] => stats.added,
         [false, true] => stats.removed,
@@ -164,6 +168,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         Some(show) => show.end(),
         None => printer.print(&DiffSummaryOutput { stats, old_revision, new_revision }),
     };
+
     if only_in_store > 0 && args.prefix.is_empty() && args.new_prefix.is_none() {
         cx.reporter()
             .status("note: the file was compared with all keys; --prefix selects some of them");
@@ -176,6 +181,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
             ),
         );
     }
+
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
     Outcome::of_verdict(shown, failure)
 }
@@ -220,6 +226,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
         && is_current(&old)
         && is_current(&new)
         && (is_address(&old) || is_address(&new));
+
     let open = async |side: Compared, prefix| match side {
         Compared::Revision(own) if args.time.backups().is_some() => {
             let revision = if own > 0 { own } else { args.rev };
@@ -234,6 +241,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
         None => open(old, prefix).await?,
     };
     let mut new = open(new, new_prefix).await?;
+
     if args.rev > 0 {
         for source in [old.stored(), new.stored()].into_iter().flatten() {
             if source.revision > 0 {
@@ -242,6 +250,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
             source.revision = args.rev;
         }
     }
+
     let timeout = cx.command_timeout();
     let mut are_members = false;
     let progress = match (old.stored(), new.stored()) {
@@ -265,6 +274,7 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
         }
         _ => cx.reporter().progress("comparing", None, Unit::Items),
     };
+
     let options = DiffOptions {
         are_members,
         excluded: args.exclude.iter().map(bytes_of).collect::<Arc<_>>(),

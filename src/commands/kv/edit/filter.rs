@@ -42,6 +42,7 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     process::check_command(filter)?;
+
     let mut connection = cx.endless_connection();
     for attempt in 1..=MAX_ATTEMPTS {
         let start = Instant::now();
@@ -50,6 +51,7 @@ pub(super) async fn run(
             missing(key).hint("use --default VALUE to pass VALUE to the filter and create the key")
         })?;
         refuse_object(&current)?;
+
         let value = in_form_of(&current.value, apply(filter, &current.value).await?);
         if value == current.value && exists(&current) {
             cx.reporter().status(SAME);
@@ -58,6 +60,7 @@ pub(super) async fn run(
             }
             return Ok(Outcome::DONE);
         }
+
         let damage = json_damage(&current.value, &value);
         if let Some(damage) = &damage
             && !(args.asks(cx) || args.guard.yes || args.guard.dry_run)
@@ -73,12 +76,14 @@ pub(super) async fn run(
         if args.asks(cx) {
             connection = cx.connection_after_prompt();
         }
+
         // Retry only after a failed condition, which proves that nothing was written. Retrying
         // after a lost response could apply the filter twice.
         let put = put_if_unchanged(&current, &value, &connection.with_command_timeout()).await?;
         if put.written {
             return printer.print(&put).map(|()| Outcome::DONE);
         }
+
         let conflict = "another client has changed the key: running the filter again";
         if args.asks(cx) {
             cx.reporter().status(conflict);
@@ -89,6 +94,7 @@ pub(super) async fn run(
         let longest = MAX_DELAY.min(start.elapsed().saturating_mul(4 * attempt));
         tokio::time::sleep(longest.mul_f64(fastrand::f64())).await;
     }
+
     let key = printable(key);
     let message = format!(
         "not written: other clients have changed '{key}' during each of {MAX_ATTEMPTS} attempts"
@@ -115,11 +121,13 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
         Error::failed(format!("cannot run {name}")).local_cause(error.to_string())
     };
     let unwritten = |reason: &str| Error::failed(format!("nothing was written: {name} {reason}"));
+
     let mut command = process::command(program, arguments);
     command.stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = command.spawn().map_err(failed)?;
     let stdin = child.stdin.take();
     let stdout = child.stdout.take();
+
     let write = async {
         if let Some(mut stdin) = stdin {
             // Ignore write errors, because a filter may exit without reading its input.
@@ -139,6 +147,7 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
         Ok(output)
     };
     let ((), output) = tokio::try_join!(write, read)?;
+
     match process::exit_code(child.wait().await.map_err(failed)?) {
         0 if output.trim_ascii().is_empty() => Err(unwritten("printed nothing")),
         0 => Ok(output),

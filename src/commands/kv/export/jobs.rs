@@ -28,6 +28,7 @@ pub(super) async fn run(
     printer.check::<ExportJobsOutput>()?;
     // Create and drop a draft, to fail before reading anything if the files cannot be written.
     drop(Draft::beside(file)?);
+
     let source = &state.keys;
     let mut request = args.request(state);
     let dividing = cx.reporter().live();
@@ -36,6 +37,7 @@ pub(super) async fn run(
         etcdtool_keys::split(source, &request, args.jobs, cx.command_timeout()).await?;
     drop(dividing);
     request.revision = counted.revision;
+
     let progress = cx.reporter().progress("exporting", Some(counted.keys), Unit::Items);
     let of = u64::try_from(ranges.len()).unwrap_or(u64::MAX);
     let mut jobs = Vec::new();
@@ -56,6 +58,7 @@ pub(super) async fn run(
     }
     let parts = try_join_all(jobs).await?;
     drop(progress);
+
     // Finish the drafts only now, so that no file appears before all are complete.
     let mut files = Vec::new();
     for (file, draft) in parts {

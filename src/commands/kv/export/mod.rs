@@ -160,6 +160,7 @@ async fn export(
     if args.jobs > 1 {
         return jobs::run(args, &state, cx, printer).await;
     }
+
     let work = Work {
         request: args.request(&state),
         source: state.keys,
@@ -180,6 +181,7 @@ async fn export(
         ));
         return Ok(());
     };
+
     printer.check::<ExportOutput>()?;
     printer.print(&work.write(file, args.overwrite, cx).await?)
 }

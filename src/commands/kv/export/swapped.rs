@@ -23,6 +23,7 @@ pub(super) async fn check(
     let Some(prefix) = args.keys.prefix().map(Path::new) else {
         return Ok(());
     };
+
     let is_export = |name: &Path| name.extension().is_some_and(|it| it == "jsonl" || it == "zst");
     let is_directory = file.as_os_str().as_encoded_bytes().ends_with(b"/");
     let is_certain =
@@ -33,10 +34,12 @@ pub(super) async fn check(
     if prefix.ends_with('/') || !(is_certain || is_possible) {
         return Ok(());
     }
+
     let counted = count_keys(state.keys.clone(), args.request(state), cx.command_timeout()).await?;
     if counted.keys > 0 {
         return Ok(());
     }
+
     let message = format!("no key has the prefix '{prefix}', which looks like a file name");
     let export = Suggestion::on_cluster("export --prefix").arg(&file).arg(&prefix);
     let hint = message!("put the prefix after --prefix: `{}`", export);

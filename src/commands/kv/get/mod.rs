@@ -223,6 +223,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         let message = "--each names a key twice, but its value would be printed only once";
         return Err(Error::usage(message));
     }
+
     let request = args.native_request(printer.shows_fields())?;
     args.filter.check_range(&request.range)?;
     let read_mode = args.read_mode(&request)?;
@@ -230,15 +231,18 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         is_consistent: args.consistent,
         ..ScanOptions::new(cx.command_timeout()).with_mode(read_mode)
     };
+
     printer.check::<GetOutput>()?;
     if args.decode {
         printer.decode_objects();
     }
+
     let when = args.source.when.get();
     let state = when.open(&request.range, Purpose::Show, &cx.access()).await?;
     let source = state.keys;
     let revision = state.revision;
     let request = GetRequest { revision, ..request };
+
     let each = args.keys.each();
     let mut parts = if args.keys.readable {
         readable(&request, cx).await?
@@ -251,6 +255,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         };
         each.iter().map(single).collect()
     };
+
     let rest = parts.split_off(1);
     let first = parts.into_iter().next().unwrap_or_default();
     let scan = Scan::start(source.clone(), first, options).await?;
@@ -261,6 +266,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     if !(printer.is_terminal() && (args.raw || args.null)) {
         scan = scan.with_progress(cx.reporter());
     }
+
     if args.print_value_only {
         printer.keep_piped_bytes();
     }
@@ -278,6 +284,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     printed.map_err(|error| {
         if error.is(ServerError::Compacted) { error.hint(COMPACTED_HINT) } else { error }
     })?;
+
     let count = usize::try_from(found(&request, &scan)).unwrap_or(usize::MAX);
     if count < each.len() {
         let message = format!("found only {count} of {}", counted(each.len(), "key", "keys"));
@@ -289,6 +296,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         cx.reporter().status(&message);
         return Ok(Outcome::DONE);
     }
+
     let none = count == 0;
     if none && args.exit_code {
         return Err(Error::new(Kind::NotFound, missing::nothing_in(&request.range)));
@@ -297,6 +305,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
         cx.reporter().status(&missing::nothing_in(&request.range));
         missing::mention_prefix(source.clone(), &request, cx).await;
     }
+
     // A script with a terminal sees stderr among its data, so the forms for scripts get no notes.
     let has_notes = printer.audience().is_person_with(&[OutputChoice::Table])
         || (printer.audience().is_person_with(&[OutputChoice::Auto]) && args.lists_values());

@@ -35,6 +35,7 @@ pub(super) async fn show_table(
         ..GetOutput::default()
     };
     show.begin(&listed)?;
+
     let mut delay = Deadline::never();
     loop {
         let mut next = pin!(scan.next());
@@ -49,6 +50,7 @@ pub(super) async fn show_table(
         let Some(chunk) = chunk? else {
             return show.end(&listed);
         };
+
         leases.add(&chunk).await?;
         if let Some(times) = &mut listed.lease_times {
             times.clone_from(&leases.times);
@@ -72,6 +74,7 @@ pub(super) async fn show_entries(
     let mut waiting_bytes = 0;
     let mut can_be_table = true;
     let mut delay = Deadline::never();
+
     loop {
         let mut next = pin!(scan.next());
         let chunk = match delay.limit(&mut next).await {
@@ -91,18 +94,21 @@ pub(super) async fn show_entries(
                 return Err(error);
             }
         };
+
         leases.add(&chunk).await?;
         waiting_bytes += chunk.wire().len();
         can_be_table &= waiting.len() + chunk.len() <= MAX_KEYS && waiting_bytes <= MAX_BYTES;
         for pair in chunk.pairs() {
             waiting.push(pair?.into());
         }
+
         if !can_be_table {
             show_waiting(&mut waiting, &leases.times, printer)?;
         } else if !waiting.is_empty() {
             delay = delay.or(MAX_DELAY);
         }
     }
+
     printer.text(|out| write_complete(&waiting, &leases.times, out))
 }
 

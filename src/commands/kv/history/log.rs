@@ -34,11 +34,13 @@ pub(super) fn show(
         changes: Vec::new(),
         warnings: Vec::new(),
     };
+
     let mut reach = log.describe();
     if history.may_lack(range) {
         reach += "; keys that were last written before are missing";
     }
     cx.reporter().status(&reach);
+
     let after = match since {
         Some(at) => entry_before(history, at, cx.reporter())?,
         None => 0,
@@ -54,6 +56,7 @@ pub(super) fn show(
     })?;
     list.warnings = cx.reporter().warnings();
     show.end(&list)?;
+
     // Replace the default hint, because it names a flag that this command does not have.
     log.check_intact().map_err(|error| error.hint("use the write-ahead log of another member"))?;
     if is_empty {

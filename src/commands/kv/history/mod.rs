@@ -91,6 +91,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     if let Some(warning) = args.at.as_ref().and_then(|it| it.warning.as_ref()) {
         cx.reporter().warn(warning);
     }
+
     if let Some(log) = args.log.open(args.from.as_ref(), &cx.storage())? {
         return log::show(&log, &range, args.at.as_ref().map(|it| it.seconds), cx, printer);
     }
@@ -101,6 +102,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
     if let Some(backups) = args.timeline.of(args.backups.as_ref()) {
         return backups::show(args, range, &backups.at(args.at.as_ref()), cx, show).await;
     }
+
     let connection = cx.endless_connection();
     let mut history = History::start(connection, range.clone(), args.rev, args.diff).await?;
     let mut list = HistoryOutput::new(history.header(), args.diff, Vec::new());
@@ -111,6 +113,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
         explain_nothing(&range, args.rev, history.header().revision, cx);
         Box::pin(missing::mention_prefix_if_missing(&range, cx)).await;
     }
+
     show.begin(&list)?;
     loop {
         let compacted = history.compact_revision();
@@ -118,6 +121,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
             list.compact_revision = compacted;
             warn_of_compaction(compacted, cx);
         }
+
         let Some(events) = next else {
             break;
         };
@@ -127,6 +131,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
         }
         next = history.next().await?;
     }
+
     drop(progress);
     list.warnings = cx.reporter().warnings();
     show.end(&list)?;

@@ -33,6 +33,7 @@ pub(super) async fn confirm(
     if plan.write_if == WriteIf::Absent {
         return Ok(None);
     }
+
     if sources.iter().any(ImportSource::is_stdin) {
         cx.expect_input();
     }
@@ -48,6 +49,7 @@ pub(super) async fn confirm(
     if !asks && !may_break_objects(inspected, cx).await? {
         return Ok(None);
     }
+
     let (preview, _) = preview(args, plan, sources, total, cx, stop).await?;
     kubernetes::warn(&preview.broken_objects, cx);
     let changed = preview.changed;
@@ -59,9 +61,11 @@ pub(super) async fn confirm(
     let Some(first) = preview.first_changes.first().or(stale.first()) else {
         return Ok(None);
     };
+
     warn_removed_leases(&preview.removed_leases, cx);
     let key = KeyRange::single(first.key());
     let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
+
     let overwritten = counted(changed, "key", "keys");
     let list = |sign: &[u8], keys: &[KeyDifference], total: usize| {
         let lines: Vec<_> =

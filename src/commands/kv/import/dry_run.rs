@@ -24,6 +24,7 @@ pub(super) async fn run(
     stop: &Stop,
 ) -> Result<()> {
     printer.check::<ImportDryRunOutput<'_>>()?;
+
     let mut inspected = Vec::new();
     for source in sources {
         if let Some(file) = source.inspect(plan, cx, stop).await? {
@@ -35,21 +36,25 @@ pub(super) async fn run(
             inspected.push(file);
         }
     }
+
     let plan = &ImportOptions { overridden: overridden(&mut inspected), ..plan.clone() };
     let headers = parts::headers(&inspected);
     parts::check(&headers)?;
     let stale = prune::find(plan, &inspected, cx).await?;
     parts::warn_missing(&headers, cx);
     check_cluster(plan, &headers, cx).await?;
+
     let total = total_keys(sources, &inspected);
     let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
     preview.pruned = stale.len() as u64;
     preview.first_pruned = stale.iter().take(MAX_LISTED_KEYS).map(|it| it.key().to_vec()).collect();
+
     report_problems(&preview.failed, cx);
     kubernetes::warn(&preview.broken_objects, cx);
     warn_removed_leases(&preview.removed_leases, cx);
     warn_left_out(args, &preview.failed, &preview.formats, cx);
     printer.print(&ImportDryRunOutput(&preview))?;
+
     ended?;
     check_limit(&stale, args.max_deletes)?;
     check_tally(&preview.failed)

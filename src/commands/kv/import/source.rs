@@ -67,6 +67,7 @@ impl ImportSource {
             }
             sources.push(source);
         }
+
         match sources.iter().find(|source| source.is_stream()) {
             Some(stream) if is_one_of_several => Err(Error::usage(format!(
                 "{} can be read only once: import it separately",
@@ -199,6 +200,7 @@ impl ImportSource {
                 "the leases of {keys} in {name} are not imported: --leases can keep or replace them"
             ));
         }
+
         if let Some(broken) = &inspected.file_error
             && !(args.partial && inspected.is_truncated())
         {
@@ -209,6 +211,7 @@ impl ImportSource {
                 error
             });
         }
+
         let invalid = inspected.invalid.failed;
         if invalid > 0 && !args.keep_going {
             report_problems(&inspected.invalid, cx);

@@ -89,6 +89,7 @@ pub(super) fn write(
         }
     }
     out.sentence(&sentence)?;
+
     // List the keys only if all were restored. After a conflict, a failure or a signal, some have
     // another value.
     let done = tally.written + tally.unchanged;
@@ -102,6 +103,7 @@ pub(super) fn write(
     if more > 0 && !keys.lines.is_empty() {
         writeln!(out, "  … and {more} more")?;
     }
+
     match &keys.get_command {
         Some(command) => writeln!(out, "values: {command}"),
         None => Ok(()),

@@ -60,12 +60,14 @@ async fn undo(
     let mut revert = Revert::new(connection, cx.command_timeout(), args.bulk(&stop), None, is_dry);
     let worked = revert.run(&mut file, &mut stop, &progress).await;
     drop(progress);
+
     let is_stopped = *stop.borrow();
     if is_dry {
         cx.reporter().status("dry run: nothing is written; the import would report:");
     }
     let keys = RestoredKeys::counted(lines);
     report_restored(worked, revert.stats(), is_stopped, keys, cx, printer)?;
+
     if let Some(path) = args.files.first()
         && !is_dry
         && !is_stopped

@@ -73,6 +73,7 @@ async fn write(
     let Some(first) = source.open(Check::Done, cx, &mut stop).await? else {
         return Ok(());
     };
+
     let total = total_keys(sources, &inspected).map(|keys| keys + stale.len() as u64);
     let mut headers = parts::headers(&inspected);
     // A stream was not inspected in advance, so take its header from the opened feed.
@@ -81,12 +82,14 @@ async fn write(
     }
     let lacks_parts = parts::warn_missing(&headers, cx);
     check_cluster(&plan, &headers, cx).await?;
+
     let undo = start_undo_log(args.undo.as_deref(), cx).await?;
     let progress = progress("importing", total, cx);
     let connection = cx.endless_connection();
     let pruned_prefix = if args.undo.is_none() { plan.prune.clone() } else { None };
     let is_confirmed = plan.confirmed_at.is_some();
     let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
+
     let mut first = Some(first);
     let mut formats = Vec::new();
     let mut is_whole = true;
@@ -101,6 +104,7 @@ async fn write(
             let Some(mut feed) = feed else {
                 break;
             };
+
             importer.begin_file(source.label());
             formats.push(feed.format());
             importer.run(&mut feed, &mut stop, &progress).await?;
@@ -112,6 +116,7 @@ async fn write(
                 return Ok(ended);
             }
         }
+
         if stale.is_empty() || *stop.borrow() {
             return Ok(Ok(()));
         }
@@ -126,6 +131,7 @@ async fn write(
     }
     .await;
     drop(progress);
+
     let is_stopped = *stop.borrow();
     let tally = importer.stats().clone();
     report_problems(&tally, cx);
@@ -139,6 +145,7 @@ async fn write(
     if let Some(prefix) = pruned_prefix {
         prune::report_undo(&prefix, &tally, cx);
     }
+
     let ended = match written {
         Ok(ended) => ended,
         // After a signal the writer stops waiting for the cluster, so report the interruption
@@ -146,6 +153,7 @@ async fn write(
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => Ok(()),
         Err(error) => return Err(error.after_writing(tally.written)),
     };
+
     if !is_stopped {
         warn_left_out(args, &tally, &formats, cx);
     }
@@ -159,6 +167,7 @@ async fn write(
         formats,
         warnings: cx.reporter().warnings(),
     })?;
+
     if is_stopped {
         let (keys, done) = match tally.unchanged + tally.skipped {
             0 => (tally.written, "written"),

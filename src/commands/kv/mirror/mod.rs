@@ -134,6 +134,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     flags.warn_of_visible_password(cx.reporter());
     let settings =
         cx.settings().named_destination(&args.destination, flags, environment, cx.reporter())?;
+
     let counts = Arc::new(SharedStats::default());
     let plan = args.plan()?;
     git_bash::warn_if_converted(plan.rewrite.to(), cx);
@@ -141,12 +142,14 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         Some(address) => Some(Server::bind(address).await?),
         None => None,
     };
+
     let destination = connect(settings, cx).await?;
     let source = cx.endless_connection();
     check(&source, &destination, &plan, args.guard.dry_run, cx).await?;
     if plan.prune {
         warn_of_missing_slash(&plan.rewrite, cx);
     }
+
     let mirror = ContinuousMirror {
         source,
         destination: destination.clone(),
@@ -154,6 +157,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         stats: Arc::clone(&counts),
         reporter: cx.reporter().clone(),
     };
+
     if args.guard.dry_run {
         printer.check::<Differences>()?;
         let differences = mirror.preview().await?;
@@ -170,12 +174,14 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
         return Ok(Outcome::DONE);
     }
+
     let is_plain_number = args.once && !printer.audience().is_person();
     let show = printer.stream::<MirrorOutput>()?;
     destination.confirm("mirroring").await?;
     if cx.must_ask(args.guard) {
         ask(&mirror, cx).await?;
     }
+
     cx.reporter().status(&format!("mirroring to {}", args.destination));
     let work = Box::pin(async {
         tokio::select! {
@@ -184,6 +190,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
     });
     let shown = show_until_end(work, &counts, show, Mirroring::Continuous, is_plain_number, cx);
+
     let Some(metrics) = metrics else {
         return shown.await;
     };
@@ -267,6 +274,7 @@ async fn check(
         }
     });
     let is_one_cluster = checked.await??;
+
     if is_one_cluster && plan.rewrite.overlaps() {
         return Err(destination::loop_error());
     }

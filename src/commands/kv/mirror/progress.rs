@@ -44,12 +44,14 @@ pub(crate) async fn show_until_end<T>(
     let mut count = 0;
     let mut live = None;
     let mirrored = || MirrorOutput { is_plain_number, ..MirrorOutput::written(stats) };
+
     let ended = loop {
         tokio::select! {
             ended = &mut work => break ended.map(|_| Outcome::DONE),
             signal = signals.next() => break Ok(Outcome::exit_code(signal.exit_code())),
             _ = ticks.tick() => {}
         }
+
         count += 1;
         let is_due = count % TICKS_PER_OUTPUT == 0;
         if is_due {
@@ -65,10 +67,12 @@ pub(crate) async fn show_until_end<T>(
         }
     };
     drop(live);
+
     if ended.is_ok() {
         show.next(&mirrored())?;
     }
     show.end()?;
+
     if ended.as_ref().is_ok_and(|outcome| *outcome != Outcome::DONE) {
         let next = match (mirroring, stats.get().revision) {
             (Mirroring::Simple, revision @ 1..) => format!("--rev {} continues", revision + 1),

@@ -123,6 +123,7 @@ impl Registration<'_> {
         let reporter = self.cx.reporter();
         let mut is_lost = false;
         let mut reported = None;
+
         loop {
             tokio::select! {
                 why = self.session.lost(), if !is_lost => {
@@ -131,6 +132,7 @@ impl Registration<'_> {
                 }
                 () = sleep(interval) => {}
             }
+
             let found = async {
                 if is_lost {
                     self.session.open(self.ttl).await?;
@@ -154,6 +156,7 @@ impl Registration<'_> {
                     Some(format!("cannot check or restore '{key}': {}", error.summary()))
                 }
             };
+
             if problem != reported
                 && let Some(warning) = &problem
             {

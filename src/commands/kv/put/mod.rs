@@ -150,6 +150,7 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     process::check_command(&args.command)?;
     git_bash::warn_if_converted(&bytes_of(&args.key), cx);
+
     let request = args.request(cx.request_limit(), || {
         if cx.is_interactive() && bytes_of(&args.key).contains(&b'=') {
             cx.reporter()
@@ -161,9 +162,11 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     let fence = &args.conditions.fence;
     fence.check()?;
     let ttl = args.ttl.as_ref().map(Ttl::seconds).transpose()?;
+
     if args.dry_run {
         return printer.run(dry_run(args, request, cx)).await;
     }
+
     let replacing = if args.if_absent { None } else { Some(&request) };
     let connection = connect_to_put(replacing.into_iter(), cx).await?;
     let put = match ttl {

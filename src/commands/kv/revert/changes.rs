@@ -30,6 +30,7 @@ pub(super) async fn run(
             find_undo(&cluster, &range, revisions, checksum, &progress).await?
         }
     };
+
     if !undo.has_writes {
         let message = "none of the selected keys was written in these revisions";
         return Err(Error::new(Kind::NotFound, message)
@@ -41,6 +42,7 @@ pub(super) async fn run(
             "{keys} had a lease that has ended: expired keys are not restored, and do not exist after the revert"
         ));
     }
+
     let restoration = Restoration {
         differences: undo.differences,
         conflicts: undo.conflicts,

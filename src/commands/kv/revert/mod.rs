@@ -62,6 +62,7 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     if let Some(revisions) = &args.changes {
         return changes::run(options, revisions, args.checksum, cx, printer).await;
     }
+
     let (when, last) = match options.when.given() {
         Some(when) => (when, None),
         None => {
@@ -71,6 +72,7 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
             (When::Cluster { revision }, Some(last))
         }
     };
+
     let state = options.open(&when, cx).await?;
     let changes = options.changes(&state, cx).await?;
     revert::check_changes(&range, &changes, last)?;
@@ -80,6 +82,7 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
         let now = GetRequest::of(range);
         missing::mention_prefix(cx.endless_connection().into(), &now, cx).await;
     }
+
     let is_change_of_lease = last.is_some() && revert::has_same_values(&differences);
     let restoration = options.plan(differences, &state, cx).await?;
     if is_change_of_lease {

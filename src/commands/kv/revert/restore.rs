@@ -143,6 +143,7 @@ pub(crate) async fn restore(
 ) -> Result<Outcome> {
     let Restoration { differences, conflicts, .. } = &restoration;
     report_notices(&restoration.notice, cx);
+
     if options.guard.dry_run {
         if !conflicts.is_empty() {
             let keys = counted(conflicts.len(), "key", "keys");
@@ -152,6 +153,7 @@ pub(crate) async fn restore(
         show(restoration.differences, undecided.as_deref(), cx, printer)?;
         return Ok(Outcome::DONE);
     }
+
     // A time without a zone may mean a different day than the user intended, so confirm even a
     // single key.
     let doubtful = options.when.time.at.as_ref().filter(|at| at.warning.is_some());
@@ -177,6 +179,7 @@ pub(crate) async fn restore(
         let summary = summary(differences, "Write", "delete");
         cx.agree(&format!("{summary}{}?", time.unwrap_or_default()))?;
     }
+
     cx.endless_connection().confirm("restoring keys").await?;
     renew_leases(&mut restoration, cx).await?;
     let (stopper, stop) = watch::channel(false);

@@ -85,10 +85,12 @@ impl FenceOptions {
             let conditions = request.compares.iter().map(Compare::from).collect();
             self.run(connection, conditions, operations(&request.success), reads)
         };
+
         let is_read = |operation: &Operation| matches!(operation, Operation::Get(_));
         if !self.is_given() || request.failure.iter().all(is_read) {
             return first_part(operations(&request.failure)).await;
         }
+
         // Writes in the failure branch need their own fenced transaction, which requires the
         // compared keys to be unchanged.
         let keys = || request.compares.iter().map(|it| it.key.as_slice());
@@ -97,6 +99,7 @@ impl FenceOptions {
             if response.succeeded {
                 return Ok(response);
             }
+
             let unchanged = keys().zip(response.responses).map(|(key, read)| {
                 let revision = key_of(read).map_or(0, |kv| kv.mod_revision);
                 Compare::mod_revision(key, CompareOp::Equal, revision)
@@ -110,6 +113,7 @@ impl FenceOptions {
                 return Ok(response);
             }
         }
+
         let message = "nothing was changed: other clients keep writing the keys of the conditions";
         Err(Error::failed(message).hint("run the same command again"))
     }

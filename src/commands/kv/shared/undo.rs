@@ -35,6 +35,7 @@ pub(crate) fn report(
     if has_unknown {
         reporter.warn("a response was lost: the undo command may miss the keys of that request");
     }
+
     let (Scope::Key(key) | Scope::Prefix(key)) = scope;
     // An argument cannot contain a NUL, so name the keys by the part before it. The revisions still
     // select only our writes.

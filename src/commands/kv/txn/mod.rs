@@ -94,6 +94,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         Some(file) => read_file(file, cx.request_limit())?,
         None => read_stdin(args, cx)?,
     };
+
     if !args.all && deletes_everything(&request) {
         return Err(Error::usage("a request deletes every key in the store: this needs --all"));
     }
@@ -111,6 +112,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     if request.compares.is_empty() && request.success.is_empty() {
         cx.reporter().warn("the transaction is empty");
     }
+
     let puts =
         request.success.iter().chain(&request.failure).filter_map(|operation| match operation {
             Operation::Put(put) => Some(put),
@@ -120,6 +122,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     let sent = exact_reads::widened(&request, printer.shows_fields());
     let mut response = args.fence.run_request(&connection, &sent).await?;
     exact_reads::narrow(&mut response, &request);
+
     let failed = !response.succeeded;
     if printer.audience().is_person_with(&[OutputChoice::Table])
         || (printer.audience().is_person_with(&[OutputChoice::Auto]) && !printer.is_hex())
@@ -162,6 +165,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let typed = cx.is_interactive();
     let mut is_wrong = false;
     let mut read_line = cx.line_reader(cx.request_limit());
+
     while reader.step() != ScriptSection::Done {
         let section = reader.step();
         if prompted != Some(section)
@@ -171,6 +175,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
             cx.reporter().line(prompt);
         }
         prompted = Some(section);
+
         let line = read_line()?;
         if !line.ends_with(b"\n") {
             break;
@@ -182,6 +187,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
                 .line("the last line was invalid: type it again, or press Ctrl-C to cancel");
             continue;
         }
+
         match push(&mut reader, line) {
             // On a terminal, only report the error, because the line can be typed again.
             Err(error) if typed => {
@@ -194,6 +200,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
             }
         }
     }
+
     let script = reader.finish().map_err(|error| {
         syntax_error(&error)
             .hint("end each of the three parts with a blank line, even if the part is empty")

@@ -38,6 +38,7 @@ pub(super) async fn run(
         deletion = Some(found);
         last_incomplete = incomplete;
     }
+
     let state = options.open(&When::entry(log, index), cx).await?;
     let no_doubts = Doubts::default();
     let facts = LogState {
@@ -50,6 +51,7 @@ pub(super) async fn run(
     };
     let (plan, undecided) = plan(&args.selection(), facts, args.wal.certain)?;
     report_notices(&plan.notices, cx);
+
     let restoration = options.plan(plan.differences, &state, cx).await?;
     let undecided = undecided
         .into_iter()

@@ -47,11 +47,13 @@ impl Browser<'_> {
         if self.is_draft(&text, has_values) {
             return;
         }
+
         // Ignore an invalid filter for now, because Enter reports the error.
         let Ok(mut draft) = Filter::new(&text, has_values) else {
             return;
         };
         draft.is_draft = true;
+
         let filter = self.loads.reader.filter.replace(draft);
         let selection = self.selection();
         let open = self
@@ -63,6 +65,7 @@ impl Browser<'_> {
             .map(|row| row.name.clone())
             .collect();
         self.replaced.get_or_insert(Replaced { filter, selection, open });
+
         self.state.go_to_tree();
         self.restart();
     }

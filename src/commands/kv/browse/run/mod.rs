@@ -115,12 +115,14 @@ impl<'c> Browser<'c> {
             if let Some(edit) = self.opened.take() {
                 self.open_editor(edit, &mut screen).await?;
             }
+
             self.state.marks.expire();
             self.state.fit(screen.size()?);
             self.loads.request(&mut self.state);
             self.heading.status = self.status();
             screen.use_mouse(self.state.focus != Focus::FullPane);
             screen.draw(|frame| draw(frame, &self.state, &self.heading))?;
+
             tokio::select! {
                 input = screen.next() => match input? {
                     Input::Key(key) => match self.state.press(key) {

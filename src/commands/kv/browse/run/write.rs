@@ -49,6 +49,7 @@ impl Browser<'_> {
         let protected = self.cx.settings().connection.protected.as_ref();
         let protection = protected.and_then(|protected| protected.found());
         let text = String::from_utf8_lossy(&typed).into_owned();
+
         match purpose {
             Purpose::Filter { has_values } => self.filter(&text, has_values),
             // Nothing to do, because the search was already applied during typing.

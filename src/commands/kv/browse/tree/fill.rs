@@ -63,6 +63,7 @@ impl Page {
                 }
             }
         }
+
         let Gap { range, page } = &wanted.gap;
         let mut before = None;
         let mut after = None;
@@ -77,6 +78,7 @@ impl Page {
             last.chain.clone_from(&last.name);
             after = range_from(range, &end_of(&last.name, last.is_directory));
         }
+
         // Grow the page if it held several rows. If one large directory filled it, a larger page
         // would not help.
         let next = if found.len() > 1 { page * 4 } else { *page };
@@ -107,6 +109,7 @@ impl Tree {
             // The gap is gone because its directory was closed, so discard the page.
             return;
         };
+
         let depth = self.rows.get(index).map_or(0, |row| row.depth);
         let rest = |range: KeyRange| {
             let mut rest = gap(range, wanted.known, depth);
@@ -124,6 +127,7 @@ impl Tree {
         let before = page.before.map(rest);
         let after = page.after.map(rest);
         let rows: Vec<_> = before.into_iter().chain(loaded).chain(after).collect();
+
         if rows.is_empty() {
             self.remove(index);
         } else {
@@ -137,10 +141,12 @@ impl Tree {
                 self.join(directory);
             }
         }
+
         // Open a lone directory at once, because there is nothing else to choose.
         if self.rows.len() == 1 {
             self.open_at(0);
         }
+
         for change in recent {
             if change.revision > page.revision {
                 self.change(&change);

@@ -277,6 +277,7 @@ impl Tree {
                     };
                 }
             };
+
             match self.rows.get(index) {
                 Some(row) if !key.starts_with(&row.name) => return KeyPosition::Beside(index),
                 Some(Row { name, kind, .. }) if *kind == (Kind::Directory { is_open: true }) => {

@@ -43,6 +43,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     let is_wide = printer.is_wide();
     let mut show = printer.list::<LeaseListOutput>()?;
     let only_ids = show.is_etcdctls();
+
     let connection = cx.endless_connection();
     let is_current = only_ids || catch_up(&connection).await?;
     let listed = lease::list_leases(&connection.with_command_timeout()).await;
@@ -50,6 +51,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     if !only_ids {
         response.leases.sort_by_key(|lease| lease.id);
     }
+
     let is_wanted = |lease: &Lease| !args.empty || lease.keys == Some(0);
     if only_ids && args.empty {
         let all = std::mem::take(&mut response.leases);
@@ -62,6 +64,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
             }
         }
     }
+
     let mut leases = LeaseListOutput::from(response);
     leases.has_key_names = is_for_person;
     show.begin(&leases)?;
@@ -85,6 +88,7 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
         }
     }
     show.end(&leases)?;
+
     if !is_current {
         let warning = "the list may be outdated: the member lags behind, or has no quorum";
         cx.reporter().warn(warning);

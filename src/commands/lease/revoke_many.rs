@@ -37,6 +37,7 @@ pub(super) async fn run(
     printer.check::<LeaseRevokeManyOutput>()?;
     let ids = ids(arguments, cx)?;
     let connection = cx.endless_connection();
+
     if !guard.dry_run && !ids.is_empty() {
         if with_keys && cx.must_ask(guard) {
             let leases = counted(ids.len(), "lease", "leases");
@@ -45,6 +46,7 @@ pub(super) async fn run(
         // Confirm now, because a prompt must not come between checking a lease and revoking it.
         connection.confirm("revoking the leases").await?;
     }
+
     let progress = cx.reporter().progress("revoking", Some(ids.len() as u64), Unit::Items);
     let has_failed = Cell::new(false);
     let revoke = async |id: i64| {
@@ -57,6 +59,7 @@ pub(super) async fn run(
         progress.advance(1);
         (id, result)
     };
+
     // Print only at the end, because a slow reader would delay a revocation after its check.
     let results: Vec<_> = stream::iter(ids.iter().copied())
         .take_while(|_| ready(!has_failed.get()))
@@ -65,6 +68,7 @@ pub(super) async fn run(
         .collect()
         .await;
     drop(progress);
+
     let mut leases = Vec::new();
     let mut failure = None::<Error>;
     for (id, result) in results {
@@ -87,6 +91,7 @@ pub(super) async fn run(
         keys: None,
     });
     leases.extend(untried);
+
     let kept = leases.iter().filter(|it| it.result == Revocation::Kept).count();
     let has_revoked = leases.iter().any(|it| it.result == Revocation::Revoked);
     let shown = printer.print(&LeaseRevokeManyOutput { leases });

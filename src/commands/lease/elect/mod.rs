@@ -84,6 +84,7 @@ pub async fn run(args: &ElectArgs, cx: &Context, printer: &mut Printer) -> Resul
             if args.exec.is_empty() {
                 confirm_election(&name, args.yes, cx)?;
             }
+
             let claim = Claim {
                 cx,
                 kind: "leadership",

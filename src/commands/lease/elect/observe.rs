@@ -57,6 +57,7 @@ pub(crate) async fn show_leaders(
     let mut last = None;
     let mut was_connected = false;
     let mut last_answer = Instant::now();
+
     loop {
         let begun = Instant::now();
         let show_new = |leader: PbLeaderResponse| {
@@ -74,6 +75,7 @@ pub(crate) async fn show_leaders(
             Err(error) => error,
             Ok(never) => match never {},
         };
+
         let failed = connection.endpoint();
         was_connected |= failed.is_some();
         if failed.is_some() && begun.elapsed() > PAUSE {
@@ -85,6 +87,7 @@ pub(crate) async fn show_leaders(
         if error.kind() != Kind::Unreachable || !was_connected || is_over {
             return error.etcdctl_message("elect: observer lost");
         }
+
         time::sleep(PAUSE).await;
         connection = cx.endless_connection().elsewhere(failed.as_deref());
     }

@@ -62,6 +62,7 @@ impl Claim<'_> {
             [] => printer.check::<GetOutput>()?,
             command => process::check_command(command)?,
         }
+
         let mut signals = Signals::for_command()?;
         let mut session = Session::new(self.cx.endless_connection())?;
         let acquired = signals.until_signal(self.acquire(&mut session)).await;
@@ -70,6 +71,7 @@ impl Claim<'_> {
             Err(error) if error.is_signal() => Err(error),
             Err(error) => return Err(self.not_acquired(error, session.close().await)),
         };
+
         // Ignore further signals during the release, because a signal is often sent more than once.
         match (ended, session.close().await) {
             (Ok(Outcome::DONE), Ok(false)) => {
@@ -91,6 +93,7 @@ impl Claim<'_> {
         session.connection().require_one_cluster().await?;
         session.open(ttl).await?;
         let session = &*session;
+
         // NotFound can only refer to this claim's own lease or key, so report the lease as lost.
         let explain = |error: Error| match error.kind() {
             Kind::NotFound => self.lost_while_waiting(&error),
@@ -101,6 +104,7 @@ impl Claim<'_> {
         let Some(holder) = &place.holder else {
             return Ok(place);
         };
+
         let mut has_warned = false;
         let mut check_blocker = |blocker: &PbKeyValue| {
             if blocker.lease == 0 && !has_warned {
@@ -112,6 +116,7 @@ impl Claim<'_> {
         let held_by = format!("{} holds it", printable(&holder.key));
         let message = format!("waiting for the {self}: {held_by}");
         self.cx.reporter().status(&message);
+
         let timeout = async {
             match self.wait {
                 Some(limit) => time::sleep(limit).await,

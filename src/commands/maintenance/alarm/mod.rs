@@ -84,6 +84,7 @@ impl AlarmCommand {
         printer.check::<AlarmOutput>()?;
         let connection = cx.connection();
         let mut response = maintenance::list_alarms(&connection).await?;
+
         let selects_member = matches!(self, Self::Disarm(args) if args.member.is_some());
         let members = if selects_member {
             cluster::list_members(&connection, false).await?.members
@@ -93,6 +94,7 @@ impl AlarmCommand {
         } else {
             members::known(&connection).await
         };
+
         if let Self::Disarm(args) = self {
             let selected = args.select(response.alarms, &members)?;
             // Start from an empty response, because etcdctl prints this one without a header.
@@ -109,6 +111,7 @@ impl AlarmCommand {
                 warn_of_full_members(cx).await;
             }
         }
+
         let output = AlarmOutput::new(response, &members);
         let is_table_for_person =
             printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]);

@@ -87,10 +87,12 @@ async fn check_location(
             (location, vec![backup])
         }
     };
+
     backups.retain(|it| !it.is_piped);
     if !args.all {
         retain_newest(&mut backups);
     }
+
     // Collect the errors, so that one uncheckable backup (encrypted for an older key, say) does not
     // stop the other checks.
     let mut unchecked = Vec::new();
@@ -101,6 +103,7 @@ async fn check_location(
             Err(error) => unchecked.push((backup.name, error)),
         }
     }
+
     if let Some(catalog) = &whole {
         let has_failed = |it: &&Backup| {
             it.problem.is_some() || unchecked.iter().any(|(name, _)| *name == it.name)
@@ -114,6 +117,7 @@ async fn check_location(
             }
         }
     }
+
     if backups.is_empty() {
         let directory = address.to_string();
         let message = format!("{directory} has no snapshot");
@@ -123,6 +127,7 @@ async fn check_location(
             create
         )));
     }
+
     let mut is_good = true;
     for backup in backups.iter().filter(|it| !it.may_be_good()) {
         if let Some(problem) = &backup.problem
@@ -136,6 +141,7 @@ async fn check_location(
             is_good = false;
         }
     }
+
     if let Some(catalog) = &whole {
         for cluster in catalog.clusters() {
             let own: Vec<_> =
@@ -157,6 +163,7 @@ async fn check_location(
             }
         }
     }
+
     let fatal = if is_good { unchecked.pop() } else { None };
     for (name, error) in &unchecked {
         cx.reporter().warn_always(&format!("{name} was not checked: {}", error.reason()));
@@ -216,6 +223,7 @@ async fn check(
     if backup.problem.is_some() && !location.files()?.contains_key(&backup.file()) {
         return Ok(());
     }
+
     let snapshot = backup.snapshot(location, &cx.storage());
     let checked = check_file(&snapshot, None, None, &args.boot, cx).await;
     let verdict = match checked.map_err(|error| backup.explain(error, location)) {
@@ -228,6 +236,7 @@ async fn check(
         Err(error) if error.kind() == Kind::Unhealthy => Verdict::Damaged(error.to_string()),
         Err(error) => return Err(error),
     };
+
     // Don't record a failure with --boot, because the installed etcd may be at fault rather than
     // the backup.
     if matches!(verdict, Verdict::Good) || !args.boot.is_given() {

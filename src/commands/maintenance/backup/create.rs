@@ -236,6 +236,7 @@ async fn back_up(
                 Suggestion::on_cluster("snapshot save")
             )));
     }
+
     let cluster = source.status.header.unwrap_or_default().cluster_id;
     let reserved = ReservedName::new(location, cluster).await?;
     let name = reserved.name;
@@ -245,6 +246,7 @@ async fn back_up(
             name.timestamp()
         ));
     }
+
     // Read the catalog before taking the snapshot, because a backup that another machine makes
     // meanwhile can have a higher revision.
     let recent = match location {
@@ -258,6 +260,7 @@ async fn back_up(
     {
         cx.reporter().warn_always(&problems);
     }
+
     let previous = recent.as_ref().and_then(Catalog::newest);
     let (changes, position) = locate_in_timeline(args, recent.as_ref(), &mut source, cx).await?;
     let now = position.unwrap_or(Position {
@@ -268,6 +271,7 @@ async fn back_up(
         Some(recent.as_ref()?.next_timeline(changes.as_ref(), &now, writes))
     };
     let timeline = next_timeline(None).map_or(0, |it| it.number);
+
     let earlier = recent.as_ref().and_then(Catalog::last_writes);
     let is_plain = !encoding.form().is_encrypted && args.pipe.is_none();
     let mut samples = Samples {
@@ -281,6 +285,7 @@ async fn back_up(
         }
         (None, None) => return Err(Error::usage("the directory is missing")),
     };
+
     if let Some(next) = next_timeline(samples.earlier.as_ref()) {
         record.timeline = next.number;
         record.predecessor = next.predecessor;
@@ -289,6 +294,7 @@ async fn back_up(
         }
     }
     record.last_writes = Some(samples.own);
+
     source.warn_if_old(cx);
     if let Some(position) = &position {
         record.set_position(position);
@@ -301,6 +307,7 @@ async fn back_up(
             ));
         }
     }
+
     // `recent` has only the previous backup, unless a newer one has a problem.
     record.compared = recent
         .iter()
@@ -313,10 +320,12 @@ async fn back_up(
         let warning = format!("this backup is not encrypted, unlike {}", previous.name);
         cx.reporter().warn_always(&warning);
     }
+
     if let Some(location) = location {
         let record = record.clone();
         in_thread(location, move |it| it.write_record(name, &record)).await?;
     }
+
     // Print the reminder only for a location's first backup. Without a location, print it only for
     // a person, because a scheduled job would repeat it in every run.
     if previous.is_none() && (location.is_some() || cx.reporter().is_human_readable()) {
@@ -343,6 +352,7 @@ async fn locate_in_timeline(
         .ok(),
         None => None,
     };
+
     match source.catch_up(cx).await {
         Ok(position) => Ok((changes, Some(position))),
         Err(error) if args.must_be_current => Err(error),
@@ -422,6 +432,7 @@ async fn save(
 ) -> Result<BackupRecord> {
     let save = async |connection: Connection| save::save(&connection, cx.reporter(), draft).await;
     let fetched = within_timeout(&source.endpoint, cx, save).await?;
+
     let unfinished = draft.handle()?;
     let reporter = cx.reporter().clone();
     let mut filled = samples.clone();
@@ -444,6 +455,7 @@ async fn save(
         .map_err(anyhow::Error::from)?
         .map_err(|damage| save::damaged_database(&source.endpoint, &damage))?;
     *samples = filled;
+
     let mut record = source.record(name, &fetched, revision);
     record.keys = Some(summary.latest.len());
     Ok(record)

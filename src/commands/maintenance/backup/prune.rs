@@ -102,6 +102,7 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
             Error::usage(message).hint("for example --keep-daily 7; --keep-last 1 keeps one")
         );
     }
+
     let catalog = args.selection.catalog(cx)?;
     let plan = verified_plan(args, &policy, &catalog, cx)?;
     let reporter = cx.reporter();
@@ -111,6 +112,7 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
     if let Some(problems) = plan.problems(&catalog) {
         reporter.warn_always(&problems);
     }
+
     let old = plan.removed().count();
     let changes = plan.changes.len();
     let files = counted(changes, "file", "files");
@@ -126,6 +128,7 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
         remove(&plan, catalog.location())?;
     }
+
     if changes > 0 {
         let action = if args.guard.dry_run { "would remove" } else { "removed" };
         reporter.status(&format!("{action} {files} of changes"));

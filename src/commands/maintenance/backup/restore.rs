@@ -97,6 +97,7 @@ pub(super) async fn run(
     if !has_target && let Some(snapshot) = args.selection.named_snapshot(cx) {
         return restore(&snapshot, None, &args.options, cx, printer).await;
     }
+
     args.confirm_time(cx)?;
     let catalog = args.selection.all_until(args.at(), cx)?;
     let named = args.at.as_ref().and_then(BackupName::of_time);
@@ -108,6 +109,7 @@ pub(super) async fn run(
     let backup = chosen.backup;
     let name = chosen.backup.name;
     let reporter = cx.reporter();
+
     let target = RouteTarget {
         at: args.at(),
         revision: args.rev.filter(|it| *it > 0),
@@ -116,6 +118,7 @@ pub(super) async fn run(
         since: None,
     };
     let plan = chosen.plan(&Changes::new(&listing, catalog.backups(), name.cluster), target)?;
+
     for warning in &plan.warnings {
         reporter.warn_always(warning);
     }
@@ -126,6 +129,7 @@ pub(super) async fn run(
     if let Some(route) = plan.route {
         return restore_changes(args, &route, cx, printer).await;
     }
+
     let mut status = format!("using the backup of {}", name.timestamp());
     if let Some(at) = args.at() {
         status += &format!("; the requested time is {}", time::date_and_time(at));
@@ -136,6 +140,7 @@ pub(super) async fn run(
         Err(error) => backup.explain(error, catalog.location()),
         restored => return restored,
     };
+
     if error.kind() != Kind::Unhealthy {
         return Err(error);
     }

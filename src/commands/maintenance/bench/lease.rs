@@ -59,6 +59,7 @@ async fn measure(
     let revoke = StepTimer::new()?;
     // Each client renews its leases on a stream of its own.
     let streams: Vec<_> = (0..session.plan.clients).map(|_| RefCell::default()).collect();
+
     let measured = session.load.measure(session.plan, async |client| {
         let connection = client.connection;
         let stream = streams.get(client.number);
@@ -73,6 +74,7 @@ async fn measure(
         revoke.time(leases.revoke(connection, id)).await
     });
     let measured = measured.await?;
+
     let took = measured.took;
     let mut parts = vec![grant.part("grant", took)];
     if keep_alives > 0 {

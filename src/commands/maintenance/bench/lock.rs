@@ -77,6 +77,7 @@ async fn measure(
     let open = stream::iter(sessions.iter_mut().map(Ok))
         .try_for_each_concurrent(MAX_CONCURRENT, async |session| session.open(ttl).await);
     session.load.prepare(open).await?;
+
     let lock = StepTimer::new()?;
     let unlock = StepTimer::new()?;
     let measured = session.load.measure(session.plan, async |client| {
@@ -94,6 +95,7 @@ async fn measure(
         unlock.time(taken.await?.leave(session)).await
     });
     let measured = measured.await?;
+
     let took = measured.took;
     Ok(Report {
         parts: vec![lock.part("lock", took), unlock.part("unlock", took)],

@@ -73,6 +73,7 @@ async fn measure(session: &mut Session<'_>, keys: &Keys, args: &WatchArgs) -> Lo
     let mut watchers = puts.watchers(session, kv.clone()).await?;
     let reporter = session.cx.reporter();
     reporter.status(&format!("waiting for {} watches", args.watchers));
+
     let load = async {
         session.load.prepare(puts.reach_each_watcher(&kv)).await?;
         let measured = session
@@ -84,6 +85,7 @@ async fn measure(session: &mut Session<'_>, keys: &Keys, args: &WatchArgs) -> Lo
             Ok(())
         };
         session.load.prepare(settled).await?;
+
         let watching = Watching {
             watchers: u64::from(args.watchers),
             streams: args.streams(),
@@ -95,6 +97,7 @@ async fn measure(session: &mut Session<'_>, keys: &Keys, args: &WatchArgs) -> Lo
             ..Report::from(measured)
         })
     };
+
     let receiving = watchers.iter_mut().map(|it| receive(it, &puts.events));
     tokio::select! {
         report = load => report,

@@ -97,11 +97,13 @@ pub(super) async fn run(
     let keys = args.keys();
     keys.check_unused(cx.connector()).await?;
     load::count_all_keys(cx.connector()).await?;
+
     let endpoint = cx.settings().connection.endpoints.first();
     let endpoint = endpoint.ok_or_else(|| Error::usage("there is no endpoint"))?;
     let mut load = Load::connect(cx.connector(), plan.clients).await?;
     let member = cx.connector().endless_connection_to(endpoint.clone());
     let before = memory(&member).await?;
+
     let count = args.keys_written();
     let bytes = KEY_SIZE + VALUE_SIZE;
     let clients = plan.clients;
@@ -113,6 +115,7 @@ pub(super) async fn run(
         cleaned.report(cx.connector());
         return Ok(Outcome::exit_code(signal.exit_code()));
     }
+
     let scale = args.scale(endpoint.as_str(), [before, after?], measured, cleaned);
     printer.print(&scale)?;
     scale.cleaned.check()?;

@@ -82,6 +82,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     if let Some(data_dir) = &args.data_dir {
         return data_dir::run(data_dir, printer).await;
     }
+
     let progress = if printer.is_terminal() && matches!(printer.format(), Format::Ours(_)) {
         ProgressLine::Temporary
     } else {
@@ -95,6 +96,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
             "--if-free {bytes} means {bytes} bytes, which nearly every member can free: add a unit, as in 20% or 500MB"
         ));
     }
+
     let mut targets = if args.cluster {
         DefragTargets::of_cluster(cx.connector()).await?
     } else {
@@ -108,6 +110,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         let error = Error::failed("all endpoints are learners: none was defragmented");
         return Err(error.hint("promote the learner, or stop it and use --data-dir on its machine"));
     }
+
     let message = if args.dry_run {
         "not all members respond"
     } else {
@@ -115,6 +118,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
     let failure = no_answer(&targets, message);
     let has_response = !targets.members.is_empty();
+
     if let Some(limit) = args.if_free {
         targets.members.retain(|member| {
             let is_worth_it = limit.is_reached(&member.status);
@@ -127,6 +131,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         });
     }
     warn_of_faults(&targets.members, cx);
+
     if args.dry_run {
         for target in targets.members {
             show.next(&DefragOutput::planned(target))?;
@@ -134,6 +139,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         show.end()?;
         return failure.map_or(Ok(Outcome::DONE), Err);
     }
+
     if !args.keep_going
         && let Some(error) = failure
     {
@@ -147,6 +153,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         let hint = "a member keeps voting while it defragments, but its clients need another member; --keep-going defragments the members that respond";
         return Err(error.hint(hint));
     }
+
     if !targets.members.is_empty() {
         cx.connection().confirm("defragmenting").await?;
     }
@@ -197,6 +204,7 @@ async fn defragment(
     let mut has_changed = false;
     let mut failures = targets.failed;
     let mut members = targets.members.into_iter().zip(1..);
+
     for (target, number) in members.by_ref() {
         let name = target.label().to_owned();
         let start = Instant::now();
@@ -207,6 +215,7 @@ async fn defragment(
         };
         let took = start.elapsed();
         has_changed |= done.is_ok();
+
         let failure = match (&done, args.timeout) {
             (Err(error), _) => Some(error.clone()),
             (Ok(_), Some(limit)) if took > limit => Some(too_slow(&name, took, limit)),
@@ -221,6 +230,7 @@ async fn defragment(
         }
     }
     show.end()?;
+
     let Some((_, first)) = failures.first() else {
         return Ok(Outcome::DONE);
     };
@@ -261,6 +271,7 @@ pub(in crate::commands) async fn defragment_one(
         Some(live) => live.say(printable(line.as_bytes())),
         None => reporter.status(&line),
     }
+
     let done = signals.until_signal(target.defragment(cx.connector())).await;
     drop(live);
     if done.as_ref().is_err_and(Error::is_signal) {

@@ -75,11 +75,13 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     {
         Box::pin(files.compare(seen, cx)).await;
     }
+
     let mut diagnosis = seen.as_ref().map(Diagnosis::of).unwrap_or_default();
     diagnosis.add(files.with(seen.as_ref()));
     if seen.is_some() && !args.reads_file() {
         Box::pin(prefix::add(&mut diagnosis, cx)).await;
     }
+
     let output = DiagnoseOutput::new(diagnosis, cx.connection_flags());
     let shown = printer.print(&output);
     for finding in &output.findings {

@@ -203,22 +203,26 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         let probe = if args.live { Probe::Live } else { Probe::Ready };
         return probe::run(probe, args.peer_url.as_deref(), cx, printer).await;
     }
+
     printer.check::<HealthOutput>()?;
     let seen = match &args.from {
         Some(file) => health::load(file)?,
         None => observe(args, cx).await?,
     };
+
     let mut findings = args.judge(&seen);
     let is_for_person = printer.audience().is_person_with(&[Auto, Plain, Table]);
     // Don't point to `diagnose` behind a gRPC proxy, because it cannot reach the members there.
     if is_for_person && seen.proxy.is_none() {
         output::reduce_commands(&mut findings);
     }
+
     let mut health = HealthOutput::new(&seen, &findings, cx.connection_flags());
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
     let code = args.nagios_code(&findings);
     let failure = (code != nagios::OK).then_some(Kind::Unhealthy);
     let outcome = Outcome::of_verdict(printer.print(&health), failure);
+
     if health.verdict == Verdict::Healthy {
         let checks = health::describe_checks(&seen, &args.exclude);
         let subject = match &args.from {
@@ -233,6 +237,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         cx.reporter().status(&format!("not measured: {checks}"));
     }
     args.suggest_excluding_versions(&seen, &findings, cx);
+
     match (args.exit_codes, outcome) {
         (ExitCodes::Nagios, Err(error)) if error.kind() == Kind::Unhealthy => {
             Ok(Outcome::exit_code(code))
@@ -250,6 +255,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         backups: backups.transpose()?,
         causes: args.save.is_some(),
     };
+
     // Check the --save path before sending any request, so that a mistake is noticed at once.
     if args.save.as_deref() == Some(Path::new("-")) {
         return Err(Error::usage("--save needs a file name"));
@@ -257,6 +263,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     args.overwrite.confirm_export(&args.save, None, cx)?;
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;
     let draft = draft.map(|draft| args.overwrite.protect(draft));
+
     let waited = cx.settings().connection.tunnel.as_ref().map(|tunnel| tunnel.waited());
     let start = Instant::now();
     let limit = args.wait_timeout().saturating_sub(waited.unwrap_or_default());
@@ -269,6 +276,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         if args.nagios_code(&findings) == nagios::OK || start.elapsed() >= limit {
             break seen;
         }
+
         // Compare checks and levels rather than messages, because messages contain measured values
         // that differ every time.
         let problems: Vec<_> = health::not_excluded(&findings)
@@ -282,6 +290,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         args.suggest_excluding_versions(&seen, &findings, cx);
         sleep(PAUSE).await;
     };
+
     for warning in &seen.unanswered {
         cx.reporter().warn(warning);
     }

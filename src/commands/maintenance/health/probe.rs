@@ -117,11 +117,13 @@ async fn ready(connection: &Connection) -> Probed {
         }
         has_status = true;
     }
+
     let read = async {
         connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
         Ok::<_, Error>(())
     };
     let serves_reads = unless_refused(read.await)?.is_some();
+
     Ok(match (has_status, serves_reads) {
         (true, true) => "it has a leader and no CORRUPT alarm, and serves reads",
         (true, false) => {

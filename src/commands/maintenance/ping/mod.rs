@@ -71,10 +71,12 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         warn(&pinged, cx);
         return outcome(failure(&pinged));
     };
+
     let mut show = printer.stream::<PingOutput>()?;
     let endpoints = endpoint::endpoints(args.cluster, cx).await?;
     let mut times = endpoints.iter().map(|_| Times::new()).collect::<Result<Vec<_>>>()?;
     let mut failures = Vec::new();
+
     for round in 0..count {
         if round > 0 {
             tokio::time::sleep(args.interval).await;
@@ -93,6 +95,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         failures.dedup();
     }
     show.end()?;
+
     for (endpoint, times) in endpoints.iter().zip(&times) {
         cx.reporter().status(&times.summary(endpoint));
     }

@@ -42,6 +42,7 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
         }
     };
     let answers = cx.connector().ask_each(endpoints, ask).await;
+
     // Search all lists, because a responding member's list also names the members that are down.
     let members = answers.iter().flat_map(|(_, (_, listed))| &listed.members);
     let names = endpoints.iter().zip(&answers).map(|(endpoint, (_, (_, listed)))| {

@@ -62,6 +62,7 @@ pub(super) async fn run(
     export::check_name(&args.keys)?;
     args.overwrite.confirm_export([&args.keys], args.damaged.file(), cx)?;
     printer.check::<SnapshotSalvageOutput>()?;
+
     let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;
     let log = file.snapshot().missing_writes();
     // If the database may lack log entries, the loss is unknown, because an entry can contain any
@@ -70,6 +71,7 @@ pub(super) async fn run(
         loss.changes = None;
     }
     let missing_entries = log.and_then(|log| log.entries);
+
     let checksum = Checksum::verify(&file.snapshot().file()?);
     let is_hidden = file.snapshot().transfer()?.hidden_checksum.is_some();
     if checksum == Checksum::Missing && !is_hidden {
@@ -87,6 +89,7 @@ pub(super) async fn run(
         // The damage can be in any change, so a count of 0 proves nothing.
         loss.changes = loss.changes.filter(|changes| *changes > 0);
     }
+
     let work = Work {
         source: file.into(),
         request: GetRequest::of(KeyRange::prefix("")),

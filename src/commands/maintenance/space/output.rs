@@ -295,6 +295,7 @@ impl Output for SpaceOutput {
             let sizes = database.sizes.as_ref().ok()?;
             Some(quota_used(sizes.quota?, sizes.size))
         };
+
         let mut table = table!(&self.databases, |database| {
             "DATABASE" => printable(database.name.as_bytes()),
             "ENDPOINT" => database.endpoint.as_ref().map_or_else(|| "".into(), Cell::endpoint),
@@ -311,6 +312,7 @@ impl Output for SpaceOutput {
                 Err(error) => Cell::new(error.reason(), Tone::Bad).on_terminal(""),
             },
         });
+
         for Alarm { member, kind } in &self.stray_alarms {
             let name = kind.name();
             let row = [format!("{member:x} (not a member)")]
@@ -319,6 +321,7 @@ impl Output for SpaceOutput {
             let alarm = Cell::new(name, Tone::Bad);
             table.row(row.map(Cell::from).chain([alarm]));
         }
+
         table
             .of_members()
             .renamed("DATABASE", "NAME")

@@ -79,6 +79,7 @@ impl<'a> Charts<'a> {
         let widths = (0..self.per_band).map(|_| self.width);
         let columns = Layout::horizontal([self.name_width].into_iter().chain(widths));
         let columns = columns.spacing(SPACE);
+
         for band in bands.split(area).iter() {
             let areas = columns.split(*band);
             let Some((names, columns)) = areas.split_first() else {
@@ -88,6 +89,7 @@ impl<'a> Charts<'a> {
                 let name = without_middle(&member.label(), self.name_width.into());
                 frame.render_widget(Line::from(name), row);
             }
+
             for (column, (number, metric)) in columns.iter().zip(&mut metrics) {
                 let bars: Vec<_> = self
                     .members
@@ -129,6 +131,7 @@ impl<'a> Charts<'a> {
             Span::styled(format!(" 0–{}", (metric.format)(scale)), Modifier::DIM),
         ]);
         frame.render_widget(heading, column);
+
         for ((member, bars), row) in self.members.iter().zip(bars).zip(self.rows(column)) {
             let current = (metric.value)(member).map_or_else(|| "-".to_owned(), metric.format);
             frame.render_widget(Line::from(current).right_aligned(), row);

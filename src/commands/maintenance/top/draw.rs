@@ -66,6 +66,7 @@ pub(super) fn draw(
         frame.render_widget(Paragraph::new(help(styles)), area);
         return;
     }
+
     let mut note_lines = Vec::new();
     for (level, text) in notes(load, flags) {
         let lines = wrap_words(&text, usize::from(area.width).saturating_sub(INDENT.len()));
@@ -76,6 +77,7 @@ pub(super) fn draw(
             note_lines.push(Line::from(vec![indent.into(), Span::styled(line, styles.of(level))]));
         }
     }
+
     let height = |lines: usize| u16::try_from(lines).unwrap_or(u16::MAX);
     let [top, members, problems, rest, keys] = Layout::vertical([
         Constraint::Length(3),
@@ -85,14 +87,17 @@ pub(super) fn draw(
         Constraint::Length(1),
     ])
     .areas(area);
+
     let id = load.cluster_id.as_deref().unwrap_or("-");
     let name = without_middle(&format!("cluster {id}  {cluster}"), area.width.into());
     let name = Line::styled(name, HEADING);
     frame.render_widget(Paragraph::new(vec![name, summary(load, state, styles)]), top);
+
     let sort = COLUMNS.get(state.sort).unwrap_or(&COLUMNS[0]);
     let sorted = sorted(&load.members, sort);
     draw_members(frame, members, &sorted, sort, styles);
     frame.render_widget(Paragraph::new(note_lines), problems);
+
     let mut writes = rest;
     let kept = [(rest.height / 3).clamp(MIN_WRITES, MAX_WRITES), MIN_WRITES];
     let fitting = |kept| Charts::fitting(&sorted, rest.width, rest.height.saturating_sub(kept));
@@ -106,6 +111,7 @@ pub(super) fn draw(
         charts.draw(frame, above, chart_points, styles.has_colors);
         writes = below;
     }
+
     draw_writes(frame, writes, load.writes.as_ref());
     frame.render_widget(Paragraph::new(KEYS), keys);
 }
@@ -130,6 +136,7 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     } else {
         Span::styled("no quorum", styles.of(Level::Critical))
     };
+
     let absent = if level == Level::Unknown { "unknown" } else { "none" };
     let leader = load.leader().map_or_else(|| absent.to_owned(), MemberLoad::label);
     let time = load.time.split_once('T').map_or("", |(_, time)| time);
@@ -138,6 +145,7 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     } else {
         Span::raw(format!("every {}", go_duration(state.options.interval)))
     };
+
     Line::from(vec![
         quorum,
         Span::raw(format!("  leader {leader}  ")),

@@ -102,6 +102,7 @@ async fn print(
     reporter: &Reporter,
 ) -> Result<Outcome> {
     let mut signals = Signals::for_command()?;
+
     let print = async {
         // Discard the first document, because it has no rates.
         collector.next(options).await;
@@ -120,6 +121,7 @@ async fn print(
         }
         Ok(Outcome::DONE)
     };
+
     let ended = tokio::select! {
         ended = signals.until_signal(print) => ended,
         () = reader_gone() => Err(Error::already_reported(Kind::ClosedPipe)),

@@ -194,6 +194,7 @@ impl MemberLoad {
         let size = status.map(|status| status.db_size);
         let quota = member.quota();
         let used = size.zip(quota).map(|(size, quota)| size as f64 / quota * 100.0);
+
         Self {
             id: member.id.clone(),
             name: member.name.clone(),

@@ -38,6 +38,7 @@ pub(super) async fn run_jobs(
     let mut checks = Failures::new(Work::Check, Duration::ZERO, follower);
     // Sending cannot fail, because the recorder outlives this loop.
     let report = |event| drop(results.send(event));
+
     while let Some(job) = jobs.recv().await {
         match job {
             Job::Snapshot(period) => match save_snapshot(&args, period, follower).await {

@@ -110,6 +110,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
         Some(address) => Some(Server::bind(address).await?),
         None => None,
     };
+
     let (jobs, waiting) = unbounded_channel();
     let (report, results) = unbounded_channel();
     let follower = Follower {
@@ -122,6 +123,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
     };
     let outbox = Outbox::default();
     let mut recorder = Recorder::new(&follower, &outbox, encoding, results);
+
     let mut storing = Box::pin(outbox.store_all(&follower, location));
     let mut recording = Box::pin(recorder.run());
     let signal = tokio::select! {
@@ -131,12 +133,14 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
         error = &mut storing => return Err(error),
         signal = signals.next() => signal,
     };
+
     // Let the recorder confirm a final position, because otherwise the last interval would count as
     // a gap.
     follower.stop.notify_one();
     if let Ok(Err(error)) = timeout(LAST_POSITION, recording).await {
         cx.reporter().warn_always(&error.to_string());
     }
+
     recorder.handle(Event::Stalled)?;
     tokio::select! {
         _ = timeout(LAST_WRITES, outbox.emptied()) => {}

@@ -104,6 +104,7 @@ impl Outbox {
                         .into();
                 }
             };
+
             let stored: Result<()> = Follower::in_folder(&location, move |folder| {
                 if !is_prepared {
                     folder.create()?;
@@ -119,6 +120,7 @@ impl Outbox {
                 location = follower.location().unwrap_or(location);
                 continue;
             }
+
             failures.end();
             self.queue.borrow_mut().remove_first();
             follower.metrics.progress().add_stored(file);

@@ -183,6 +183,7 @@ impl<'a> Recorder<'a> {
         let mut lookups = interval(LEASE_LOOKUPS);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         lookups.set_missed_tick_behavior(MissedTickBehavior::Delay);
+
         let mut is_stopping = false;
         while !self.outbox.is_full()
             && !session.has_reconnected()

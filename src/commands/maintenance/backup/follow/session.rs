@@ -54,6 +54,7 @@ impl Session {
         let mut start = resumed.err().unwrap_or(Start::Unrelated);
         // A cluster that has never been written to sends no events, so don't wait for any.
         let is_empty = position.revision == 1;
+
         if let Ok(revision) = resumed {
             let wait = (!is_empty).then_some(VERIFICATION);
             let session = Self::watch(cluster, revision, wait, reporter).await?;
@@ -77,6 +78,7 @@ impl Session {
                 None => {}
             }
         }
+
         let wait = (!is_empty).then_some(FIRST_EVENTS);
         // Skip a partly compacted revision, because its remaining events would give it a different
         // fingerprint.

@@ -82,6 +82,7 @@ impl NewestBackup {
         let backup = backups.iter().copied().find(|it| it.problem.is_none());
         let age = backup.as_ref().map(|backup| backup.name.age());
         let ok = age.is_some_and(|age| age <= max_age);
+
         let verdict = match (&backup, age) {
             (Some(backup), Some(age)) => {
                 let revision = backup.revision.unwrap_or_default();
@@ -98,6 +99,7 @@ impl NewestBackup {
                 None => "no good backup".to_owned(),
             },
         };
+
         Self {
             cluster_id: Id(cluster),
             ok,

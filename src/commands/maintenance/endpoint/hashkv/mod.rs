@@ -96,6 +96,7 @@ async fn compare(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<HashkvCompareOutput>()?;
+
     let (endpoints, unreached) = members_to_compare(all.cluster, cx).await?;
     let pinned = (args.rev > 0).then_some(args.rev);
     let audience = printer.audience();
@@ -107,6 +108,7 @@ async fn compare(
             *error = explained;
         }
     }
+
     let headers = hashes.answered().map(|(endpoint, hash)| (endpoint, hash.header));
     etcdtool_client::check_one_cluster(headers)?;
     let kind = endpoint::common_failure(&hashes.endpoints).unwrap_or(Kind::Unhealthy);
@@ -118,6 +120,7 @@ async fn compare(
         }
         None => None,
     };
+
     let error = match &found {
         Some(found) => Error::new(kind, found.sentence()).hint(found.hint()),
         None => Error::new(kind, describe_failure(verdict, &hashes)),
@@ -167,9 +170,11 @@ async fn members_to_compare(
             return Ok((members, Vec::new()));
         }
     }
+
     let survey = Survey::without_leader(connector, connector.deadline()).await?;
     endpoint::warn(survey.describe_unanswered(), cx);
     let given_id = members.first().and_then(Endpoint::member).map(|it| it.member);
+
     let mut unreached = Vec::new();
     for other in survey.members.iter().filter(|it| Some(it.member.id) != given_id) {
         let id = MemberId::new(survey.header.unwrap_or_default().cluster_id, other.member.id);
@@ -209,6 +214,7 @@ async fn find_different_keys(
     };
     let options =
         DiffOptions { are_members: true, excluded: Arc::default(), timeout: cx.command_timeout() };
+
     let read = async {
         let mut diff = KeyDiff::start(&source(old), &source(new), &options).await?;
         let mut keys = Vec::new();
@@ -224,6 +230,7 @@ async fn find_different_keys(
         let message = format!("the differing keys cannot be read: {error}");
         cx.reporter().status(&message);
     }
+
     Some(DifferentKeys {
         members: [old, new].map(|it| it.as_str().to_owned()),
         revision,

@@ -49,12 +49,14 @@ pub(super) async fn run(
     } else {
         members::ask_each(&endpoints, cx, printer.audience(), check).await
     };
+
     let answers = answers.into_iter().enumerate().map(|(index, (endpoint, health))| {
         EndpointHealth { name: names.get(index).map(str::to_owned), endpoint, ..health }
     });
     let health: EndpointHealthOutput = answers.collect();
     endpoint::warn(health.endpoints.iter().flat_map(|one| one.warnings.clone()), cx);
     printer.print(&health)?;
+
     if health.ok {
         return Ok(Outcome::DONE);
     }

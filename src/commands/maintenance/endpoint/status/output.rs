@@ -278,6 +278,7 @@ impl Output for EndpointStatusOutput {
             expendable.retain(|column| *column != "QUOTA");
             expendable.push("ROLE");
         }
+
         let members: Vec<_> = self
             .answered()
             .map(|(_, status)| status.header)

@@ -253,6 +253,7 @@ impl<'a> EndpointPing<'a> {
             milliseconds(self.took_seconds).into(),
             endpoint.into(),
         ]);
+
         if is_brief && self.well {
             return;
         }
@@ -262,6 +263,7 @@ impl<'a> EndpointPing<'a> {
             if has_failed && step.result == StepResult::Skipped {
                 continue;
             }
+
             let tone = match step.result {
                 StepResult::Ok => Tone::Good,
                 StepResult::Skipped => Tone::Plain,

@@ -39,11 +39,13 @@ pub(crate) async fn boot(
         .flatten()
         .and_then(|it| it.parse().ok());
     check_version(etcd, needed).await?;
+
     let folder = tempfile::tempdir().map_err(anyhow::Error::from)?;
     let copy = folder.path().join("data");
     let source = Arc::clone(file);
     let data_dir = copy.clone();
     cancellable(move |is_cancelled| restore(&source, &data_dir, is_cancelled)).await?;
+
     let started =
         async { Ok::<_, Error>(start_and_read(&spec, &copy, summary.revision, cx).await) };
     let booted = Signals::for_command()?.until_signal(started).await?;
@@ -55,6 +57,7 @@ pub(crate) async fn boot(
         let reason = unusable().local_cause(error.message());
         reason.because(&error)
     })?;
+
     let expected = summary.latest.len();
     if booted.keys != expected {
         let reason = format!("it returns {} keys instead of {expected}", booted.keys);

@@ -116,6 +116,7 @@ pub(in crate::commands) async fn check_file(
     if options.boot && inspected.file.is_in_use() {
         return Err(in_use(&file));
     }
+
     let mut log = None;
     if let Some(path) = data_dir {
         log = inspected.is_sound().then(|| LogCheck::run(path, wal_dir));
@@ -124,6 +125,7 @@ pub(in crate::commands) async fn check_file(
     {
         inspected.content = Err(damage);
     }
+
     let mut checked = SnapshotCheckOutput { file, inspected, log, boot: None };
     if let Ok(summary) = &checked.inspected.content
         && options.boot

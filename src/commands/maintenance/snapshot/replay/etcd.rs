@@ -54,6 +54,7 @@ impl Etcd<'_> {
         let folder = tempfile::tempdir().map_err(failed)?;
         let data_dir = folder.path().join("data");
         let replay = Replay::prepare(database, log, until, &data_dir).map_err(failed)?;
+
         let mut spec = self.spec.clone();
         // Turn the quota off, so that the alarms in the log decide which writes are refused, not
         // the size of the copy.
@@ -62,6 +63,7 @@ impl Etcd<'_> {
         let started = Cluster::start_first(&spec, |_| Ok(())).await;
         let mut cluster =
             started.map_err(|error| playground::explain(error).about("the replay failed"))?;
+
         tokio::select! {
             applied = self.wait_until_applied(&replay) => applied?,
             ended = cluster.next_ended() => {
@@ -72,6 +74,7 @@ impl Etcd<'_> {
             }
         }
         cluster.stop().await.map_err(playground::explain)?;
+
         let file = replay.finish(database).map_err(failed)?;
         let backend = Backend::parse(&file).map_err(failed)?;
         Ok(Replayed {

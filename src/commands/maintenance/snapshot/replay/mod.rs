@@ -85,10 +85,12 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
     }
     printer.check::<SnapshotReplayOutput>()?;
     args.overwrite.confirm([&args.new], args.backup.file(), cx)?;
+
     let reporter = cx.reporter();
     let (backup, position) =
         open_backup(&Snapshot::new(&args.backup, &cx.storage()).without_log())?;
     check_end(args, &position)?;
+
     let spec = Spec::single(args.etcd.clone(), START_TIMEOUT);
     spec.check().map_err(|error| error.hint(where_to_get_etcd(position.version)))?;
     let version = check_version(&args.etcd, position.version).await?;
@@ -97,10 +99,12 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
             "the snapshot is of etcd {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"
         ));
     }
+
     let path = &args.wal;
     let wal_dir = args.wal_dir.as_deref();
     let log = WriteAheadLog::open(LogPaths { path, wal_dir }, Some(position.index), reporter)?;
     log.check_continues(&position)?;
+
     let replayer = Replayer { etcd: Etcd { spec, reporter }, log: &log };
     let mut signals = Signals::for_command()?;
     // On a signal, the work is dropped, which ends etcd and removes all files.
@@ -169,9 +173,11 @@ async fn replay(
         Some(revision) => search::until_revision(replayer, backup, position, revision).await?,
         None => replayer.run(backup, log.end(args.until_index)?).await?,
     };
+
     check_complete(args.backup.as_written(), backup)?;
     let proof =
         proof::verify(replayer, &result, backup, position, args.until_rev.is_some()).await?;
+
     let size = write(&result, &mut target)?;
     check_complete(&args.new, &result.file)?;
     target.finish()?;
@@ -179,6 +185,7 @@ async fn replay(
         let message = format!("the result is not proven to equal the original: {reason}");
         replayer.etcd.reporter.warn_always(&message);
     }
+
     Ok(SnapshotReplayOutput {
         file: FilePath(args.new.clone()),
         size,

@@ -40,11 +40,13 @@ pub(super) async fn verify(
         Comparison::Equal => None,
         Comparison::Incomplete(reason) => Some(reason),
     };
+
     let is_equal = unproven.is_none();
     let doubt = if is_equal { None } else { log.missing_evidence((file, backup), &result.file)? };
     let Some(index) = log.member_index().filter(|it| *it > result.index) else {
         return Ok(unproven.map_or(Proof::AtRevision, Proof::Missing));
     };
+
     let later = match replayer.run(&result.file, index).await {
         Ok(later) => log.compare(&later.file),
         Err(error) => {

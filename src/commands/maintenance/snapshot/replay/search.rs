@@ -27,6 +27,7 @@ pub(super) async fn until_revision(
     // `before` is the latest result below the wanted revision; the next replay continues from it.
     let mut before = None::<Replayed>;
     let mut extra = 0;
+
     loop {
         let index = low.saturating_add(extra).min(low.midpoint(high)).min(high);
         let until = entries.get(index).copied().unwrap_or(position.index);

@@ -47,10 +47,12 @@ impl Backup {
         if file.is_in_use() {
             return Err(in_use(path));
         }
+
         let check =
             |backend: &Backend<'_>| Self::check(&file, backend, directory, snapshot.reporter());
         // Don't verify the checksum here, because `check` does that in parallel with its copy.
         let backup = snapshot.read(Verify::PagesRead, check)?;
+
         match backup.checksum {
             Checksum::Wrong if !skip_hash_check => Err(damaged(path, "the checksum is wrong")
                 .hint("restore another backup; --skip-hash-check restores this one with its damage")),
@@ -92,6 +94,7 @@ impl Backup {
                 })
             });
             is_checked.store(true, Ordering::Relaxed);
+
             let mut summary = summary?;
             let compacted_revisions = (backend.compact_revision()? - summary.revision).max(0);
             summary.revision += compacted_revisions;
@@ -122,6 +125,7 @@ pub(super) fn notes(
     if is_rising && restored.len() > 1 {
         notes.push(RUN_ONCE.into());
     }
+
     if bump.revisions > 0 {
         let reason = if backup.is_kubernetes {
             "so that Kubernetes does not continue with newer data from its caches"
@@ -140,6 +144,7 @@ pub(super) fn notes(
             ).into());
         }
     }
+
     if restored.len() > 1 && restored.iter().any(|it| it.restore.is_some()) && is_file {
         notes.push("copy this file to each machine".into());
     }
@@ -154,6 +159,7 @@ pub(super) fn notes(
             members.len()
         ).into());
     }
+
     let old = backup.members.iter().filter(|member| !member.is_learner).count();
     let count = members.len();
     if count < old {
@@ -162,6 +168,7 @@ pub(super) fn notes(
             Suggestion::on_cluster("member add")
         ));
     }
+
     if backup.has_alarms {
         notes.push(message!(
             "the backup has an alarm, which can forbid writes: see `{}`",

@@ -99,6 +99,7 @@ pub(in crate::commands) async fn restore(
     printer.check::<SnapshotRestoreOutput>()?;
     args.members()?;
     let reporter = cx.reporter();
+
     let (directory, in_place) = if args.is_plan() {
         (None, None)
     } else {
@@ -107,14 +108,17 @@ pub(in crate::commands) async fn restore(
     };
     let args = &args.with_defaults_of(in_place.as_ref().and_then(|it| it.member.as_ref()));
     let members = args.members()?;
+
     let file = source.path().to_owned();
     let skip_hash_check = args.skip_hash_check || built_by.is_some();
     let (mut backup, snapshot) = Backup::read(source, directory.as_deref(), skip_hash_check)?;
     let target = Target::new(args, members, &backup, &file, reporter)?;
+
     let own = ["snapshot", "restore", &reusable_name(&file, "FILE")].map(str::to_owned);
     let storage = cx.storage();
     let arguments = built_by.unwrap_or(&own);
     let members = target.members(args, &backup.members, arguments, storage.identity_files())?;
+
     // Report that nothing is restored yet, because only the plain output on a terminal includes
     // that.
     if args.is_plan() && printer.shows_fields() {
@@ -130,6 +134,7 @@ pub(in crate::commands) async fn restore(
             ));
         }
     }
+
     let is_file = built_by.is_none() && !source.address().is_object();
     let mut restored = SnapshotRestoreOutput {
         notes: notes(is_file, &backup, target.bump, &target.cluster, &members)
@@ -144,6 +149,7 @@ pub(in crate::commands) async fn restore(
         file,
         token: target.token.clone(),
     };
+
     if !args.is_plan() {
         if let Some(in_place) = &in_place {
             restored.notes.extend(target.check_old_data(in_place, &args.name)?);
@@ -165,6 +171,7 @@ pub(in crate::commands) async fn restore(
         };
         write_directories(job, args, &mut restored).await?;
     }
+
     printer.print(&restored)?;
     Ok(Outcome::DONE)
 }

@@ -157,6 +157,7 @@ impl RestoreOptions {
         if self.name.is_empty() {
             return Err(Error::usage("--name is empty"));
         }
+
         let advertised: Vec<_> = self
             .initial_advertise_peer_urls
             .iter()
@@ -167,6 +168,7 @@ impl RestoreOptions {
         } else {
             Some(new_members::parse("--initial-advertise-peer-urls", &advertised.join(","))?)
         };
+
         let Some(list) = &self.initial_cluster else {
             let default = || vec![(self.name.clone(), vec![DEFAULT_URL.to_owned()])];
             return Ok(own.unwrap_or_else(default));
@@ -176,6 +178,7 @@ impl RestoreOptions {
             let message = format!("--initial-cluster does not contain --name '{}'", self.name);
             return Err(Error::usage(message));
         };
+
         let listed: BTreeSet<_> = urls.iter().collect();
         for (_, own_urls) in own.iter().flatten() {
             if own_urls.iter().collect::<BTreeSet<_>>() != listed {
@@ -251,6 +254,7 @@ impl RestoreOptions {
             ("initial-cluster-token", Some(token.to_owned())),
             ("bump-revision", revisions.map(|it| it.to_string())),
         ];
+
         let mut command = vec!["etcdtool".to_owned()];
         command.extend_from_slice(arguments);
         for file in identities {

@@ -138,12 +138,14 @@ impl Output for SnapshotRestoreOutput {
             "restored"
         };
         writeln!(out, "# {file}: {keys} keys, {state} at revision {revision}")?;
+
         for note in &self.notes {
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
         }
         for old in self.members.iter().flat_map(|it| &it.old) {
             OldDataView::of(old).write(out)?;
         }
+
         for restored in &self.members {
             let action = match restored.restore {
                 Some(_) => "restore and start it on its machine",

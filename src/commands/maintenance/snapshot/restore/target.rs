@@ -72,6 +72,7 @@ impl Target {
             if args.members.is_none() && member.name != args.name {
                 continue;
             }
+
             let mut data_dir = args.data_dir_of(&member.name)?;
             let mut wal_dir = args.wal_dir.clone();
             // A plan's paths are for other machines, so make paths absolute only for a local
@@ -81,6 +82,7 @@ impl Target {
                 data_dir = resolve(&data_dir)?;
                 wal_dir = wal_dir.as_deref().map(resolve).transpose()?;
             }
+
             let command = || {
                 args.restore_command(
                     arguments,
@@ -100,6 +102,7 @@ impl Target {
                 wal_dir,
             });
         }
+
         restored.sort_by(|a, b| a.member.name.cmp(&b.member.name));
         Ok(restored)
     }

@@ -50,6 +50,7 @@ impl Job {
             progress.advance(copied);
             !is_cancelled.load(Ordering::Relaxed)
         };
+
         if let (Some(in_place), Some(member)) = (in_place, self.members.first()) {
             return in_place.stage(|data_dir, wal_dir| {
                 self.write(member, data_dir, Some(wal_dir), early_copy, proceed)
@@ -62,6 +63,7 @@ impl Job {
             }
             return Ok(());
         };
+
         let fail = |error| unwritten(into, &error);
         let into = &absolute(into).map_err(fail)?;
         // An existing directory may be a mount point, which can't be replaced, so stage the files
@@ -77,6 +79,7 @@ impl Job {
             let data_dir = draft.path().join(&member.member.name);
             self.write(member, &data_dir, None, early_copy.take(), proceed)?;
         }
+
         let publish = |from: &Path, to: &Path| {
             std::fs::rename(from, to).map_err(fail)?;
             sync_folder_of(to).map_err(fail)

@@ -108,11 +108,13 @@ async fn save(
     if args.file == Address::Stdin || is_stdout(file) {
         return write_to_stdout(encoding, cx, printer).await;
     }
+
     printer.check::<SnapshotSaveOutput>()?;
     let mut destination = match object {
         Some(object) => Destination::Object(Box::new(args.overwrite.upload(object).await?)),
         None => Destination::Local(args.overwrite.open(file).await?),
     };
+
     let start = Instant::now();
     let source = Source::current(cx).await?;
     let endpoint = source.endpoint.clone();
@@ -132,6 +134,7 @@ async fn save(
         }
     };
     destination.finish().await?;
+
     source.warn_if_old(cx);
     report(&endpoint, &status, &fetched, cx);
     if cx.reporter().is_human_readable() && status.leader != 0 {

@@ -26,6 +26,7 @@ impl Source {
         let ask = async |connection: Connection| maintenance::status(&connection).await;
         let answers = connector.ask_each_within(connector.fresh_deadline(), endpoints, ask).await;
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
+
         let mut statuses = answers
             .iter()
             .zip(endpoints)
@@ -35,6 +36,7 @@ impl Source {
             let error = errors.reduce(|error, other| error.because(&other));
             return Err(error.unwrap_or_else(|| Error::usage("there is no endpoint")));
         };
+
         let member = MemberId::of(status);
         if status.leader == 0 && member.is_some() {
             cx.reporter().warn(&format!("{endpoint} has no leader: its data may be old"));

@@ -265,9 +265,11 @@ impl Output for SnapshotStatusOutput {
             ("Users", format!("{}, authentication {auth}", view.users)),
             ("Kubernetes", yes(view.kubernetes)),
         ];
+
         for (name, value) in lines {
             writeln!(out, "{}", format!("{name:<11} {value}").trim_end())?;
         }
+
         if self.contents.prefixes.is_empty() {
             return Ok(());
         }
@@ -319,6 +321,7 @@ impl Output for SnapshotStatusOutput {
             total_size: contents.size,
             version: contents.storage_version.as_deref().unwrap_or_default(),
         };
+
         match format {
             WriteOut::Fields => {
                 fields::bare(out, "Hash", status.hash)?;

@@ -152,6 +152,7 @@ async fn plan(
         cx.reporter().status(&format!("skipping {learner}: a learner can't be defragmented"));
     }
     warn_of_faults(&targets.members, cx);
+
     let keys = if args.skip_keys {
         None
     } else {
@@ -163,9 +164,11 @@ async fn plan(
             }
         }
     };
+
     let connection = cx.connection_after_prompt();
     let revision = revision_to_keep(&connection, args.keep).await?;
     let has_history = has_history_before(revision, &connection).await?;
+
     let statuses = targets.members.iter().map(|it| (&it.endpoint, &it.status));
     let quotas = Quotas::read(statuses, metrics, cx.connector()).await;
     let members = targets.members.into_iter().map(|target| ReclaimedMember {

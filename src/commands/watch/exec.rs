@@ -63,6 +63,7 @@ pub(super) async fn run(
     let [program, arguments @ ..] = command else {
         return Ok(None);
     };
+
     let mut left: usize = outputs.iter().map(|it| it.response.events.len()).sum();
     let mut input = Vec::new();
     for watched in outputs {
@@ -72,6 +73,7 @@ pub(super) async fn run(
             if delivery == Delivery::Together && left > 0 {
                 continue;
             }
+
             let lines = std::mem::take(&mut input);
             let stdin = match delivery {
                 Delivery::VariablesOnly => None,
@@ -84,6 +86,7 @@ pub(super) async fn run(
                 let message = format!("cannot run {}", program.to_string_lossy());
                 Error::failed(message).local_cause(error.to_string())
             })?;
+
             if status.is_some_and(|status| status.success()) {
                 continue;
             }

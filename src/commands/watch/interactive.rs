@@ -37,11 +37,13 @@ async fn run_lines(
     if is_terminal {
         cx.reporter().line(PROMPT);
     }
+
     let mut lines = cx.lines();
     let mut is_open = true;
     let mut last_error = None;
     let mut signals = None;
     let mut _watchdog = None;
+
     while is_open || !watches.is_idle() {
         if signals.is_none() && watches.has_command() {
             signals = Some(Signals::for_command()?);

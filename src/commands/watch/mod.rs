@@ -157,10 +157,12 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     range::check_variables(cx)?;
     process::check_command(&watch.command)?;
     let retry_policy = RetryPolicy::Native { give_up_after: args.give_up_after };
+
     if watch.interactive {
         let watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
         return interactive::run(watches, &watch.command, cx).await;
     }
+
     let is_filtered = !args.filter.is_empty() || watch.only.is_some();
     if is_filtered && args.resync {
         let message = "--resync needs all events of the range: remove --match, --grep and --only";
@@ -170,6 +172,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         let error = Error::usage("--grep cannot select deletions, which have no value");
         return Err(error.hint("use --match to select keys by name"));
     }
+
     let mut requests = watch.requests(cx)?;
     let first = requests.first().map(|request| request.range.clone());
     if args.resync && matches!(printer.requested_format(), Format::Etcdctl(_)) {
@@ -177,6 +180,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
             "etcdctl's formats (-w) cannot mark the synthetic events of --resync: use -o",
         ));
     }
+
     let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
     watches.deadline = deadline;
     watches.filter = args.filter.patterns();
@@ -190,6 +194,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         }
     }
     watches.add(requests, &watch.command);
+
     // Run the check for the --prefix note concurrently, so that it does not delay the start of the
     // watch.
     let note = async {
@@ -216,6 +221,7 @@ async fn start_trackers(
     // Sort the prefixes, so that each gets the same cursor file regardless of the argument order.
     requests.sort_by(|one, other| one.range.key().cmp(other.range.key()));
     let ranges = args.watch.ranges(cx)?;
+
     // Open all cursor files first, so that a bad one fails before anything is sent.
     let mut cursors = Vec::new();
     for request in &requests {
@@ -231,6 +237,7 @@ async fn start_trackers(
         };
         cursors.push(cursor);
     }
+
     let mut tracked = Vec::new();
     for (cursor, mut request) in cursors.into_iter().zip(requests) {
         let connection = cx.endless_connection();
@@ -240,6 +247,7 @@ async fn start_trackers(
         };
         tracked.push((started?, request));
     }
+
     // Begin with the prefix that is furthest behind, so that a short run does not always spend its
     // time on another one.
     tracked.sort_by_key(|(tracker, _)| tracker.next_revision());

@@ -185,6 +185,7 @@ impl Output for WatchOutput {
                 "".into(),
             ]);
         }
+
         for event in &self.response.events {
             let kv = event.kv.as_ref().map(Pair::from).unwrap_or_default();
             let value = match event.r#type {

@@ -152,6 +152,7 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
         _ => cx.command_timeout(),
     };
     let options = ScanOptions::new(read_timeout);
+
     let mut found = read(args, options, cx).await?;
     // With --absent, a forgotten --prefix ends the wait at once, so a script gets the note, too.
     if found.count == 0 && (args.absent || cx.reporter().is_human_readable()) {
@@ -159,6 +160,7 @@ async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
         let request = GetRequest::of(args.range());
         limit.limit(Box::pin(mention_prefix(source, &request, cx))).await;
     }
+
     while !args.is_met(&found) {
         if limit.left().is_some_and(|left| left.is_zero()) {
             return Err(args.timed_out(&limit, &found));
@@ -203,6 +205,7 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
         progress_notify: false,
         only: None,
     });
+
     loop {
         let response = watcher.next().await?.response;
         if response.compact_revision > 0 {
@@ -217,6 +220,7 @@ async fn follow(args: &WaitArgs, found: &mut WaitOutput, cx: &Context) -> Result
             let reason = &response.cancel_reason;
             return Err(refusal("waiting failed", watcher.endpoint(), reason));
         }
+
         // Apply all events of a revision before checking, because a transaction's changes are
         // atomic.
         let revision = |event: &Event| event.kv.as_ref().map(|kv| kv.mod_revision);

@@ -25,6 +25,7 @@ impl Watches<'_> {
             return Ok(None);
         };
         self.watcher.check_timeline(&watch.request.range).await?;
+
         let cx = self.cx;
         let show = &mut self.show;
         let resync = Resync { connector: cx.connector(), retry_policy, missing };
@@ -43,6 +44,7 @@ impl Watches<'_> {
         if let Some(failed) = resync.run(tracker, report).await? {
             return Ok(Some(End::Command(failed)));
         }
+
         let request = WatchRequest { revision: tracker.next_revision(), ..watch.request.clone() };
         let queue = watch.queue;
         self.watcher.expect_write(tracker.last_writes());

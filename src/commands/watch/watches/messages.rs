@@ -50,12 +50,14 @@ impl Watches<'_> {
                 }
                 return self.watch_ended(message);
             }
+
             let events = &mut message.response.events;
             let is_notification = events.is_empty();
             events.retain(|event| {
                 event.kv.as_ref().is_none_or(|kv| self.filter.accepts(&Pair::from(kv)))
             });
             let has_events = !events.is_empty();
+
             let shown = Shown {
                 watch: message.watch,
                 next_revision: message.next_after,
@@ -70,6 +72,7 @@ impl Watches<'_> {
                 self.show.add(&shown.output)?;
                 self.is_buffered = true;
             }
+
             if let Some(burst) = &mut self.burst
                 && (has_events || !burst.is_empty())
             {

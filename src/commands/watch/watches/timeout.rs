@@ -80,12 +80,14 @@ impl Watches<'_> {
             Some(Err(_)) | None => false,
         };
         let is_established = matches!(current, Some(Ok(_))) && self.watcher.is_confirmed();
+
         let mut has_backlog = false;
         for watch in &mut self.watches {
             for message in watch.waiting.drain() {
                 has_backlog |= !message.response.events.is_empty();
             }
         }
+
         if self.has_burst() {
             self.end_burst()?;
         }
@@ -98,6 +100,7 @@ impl Watches<'_> {
                 return Ok(self.outcome(end));
             }
         }
+
         if !is_established {
             let failure = current.and_then(Result::err).or(self.watcher.last_failure());
             return Ok(Err(not_established(&self.deadline, failure)));
@@ -105,6 +108,7 @@ impl Watches<'_> {
         if !has_backlog && self.missing.is_empty() {
             self.advance_cursors();
         }
+
         if has_backlog || is_behind {
             let advice = if self.has_cursor() {
                 "the next run continues with them, unless they are compacted first"

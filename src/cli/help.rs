@@ -107,6 +107,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         // Avoids building the grammar of all commands.
         return None;
     }
+
     let mut root = grammar_for(line, mode);
     // clap can only print arguments after the command has been built.
     root.build();
@@ -116,6 +117,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         command = below;
         path += &format!(" {}", command.get_name());
     }
+
     let mut text = String::new();
     if command.has_subcommands() {
         let heading = command.get_styles().get_header();
@@ -139,6 +141,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         text.extend(subcommands.into_iter().map(line));
         text += "\n";
     }
+
     let styles = command.get_styles();
     // Keep global flags without a heading: `endpoint` has one for its subcommands, and `options`
     // does not show it.
@@ -160,6 +163,7 @@ fn help_of_command(line: &[OsString], mode: Mode, is_long: bool) -> Option<Style
         own.push(help_flag());
         text += &arguments(grouped(&path, own), styles);
     }
+
     let program = mode.program();
     text += &format!("\n{}\n\nConnection and output options: {program} options", examples(command));
     let about = match command.get_long_about() {
@@ -310,6 +314,7 @@ fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
                 format!("  {:<3} {argument}", short.unwrap_or_default()),
             )
         };
+
         let mut lines = explanation(&argument).into_iter();
         let mut text = if name.len() + 2 <= COLUMN {
             let beside = lines.next().unwrap_or_default();
@@ -318,11 +323,13 @@ fn arguments(listed: impl IntoIterator<Item = Arg>, styles: &Styles) -> String {
             format!("{literal}{name}{literal:#}\n")
         };
         text.extend(lines.map(|line| format!("{:COLUMN$}{line}\n", "")));
+
         match sections.iter_mut().find(|(known, _)| known == title) {
             Some((_, section)) => *section += &text,
             None => sections.push((title.to_owned(), text)),
         }
     }
+
     sections
         .iter()
         .map(|(title, text)| format!("{heading}{title}:{heading:#}\n{text}"))

@@ -24,6 +24,7 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     let (Some(tunnel), [own]) = (&connection.tunnel, connection.endpoints.as_slice()) else {
         return error;
     };
+
     // No hint for `defrag`, because following it would defragment other members than intended.
     let defragments = matches!(command, Command::Defrag(_));
     let is_failure = matches!(error.kind(), Kind::Unreachable | Kind::Unhealthy);
@@ -35,6 +36,7 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     {
         return error;
     }
+
     if !error.is_silent() {
         return if is_refused_by(own, &error) {
             error.add_hint(hint(tunnel, own, cx))
@@ -42,6 +44,7 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
             error
         };
     }
+
     // A check such as `health` has printed its verdict and returns no cause, so the member has to
     // be asked again.
     let deadline = Deadline::after(TIMEOUT);
@@ -72,6 +75,7 @@ fn hint(tunnel: &Tunnel, own: &Endpoint, cx: &Context) -> Message {
     let search = deadline.limit(find(tunnel, cacert, own));
     let found = block_on(async { Ok::<_, Error>(search.await.flatten()) }).ok().flatten();
     let endpoints = found.as_deref().unwrap_or("URL,URL");
+
     let context = cx
         .settings()
         .explained

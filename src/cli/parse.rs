@@ -103,12 +103,14 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
         }
         _ => {}
     }
+
     mark(&mut words, mode);
     if let Some(grammar) = shortest_for(&words, mode)
         && let Ok(cli) = read(grammar, &words, mode)
     {
         return checked(cli, &words);
     }
+
     let is_plain = |word: &OsString| !matches!(word.as_encoded_bytes(), [] | [b'-', ..]);
     // Without flags and aliases, moving the command to the front changes nothing.
     let mut is_sorted = mode.is_drop_in() && words.iter().all(is_plain);
@@ -122,6 +124,7 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
             Ok(cli) => return checked(cli, &words),
             Err(error) => error,
         };
+
         // Move the command to the front only after a failure, because most lines already begin with
         // it.
         if !is_sorted {
@@ -132,6 +135,7 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
                 continue;
             }
         }
+
         if !ignores_extra_words && is_superfluous(&error, mode) {
             ignores_extra_words = true;
             continue;
@@ -147,12 +151,14 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
             words.truncate(index);
             continue;
         }
+
         let reread = |words: Vec<_>| read(grammar_for(&words, mode), &words, mode).ok();
         if mode.is_native()
             && let Some(cli) = readings(&words).find_map(reread)
         {
             return checked(cli, &words);
         }
+
         return match error.kind() {
             ErrorKind::DisplayVersion => Parsed::Text(version(mode)),
             ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {

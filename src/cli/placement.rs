@@ -14,6 +14,7 @@ pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Ve
     let Some((program, rest)) = line.split_first() else {
         return Vec::new();
     };
+
     let mut sorted = vec![program.clone()];
     let mut rest = rest.to_vec();
     let mut path = vec![root];
@@ -25,6 +26,7 @@ pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Ve
         } else {
             next_name(&path, &rest, subcommand).or_else(|| next_name(&path, &rest, aliased))
         };
+
         let Some(index) = index else { break };
         let mut name = rest.remove(index);
         if mode.is_native()
@@ -32,6 +34,7 @@ pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Ve
         {
             name = command.get_name().into();
         }
+
         let found = subcommand(parent, &name);
         sorted.push(name);
         match found {
@@ -39,6 +42,7 @@ pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Ve
             None => break,
         }
     }
+
     sorted.append(&mut rest);
     sorted
 }

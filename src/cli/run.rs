@@ -39,6 +39,7 @@ pub fn run(process: Process) -> u8 {
     {
         return snapshot_of_etcdctl::run(&words, process);
     }
+
     let raw: Vec<String> =
         process.words.iter().map(|word| word.to_string_lossy().into_owned()).collect();
     let mut style = if called_as.is_native() {
@@ -48,6 +49,7 @@ pub fn run(process: Process) -> u8 {
     };
     let colorful = requested_color(&raw, &process.environment);
     style.color = colorful.unwrap_or(process.terminals.stderr) && called_as.is_native();
+
     let words = process.words.clone();
     let resembled = words.first().and_then(|it| Mode::resembled_by(it));
     match cli::parse(words, called_as, colorful.unwrap_or(process.terminals.stdout)) {
@@ -110,6 +112,7 @@ fn resolve_and_run(
     if cli.command.is_local() {
         process.environment = process.environment.without_cluster();
     }
+
     let terminals = process.terminals;
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
@@ -119,6 +122,7 @@ fn resolve_and_run(
             reporter.clone().structured(style.structured).warn_always(&warning);
         }
     };
+
     let mut settings = match settings(cli, called_as, &process.environment) {
         Ok(settings) if cli.command.needs_cluster() => settings,
         Ok(settings) => settings.without_prompt(),
@@ -134,6 +138,7 @@ fn resolve_and_run(
             return finish(Err(error), called_as, style, &reporter);
         }
     };
+
     let shown = &settings.output;
     style.structured = wants_structure(shown.format);
     style.color = has_color(shown.color, terminals.stderr, called_as);
@@ -144,11 +149,13 @@ fn resolve_and_run(
         .on_terminal(terminals.stderr)
         .structured(style.structured);
     warn_of_line(style, &reporter);
+
     if let Err(error) =
         reach_cluster(&cli.command, called_as, &mut settings, &process.environment, &reporter)
     {
         return finish(Err(error), called_as, style, &reporter);
     }
+
     let stdout = if terminals.stdout && terminals.stderr {
         reporter.beside_bar(process.stdout)
     } else {
@@ -159,6 +166,7 @@ fn resolve_and_run(
     if settings.output.force_tty && called_as.is_native() {
         printer.force_terminal(process.environment.columns());
     }
+
     let context = Context::new(
         settings,
         process.environment,
@@ -168,6 +176,7 @@ fn resolve_and_run(
         process.prompts,
     )
     .with_yes(cli.yes);
+
     if let Some(abbreviation) = &cli.abbreviation
         && let Err(error) = abbreviation.confirm(&context)
     {
@@ -270,6 +279,7 @@ fn reach_cluster(
         }
         return discover(command, settings, reporter);
     }
+
     if !command.is_local()
         && !matches!(command, Command::Config(_))
         && settings.connection.tunnel.is_some()

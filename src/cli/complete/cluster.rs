@@ -94,6 +94,7 @@ async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>
                 names.push(name.to_vec());
             }
         }
+
         let (Some(first), Some(last)) = (names.first(), names.last()) else {
             return Ok(names);
         };
@@ -107,6 +108,7 @@ async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>
         if !page.more() || known == typed.as_bytes() {
             return Ok(names);
         }
+
         let next = if known == last && !last.ends_with(b"/") {
             [last, &b"\0"[..]].concat()
         } else {

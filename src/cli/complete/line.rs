@@ -27,11 +27,13 @@ pub(super) fn complete(
         // `help` takes command names, so complete the line as if `help` were not there.
         words.remove(1);
     }
+
     let takes_topic = is_help && words.len() == 1 && mode.is_native();
     let (mut grammar, mut words) = command_in(&words, mode);
     if takes_topic {
         grammar = with_pages(grammar);
     }
+
     let source = Arc::new(UnfinishedLine {
         grammar: grammar.clone(),
         words: words.clone(),
@@ -39,6 +41,7 @@ pub(super) fn complete(
         mode,
     });
     let mut grammar = grammar.mut_args(|argument| with_candidates(argument, &source));
+
     let index = words.len();
     // After one dash, the engine would offer short flags instead of long ones.
     let is_dash = current == "-";
@@ -46,6 +49,7 @@ pub(super) fn complete(
     let folder = std::env::current_dir().ok();
     let found = complete_word(&mut grammar, words, index, folder.as_deref());
     let mut found = found.unwrap_or_default();
+
     found.retain(|candidate| {
         let value = candidate.get_value();
         let is_flag = value.as_encoded_bytes().starts_with(b"-");

@@ -123,10 +123,12 @@ impl UnfinishedLine {
         connection.dial_timeout = timeout;
         connection.command_timeout = timeout;
         connection.retries = Some(0);
+
         let outage = Outage::of(connection, &self.environment);
         if outage.as_ref().is_some_and(Outage::is_recent) && !self.reads_file() {
             return Ok(Vec::new());
         }
+
         let reporter = Reporter::new(Box::new(io::sink()), self.mode.program(), true, 0);
         let request = async {
             let discovered = settings.connection.discover(&reporter);
@@ -146,6 +148,7 @@ impl UnfinishedLine {
                 _ => names(&context, wanted, typed).await,
             }
         };
+
         let found = block_on(async {
             // Allow more time in total (one second by default), because each request takes a while
             // if there are many keys.
@@ -155,6 +158,7 @@ impl UnfinishedLine {
             // wrongly.
             found.unwrap_or_else(|_| Ok(Vec::new()))
         });
+
         if let (Err(error), Some(outage)) = (&found, outage)
             && error.kind() == Kind::Unreachable
         {

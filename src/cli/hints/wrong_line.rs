@@ -43,6 +43,7 @@ pub(in crate::cli) fn for_wrong_line(
     if let Some(switch) = switch_with_value(error) {
         return Some(for_switch(&switch, &value));
     }
+
     match error.kind() {
         ErrorKind::UnknownArgument if argument.starts_with('-') => {
             typed.for_flag(&argument, may_be_secret(error))

@@ -61,6 +61,7 @@ impl MigrateArgs {
             }
             Err(error) => error,
         };
+
         let refusal = refusal(&refused, target);
         if self.force
             && let Some(reason) = &refusal
@@ -76,6 +77,7 @@ impl MigrateArgs {
             }
             return Ok(Outcome::DONE);
         }
+
         match &refused {
             MigrateError::UnknownVersion => log.error(
                 "failed to detect storage version. Please make sure you are using data dir from etcd v3.5 and older",
@@ -91,6 +93,7 @@ impl MigrateArgs {
             }
             _ => {}
         }
+
         let error = explain(refused, &self.data_dir, target);
         Err(match refusal {
             Some(refusal) => error.etcdctl_message(refusal),

@@ -89,6 +89,7 @@ impl Line {
             false,
             false,
         );
+
         let storage = Storage::files_only(&Reporter::silent());
         let open = |file: &Path| -> Result<Snapshot> {
             let snapshot = Snapshot::new(&Address::local(file), &storage).without_log();
@@ -97,6 +98,7 @@ impl Line {
         };
         let unsupported =
             |_| Error::usage("unsupported output format").etcdctl_code(etcdctl::BAD_FEATURE);
+
         match &self.command {
             None => print_help(&[], &mut printer),
             Some(Command::Snapshot { command }) => match command {

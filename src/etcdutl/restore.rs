@@ -79,6 +79,7 @@ impl RestoreArgs {
         let data_dir = given(&self.data_dir);
         let data_dir = data_dir.unwrap_or_else(|| format!("{}.etcd", self.name).into());
         let wal_dir = given(&self.wal_dir);
+
         let has_files = |dir: &Path| dir.read_dir().is_ok_and(|mut it| it.next().is_some());
         if has_files(&data_dir) {
             let message = format!("data-dir {data_dir:?} not empty or could not be read");
@@ -87,6 +88,7 @@ impl RestoreArgs {
         if let Some(wal_dir) = wal_dir.as_ref().filter(|dir| has_files(dir)) {
             return Err(Error::failed(format!("wal-dir {wal_dir:?} exists")));
         }
+
         let member_dir = data_dir.join("member");
         let log_dir = wal_dir.clone();
         let directories = [
@@ -96,6 +98,7 @@ impl RestoreArgs {
             ("snap-dir", json!(member_dir.join("snap"))),
         ];
         log.info("restoring snapshot", &directories);
+
         let args = self.clone();
         let members = cluster.clone();
         let source = file.clone();
@@ -120,6 +123,7 @@ impl RestoreArgs {
             let restored = checked.and_then(|()| restore.run(&opened.file, is_cancelled));
             restored.map_err(|error| refusal(error, &data_dir, &opened.file))
         }))?;
+
         self.log_steps(&file, &cluster, log);
         log.info("restored snapshot", &directories);
         Ok(Outcome::DONE)

@@ -163,6 +163,7 @@ impl BboltCommand {
             };
             found.ok_or_else(|| no_bucket(path))
         };
+
         Ok(match self {
             Self::Info { .. } => one_line(format!("Page Size: {}", database.page_size())),
             Self::Buckets { .. } => {

@@ -213,6 +213,7 @@ pub(crate) fn table<'a>(
     if times.is_some() {
         header.push("TTL");
     }
+
     let mut table = Table::new(&header);
     for kv in kvs {
         let kv: Pair<'_> = kv.into();
@@ -230,6 +231,7 @@ pub(crate) fn table<'a>(
         }
         table.row(cells);
     }
+
     let table = match times {
         Some(_) => table
             .details(["LEASE", "VERSION", "CREATED"])

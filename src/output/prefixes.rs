@@ -60,6 +60,7 @@ pub(crate) fn write_table(
     if with_written {
         headings.push("WRITTEN");
     }
+
     let mut rows = Vec::new();
     for Prefix { name, sizes } in prefixes {
         let note = if name.is_empty() { "keys without /" } else { "" };
@@ -72,6 +73,7 @@ pub(crate) fn write_table(
         }
         rows.push((total, TOTAL, b""));
     }
+
     let mut table = Table::new(&headings);
     for (sizes, note, name) in rows {
         let bytes = readable_size(sizes.bytes);

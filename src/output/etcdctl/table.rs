@@ -16,6 +16,7 @@ pub(crate) fn write(
     if format == WriteOut::Simple {
         return rows.iter().try_for_each(|row| writeln!(out, "{}", row.join(", ")));
     }
+
     for cell in rows.iter_mut().flatten() {
         *cell = cell.trim().to_owned();
     }
@@ -31,6 +32,7 @@ pub(crate) fn write(
                 .fold(width(title), usize::max)
         })
         .collect();
+
     rule(out, &widths, ["┌", "┬", "┐"])?;
     line(out, &header, &widths, |spare| spare / 2)?;
     if !rows.is_empty() {

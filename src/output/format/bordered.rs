@@ -47,6 +47,7 @@ impl Bordered {
             let commands = table.column(index).filter(|it| it.kind == Kind::Command);
             columns.push(column.fitting(commands.map(|cell| cell.text.as_str())));
         }
+
         let columns = match style.columns {
             Some(terminal) => layout::fit(columns, expendable(table), terminal).unwrap_or_default(),
             None => columns.iter().map(|it| it.whole(MAX_WIDTH)).collect(),
@@ -58,6 +59,7 @@ impl Bordered {
             columns,
             bottom: String::new(),
         };
+
         let columns = drawing.columns.iter();
         let mut heading = comfy_table::Table::new();
         heading.load_style(UTF8_FULL_CONDENSED);

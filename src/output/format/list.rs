@@ -135,12 +135,14 @@ impl<L: List> ShowList<'_, L> {
         if let Some(table) = &mut self.table {
             return table.add(list.table([item]), &mut self.output.out).map_err(as_cut_off);
         }
+
         let hex = self.output.hex;
         let is_terminal = self.output.has_terminal_layout();
         let audience = self.output.audience();
         let decodes = self.output.decodes();
         let color = self.output.color && is_terminal;
         let out = &mut self.output.out;
+
         let written = match self.format {
             Format::Etcdctl(format) => {
                 let part = ListPart::Item { item, is_first };

@@ -110,6 +110,7 @@ fn measure(table: &Table, index: usize, heading: &str, more: MoreRows) -> Column
             }
         };
     }
+
     key_widths.sort_unstable();
     if let Some(median) = key_widths.get(key_widths.len().saturating_sub(1) / 2) {
         let limit = (median + KEY_TOLERANCE).max(MIN_TEXT);
@@ -130,6 +131,7 @@ fn fit(table: &Table, all: &[Column], more: MoreRows, width: usize) -> Vec<Colum
     let without = |hidden: &[usize]| -> Vec<Column> {
         all.iter().filter(|it| !hidden.contains(&it.index)).copied().collect()
     };
+
     let mut hidden = Vec::new();
     for index in hiding_order(table, all) {
         if total_width(&without(&hidden)) <= width {
@@ -137,6 +139,7 @@ fn fit(table: &Table, all: &[Column], more: MoreRows, width: usize) -> Vec<Colum
         }
         hidden.push(index);
     }
+
     // Hiding a wide column can make room for a narrow one that was hidden before it.
     for index in hidden.clone().into_iter().rev() {
         let others: Vec<usize> = hidden.iter().copied().filter(|it| *it != index).collect();
@@ -144,6 +147,7 @@ fn fit(table: &Table, all: &[Column], more: MoreRows, width: usize) -> Vec<Colum
             hidden = others;
         }
     }
+
     let mut shown = without(&hidden);
     let mut room = width.saturating_sub(total_width(&shown));
     // A wider key column helps only if its longest key then fits.

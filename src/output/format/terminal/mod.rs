@@ -163,6 +163,7 @@ impl TerminalTable {
             let Some(cell) = row.get(column.index) else {
                 continue;
             };
+
             let is_last = position + 1 == self.columns.shown.len();
             let pushed_to = lines.first().map_or(0, |(_, used)| used + GAP);
             let room = match self.width {
@@ -177,6 +178,7 @@ impl TerminalTable {
                 }
                 None => parts(cell, room),
             };
+
             lines.resize(lines.len().max(parts.len()), (String::new(), 0));
             for ((line, used), part) in lines.iter_mut().zip(parts) {
                 let width = part.width();

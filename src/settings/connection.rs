@@ -38,6 +38,7 @@ pub(super) fn connection(
         dns_server: values.text("dns-server").and_then(|text| values::name_server(text).ok()),
         is_lenient: values.mode.is_drop_in(),
     });
+
     let mut tls = tls(values)?;
     if let Some(discovery) = &discovery
         && !discovery.insecure
@@ -51,6 +52,7 @@ pub(super) fn connection(
         || tls.names_files()
         || tls.skip_verify
         || tls.server_name.is_some();
+
     let dial_timeout = values.duration("dial-timeout");
     let command_timeout = values.duration("command-timeout");
     // In drop-in mode, ignore a zero timeout from a variable, as most etcdctl commands do.
@@ -58,17 +60,20 @@ pub(super) fn connection(
         !command_timeout.is_zero() || values.mode.is_native() || values.is_flag("command-timeout");
     let command_timeout = if is_usable { command_timeout } else { Duration::from_secs(5) };
     let is_given = is_usable && values.rank("command-timeout") > Rank::Default;
+
     let endpoint_map = values.text("endpoint-map").map(values::endpoint_map);
     let proxy = environment.https_proxy().map(|proxy| {
         let except = environment.no_proxy();
         Proxy::new(&proxy.value, except.as_ref().map_or("", |it| &it.value))
     });
+
     let dial_timeout = if dial_timeout.is_zero() { A_YEAR } else { dial_timeout };
     let keepalive_time = values.duration("keepalive-time").max(MIN_KEEPALIVE_TIME);
     let is_keepalive_given = values.rank("keepalive-time") > Rank::Default;
     let given_keepalive = is_keepalive_given.then_some(keepalive_time);
     let record = kube_record(values, confirmed);
     let tunnel = |via| Arc::new(Tunnel::new(via, record, dial_timeout, given_keepalive));
+
     Ok(ConnectionSettings {
         endpoints: endpoints(values, is_secure)?,
         has_default_endpoints: values.rank("endpoints") == Rank::Default && discovery.is_none(),

@@ -49,6 +49,7 @@ impl Contexts {
                 None => Ok((Self::default(), None)),
             };
         }
+
         let mut contexts = Self::unread(options, environment);
         let given = |name: &str| given(setting_named(name)?, options, environment);
         let (name, rank) = match given("context") {
@@ -57,6 +58,7 @@ impl Contexts {
             None => (None, Rank::CurrentContext),
         };
         contexts.named.clone_from(&name);
+
         let path = contexts.file.clone().unwrap_or_default();
         let names_context = name.as_ref().is_some_and(|name| !name.is_empty());
         let read = if contexts.is_file_out_of_reach() && !names_context {
@@ -72,10 +74,12 @@ impl Contexts {
             }
             None => ConfigFile::empty(&path),
         };
+
         let protected = file.config.contexts.iter().filter(|it| it.is_protected());
         contexts.protected = protected
             .map(|context| (context.name.clone(), own_endpoints(context), own_via(context)))
             .collect();
+
         let context = match (&name, &file.config.current) {
             (Some(name), _) if name.is_empty() => None,
             (Some(name), _) => Some(file.context(name)?),
@@ -88,6 +92,7 @@ impl Contexts {
         };
         contexts.chosen = context.map(|context| context.name.clone());
         contexts.check_confirmation(options)?;
+
         let chosen = context.map(|context| Chosen {
             is_elsewhere: is_elsewhere(context, rank, options, environment),
             has_other_tunnel: has_other_tunnel(context, rank, options, environment),
@@ -165,6 +170,7 @@ impl Contexts {
             }
             all.push((name.clone(), endpoints));
         }
+
         (!all.is_empty()).then(|| {
             Arc::new(ProtectedContexts::new(all, confirmed.cloned()).with_tunnels(on_hosts))
         })
@@ -239,6 +245,7 @@ fn is_elsewhere(
         let found = given(setting_named(name)?, options, environment)?;
         Some((name, found)).filter(|(_, (value, _))| !value.is_empty())
     };
+
     // With the same rank the domain wins over endpoints.
     let found = [given("endpoints"), given("discovery-srv")];
     let Some((name, (value, origin))) =
@@ -249,6 +256,7 @@ fn is_elsewhere(
     if rank.goes_with(origin.rank()) {
         return false;
     }
+
     let mut own = own_endpoints(context);
     if context.get("via").is_some() {
         // Given outside the context, a local address means this machine rather than the tunnel's

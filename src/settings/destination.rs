@@ -92,6 +92,7 @@ impl Settings {
             }
             Err(error) => return Err(error),
         };
+
         let context = match name.strip_prefix('@') {
             Some(context) => file.context(context)?,
             None => match file.context(name) {
@@ -99,6 +100,7 @@ impl Settings {
                 Err(_) => return Ok(None),
             },
         };
+
         let mut options = options(flags, environment);
         options.settings.set("context", &*context.name);
         options.settings.set("config", file.path.display().to_string());
@@ -107,6 +109,7 @@ impl Settings {
         let without_cluster = environment.clone().without_cluster();
         let mut settings = Self::resolve(&options, &without_cluster, self.mode)?;
         settings.check_password()?;
+
         // Leave `--config` out of suggested commands unless the user gave it, because they find the
         // same file anyway.
         if self.given.settings.get("config").is_none() {

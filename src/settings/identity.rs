@@ -24,11 +24,13 @@ pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<
     let user = values.text("user").map(str::to_owned);
     let user_rank =
         user.as_ref().map(|_| values.rank("user").max(rank(password).unwrap_or_default()));
+
     // With the same rank the token wins, as in etcdctl.
     let user_wins = values.mode.is_native() && user_rank > rank(token);
     if !user_wins && let Some(token) = token {
         return Ok((Some(Identity::Token(self::token(values, token)?)), None));
     }
+
     let Some(user) = user else {
         return match password {
             // etcdctl ignores a password without a user.
@@ -38,6 +40,7 @@ pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<
             _ => Ok((None, None)),
         };
     };
+
     let is_separate = |name: &&str| {
         !values.mode.is_native() || values.rank(name) >= values.rank("user") || !user.contains(':')
     };

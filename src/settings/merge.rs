@@ -44,6 +44,7 @@ impl<'a> Values<'a> {
             {
                 return Err(shadowed(&variable));
             }
+
             // A context's password applies only to that context's user. The table lists `user`
             // first, so it is already merged.
             let user = values.text("user");
@@ -53,6 +54,7 @@ impl<'a> Values<'a> {
             else {
                 continue;
             };
+
             // In drop-in mode, ignore an invalid variable (except for `write-out`), because etcdctl
             // falls back to the default.
             let ignores_invalid =
@@ -63,6 +65,7 @@ impl<'a> Values<'a> {
                 Err(wrong) => return Err(invalid(setting, &value, &origin, wrong, mode)),
             }
         }
+
         // Endpoints and a domain exclude each other. With the same rank the domain wins, as in
         // etcdctl.
         if mode.is_native() && values.rank("endpoints") > values.rank("discovery-srv") {

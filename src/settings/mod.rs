@@ -128,6 +128,7 @@ impl Settings {
             quiet: options.quiet,
             verbose: if debug { 2 } else { options.verbose },
         };
+
         let (identity, password_error) = identity::identity(&mut values)?;
         let mut connection = connection::connection(
             &values,
@@ -135,6 +136,7 @@ impl Settings {
             options.confirm_context.clone(),
             environment,
         )?;
+
         let mut identity_files = options.settings.identity_files().to_vec();
         if identity_files.is_empty() {
             identity_files.extend(values.text("identity").map(PathBuf::from));
@@ -143,6 +145,7 @@ impl Settings {
             StoreSettings::new(environment, connection.proxy.clone()),
             identity_files,
         ));
+
         let confirmed = options.confirm_context.clone();
         connection.protected = match chosen.filter(|chosen| chosen.protects()) {
             Some(own) => {
@@ -157,6 +160,7 @@ impl Settings {
             }
             None => contexts.protected(confirmed.as_ref(), values.via().as_ref()),
         };
+
         let (warnings, visible_secrets) = if mode.is_native() {
             let mut all = misspelled::warnings(environment);
             all.extend(warnings(&values, &connection, chosen));
@@ -164,11 +168,13 @@ impl Settings {
         } else {
             (Vec::new(), Vec::new())
         };
+
         let encryption_config = values.text("encryption-config").map(PathBuf::from);
         let etcd_prefix = values.text("etcd-prefix").map(str::to_owned);
         contexts.explain(&mut values);
         let mut explained = values.explain();
         explained.extend(explain_proxy(&connection, environment));
+
         Ok(Self {
             mode,
             connection,
@@ -241,11 +247,13 @@ fn warnings(
                 .to_owned(),
         );
     }
+
     for name in ["password-file", "key-passphrase-file", "auth-jwt-token-file"] {
         if let Some(path) = values.text(name) {
             warnings.extend(prompt::exposure(Path::new(path)));
         }
     }
+
     if let Some(chosen) = chosen
         && chosen.leaves_out_tunnel()
         && settings.tunnel.is_none()
@@ -255,6 +263,7 @@ fn warnings(
             "the tunnel of the context {name} is not used for these endpoints; to use it, set both --context '{name}' and --endpoints"
         ));
     }
+
     if let Some(chosen) = chosen
         && chosen.leaves_out()
     {

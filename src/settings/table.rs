@@ -213,6 +213,7 @@ impl Setting {
             .into_iter()
             .filter(|line| !line.is_empty())
             .collect();
+
         let argument = Arg::new(self.id())
             .short(self.short())
             .long(self.name)
@@ -221,6 +222,7 @@ impl Setting {
             .long_help(full.join("\n"))
             .help(summary)
             .hide(self.name == "debug");
+
         match self.kind {
             // Repeating the flag adds to the list, as in etcdctl.
             Endpoints => argument.action(ArgAction::Append),

@@ -93,10 +93,12 @@ pub fn parse(text: &str) -> Result<Config, Mistake> {
     };
     let line_of =
         |table: &dyn TableLike, name: &str| line_at(table.key(name).and_then(|key| key.span()));
+
     let document = Document::parse(text).map_err(|error| {
         let reason = error.message().trim_end().replace('\n', "; ");
         mistake(line_at(error.span()), reason)
     })?;
+
     let mut config = Config::default();
     let root = document.as_table();
     for (name, item) in root.iter() {

@@ -17,6 +17,7 @@ impl Context {
         if self.connector.get().is_some() {
             return Ok(());
         }
+
         self.settings.check_password()?;
         let mut settings = self.settings.connection.clone();
         self.unlock_key(&settings, etcdtool_client::PASSPHRASE_SOURCES)?;
@@ -42,6 +43,7 @@ impl Context {
             };
             *password = Password::Known(known.into());
         }
+
         if self.settings.mode.is_drop_in() {
             settings.identity.take_if(|identity| is_anonymous(identity));
         }

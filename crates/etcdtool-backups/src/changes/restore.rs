@@ -47,6 +47,7 @@ impl<'a> ChosenBackup<'a> {
     pub fn plan(&self, changes: &Changes, target: RouteTarget) -> Result<RestorePlan> {
         let name = self.backup.name;
         let route = changes.route(target)?;
+
         let mut warnings = self.catalog.skipped(name, target.at);
         if let Some(named) = target.backup {
             warnings.extend(self.catalog.unusable(named));
@@ -74,6 +75,7 @@ impl<'a> ChosenBackup<'a> {
                 }
             }
         }
+
         if let Some(Route { base, .. }) = &route
             && base.etcd_version.as_ref().is_some_and(|version| version.starts_with("3.4."))
         {

@@ -264,6 +264,7 @@ impl Snapshot {
                 Some(damage) => Err(damage.clone()),
                 None => Backend::parse(&file),
             };
+
             let mut checksum = Checksum::Missing;
             let content = thread::scope(|scope| {
                 if verify == Verify::Checksum {
@@ -277,6 +278,7 @@ impl Snapshot {
                 let message = format!("reading {} failed", path.display());
                 Error::failed(message).local_cause(reason)
             })?;
+
             let has_changed = file.is_in_use()
                 && match &backend {
                     Ok(backend) => {
@@ -290,6 +292,7 @@ impl Snapshot {
                 return Ok(Inspected { path: path.to_owned(), file, transfer, checksum, content });
             }
         }
+
         let message = format!("{} changes while it is read: etcd is running on it", path.display());
         Err(Error::failed(message).hint(message!(
             "make a copy with `{}`, and read that",

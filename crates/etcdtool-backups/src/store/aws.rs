@@ -72,6 +72,7 @@ pub(super) fn with_credentials(
             builder = builder.with_config(*setting, value);
         }
     }
+
     for source in CREDENTIALS {
         let first = source.first().filter(|it| settings.get(it.0).is_some());
         let Some((first, first_setting)) = first else {
@@ -81,6 +82,7 @@ pub(super) fn with_credentials(
             let value = settings.text(name)?;
             builder = builder.with_config(*setting, value.ok_or_else(|| incomplete(first, name))?);
         }
+
         return Ok(match first_setting {
             Setting::WebIdentityTokenFile => {
                 let service = token_service(settings, region)?;
@@ -102,6 +104,7 @@ pub(super) fn with_credentials(
             _ => builder,
         });
     }
+
     if !is_metadata_service_on(settings)? {
         return Err(Error::usage("there are no credentials for the object store").hint(
             message!(

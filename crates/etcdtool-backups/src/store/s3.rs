@@ -117,10 +117,12 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
     if !has_credentials(&settings)? {
         profile::apply(&mut settings)?;
     }
+
     let region = settings.name(&["AWS_REGION", "AWS_DEFAULT_REGION"])?;
     let region = region.as_deref().unwrap_or(DEFAULT_REGION);
     let address = bucket_address(&settings, bucket, region)?;
     let http = settings.http(&DIALECT, trimmed(&address))?;
+
     let builder = with_credentials(&settings, region, &http)?;
     let builder = with_encryption(builder, &settings, &address)?
         .with_bucket_name(bucket)
@@ -131,6 +133,7 @@ pub(super) fn client(settings: &StoreSettings, bucket: &str) -> Result<Arc<dyn C
         // Not all stores support bulk deletion.
         .with_disable_bulk_delete(true)
         .with_retry(no_retries());
+
     let build = |builder: Builder, http: Http| builder.with_http_connector(http).build();
     let store = build(builder.clone(), http.clone()).map_err(invalid)?;
     let builder = builder.with_credentials(Arc::clone(store.credentials()));
@@ -206,6 +209,7 @@ fn with_encryption(mut builder: Builder, settings: &StoreSettings, url: &Url) ->
     let key = |text: &str| (BASE64_STANDARD.decode(text).ok()?.len() == 32).then(|| text.into());
     let customer_key: Option<String> =
         settings.parsed(&[CUSTOMER_KEY], "32 bytes in Base64", key)?;
+
     if let Some(is_enabled) = settings.switch(BUCKET_KEY)? {
         builder = builder.with_bucket_key(is_enabled);
     }
@@ -226,6 +230,7 @@ fn with_encryption(mut builder: Builder, settings: &StoreSettings, url: &Url) ->
             )));
         }
     };
+
     // `object_store` exports this setting only by its name.
     let setting = "aws_server_side_encryption".parse().map_err(invalid)?;
     Ok(match method {
@@ -254,6 +259,7 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
     const SERVER_ONLY: &str =
         "check AWS_ENDPOINT_URL: it must name the object store, without the bucket or a path";
     const REDIRECTED: &str = "the server redirects the request: check the scheme and the host in AWS_ENDPOINT_URL, such as https://, and check AWS_REGION";
+
     let method = || {
         message!(
             "set AWS_SERVER_SIDE_ENCRYPTION and its key as the bucket requires; see `{}`",
@@ -263,6 +269,7 @@ fn advice(refusal: &Refusal) -> Option<Advice> {
     let is_about_encryption = refusal.status.is_client_error()
         && !refusal.is_transient()
         && (refusal.code.starts_with("KMS.") || refusal.message.to_lowercase().contains("encrypt"));
+
     #[rustfmt::skip]
     let advice = match refusal.code.as_str() {
         // Mention encryption too, because a bucket policy that requires it also returns just

@@ -183,6 +183,7 @@ impl Connection {
                     if error.is_closed && closed < MAX_CLOSED {
                         continue;
                     }
+
                     if waits {
                         if self.deadline.end().is_none() {
                             let failure = Failure::Dial(vec![error.clone()]);
@@ -197,6 +198,7 @@ impl Connection {
                 return dialled;
             }
         };
+
         let mut deadline =
             if self.deadline.is_soft() { self.deadline_of_step() } else { self.deadline };
         if waits && self.has_user() {

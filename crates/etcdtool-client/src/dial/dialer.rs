@@ -50,6 +50,7 @@ impl Dialer {
         let tls = if endpoint.is_tls() { self.tls.as_ref() } else { None };
         let opened = self.open(endpoint, tls, limit, trace).await;
         trace.end();
+
         if opened.as_ref().is_err_and(|error| error.is_closed)
             && let Some(reason) = trace.forwarding_error().await
         {
@@ -59,10 +60,12 @@ impl Dialer {
                 .hint("check that etcd runs in the pod, and listens on 127.0.0.1 there")
                 .at(endpoint));
         }
+
         // Reread the files on the SSH host, so that the next dial uses renewed certificates.
         if opened.as_ref().is_err_and(|error| error.stage == Stage::Tls) {
             let _ = Box::pin(self.settings.read_host_files()).await;
         }
+
         match opened.map_err(|error| self.with_renewal_problem(error)) {
             Err(error) if error.is_scheme_suspect => {
                 let mismatch = Box::pin(self.scheme_mismatch(endpoint, limit)).await;
@@ -236,12 +239,14 @@ impl Dialer {
             .await
             .map_err(|error| DialError::new(Stage::Connect, root_cause(&error)))?;
         tokio::spawn(connection);
+
         let first_byte = first_byte.await;
         if let Ok(Err(error)) = &first_byte
             && let Some(error) = tls::explain(error, self.own_certificate().as_ref())
         {
             return Err(error);
         }
+
         let error = match first_byte {
             Ok(Ok(true)) => {
                 let cluster = Arc::clone(&self.cluster);

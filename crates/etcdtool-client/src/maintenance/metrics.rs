@@ -111,6 +111,7 @@ impl Connection {
         let mut sender = http1::connect(socket)
             .await
             .map_err(|error| unread(Stage::Connect, root_cause(&error)))?;
+
         let request = request(endpoint, path)?;
         let read = async {
             let sent = SystemTime::now();
@@ -122,6 +123,7 @@ impl Connection {
             let body = Limited::new(answer.into_body(), MAX_SIZE).collect().await;
             Ok::<_, hyper::Error>((status, body, clock_difference))
         };
+
         match self.deadline_of_step().limit(read).await {
             None => Err(unread(Stage::Timeout, "no response in time".to_owned())),
             Some(Err(error)) => Err(unread(Stage::Transport, root_cause(&error))),

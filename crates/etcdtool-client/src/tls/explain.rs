@@ -151,6 +151,7 @@ fn server_certificate(error: &CertificateError) -> Explained {
     {
         return explained.clone();
     }
+
     let whose = "the server's certificate";
     match error {
         UnknownIssuer => (format!("{whose} is signed by an unknown authority"), Some(AUTHORITY)),
@@ -242,10 +243,12 @@ fn client_certificate(alert: AlertDescription, own: Option<&Certificate>) -> Exp
         ) => own.and_then(|own| own.contents.as_ref().ok()),
         (other, _) => return (format!("the server refuses TLS ({other:?})"), None),
     };
+
     // Many servers send the same alert for every reason, so the certificate itself is read.
     if let Some(fault) = own.and_then(fault_of_own) {
         return fault;
     }
+
     let signed =
         own.map(|own| format!(", which is signed by '{}'", own.issuer)).unwrap_or_default();
     match alert {

@@ -156,6 +156,7 @@ fn verify_chain(
         .collect();
     let algorithms: Vec<_> = algorithms.iter().map(|it| it as _).collect();
     let intermediates: Vec<_> = intermediates.iter().map(|it| it.der.clone()).collect();
+
     let unfit = OnceCell::new();
     // Remember the first unfit issuer for the error message, because webpki goes on to try other
     // paths.
@@ -183,9 +184,11 @@ fn verify_chain(
     if is_valid {
         return Ok(());
     }
+
     if let Some(Unfit { subject, fault }) = unfit.get() {
         return Err(explain::of_authority(subject, fault));
     }
+
     // Verify again through rustls, because that is the only way to get webpki's error converted to
     // a rustls error.
     let server = ParsedCertificate::try_from(&server.der)?;

@@ -170,6 +170,7 @@ impl Family {
         let Some(start) = self.start else {
             return;
         };
+
         let known: HashSet<_> = self.processes.iter().map(Process::identity).collect();
         let mut found = Vec::new();
         let mut others = Vec::new();
@@ -196,6 +197,7 @@ impl Family {
                 }
             }
         }
+
         found.sort_by_key(|it| (it.start, it.id));
         others.sort_by_key(|it| (it.start, it.id));
         loop {

@@ -45,6 +45,7 @@ impl Watcher {
         let Some(limit) = self.policy.limit(self.was_connected) else {
             return self.receive().await;
         };
+
         let end = |loss: &Loss| Some((loss.since.checked_add(limit)?, loss.error.clone()));
         let lost = self.loss.as_ref().and_then(end);
         let time_up = async {
@@ -56,11 +57,13 @@ impl Watcher {
                 None => std::future::pending().await,
             }
         };
+
         let connection = self.connection.clone();
         let interval = (limit / STATUS_REQUESTS).clamp(SHORTEST_INTERVAL, LONGEST_INTERVAL);
         // Responses are read only here, so do not count the time before this call as silence.
         let earliest = Instant::now().checked_sub(interval);
         let mut last = earliest.map_or(self.last_response, |time| self.last_response.max(time));
+
         let response = tokio::select! {
             biased;
             response = self.receive() => response,
@@ -112,6 +115,7 @@ impl Watcher {
             self.end_all(&error);
             return Ok(());
         }
+
         let loss = self.loss.get_or_insert_with(|| Loss::new(Instant::now(), &error));
         loss.error = error.clone();
         let failing_for = loss.since.elapsed();
@@ -123,6 +127,7 @@ impl Watcher {
         if !self.policy.should_retry(&error, failing_for, self.was_connected, was_reached) {
             return Err(self.give_up(error));
         }
+
         let endpoint = error.endpoint.as_deref();
         if attempts == 0 {
             let server = endpoint.unwrap_or("the cluster");
@@ -130,6 +135,7 @@ impl Watcher {
         } else {
             self.all.report_wait_to(&self.reporter, &error.clone().into());
         }
+
         // Avoid a member that returned an error, because one that is cut off from the others still
         // accepts connections.
         self.connection = match &error.failure {
@@ -137,6 +143,7 @@ impl Watcher {
             _ => self.all.clone(),
         };
         self.connection.leave_endpoint();
+
         let limit = self.policy.limit(self.was_connected);
         let left = limit.map_or(Duration::MAX, |limit| limit.saturating_sub(failing_for));
         sleep((PAUSE * attempts).min(LONGEST_PAUSE).min(left)).await;

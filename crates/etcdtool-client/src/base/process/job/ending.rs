@@ -42,6 +42,7 @@ impl Job {
         if self.child.id().is_some_and(|id| !reached.includes(id)) {
             self.send_to_child(Request::End(signal));
         }
+
         let has_exited = time::timeout(timeout / 2, self.child.wait()).await.is_ok();
         if has_exited && reached == Reached::NoProcess {
             steps = self.family.descendants();
@@ -54,6 +55,7 @@ impl Job {
         } else {
             self.send_to_running(&steps, signal, reached);
         }
+
         // Many services only reload their settings on SIGHUP.
         if signal == Signal::Hangup
             && time::timeout_at(start + timeout / 2, self.all_ended()).await.is_err()
@@ -63,6 +65,7 @@ impl Job {
         if time::timeout_at(start + timeout, self.all_ended()).await.is_err() {
             self.kill_remaining(timeout).await;
         }
+
         // Waiting for an unknown orphan helps only if the signal has reached it.
         let deadline = if reached == Reached::OurGroup { start + timeout } else { start };
         self.wait_for_unknown_orphans(deadline).await;

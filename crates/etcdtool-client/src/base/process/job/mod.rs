@@ -134,6 +134,7 @@ impl Job {
             Some(passed_on) => passed_on,
             None => JobSignals::listen()?,
         };
+
         // The steps at the time of the last SIGHUP that was only passed on. A daemon is no step.
         let mut steps_at_hangup: Option<Vec<Process>> = None;
         let mut interrupted = None;
@@ -146,6 +147,7 @@ impl Job {
                 }
                 event = self.wait_or(signals.next()) => event?,
             };
+
             match (event, &interrupted) {
                 (Event::Signal(Signal::Interrupt), _) => {
                     interrupted = Some(self.interrupt(interrupted).await);
@@ -169,6 +171,7 @@ impl Job {
                 (Event::Exited(status), None) => break self.finish(status).await?,
             }
         };
+
         self.warn_of_daemons();
         Ok(exit_code(status))
     }
@@ -227,6 +230,7 @@ impl Job {
                 () = time::sleep(interval) => self.family.track(),
             }
         };
+
         // A signal to the process group can end the child before the runtime has reported that
         // signal to us.
         let has_sentinel_signal = self.sentinel.as_mut().is_some_and(Sentinel::has_signal);

@@ -248,6 +248,7 @@ async fn write_all(
     let mut bulk = BulkWriter::new(request.destination.clone(), bulk_options);
     let mut stats = CopyStats::default();
     let mut stop = options.stop.clone();
+
     let written = async {
         loop {
             let copy = tokio::select! {
@@ -259,6 +260,7 @@ async fn write_all(
             let Some(copy) = copy else {
                 break;
             };
+
             options.progress.advance(1);
             match copy.state {
                 TargetState::Equal if !is_rename => stats.equal += 1,
@@ -280,6 +282,7 @@ async fn write_all(
         Ok(())
     };
     let written: Result<()> = written.await;
+
     // Even after an error, the writes in flight are counted.
     let finished = bulk.finish().await;
     stats.add_results(&mut bulk);
@@ -294,6 +297,7 @@ async fn write_all(
             return Err(error.after_writing(stats.new + stats.changed + renamed));
         }
     }
+
     if !if_absent {
         stats.broken_objects = copies.broken_objects;
     }

@@ -57,6 +57,7 @@ impl Feed {
         let file = name.to_owned();
         let warnings = Arc::new(OnceLock::new());
         let found_warnings = Arc::clone(&warnings);
+
         // A blocking read cannot be cancelled, so the thread is detached and ends with the input or
         // the process.
         thread::spawn(move || match open(input, options, &file) {
@@ -68,6 +69,7 @@ impl Feed {
             }
             Err(error) => drop(opened_sender.send(Err(error))),
         });
+
         let opened = tokio::select! {
             biased;
             Ok(_) = stop.wait_for(|stop| *stop) => return Ok(None),
@@ -91,6 +93,7 @@ impl Feed {
             Ok(_) = stop.wait_for(|stop| *stop) => return Ok(None),
             scan = Scan::start(snapshot, GetRequest::of(range), options) => scan?,
         };
+
         let (sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
         tokio::spawn(async move {
             loop {
@@ -109,6 +112,7 @@ impl Feed {
                 }
             }
         });
+
         Ok(Some(Self {
             format: RecordFormat::Snapshot,
             header: None,

@@ -132,6 +132,7 @@ impl Importer {
             let missing = FIRST_KEYS.saturating_sub(preview.first_keys.len());
             let first_keys = records.iter().take(missing).map(|record| record.key.clone());
             preview.first_keys.extend(first_keys);
+
             let LineWriter { connection, timeout, stats, .. } = &mut self.writer;
             let is_conditional = self.options.write_if == WriteIf::Unchanged;
             let each = |record: &Record, current: Result<Option<Pair<'_>>>| {
@@ -174,6 +175,7 @@ impl Importer {
                 }
                 Ok(())
             };
+
             let options = ScanOptions::new(*timeout);
             read_keys(connection, options, &records, Record::key, each).await?;
         }
@@ -221,10 +223,12 @@ impl Importer {
             || self.options.skips_leased
             || self.options.write_if != WriteIf::Always;
         let mut checks_leases = !reads_keys && self.writer.may_have_leases().await;
+
         while let Some(chunk) = feed.next(stop).await {
             let mut records = self.valid_records(chunk);
             self.writer.stats.skipped += self.remove_overridden(&mut records, progress);
             let records = self.with_leases(records).await?;
+
             if reads_keys {
                 for part in without_duplicates(&records, |record| record.key()) {
                     if *stop.borrow() {
@@ -320,9 +324,11 @@ impl Importer {
             Ok(Decision::Write)
         };
         let selected = self.writer.select(records, decide).await?;
+
         if let Some(undo) = &mut self.undo {
             undo.sync()?;
         }
+
         // `--skip-equal` alone needs no condition: it overwrites any different value, even one
         // written after the read.
         let is_conditional =

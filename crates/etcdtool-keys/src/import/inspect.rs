@@ -60,6 +60,7 @@ pub async fn inspect(
         label.is_none() && (feed.header().is_some() || feed.format() == RecordFormat::Snapshot);
     let collects_hashes = options.writes_last_values() && !is_unique;
     inspected.invalid.begin_file(label);
+
     while let Some(chunk) = feed.next(stop).await {
         progress.advance(chunk.len() as u64);
         let stats = &mut inspected.invalid;

@@ -118,6 +118,7 @@ impl Comparison<'_> {
         let revision = keys.source.revision();
         self.stats.see_source(revision);
         let mut differences = Differences { revision, ..Differences::default() };
+
         loop {
             let next = keys.next().await?;
             if let (Some(new), old) = &next {
@@ -125,6 +126,7 @@ impl Comparison<'_> {
                     old.as_ref().is_some_and(|old| old.lease != 0 && old.value == new.value);
                 differences.leases_dropped += u64::from(new.lease != 0 && !keeps_lease);
             }
+
             let write = match &next {
                 (None, None) => break,
                 (Some(new), Some(old)) if new.value == old.value => {
@@ -154,12 +156,14 @@ impl Comparison<'_> {
                     Write::Delete { key }
                 }
             };
+
             if let Some(bulk) = &mut bulk {
                 let revision = keys.destination.revision();
                 self.write(bulk, write, revision).await?;
                 differences.unmet += self.count_results(bulk)?;
             }
         }
+
         if let Some(bulk) = bulk {
             bulk.finish().await.map_err(write_error)?;
             differences.unmet += self.count_results(bulk)?;

@@ -50,6 +50,7 @@ impl MakeMirror<'_> {
             Some(revision) => revision,
             None => self.copy_all().await?.saturating_add(1),
         };
+
         let retry_policy = self.options.retry_policy;
         let mut watcher = Watcher::new(self.source.clone(), self.reporter.clone(), retry_policy);
         watcher.add(WatchRequest {
@@ -59,11 +60,13 @@ impl MakeMirror<'_> {
             progress_notify: false,
             only: None,
         });
+
         loop {
             let message = watcher.next().await.map_err(|error| self.with_next_revision(error))?;
             if message.response.canceled {
                 return Err(watch_ended(&message));
             }
+
             let events = &message.response.events;
             // Each revision is a transaction of its own.
             for events in events.chunk_by(|a, b| revision_of(a) == revision_of(b)) {
@@ -94,6 +97,7 @@ impl MakeMirror<'_> {
         let scan = Scan::start(self.source.clone(), request, options).await;
         let mut scan = scan.map_err(source_error)?;
         let revision = scan.header().revision;
+
         let mut writes = FuturesUnordered::new();
         while let Some(chunk) = scan.next().await.map_err(source_error)? {
             let mut puts = Vec::with_capacity(chunk.len());
@@ -110,6 +114,7 @@ impl MakeMirror<'_> {
             progress.advance(chunk.len() as u64);
         }
         writes.try_collect::<()>().await?;
+
         self.stats.update(|stats| stats.revision = revision);
         let message = format!("all keys as of revision {revision} are copied");
         self.reporter.detail(&message);

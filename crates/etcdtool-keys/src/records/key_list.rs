@@ -63,6 +63,7 @@ impl<'r> KeyList<'r> {
                     _ => break,
                 },
             };
+
             let name = String::from_utf8_lossy(&name);
             let Some((Event::Scalar(scalar), _)) = self.document.next()? else {
                 let reason = format!("{name:?} is a map or a list: only text can be imported");
@@ -78,6 +79,7 @@ impl<'r> KeyList<'r> {
                 Err(reason) => problem = Some(reason),
             }
         }
+
         // etcdctl and Consul omit empty values or write null, so default to an empty value.
         if self.format != RecordFormat::Records && !fields.contains_key("value_base64") {
             fields.insert("value_base64".to_owned(), "".into());
@@ -104,6 +106,7 @@ impl<'r> KeyList<'r> {
                 return Ok(Some((field, STANDARD.encode(error.as_bytes()).into())));
             }
         };
+
         let number = || {
             let number = text.parse::<i64>();
             number.map_err(|_| format!("its {name} is not a number"))

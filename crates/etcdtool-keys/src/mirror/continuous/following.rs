@@ -52,6 +52,7 @@ impl<'a> Following<'a> {
             Some(most) => most,
             None => checkpoint.max_changes().await,
         };
+
         let reporter = mirror.reporter.clone();
         let retry_policy = mirror.options.retry_policy;
         let mut watcher = Watcher::new(mirror.source.clone(), reporter, retry_policy);
@@ -68,6 +69,7 @@ impl<'a> Following<'a> {
             progress_notify: true,
             only: None,
         });
+
         Self {
             watcher,
             queue: Queue::default(),
@@ -205,6 +207,7 @@ impl<'a> Following<'a> {
                 _ => Ok(true),
             };
         }
+
         let since = Instant::now();
         for event in message.response.events {
             let kv = event.kv.unwrap_or_default();
@@ -222,6 +225,7 @@ impl<'a> Following<'a> {
                 self.skipped -= 1;
                 continue;
             }
+
             self.mirror.warn_of_leases(u64::from(kv.lease != 0));
             self.mirror.options.rewrite.warn_if_undecryptable(
                 &key,
@@ -235,6 +239,7 @@ impl<'a> Following<'a> {
                 since,
             });
         }
+
         self.last_revision = self.last_revision.max(message.next_after.saturating_sub(1));
         Ok(false)
     }

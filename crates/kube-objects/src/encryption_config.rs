@@ -235,6 +235,7 @@ impl Entry {
                 }
             }
         }
+
         let resources = list(entry, "resources")
             .into_iter()
             .flatten()

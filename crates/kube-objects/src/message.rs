@@ -51,6 +51,7 @@ impl Decoder {
                 None => self.count_unknown(name, number),
             }
         }
+
         let mut object = Map::new();
         for (field, value) in fields.iter().zip(values) {
             if is_omitted(field, value.as_ref()) {

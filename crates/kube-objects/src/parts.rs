@@ -30,6 +30,7 @@ pub(crate) fn message(
             decoder.count_unknown(name, number);
             continue;
         };
+
         let inner: Vec<_> = pointers.iter().filter_map(|it| below(it, field.name)).collect();
         match &field.value {
             // Always decode an inline message, because its fields appear directly in its parent.
@@ -42,6 +43,7 @@ pub(crate) fn message(
             _ => wanted.extend_from_slice(encoded),
         }
     }
+
     let mut object = decoder.message(name, &wanted).ok()?;
     object.extend(inner_objects);
     Some(object)

@@ -56,6 +56,8 @@ fn glob_is_reported_and_destroys_no_backup() {
     ] {
         assert!(stderr_of(member.tool(&line), code).contains("a glob has probably"), "{line}");
     }
+    let health = member.tool(&format!("health --save {record}"));
+    assert!(stderr_of(health, 2).contains("it belongs to a backup"));
     let salvage = member.tool(&format!("snapshot salvage {older} {newer}"));
     assert!(stderr_of(salvage, 2).contains("it belongs to a backup"));
     assert_eq!(member.run("get k --raw --from b").stdout_text(), "new");

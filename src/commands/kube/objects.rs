@@ -87,7 +87,11 @@ impl List for KubeGetOutput {
             }
             table.row(cells);
         }
-        table.optional("NAMESPACE").if_empty("no objects").expendable(["REVISION", "SIZE", "AGE"])
+
+        if self.shows_namespaces {
+            table = table.optional("NAMESPACE");
+        }
+        table.if_empty("no objects").expendable(["REVISION", "SIZE", "AGE"])
     }
 }
 

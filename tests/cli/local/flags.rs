@@ -60,7 +60,6 @@ fn a_flag_takes_the_same_value_in_every_command() {
     // out of a result.
     insta::assert_snapshot!(values.collect::<String>(), @r#"
     --exclude {"CHECK", "PREFIX"}
-    --from {"DATA_DIR", "FILE"}
     --from-key {"", "KEY"}
     --keys {"", "N"}
     --members {"MEMBERS", "N"}

@@ -241,15 +241,18 @@ fn ends(server: &Cluster, make: impl Fn(&[&str]) -> Program) -> Vec<(i32, String
         let errors = stderr.lines().filter(|line| !line.starts_with("{\"level\""));
         ends.push((code, errors.collect::<Vec<_>>().join("\n")));
     }
-    assert_eq!(candidates(server, "theirs"), 0);
     ends
 }
 
 #[test]
 fn drop_in_elect_ends_like_etcdctl() {
     SERVERS.each(|server| {
-        let theirs = ends(server, |words| etcdctl(&newest(), server, words));
         let ours = ends(server, |words| drop_in(server, words));
+        assert_eq!(candidates(server, "theirs"), 0);
+
+        // The original runs last, because it leaves its key behind if the signal arrives before the
+        // response to its transaction.
+        let theirs = ends(server, |words| etcdctl(&newest(), server, words));
         assert_eq!(ours, theirs);
         assert_eq!(theirs[0], (1, "Error: context canceled".to_owned()));
     });

@@ -17,6 +17,8 @@ mod read;
 mod restored;
 #[cfg(test)]
 mod simulation;
+#[cfg(test)]
+mod tests;
 mod write;
 
 pub use gone::list_gone;

@@ -1,8 +1,9 @@
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::simulation::for_each_seed;
+use etcdtool_client::maintenance::AlarmKind;
 use fastrand::Rng;
 
-use super::survivor::{Survivor, TermStart, best};
+use super::survivor::{KnownAlarm, Survivor, TermStart, are_quorum, best};
 
 /// A member of a simulated cluster. Its log has the term of each entry, from index 1 on.
 #[derive(Clone, Default)]
@@ -113,4 +114,52 @@ fn no_survivor_is_the_best_after_a_fork() {
     ] {
         assert_eq!(best(&[behind.clone(), ahead]).is_err(), is_fork);
     }
+}
+
+fn voter(id: &str, voters: usize) -> Survivor {
+    Survivor { id: id.to_owned(), voters, ..Survivor::default() }
+}
+
+#[test]
+fn only_a_majority_of_several_voters_needs_no_recovery() {
+    for (count, voters, is_quorum) in
+        [(1, 1, false), (1, 3, false), (2, 3, true), (2, 4, false), (2, 5, false), (3, 5, true)]
+    {
+        let survivors = ["a", "b", "c"].map(|id| voter(id, voters));
+        assert_eq!(are_quorum(&survivors[..count]), is_quorum, "{count} of {voters}");
+    }
+}
+
+#[test]
+fn learner_damaged_member_or_duplicate_report_does_not_complete_a_quorum() {
+    let learner = Survivor { is_learner: true, ..voter("b", 3) };
+    let damaged = Survivor { damage: Some("wrong checksum".to_owned()), ..voter("b", 3) };
+    for second in [learner, damaged, voter("a", 3)] {
+        assert!(!are_quorum(&[voter("a", 3), second]));
+    }
+}
+
+#[test]
+fn longest_log_loses_if_another_member_has_recorded_its_corruption() {
+    for (alarm, chosen) in [(AlarmKind::Corrupt, "b"), (AlarmKind::NoSpace, "a")] {
+        let longest = Survivor { last_index: 9, ..voter("a", 5) };
+        let alarms = vec![KnownAlarm { member_id: "a".to_owned(), alarm }];
+        let shorter = Survivor { last_index: 8, alarms, ..voter("b", 5) };
+        assert_eq!(best(&[longest, shorter]).unwrap().id, chosen);
+    }
+}
+
+#[test]
+fn survivors_of_different_clusters_are_refused_by_name() {
+    let first = Survivor { name: "m1".to_owned(), cluster_id: "1".to_owned(), ..voter("a", 3) };
+    let second = Survivor { name: "m2".to_owned(), cluster_id: "2".to_owned(), ..voter("b", 3) };
+    let error = best(&[first, second]).unwrap_err().to_string();
+    assert!(error.contains("m1 (a) and m2 (b) belong to different clusters"), "{error}");
+}
+
+#[test]
+fn member_that_lags_by_several_entries_is_no_fork() {
+    let behind = Survivor { commit_index: 5, checksums: "aabbcc".to_owned(), ..voter("a", 5) };
+    let ahead = Survivor { commit_index: 7, checksums: "ccddee".to_owned(), ..voter("b", 5) };
+    assert_eq!(best(&[behind, ahead]).unwrap().id, "b");
 }

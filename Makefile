@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help build-tools tools etcd minio servers build demo playground test test-plain test-slow test-all packages test-packages test-windows lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
+.PHONY: help build-tools tools etcd minio servers build demo playground test test-plain test-slow test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -57,6 +57,9 @@ test-packages: ## Build the packages, and run each on a cluster
 
 test-windows: tools ## Run the program for Windows with Wine on a cluster
 	scripts/test-windows
+
+mutants: build-tools ## Check that the unit tests catch broken rules; FILES=REGEX selects files, SAMPLE=N every Nth mutant
+	scripts/mutants
 
 lint: build-tools ## Check format, lints, documentation and dependencies
 	cargo fmt --check

@@ -276,21 +276,29 @@ fn random_policy(rng: &mut Rng) -> RetentionPolicy {
     policy(rng.u32(1..4), rng.bool().then(|| rng.u64(1..120)))
 }
 
+fn simulate(rng: &mut Rng, outcomes: &mut Outcomes) {
+    // With few kinds of faults in a scenario, each kind meets itself and the others more often.
+    let count = rng.usize(1..=5);
+    let mut faults = rng.choose_multiple(FAULTS, count);
+    if faults.contains(&Fault::Replaced(Origin::WayBack)) {
+        faults.push(FAULTS[rng.usize(..3)]);
+    }
+    let mut world = World::new(rng);
+    for _ in 0..STEPS {
+        world.step(&faults, outcomes, rng);
+        let cluster = rng.u64(1..=world.cluster.last_id);
+        world.checks(cluster).run(outcomes, rng);
+    }
+}
+
 #[test]
 fn restore_gives_the_true_state_or_names_the_gap() {
-    let outcomes = for_each_seed_in_parallel(2000, |rng, outcomes| {
-        // With few kinds of faults in a scenario, each kind meets itself and the others more often.
-        let count = rng.usize(1..=5);
-        let mut faults = rng.choose_multiple(FAULTS, count);
-        if faults.contains(&Fault::Replaced(Origin::WayBack)) {
-            faults.push(FAULTS[rng.usize(..3)]);
-        }
-        let mut world = World::new(rng);
-        for _ in 0..STEPS {
-            world.step(&faults, outcomes, rng);
-            let cluster = rng.u64(1..=world.cluster.last_id);
-            world.checks(cluster).run(outcomes, rng);
-        }
-    });
+    let outcomes = for_each_seed_in_parallel(2000, simulate);
     Outcomes::sum(&outcomes).assert_varied();
+}
+
+/// In this scenario, the clock is an hour ahead during an early backup, and again during a prune.
+#[test]
+fn restore_names_the_later_state_if_an_old_backup_has_the_newest_time() {
+    simulate(&mut Rng::with_seed(7596), &mut Outcomes::default());
 }

@@ -72,9 +72,15 @@ impl Checks<'_> {
                 .restore(RouteTarget::default())
                 .expect("the prune has removed the latest state");
             let since = self.truth.record.iter().find(|seen| seen.state == state).unwrap().time;
+            let mut offered = vec![latest.state];
+            // A backup from a clock that was far ahead can count as the newest one, so accept an
+            // older state if a warning leads to the later one.
+            if self.truth.clock.was_far_ahead() {
+                offered.extend(self.states_named_in(&latest.warnings));
+            }
             assert!(
-                self.truth.had(latest.state, since + 1, i64::MAX),
-                "the prune has lost {state:?}"
+                offered.into_iter().any(|offered| self.truth.had(offered, since + 1, i64::MAX)),
+                "the prune has lost {state:?}: {latest:?}"
             );
         }
         for second in &before.seconds {
@@ -82,5 +88,20 @@ impl Checks<'_> {
             let is_kept = restored.as_ref().is_ok_and(|restored| restored.has_changes);
             assert!(is_kept, "the prune has lost {second}: {restored:?}");
         }
+    }
+
+    /// The states that the `--last-file` flags in these warnings restore.
+    fn states_named_in(&self, warnings: &[String]) -> Vec<State> {
+        let mut states = Vec::new();
+        for file in &self.store.files {
+            let flag = format!("--last-file {:016x}", file.name.id);
+            let target = RouteTarget { file: Some(file.name.id), ..RouteTarget::default() };
+            if warnings.iter().any(|warning| warning.contains(&flag))
+                && let Ok(restored) = self.restore(target)
+            {
+                states.push(restored.state);
+            }
+        }
+        states
     }
 }

@@ -441,3 +441,86 @@ fn each_other_timeline_is_named_with_its_flag() {
     let Stored { catalog, listing } = stored(&THREE_SNAPSHOTS);
     assert!(catalog.describe_timelines(&listing, Some(name(200)), Selection::File).is_empty());
 }
+
+impl Stored {
+    /// The plan of `--keep LAST` after the newest backup was made.
+    fn plan_keeping(&self, last: u32) -> PrunePlan {
+        let newest = self.catalog.newest().unwrap().name;
+        policy(last, None).prune_after(newest, &self.catalog, &self.listing).unwrap()
+    }
+
+    /// The second of the snapshot that `backup prune` verifies first.
+    fn first_verified(&self, policy: &RetentionPolicy) -> Option<i64> {
+        match policy.prune(self.catalog.backups(), &BTreeSet::new(), &self.listing) {
+            PruneStep::Verify(name) => Some(name.time.as_second()),
+            PruneStep::Remove(_) => None,
+        }
+    }
+}
+
+fn unrecorded(plan: &PrunePlan) -> Vec<i64> {
+    plan.unrecorded().map(|backup| backup.name.time.as_second()).collect()
+}
+
+#[test]
+fn unchecked_successor_is_verified_by_a_prune_and_reported_after_a_backup() {
+    let location = backups_at(&[5, 6].map(|revision| at_revision(revision, 3, 2)));
+    assert_eq!(location.first_verified(&policy(1, None)), Some(7200));
+
+    let warning = |last| location.plan_keeping(last).warning(location.catalog.location());
+    assert!(warning(1).unwrap().without_flags().contains("keeping 1 backup beyond the policy"));
+    assert!(warning(2).is_none());
+}
+
+#[test]
+fn damaged_snapshot_is_reported_and_does_not_replace_changes() {
+    let mut location =
+        stored(&["1<0 100 5..5 +", "2<1 110 5..9 +", "3<2 2000 9..9 +", "4<3 4000 9..9"]);
+    location.catalog.backups_mut()[1].problem = Some("damaged".to_owned());
+    assert_eq!(location.first_verified(&policy(9, Some(1))), Some(2000));
+    assert!(location.plan_keeping(1).problems(&location.catalog).unwrap().contains("damaged"));
+}
+
+#[test]
+fn snapshot_of_an_earlier_timeline_does_not_replace_changes() {
+    let location = stored(&[
+        "1<0 100 50..50 +",
+        "2<0 8000 5..5 +",
+        "3<2 8010 5..9",
+        "4<3 8020 9..9 +",
+        "5<4 9000 9..9",
+    ]);
+    assert_eq!(location.first_verified(&policy(9, Some(1))), Some(8020));
+}
+
+#[test]
+fn timeline_is_recorded_before_the_evidence_of_a_restore_is_removed() {
+    let mut location = stored(&["1<0 100 8..8 +", "2<0 2000 1..1 +", "3<2 3000 1..9 +"]);
+    location.listing.files.clear();
+    assert_eq!(unrecorded(&location.plan_keeping(1)), [3000]);
+    assert!(unrecorded(&location.plan_keeping(2)).is_empty());
+}
+
+#[test]
+fn removal_does_not_make_the_remaining_backups_look_like_a_rollback() {
+    // The restored cluster overtakes the old one, and then elects a new leader.
+    let mut location = backups_at(&[
+        at_revision(100, 20, 2),
+        at_revision(1, 3, 2),
+        at_revision(200, 30, 2),
+        at_revision(210, 32, 3),
+    ]);
+    location.catalog.backups_mut()[3].checked = Some(0);
+
+    let policy = RetentionPolicy { daily: 2, ..RetentionPolicy::default() };
+    let plan = policy.prune_after(name(4 * 3600), &location.catalog, &location.listing).unwrap();
+    assert_eq!(removed(&plan), [3 * 3600]);
+    assert_eq!(plan.backups[3].backup.confirmed_predecessor, Some(name(2 * 3600)));
+}
+
+#[test]
+fn changed_users_keep_the_last_snapshot_of_each_hour() {
+    let location =
+        stored(&["1<0 100 2..2 +4", "2<1 200 2..3 +5", "3<2 300 3..4 +6", "4<3 4000 4..5 +7"]);
+    assert_eq!(location.pruned(1, Some(100_000)), (vec![200], vec![]));
+}

@@ -215,3 +215,26 @@ fn remnant_is_kept_for_its_period_and_displaces_no_better_backup() {
     ];
     assert_eq!(kept(&policy, backups.into()), owned(&expected));
 }
+
+#[test]
+fn last_backup_before_a_possible_rollback_is_kept() {
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
+    let mut backups = [1, 2, 3, 4].map(|hour| backup(&format!("20260101T0{hour}00"), "a"));
+    backups[2].may_follow_rollback = true;
+    let removable: Vec<_> = policy.apply(backups.into()).iter().map(Kept::is_removable).collect();
+    assert_eq!(removable, [true, false, true, false]);
+}
+
+#[test]
+fn archived_backup_stays_until_a_newer_one_is_checked() {
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
+    for (checked, count) in [(None, 2), (Some(0), 1)] {
+        let archived = Backup {
+            remnant: Some(Remnant::Archived),
+            problem: Some("archived".to_owned()),
+            ..backup("20260101T0100", "a")
+        };
+        let newer = Backup { checked, ..backup("20260101T0200", "a") };
+        assert_eq!(kept(&policy, vec![archived, newer]).len(), count);
+    }
+}

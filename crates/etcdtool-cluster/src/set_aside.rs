@@ -193,4 +193,22 @@ mod tests {
         let plan = plan(&MemberFiles { state, ..files() }, false, |_| false);
         assert_eq!(plan.unwrap().warnings, [NO_WAL, EMPTY_CLUSTER]);
     }
+
+    #[cfg(unix)]
+    #[test]
+    fn undo_command_brings_the_old_files_back_once_and_keeps_the_new_ones() {
+        let directory = tempfile::tempdir().unwrap();
+        let moves = vec![moved("member", "member.old")];
+        let plan = SetAsidePlan { moves, doubt: None, warnings: Vec::new() };
+        let undo = plan.undo(Path::new("member/snap/db"));
+        let succeeds = |script: &str| {
+            let mut shell = std::process::Command::new("sh");
+            shell.args(["-c", script]).current_dir(&directory).output().unwrap().status.success()
+        };
+
+        assert!(succeeds("mkdir -p member.old/old member/new"));
+        assert!(succeeds(&undo));
+        assert!(!succeeds(&undo));
+        assert!(succeeds("ls member/old member.old.undone/new"));
+    }
 }

@@ -139,3 +139,17 @@ fn limit_allows_as_many_deletions_as_it_names() {
     let refused = check_limit(&plan.deletions, Some(1)).unwrap_err();
     assert_eq!(refused.kind(), Kind::ConditionNotMet);
 }
+
+#[test]
+fn added_prefix_is_not_blamed_without_evidence() {
+    for (prefix, added, keys) in [
+        ("app/", "", "app/new"),
+        ("", "app", "apple/a"),
+        ("", "app", "app/new"),
+        ("", "ap", "apricot"),
+    ] {
+        let notices = prune(prefix, &PrefixRewrite::new("", added), &[file(keys)]).notices;
+        let is_other = matches!(&*notices, [Notice::Risk(text)] if !text.contains("--add-prefix"));
+        assert!(is_other, "{keys}: {notices:?}");
+    }
+}

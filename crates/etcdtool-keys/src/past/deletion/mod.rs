@@ -309,6 +309,8 @@ mod tests {
             (marked(10..300, 128), range(400..401)),
             (marked(10..20, 128), range(0..1)),
             (marked(10..300, 128), marked(0..2, 128)),
+            (range(0..1), marked(10..20, 128)),
+            ([range(0..1), range(1..2)].concat(), range(2..3)),
         ] {
             let expected = (10 + earlier.len() as i64, Some(last[0].len()));
             assert_eq!(found(&[earlier, last]), expected);
@@ -330,6 +332,8 @@ mod tests {
         for parts in [
             unmarked(128),
             unmarked(8),
+            // `rename` fills a transaction with half as many keys.
+            [range(0..64), range(64..70)].concat(),
             // A client has created one key again.
             [range(0..128), range(127..200)].concat(),
             interrupted,
@@ -346,5 +350,60 @@ mod tests {
     fn compacted_beginning_is_reported() {
         let rest = marked(0..256, 128).split_off(1);
         assert!(matches!(search(&[rest], 9), LastDeletion::Compacted(10)));
+    }
+
+    /// A transaction that deletes one key for each letter.
+    fn deleted(revision: i64, letters: &str) -> Deleted {
+        let keys = letters.bytes().map(|letter| vec![letter]).collect();
+        Deleted { revision, keys, is_deliberate: true }
+    }
+
+    fn clear_deletion(deletions: Vec<Deleted>) -> Deletion {
+        let (LastDeletion::Found(deletion), _) = find(deletions, 0) else {
+            panic!("no clear deletion");
+        };
+        deletion
+    }
+
+    #[test]
+    fn expired_keys_neither_split_nor_hide_a_deletion() {
+        let expired = |revision| Deleted { is_deliberate: false, ..deleted(revision, "x") };
+        let history = vec![deleted(10, "efd"), expired(11), deleted(12, "cba"), expired(13)];
+        assert_eq!(clear_deletion(history).revisions, (10, 12));
+        assert!(matches!(find(vec![expired(11)], 0).0, LastDeletion::OnlyWithLease(11)));
+    }
+
+    #[test]
+    fn much_earlier_transactions_are_offered_as_the_previous_deletion() {
+        let history =
+            vec![deleted(5, "x"), deleted(10, "ghf"), deleted(11, "ed"), deleted(500, "ba")];
+        let deletion = clear_deletion(history);
+        assert_eq!((deletion.revisions, deletion.previous), ((500, 500), Some((10, 11))));
+    }
+
+    #[test]
+    fn transaction_with_huge_keys_may_have_been_split() {
+        let keys = vec![vec![b'a'; 200_000], vec![b'b'; 200_000]];
+        let (found, _) = find(vec![Deleted { keys, ..deleted(10, "") }, deleted(11, "c")], 0);
+        assert!(matches!(found, LastDeletion::Unclear { earliest: 10, last: 11 }));
+    }
+
+    #[test]
+    fn only_a_recent_compaction_explains_a_missing_beginning() {
+        for (revision, compacted, is_cause) in
+            [(1000, 990, true), (1000, 500, false), (10, 0, false)]
+        {
+            let (found, _) =
+                find(vec![deleted(revision, "dc"), deleted(revision + 1, "ba")], compacted);
+            assert_eq!(matches!(found, LastDeletion::Compacted(_)), is_cause, "{compacted}");
+        }
+        assert!(matches!(search(&[marked(0..256, 128)], 9), LastDeletion::Found(_)));
+    }
+
+    #[test]
+    fn search_reads_further_back_if_the_beginning_is_missing() {
+        let needed_revision = |last| find(vec![deleted(950, "a"), deleted(1000, last)], 0).1;
+        assert_eq!(needed_revision("cdb"), 1000 - MAX_GAP);
+        assert_eq!(needed_revision("dcb"), 950 - MAX_GAP);
     }
 }

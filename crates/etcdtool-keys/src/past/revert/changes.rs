@@ -256,4 +256,14 @@ mod tests {
             assert_fails(check(other), Kind::ConditionNotMet, "--checksum");
         }
     }
+
+    #[test]
+    fn write_after_the_last_event_is_a_conflict() {
+        let revisions = "2".parse().unwrap();
+        let mut keys = written(&revisions, &events("a b")).unwrap();
+        let key = keys.changes().next().unwrap().key().to_vec();
+        keys.set_current(&key, kv("k", "c"));
+        let undo = keys.plan(&HashSet::new());
+        assert_eq!((undo.differences.len(), undo.conflicts.len()), (0, 1));
+    }
 }

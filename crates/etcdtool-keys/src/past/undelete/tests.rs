@@ -255,3 +255,10 @@ fn long_list_of_undecided_keys_is_cut() {
     let listed = "assuming the absence of 11 keys: 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, …";
     assert_eq!(risks(&plan), [listed]);
 }
+
+#[test]
+fn key_without_a_logged_value_is_named_if_it_matches_the_filter() {
+    let doubts = doubts(&[("a2", Chosen::Lacking)]);
+    let (plan, _) = log::plan(&matching("a*"), log_state(&["a1 1 -"], &doubts), false).unwrap();
+    assert_eq!(risks(&plan), ["the write-ahead log has no value of 1 key: a2"]);
+}

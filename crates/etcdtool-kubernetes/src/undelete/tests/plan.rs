@@ -215,3 +215,14 @@ fn volume_may_lose_only_the_finalizer_that_retain_makes_unnecessary() {
     after.edit(VOLUME).finalizers.clear();
     assert_error(&verified(&before, VOLUME, &after), VOLUME, State::Cancelled, "finalizer hold:");
 }
+
+#[test]
+fn disk_of_a_gone_claim_is_retained_if_the_claim_or_its_namespace_is_named() {
+    let mut facts = shop();
+    facts.0.remove(CLAIM);
+    for named in [CLAIM, NAMESPACE] {
+        let plan = undelete(&facts, named);
+        assert_eq!(writes(&plan), [(VOLUME, Change::Retain)]);
+        assert_error(&plan, VOLUME, State::NotDeleted, "check that the disk still exists");
+    }
+}

@@ -1,5 +1,6 @@
 use super::*;
 use crate::AuthFile;
+use crate::change::Request;
 
 fn parse(text: &str) -> Definitions {
     AuthFile::parse(text).unwrap().definitions
@@ -191,4 +192,26 @@ fn pending_role_is_deleted_after_its_user_and_before_a_new_one() {
         changes(&current, "users: {bob: }", with_passwords(&["bob"])),
         [&deleted, "+ user bob"]
     );
+}
+
+#[test]
+fn unlisted_user_does_not_prevent_a_safe_order() {
+    let current = parse(
+        "{roles: {a: {read: [{key: old}]}, b: }, users: {alice: {roles: [b]}, bob: {roles: [a]}}}",
+    );
+    let wanted = "{roles: {a: , b: {read: [{key: new}]}}, users: {alice: {roles: [a]}}}";
+    assert_eq!(
+        changes(&current, wanted, Options::default()),
+        ["- a: read old", "+ alice: a", "- alice: b", "+ b: read new"]
+    );
+}
+
+#[test]
+fn user_that_another_client_added_first_is_not_left_pending() {
+    let change = Change::AddUser("bob".to_owned(), Some(Password::Hash("hash".into())));
+    let Request::EnsureRole(added) = change.requests().remove(0) else {
+        panic!("the pending role comes first");
+    };
+    let cleanup = change.cleanup_if_user_exists();
+    assert!(matches!(cleanup, Some(Request::DeleteRole(role)) if role == added));
 }

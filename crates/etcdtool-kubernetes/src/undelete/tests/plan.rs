@@ -226,3 +226,11 @@ fn disk_of_a_gone_claim_is_retained_if_the_claim_or_its_namespace_is_named() {
         assert_error(&plan, VOLUME, State::NotDeleted, "check that the disk still exists");
     }
 }
+
+#[test]
+fn volume_does_not_select_a_new_claim_with_the_old_name() {
+    let mut facts = deleting(&[CLAIM]);
+    facts.edit(CLAIM).uid = "new".to_owned();
+    facts.edit(CLAIM).partner = None;
+    assert_eq!(writes(&undelete(&facts, VOLUME)), [(VOLUME, Change::Retain)]);
+}

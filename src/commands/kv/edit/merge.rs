@@ -10,7 +10,7 @@ pub(super) struct Merged {
 }
 
 /// Merges two versions of `base` line by line. Changes of the same or adjacent lines stand
-/// between conflict markers. `revision` is that of `theirs`.
+/// between conflict markers. `theirs` was written at `revision`.
 pub(super) fn merge(base: &str, ours: &str, theirs: &str, revision: i64) -> Merged {
     // End the last line, because appending a line would otherwise count as changing it.
     let [base, ours, theirs] = [base, ours, theirs].map(|text| format!("{text}\n"));

@@ -99,7 +99,7 @@ impl Settings {
     }
 
     /// Whether `next` is in the same line as `first`, or in the lines of flags that follow it. Peer
-    /// URLs in different lines never count as repeated, because they may be those of two members.
+    /// URLs in different lines never count as repeated, because they may belong to two members.
     fn is_repetition(&self, first: &Setting, next: &Setting) -> bool {
         let mut later =
             self.code.iter().filter(|(line, _)| first.line < *line && *line <= next.line);

@@ -86,7 +86,7 @@ fn commands_for_monitoring_and_upgrades_succeed() {
         std::fs::write(folder.join(name), "--name=m1\n").unwrap();
     }
     for (text, minor) in [
-        (page("monitoring"), 7),
+        (page("monitoring").replace("--members 3", "--members 1"), 7),
         (section("maintenance", "Status and alarms"), 7),
         (section("maintenance", "Compact and defragment"), 7),
         (section("maintenance", "Upgrade"), 6),

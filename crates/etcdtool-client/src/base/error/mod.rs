@@ -1,13 +1,15 @@
 //! Errors: what failed, at which stage and endpoint, why, and what would help.
 
-use std::fmt;
+mod text;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use self::text::as_ours;
+pub use self::text::{Report, system_reason};
 use crate::base::exit;
 pub use crate::base::server_error::ServerError;
-use crate::base::{ConnectionFlags, Message, message, shortened};
+use crate::base::{Message, message, shortened};
 
 pub type Result<T> = std::result::Result<T, Error>;
 
@@ -81,23 +83,6 @@ pub enum Stage {
     Local,
 }
 
-impl fmt::Display for Stage {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Settings => "settings",
-            Self::Dns => "DNS",
-            Self::Connect => "connect",
-            Self::Tls => "TLS",
-            Self::Authentication => "authentication",
-            Self::Quorum => "quorum",
-            Self::ServerRefusal => "server refusal",
-            Self::Timeout => "timeout",
-            Self::Transport => "connection lost",
-            Self::Local => "local",
-        })
-    }
-}
-
 /// One reason for a failure. There are several if several endpoints were tried.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Cause {
@@ -107,25 +92,6 @@ pub struct Cause {
     pub endpoint: Option<String>,
     /// The reason.
     pub message: String,
-}
-
-impl Cause {
-    /// The message with its stage. Local and settings errors are clear without the stage.
-    fn reason(&self) -> String {
-        match self.stage {
-            Stage::Local | Stage::Settings => self.message.clone(),
-            stage => format!("{stage}: {}", self.message),
-        }
-    }
-}
-
-impl fmt::Display for Cause {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.endpoint {
-            Some(endpoint) => write!(f, "{} at {endpoint}: {}", self.stage, self.message),
-            None => f.write_str(&self.reason()),
-        }
-    }
 }
 
 #[derive(Clone, Debug)]
@@ -325,21 +291,6 @@ impl Error {
         &self.0.causes
     }
 
-    pub fn reason(&self) -> String {
-        match self.0.causes.first() {
-            Some(cause) => cause.reason(),
-            None => self.0.message.clone(),
-        }
-    }
-
-    /// The message with its first cause, for a warning of one line.
-    pub fn summary(&self) -> String {
-        match self.0.causes.first() {
-            Some(cause) => format!("{}: {}", self.0.message, cause.reason()),
-            None => self.0.message.clone(),
-        }
-    }
-
     /// Marks a failure to connect.
     #[must_use]
     pub fn unconnected(mut self) -> Self {
@@ -373,15 +324,6 @@ impl Error {
         self.hint_message().map(Message::without_flags)
     }
 
-    /// What etcdctl prints after `Error: `.
-    pub fn etcdctl_text(&self) -> String {
-        let inner = &self.0;
-        inner.etcdctl_message.clone().unwrap_or_else(|| match inner.causes.first() {
-            Some(cause) => format!("{}: {}", inner.message, cause.message),
-            None => inner.message.clone(),
-        })
-    }
-
     pub fn code_of_etcdctl(&self) -> u8 {
         match self.0.kind {
             Kind::ClosedPipe => exit::etcdctl::CLOSED_PIPE,
@@ -393,58 +335,9 @@ impl Error {
     pub fn is_silent(&self) -> bool {
         self.0.silent || matches!(self.0.kind, Kind::ClosedPipe | Kind::Interrupted)
     }
-
-    /// The form that structured output prints on stderr.
-    pub fn report(&self, flags: &ConnectionFlags) -> Report<'_> {
-        let first = self.0.causes.first();
-        Report {
-            code: self.0.kind.code(),
-            kind: self.0.kind,
-            // A usage error without a cause is about the settings.
-            stage: first
-                .map(|cause| cause.stage)
-                .or((self.0.kind == Kind::Usage).then_some(Stage::Settings)),
-            endpoint: first.and_then(|cause| cause.endpoint.as_deref()),
-            message: &self.0.message,
-            causes: &self.0.causes,
-            hint: self.hint_message().map(|hint| hint.render(flags)),
-        }
-    }
-}
-
-impl fmt::Display for Error {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0.message)?;
-        for cause in &self.0.causes {
-            write!(f, "; {cause}")?;
-        }
-        Ok(())
-    }
 }
 
 impl std::error::Error for Error {}
-
-/// Formats an operating system error for use inside a sentence: with a lower-case first letter,
-/// without Rust's `(os error N)`, and without the temporary path that `tempfile` adds.
-pub fn system_reason(error: &std::io::Error) -> String {
-    as_ours(error.to_string())
-}
-
-fn as_ours(mut message: String) -> String {
-    let number = message.rsplit_once(" (os error ");
-    if let Some((words, rest)) = number
-        && let Some((number, path)) = rest.split_once(')')
-        && number.parse::<i32>().is_ok()
-        && (path.is_empty() || path.starts_with(" at path "))
-    {
-        // Also strip the full stop that ends Windows messages.
-        message.truncate(words.trim_end_matches('.').len());
-        if let Some(first) = message.get_mut(..1) {
-            first.make_ascii_lowercase();
-        }
-    }
-    message
-}
 
 impl From<anyhow::Error> for Error {
     fn from(error: anyhow::Error) -> Self {
@@ -452,25 +345,6 @@ impl From<anyhow::Error> for Error {
         let message = chain.next().map_or_else(String::new, ToString::to_string);
         chain.fold(Self::failed(message), |error, cause| error.local_cause(cause.to_string()))
     }
-}
-
-/// An error as structured output prints it on stderr: one JSON object.
-#[derive(Debug, Serialize, JsonSchema)]
-pub struct Report<'a> {
-    /// The exit code.
-    pub code: u8,
-    /// The exit code's meaning.
-    pub kind: Kind,
-    /// The stage of the first cause; `settings` for every usage error without one.
-    pub stage: Option<Stage>,
-    /// The endpoint of the first cause.
-    pub endpoint: Option<&'a str>,
-    /// What failed.
-    pub message: &'a str,
-    /// Every cause.
-    pub causes: &'a [Cause],
-    /// What the user could do.
-    pub hint: Option<String>,
 }
 
 #[cfg(test)]
@@ -483,18 +357,5 @@ mod tests {
         assert_eq!(hint(Error::usage("x"), 0), None);
         assert!(hint(Error::usage("x"), 1).unwrap().contains("written: 1"));
         assert!(hint(Error::failed("x"), 0).unwrap().contains("written: 0"));
-    }
-
-    #[test]
-    fn system_messages_get_the_form_of_ours() {
-        let missing = std::io::Error::from_raw_os_error(2);
-        assert_eq!(system_reason(&missing), "no such file or directory");
-        let temporary = tempfile::tempdir_in("/no/such/folder").unwrap_err();
-        assert_eq!(system_reason(&temporary), "no such file or directory");
-        assert_eq!(as_ours("f: gone (os error 2)".into()), "f: gone");
-        assert_eq!(as_ours("Gone. (os error 2)".into()), "gone");
-        for whole in ["(os error 2) f", "f (os error two)", "f (os error 2"] {
-            assert_eq!(as_ours(whole.to_owned()), whole);
-        }
     }
 }

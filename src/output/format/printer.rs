@@ -2,14 +2,12 @@
 //! request is sent, except by the drop-in.
 
 use std::io::{self, Write};
-use std::marker::PhantomData;
 
 use clap::ValueEnum as _;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Reporter, exit};
 use etcdtool_client::{Error, Result};
 
-use super::drawing::LongTable;
 use super::layout::TableStyle;
 use super::sink::Notes;
 use super::{Audience, Auto, Lines, Output, Sink, Table, Text, json, yaml};
@@ -104,7 +102,7 @@ impl Printer {
     }
 
     /// Switches to the fallback format, and returns whether there is one.
-    fn fall_back(&mut self) -> bool {
+    pub(super) fn fall_back(&mut self) -> bool {
         if let Some(fallback) = self.fallback {
             self.format = Format::Ours(fallback);
         }
@@ -214,7 +212,7 @@ impl Printer {
         self.require::<O>()
     }
 
-    fn require<O: Output>(&mut self) -> Result<()> {
+    pub(super) fn require<O: Output>(&mut self) -> Result<()> {
         if O::HAS_METRICS && self.format == Format::Ours(OutputChoice::Metrics) {
             return Ok(());
         }
@@ -242,23 +240,21 @@ impl Printer {
         self.out.flush()
     }
 
-    /// Prepares to print a stream of outputs, which can be long. Fails if the command lacks the
-    /// format.
-    pub fn stream<O: Output>(&mut self) -> Result<Show<'_, O>> {
-        let is_table = self.format == Format::Ours(OutputChoice::Table) && !self.fall_back();
-        if is_table && !O::HAS_STREAMED_TABLE {
-            return Err(Error::usage(
-                "a stream cannot be shown as a table: use -o plain, json, jsonl or yaml",
-            ));
+    /// Writes an output in a format that is the same for a single output and in a stream.
+    pub(super) fn write_text<O: Output>(&mut self, output: &O) -> io::Result<()> {
+        let decodes = self.decodes();
+        let audience = self.audience();
+        // `--hex` is for etcdctl's lines of keys and values, so it keeps them on a terminal.
+        let is_for_person = audience.is_person_with(&[OutputChoice::Auto]) && !self.hex;
+        let text = Text::new(&mut self.out, self.hex);
+        let mut text = text.in_color(self.color).decoding(decodes).read_by(audience);
+        match self.format {
+            Format::Etcdctl(format) => output.write_out(format, &mut text),
+            Format::Ours(OutputChoice::Jsonl) => output.lines(&mut Lines(&mut self.out)),
+            Format::Ours(OutputChoice::Metrics) => output.metrics(&mut text),
+            Format::Ours(_) if is_for_person => output.on_terminal(&mut text),
+            Format::Ours(_) => output.plain(&mut text),
         }
-        self.series()
-    }
-
-    /// Prepares to print a short series of outputs, whose table follows at the end. Fails if the
-    /// command lacks the format.
-    pub fn series<O: Output>(&mut self) -> Result<Show<'_, O>> {
-        self.require::<O>()?;
-        Ok(Show { output: self, written: 0, table: None, answers: PhantomData })
     }
 
     /// Refuses a format requested with `-o` or `-w`, for output that has only one format. `text`
@@ -383,99 +379,5 @@ pub(super) fn decided(choice: OutputChoice, auto: Auto, is_terminal: bool) -> Ou
         (OutputChoice::Auto, Auto::Table) if is_terminal => OutputChoice::Table,
         (OutputChoice::Auto, _) => OutputChoice::Plain,
         (choice, _) => choice,
-    }
-}
-
-/// Prints a stream of outputs.
-pub struct Show<'a, O> {
-    output: &'a mut Printer,
-    written: usize,
-    table: Option<LongTable>,
-    answers: PhantomData<O>,
-}
-
-impl<O: Output> Show<'_, O> {
-    /// Writes the next output of a stream, and flushes.
-    pub fn next(&mut self, output: &O) -> Result<()> {
-        self.add(output)?;
-        self.flush()
-    }
-
-    /// Writes the next output of a stream into the buffer.
-    pub fn add(&mut self, output: &O) -> Result<()> {
-        let is_first = self.written == 0;
-        self.written += 1;
-        if self.output.format == Format::Ours(OutputChoice::Table) {
-            return self.add_rows(output.table()).map_err(as_cut_off);
-        }
-        let out = &mut self.output.out;
-        let written = match self.output.format {
-            Format::Ours(OutputChoice::Json) => json::item(out, &output.view(), is_first),
-            Format::Ours(OutputChoice::Yaml) => yaml::item(out, &output.view()),
-            _ => self.output.write_text(output),
-        };
-        written.map_err(as_cut_off)
-    }
-
-    fn add_rows(&mut self, rows: Table) -> io::Result<()> {
-        match &mut self.table {
-            Some(table) => table.add(rows, &mut self.output.out),
-            None => {
-                self.table = Some(LongTable::new(rows, self.output.table_style()));
-                Ok(())
-            }
-        }
-    }
-
-    /// Shows the outputs so far. The table of a short series still waits for the end.
-    pub fn flush(&mut self) -> Result<()> {
-        let out = &mut self.output.out;
-        let flushed = match &mut self.table {
-            Some(table) if O::HAS_STREAMED_TABLE => {
-                table.flush(out).and_then(|()| table.announce_losses(out))
-            }
-            _ => out.flush(),
-        };
-        flushed.map_err(as_cut_off)
-    }
-
-    /// Ends a stream.
-    pub fn end(self) -> Result<()> {
-        let out = &mut self.output.out;
-        let ended = match (self.output.format, self.table) {
-            (Format::Ours(OutputChoice::Json), _) => json::end(out, self.written == 0),
-            (_, Some(table)) => table.end(out),
-            _ => Ok(()),
-        };
-        ended.and_then(|()| out.flush()).map_err(as_cut_off)
-    }
-
-    /// Whether the output is one JSON document, which is invalid without its end.
-    pub fn needs_end(&self) -> bool {
-        self.output.format == Format::Ours(OutputChoice::Json)
-    }
-
-    /// Whether the output uses this etcdctl format.
-    pub fn is_etcdctls(&self, format: WriteOut) -> bool {
-        self.output.format == Format::Etcdctl(format)
-    }
-}
-
-impl Printer {
-    /// Writes an output in a format that is the same for a single output and in a stream.
-    fn write_text<O: Output>(&mut self, output: &O) -> io::Result<()> {
-        let decodes = self.decodes();
-        let audience = self.audience();
-        // `--hex` is for etcdctl's lines of keys and values, so it keeps them on a terminal.
-        let is_for_person = audience.is_person_with(&[OutputChoice::Auto]) && !self.hex;
-        let text = Text::new(&mut self.out, self.hex);
-        let mut text = text.in_color(self.color).decoding(decodes).read_by(audience);
-        match self.format {
-            Format::Etcdctl(format) => output.write_out(format, &mut text),
-            Format::Ours(OutputChoice::Jsonl) => output.lines(&mut Lines(&mut self.out)),
-            Format::Ours(OutputChoice::Metrics) => output.metrics(&mut text),
-            Format::Ours(_) if is_for_person => output.on_terminal(&mut text),
-            Format::Ours(_) => output.plain(&mut text),
-        }
     }
 }

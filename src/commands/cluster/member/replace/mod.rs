@@ -5,6 +5,7 @@
 //! neither member, so the environment file is the evidence that an earlier run removed the old one.
 //! `local.rs`, which runs on the member's own machine, needs no environment file.
 
+mod listener;
 mod local;
 mod settings_file;
 mod start;
@@ -152,7 +153,7 @@ impl ReplaceArgs {
         };
         let check = async || match settings {
             Some(settings) => {
-                start::check_peer_urls(new, settings, self.change.is_forced(), cx).await
+                listener::check_peer_urls(new, settings, self.change.is_forced(), cx).await
             }
             None => Ok(()),
         };

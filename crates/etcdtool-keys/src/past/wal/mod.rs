@@ -4,6 +4,7 @@
 pub mod continuation;
 mod fit;
 mod history;
+pub mod proof;
 mod state;
 mod writes;
 

@@ -22,12 +22,12 @@ use etcdtool_client::cluster::Minor;
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::playground::Spec;
 use etcdtool_keys::past::wal::continuation::Position;
+use etcdtool_keys::past::wal::proof::Proof;
 use etcdtool_keys::past::wal::{LogPaths, WriteAheadLog};
 use ring::digest::{SHA256, digest};
 
 use self::etcd::{Etcd, Replayed, Replayer};
 use self::output::SnapshotReplayOutput;
-use self::proof::Proof;
 use super::check::boot::{START_TIMEOUT, check_version};
 use crate::commands::shared::overwrite::OverwriteOptions;
 use crate::output::{FilePath, Printer};

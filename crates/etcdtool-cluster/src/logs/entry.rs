@@ -7,12 +7,13 @@ use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use etcdtool_client::base::golang::duration;
+use etcdtool_client::base::pattern::constant_regex;
 use jiff::Timestamp;
 use memchr::memmem;
 use regex::Regex;
 use serde::de::DeserializeOwned;
 
-use super::prefix::{self, Pattern, Precision};
+use super::prefix::{self, Precision};
 
 /// The first line of a crash, which Go writes itself.
 const CRASHES: [&str; 2] = ["panic: ", "fatal error: "];
@@ -39,23 +40,23 @@ pub(super) const POD_MARKERS: [&str; 3] =
     ["/etc/kubernetes/pki/etcd", "/bitnami/etcd", " stderr F "];
 
 /// `DATE TIME W | package: text`, up to etcd 3.4.
-static TEXT: Pattern =
-    LazyLock::new(|| Regex::new(r"(?:^| )([CEWNID]) \| (?:([a-z0-9/]+): )?").ok());
+static TEXT: LazyLock<Regex> =
+    LazyLock::new(|| constant_regex(r"(?:^| )([CEWNID]) \| (?:([a-z0-9/]+): )?"));
 /// `--log-format console`: the time, the level, the logger and the caller.
-static CONSOLE: Pattern = LazyLock::new(|| {
+static CONSOLE: LazyLock<Regex> = LazyLock::new(|| {
     let level = "debug|info|warn|error|panic|fatal";
-    Regex::new(&format!(
+    constant_regex(&format!(
         r"([!-~]+)[\t ]+({level})[\t ]+(?:[a-z-]+[\t ]+)?([!-~]+\.go):[0-9]+[\t ]+"
     ))
-    .ok()
 });
 /// `DATE TIME etcdmain: text`, before etcd had levels.
-static NO_LEVEL: Pattern =
-    LazyLock::new(|| Regex::new(r"^([0-9/]{10} [0-9:]{8} )?etcd(?:main)?: ").ok());
+static NO_LEVEL: LazyLock<Regex> =
+    LazyLock::new(|| constant_regex(r"^([0-9/]{10} [0-9:]{8} )?etcd(?:main)?: "));
 /// The log formats of Kubernetes, containerd, k3s and RKE2.
-static OTHER_FORMS: Pattern = LazyLock::new(|| {
-    Regex::new(r"[IWEF][0-9]{4} [0-9:]{8}\.|level=([a-z]+) msg=|(FATA|ERRO|WARN|INFO)\[|^Error: ")
-        .ok()
+static OTHER_FORMS: LazyLock<Regex> = LazyLock::new(|| {
+    constant_regex(
+        r"[IWEF][0-9]{4} [0-9:]{8}\.|level=([a-z]+) msg=|(FATA|ERRO|WARN|INFO)\[|^Error: ",
+    )
 });
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -196,7 +197,7 @@ impl<'a> Entry<'a> {
     }
 
     fn of_console(line: &str) -> Option<Self> {
-        let found = CONSOLE.as_ref()?.captures(line)?;
+        let found = CONSOLE.captures(line)?;
         let (_, [time, level, caller]) = found.extract();
         let rest = line.get(found.get(0)?.end()..)?;
         let (message, json) = rest.split_at_checked(rest.find("{\"").unwrap_or(rest.len()))?;
@@ -229,7 +230,7 @@ impl<'a> Entry<'a> {
     }
 
     fn of_text(line: &str) -> Option<Self> {
-        let found = TEXT.as_ref()?.captures(line)?;
+        let found = TEXT.captures(line)?;
         let all = found.get(0)?;
         Some(Self {
             message: line.get(all.end()..)?.trim_end().to_owned(),
@@ -244,11 +245,11 @@ impl<'a> Entry<'a> {
     /// Parses a line that has none of etcd's formats. Under systemd, etcd 3.4 omits the time, the
     /// level and the package.
     fn of_plain(line: &str, program: Option<&str>) -> Option<Self> {
-        if let Some(found) = OTHER_FORMS.as_ref()?.captures(line) {
+        if let Some(found) = OTHER_FORMS.captures(line) {
             let level = found.iter().skip(1).flatten().next()?.as_str();
             return Self::of_host(line.get(found.get(0)?.end()..)?, level);
         }
-        let package = NO_LEVEL.as_ref()?.captures(line);
+        let package = NO_LEVEL.captures(line);
         let origin = match program {
             _ if package.as_ref().is_some_and(|it| it.get(1).is_some()) => Origin::Package,
             None if package.is_some() => Origin::Name,

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use etcdtool_client::base::pattern::constant_regex;
 use regex::bytes::Regex;
 
 use super::entry::POD_MARKERS;
@@ -375,8 +376,8 @@ const OTHER_MARKERS: [&str; 16] = [
     ") to execute",
 ];
 
-fn any_of<'a>(texts: impl Iterator<Item = &'a str>) -> Option<Regex> {
-    Regex::new(&texts.map(regex::escape).collect::<Vec<_>>().join("|")).ok()
+fn any_of(texts: impl Iterator<Item = &'static str>) -> Regex {
+    constant_regex(&texts.map(regex::escape).collect::<Vec<_>>().join("|"))
 }
 
 fn phrases() -> impl Iterator<Item = &'static str> {
@@ -386,19 +387,19 @@ fn phrases() -> impl Iterator<Item = &'static str> {
 /// Returns the byte offset of the first text in `lines` that may belong to an event. Only matching
 /// lines are parsed.
 pub(super) fn find_candidate(lines: &[u8]) -> Option<usize> {
-    static MARKERS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+    static MARKERS: LazyLock<Regex> = LazyLock::new(|| {
         let steps = STEPS.iter().map(|(phrase, _)| *phrase);
         any_of(phrases().chain(steps).chain(OTHER_MARKERS).chain(POD_MARKERS.into_iter().take(2)))
     });
-    Some(MARKERS.as_ref()?.find(lines)?.start())
+    Some(MARKERS.find(lines)?.start())
 }
 
 impl LogEvent {
     /// Returns the event for the first known phrase in a message. `Fatal` is returned only if no
     /// other phrase follows.
     pub(super) fn of(message: &str) -> Option<Self> {
-        static ALL: LazyLock<Option<Regex>> = LazyLock::new(|| any_of(phrases()));
-        let found = ALL.as_ref()?.find_iter(message.as_bytes());
+        static ALL: LazyLock<Regex> = LazyLock::new(|| any_of(phrases()));
+        let found = ALL.find_iter(message.as_bytes());
         let mut events = found.filter_map(|found| {
             Some(PHRASES.iter().find(|row| row.0.as_bytes() == found.as_bytes())?.1)
         });

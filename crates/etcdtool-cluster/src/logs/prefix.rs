@@ -2,26 +2,27 @@
 
 use std::sync::LazyLock;
 
+use etcdtool_client::base::pattern::constant_regex;
 use etcdtool_client::base::time;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
 use regex::Regex;
 
-pub(super) type Pattern = LazyLock<Option<Regex>>;
-
 /// The journal, syslog, `kubectl logs --prefix` and `docker compose logs`.
-static PROGRAM: Pattern = LazyLock::new(|| {
+static PROGRAM: LazyLock<Regex> = LazyLock::new(|| {
     let forms = [
         r#"^(?:[^"{|]*? )??(NAME)\[[0-9]+\]: ?"#,
         r"^[^ ]+ +[0-9]+ [0-9:]{8} [^ ]+ (NAME): ",
         r"^\[pod/[^/]+/(NAME)\] ",
         r"^ *(NAME[[:word:]]) +\| ",
     ];
-    Regex::new(&forms.join("|").replace("NAME", "[[:word:].@/-]+")).ok()
+    constant_regex(&forms.join("|").replace("NAME", "[[:word:].@/-]+"))
 });
-static DATE: Pattern = LazyLock::new(|| Regex::new("[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:]{8}").ok());
-static DAY: Pattern = LazyLock::new(|| Regex::new("[A-Z][a-z]{2} +[0-9]{1,2} [0-9:]{8}").ok());
+static DATE: LazyLock<Regex> =
+    LazyLock::new(|| constant_regex("[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9:]{8}"));
+static DAY: LazyLock<Regex> =
+    LazyLock::new(|| constant_regex("[A-Z][a-z]{2} +[0-9]{1,2} [0-9:]{8}"));
 
 /// How complete a log's timestamps are.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,7 +38,7 @@ pub enum Precision {
 /// The name of the program, the prefix, and the line without the prefix.
 pub(super) fn split(line: &str) -> Option<(&str, &str, &str)> {
     let head = line.split('{').next()?;
-    let found = PROGRAM.as_ref()?.captures(head)?;
+    let found = PROGRAM.captures(head)?;
     let program = found.iter().skip(1).flatten().next()?.as_str();
     let (prefix, rest) = line.split_at_checked(found.get(0)?.end())?;
     Some((program, prefix, rest))
@@ -45,7 +46,7 @@ pub(super) fn split(line: &str) -> Option<(&str, &str, &str)> {
 
 /// The last date with a time in the text, as Unix time.
 pub(super) fn local_time(text: &str) -> Option<i64> {
-    let found = DATE.as_ref()?.find_iter(text).last()?;
+    let found = DATE.find_iter(text).last()?;
     in_utc(found.as_str().parse().ok()?)
 }
 
@@ -54,7 +55,7 @@ pub(super) fn time_of(prefix: &str) -> Option<(i64, Precision)> {
     if let Some(time) = local_time(prefix) {
         return Some((time, Precision::NoZone));
     }
-    let day = DAY.as_ref()?.find(prefix)?.as_str();
+    let day = DAY.find(prefix)?.as_str();
     // Allow one extra day, because the log's zone may be ahead of UTC. Only dates are compared, so
     // that the lines of one day never get different years.
     let tomorrow = Timestamp::from_second(time::now() + 86_400).ok()?;

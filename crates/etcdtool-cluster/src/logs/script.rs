@@ -3,14 +3,15 @@
 use std::sync::LazyLock;
 
 use etcdtool_client::base::files::without_url_secrets;
+use etcdtool_client::base::pattern::constant_regex;
 use memchr::memchr;
 use regex::bytes::Regex;
 
 use super::Tally;
 
 /// An error of a script, of etcdctl or of the shell, up to the end of its line.
-static ERROR: LazyLock<Option<Regex>> = LazyLock::new(|| {
-    Regex::new(r"(?-u)(?:\b(?:ERROR|FATAL)\b|\b[Ee]rror: |(?:\bline|\.sh:|\bsh:) [0-9]+: ).*").ok()
+static ERROR: LazyLock<Regex> = LazyLock::new(|| {
+    constant_regex(r"(?-u)(?:\b(?:ERROR|FATAL)\b|\b[Ee]rror: |(?:\bline|\.sh:|\bsh:) [0-9]+: ).*")
 });
 /// A secret can follow these words, in any case.
 const BEFORE_SECRETS: [&str; 6] = ["passw", "passphrase", "token", "secret", "--user", " -u"];
@@ -22,7 +23,7 @@ pub(super) fn last_error(lines: &[u8]) -> Option<Tally> {
     if memchr(0, lines).is_some() {
         return None;
     }
-    let found = ERROR.as_ref()?.find_iter(lines).last()?;
+    let found = ERROR.find_iter(lines).last()?;
     let line = String::from_utf8_lossy(found.as_bytes());
     let mut text = without_url_secrets(line.trim_end()).into_owned();
     for word in BEFORE_SECRETS {

@@ -6,6 +6,8 @@ use std::path::Path;
 
 use regex::{Captures, Regex};
 
+use crate::base::pattern::constant_regex;
+
 const HIDDEN: &str = "(hidden: the content of a file instead of its name?)";
 
 /// Substrings that reveal file content: an age key, PEM, PEM in base64, a JSON web token, or
@@ -36,6 +38,10 @@ pub fn shown_password_file(path: &Path) -> Cow<'_, str> {
 /// Hides the passwords and the signatures of the URLs in a message.
 pub fn without_url_secrets(message: &str) -> Cow<'_, str> {
     const SECRETS: &str = r#"(?i)(://[^\s/:@]+:)[^\s@,]+(@)|([?&](?:sig|signature|x-\w+-(?:signature|security-token))=)[^\s&'"`\\]+"#;
+    if !message.contains("://") {
+        return message.into();
+    }
+
     let hide = |found: &Captures<'_>| {
         let part = |number| found.get(number).map_or("", |it| it.as_str());
         match part(0) {
@@ -44,10 +50,7 @@ pub fn without_url_secrets(message: &str) -> Cow<'_, str> {
             _ => [part(1), part(3), "(hidden)", part(2)].concat(),
         }
     };
-    match message.contains("://").then(|| Regex::new(SECRETS)) {
-        Some(Ok(secrets)) => secrets.replace_all(message, hide),
-        _ => message.into(),
-    }
+    constant_regex::<Regex>(SECRETS).replace_all(message, hide)
 }
 
 #[cfg(test)]

@@ -3,12 +3,14 @@
 //! Both match characters. A byte that is not a part of valid UTF-8 counts as one character, so that
 //! `.*` passes it.
 
+mod constant;
 mod glob;
 
 use std::borrow::Cow;
 
 use regex::bytes::{Regex, RegexBuilder};
 
+pub use self::constant::constant_regex;
 pub use self::glob::Glob;
 
 /// The limit for a compiled expression, as in ripgrep: classes such as `\w` are large in Unicode.

@@ -1,6 +1,7 @@
 //! Causes that lie outside the member's data. Their remedies keep the data.
 
 use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::pattern::constant_regex;
 use etcdtool_client::base::{Suggestion, message};
 use regex::Regex;
 
@@ -107,7 +108,7 @@ pub(super) fn wrong_list(case: &Case<'_>) -> Option<Cause> {
     let (_, reason) = text.rsplit_once("}: ").unwrap_or(("", "they differ"));
     let line = format!("{}: error validating peerURLs: {reason}", case.log?.source);
     let cause = case.cause("join-wrong-list", summary, [Some(line)])?;
-    let member = Regex::new(r"PeerURLs:\[([^\]]*)\][^{]*\{Name:([^ ]*) ").ok()?;
+    let member: Regex = constant_regex(r"PeerURLs:\[([^\]]*)\][^{]*\{Name:([^ ]*) ");
     let members: Vec<_> = member.captures_iter(text).map(|it| it.extract::<2>().1).collect();
     let is_listed = members.iter().any(|[_, name]| name.is_empty() || *name == case.who());
     let pairs = members.iter().flat_map(|&[urls, name]| {

@@ -9,6 +9,7 @@ use crate::logs::LogEvent;
 use crate::member_files::{State, WriteVerdict};
 
 pub(super) const COPIED: &str = "data-of-other-member";
+pub(super) const OTHER_CLUSTER: &str = "cluster-id-mismatch";
 const CHECK_PATHS: &str =
     "check --data-dir, --wal-dir and their mounts first: the data can be elsewhere";
 const NEWER_ETCD: &str = "etcd 3.5.5 and 3.5.6 stop at a partly written last record, which 3.5.7 and later repair: before you restore a backup, which loses writes, copy the data directory and any --wal-dir, and start the newest etcd 3.5 on the copy; if that works, keep using the copy";
@@ -65,7 +66,7 @@ pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
         "{} has the data of another cluster than the members that connect to it",
         case.who()
     );
-    let cause = case.cause("cluster-id-mismatch", summary, [ids, line])?;
+    let cause = case.cause(OTHER_CLUSTER, summary, [ids, line])?;
     let warning = "keep clients away from it, and do not delete its data: the writes that it has accepted are nowhere else";
     Some(case.replace(cause.now(RemedyAction::advice(warning))))
 }

@@ -11,6 +11,7 @@ mod messages;
 mod notes;
 mod open;
 mod peers;
+mod rank;
 mod remedy;
 mod resets;
 mod running;
@@ -18,8 +19,11 @@ mod slow_start;
 mod slowness;
 mod transfers;
 
+use std::cmp::Reverse;
+
 use self::case::Case;
 pub use self::case::Sources;
+use self::rank::Rank;
 use super::{Cause, Diagnosis, MEMBER_DOWN, NO_QUORUM, live, separate};
 use crate::logs::{LogEvent, LogOutput};
 
@@ -59,57 +63,19 @@ const RULES: &[Rule] = &[
 ];
 
 /// The causes that explain why a member has a different cluster ID.
-const OF_OTHER_CLUSTER: [&str; 3] = ["cluster-id-mismatch", "empty-start", "forced-new-cluster"];
+const OF_OTHER_CLUSTER: [&str; 3] =
+    [data::OTHER_CLUSTER, resets::EMPTY_START, resets::FORCED_START];
 
 impl Diagnosis {
     /// Adds what logs and files show to the diagnosis of the cluster.
     pub fn add(&mut self, sources: Sources<'_>) {
         let cases = sources.cases();
-        let mut found = Vec::new();
-        let mut unexplained = Vec::new();
-        for case in &cases {
-            match first_cause(case) {
-                Some((rank, mut cause)) => {
-                    cause.evidence.extend(resets::loss_beside_peers(case));
-                    self.causes.retain(|live| !explains(&cause, case, live));
-                    found.push((rank, cause));
-                }
-                None => unexplained.push(case),
-            }
-        }
-        found.sort_by_key(|(rank, _)| *rank);
-        let mut causes: Vec<_> = found.into_iter().map(|(_, cause)| cause).collect();
-
-        // Use only the logs of members without a cause, because a broken member's errors about its
-        // peers are symptoms.
-        let mut of_others: Vec<_> =
-            unexplained.iter().flat_map(|it| peers::of_others(it)).collect();
-        of_others.sort_by_key(|it| it.id == peers::UNREACHABLE);
-        for cause in of_others {
-            let is_about = |it: &Cause| it.member == cause.member;
-            if causes.iter().any(is_about) {
-                continue;
-            }
-            if cause.id != peers::UNREACHABLE {
-                self.causes.retain(|it| !is_about(it));
-            }
-            match self.causes.iter_mut().find(|it| is_about(it)) {
-                Some(live) => live.evidence.extend(cause.evidence),
-                // List an unreachable peer last, because it may be stale or a symptom of a cause in
-                // the cluster.
-                None if cause.id == peers::UNREACHABLE => self.causes.push(cause),
-                None => causes.push(cause),
-            }
-        }
-        self.causes.splice(..0, causes);
+        let mut unexplained = self.add_member_causes(&cases);
 
         for case in &unexplained {
             transfers::add(case, &mut self.causes);
         }
-        let is_receiver = |case: &Case<'_>| {
-            self.causes.iter().any(|it| it.id == transfers::ID && it.member == case.name)
-        };
-        unexplained.retain(|case| !is_receiver(case));
+        unexplained.retain(|case| !transfers::is_receiver(case, &self.causes));
 
         if let Some(seen) = sources.seen {
             self.gaps = live::gaps::find(seen, &self.findings, &self.causes);
@@ -118,7 +84,9 @@ impl Diagnosis {
             self.add_log(case);
             self.gaps.extend(gaps::of_loss(case));
             self.gaps.extend(open::order(case));
-            self.gaps.extend(case.log.into_iter().flat_map(open::of_log));
+            if let Some(log) = case.log {
+                self.gaps.extend(open::of_log(log, &self.causes));
+            }
         }
 
         transfers::put_full_disks_first(&mut self.causes);
@@ -128,17 +96,7 @@ impl Diagnosis {
         for case in &unexplained {
             self.causes.extend(running::last_resort(case, &self.causes));
         }
-
-        // List a forced start first, because it explains the removed members. It does not explain a
-        // failed start, so then list it last.
-        for case in &cases {
-            let has_failed = case.log.is_some_and(LogOutput::has_failed);
-            let position = if has_failed { self.causes.len() } else { 0 };
-            self.causes.splice(position..position, resets::forced_start(case));
-            self.gaps.extend(resets::earlier(case));
-        }
-        let empty = unexplained.iter().filter_map(|it| resets::empty_start(it));
-        self.causes.splice(..0, empty);
+        self.add_resets(&cases, &unexplained);
 
         if self.causes.is_empty() {
             self.causes.extend(open::connection(sources));
@@ -147,19 +105,84 @@ impl Diagnosis {
         self.gaps.extend(unexplained.into_iter().flat_map(gaps::of_case));
         self.gaps.extend(gaps::of_sources(sources));
 
-        self.drop_repetitions();
+        self.drop_explained_split();
         self.notes = cases.iter().flat_map(|it| notes::of_case(it, self)).collect();
     }
 
-    /// Drops the causes and gaps that a more specific cause already covers.
-    fn drop_repetitions(&mut self) {
-        let causes = &mut self.causes;
-        if causes.iter().any(|it| OF_OTHER_CLUSTER.contains(&it.id)) {
-            causes.retain(|it| it.id != separate::ID);
+    /// Adds the reasons why members do not start or join, and drops the symptoms that they explain.
+    /// Returns the members whose own log and files show no cause.
+    fn add_member_causes<'a>(&mut self, cases: &'a [Case<'a>]) -> Vec<&'a Case<'a>> {
+        let mut found = Vec::new();
+        let mut unexplained = Vec::new();
+        for case in cases {
+            let Some((rule, mut cause)) = first_cause(case) else {
+                unexplained.push(case);
+                continue;
+            };
+            cause.evidence.extend(resets::loss_beside_peers(case));
+            self.causes.retain(|live| !explains(&cause, case, live));
+            found.push((Rank::OwnSources { rule }, cause));
         }
-        let transfers = causes.iter().filter(|it| it.id == transfers::ID);
-        let lines: Vec<_> = transfers.flat_map(|it| &it.evidence).collect();
-        self.gaps.retain(|gap| !lines.iter().any(|line| gap.subject.ends_with(*line)));
+
+        // Use only the logs of members without a cause, because a broken member's errors about its
+        // peers are symptoms.
+        let (unreachable, faults): (Vec<_>, Vec<_>) = unexplained
+            .iter()
+            .flat_map(|case| peers::of_others(case))
+            .partition(|cause| cause.id == peers::UNREACHABLE);
+        for cause in faults {
+            if !has_same_member(&found, &cause) {
+                self.causes.retain(|live| live.member != cause.member);
+                found.push((Rank::PeerLog, cause));
+            }
+        }
+        for cause in unreachable {
+            if !has_same_member(&found, &cause) {
+                self.add_unreachable_peer(cause);
+            }
+        }
+
+        rank::insert(&mut self.causes, found);
+        unexplained
+    }
+
+    /// Adds the evidence to the peer's known cause. Without one, lists the peer last, because the
+    /// report may be stale or a symptom of a cause in the cluster.
+    fn add_unreachable_peer(&mut self, cause: Cause) {
+        match self.causes.iter_mut().find(|known| known.member == cause.member) {
+            Some(known) => known.evidence.extend(cause.evidence),
+            None => self.causes.push(cause),
+        }
+    }
+
+    /// Adds the starts with `--force-new-cluster` or without data.
+    fn add_resets(&mut self, cases: &[Case<'_>], unexplained: &[&Case<'_>]) {
+        let mut found = Vec::new();
+        for (index, case) in cases.iter().enumerate() {
+            if let Some(cause) = resets::forced_start(case) {
+                let rank = if case.log.is_some_and(LogOutput::has_failed) {
+                    Rank::FailedForcedStart
+                } else {
+                    Rank::ForcedStart { log: Reverse(index) }
+                };
+                found.push((rank, cause));
+            }
+            self.gaps.extend(resets::earlier(case));
+        }
+
+        for case in unexplained {
+            if let Some(cause) = resets::empty_start(case) {
+                found.push((Rank::EmptyStart, cause));
+            }
+        }
+        rank::insert(&mut self.causes, found);
+    }
+
+    /// Drops the general cause that members form separate clusters, if another cause explains why.
+    fn drop_explained_split(&mut self) {
+        if self.causes.iter().any(|cause| OF_OTHER_CLUSTER.contains(&cause.id)) {
+            self.causes.retain(|cause| cause.id != separate::ID);
+        }
     }
 
     /// Adds the causes in a running member's log, and drops the gaps that ask for that log.
@@ -179,7 +202,12 @@ impl Diagnosis {
     }
 }
 
-/// Returns the first matching cause, with the rank of its rule.
+/// Whether `found` already has a cause about the member that `cause` is about.
+fn has_same_member(found: &[(Rank, Cause)], cause: &Cause) -> bool {
+    found.iter().any(|(_, known)| known.member == cause.member)
+}
+
+/// Returns the first matching cause, with the index of its rule.
 fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
     if case.is_contradicted() {
         return None;
@@ -188,7 +216,7 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
         return Some((0, cause));
     }
     if !case.works() {
-        return RULES.iter().enumerate().find_map(|(rank, rule)| Some((rank, rule(case)?)));
+        return RULES.iter().enumerate().find_map(|(index, rule)| Some((index, rule(case)?)));
     }
     // A member that has bootstrapped its own cluster also appears to work, so still check for that.
     if case.members.len() != 1 {

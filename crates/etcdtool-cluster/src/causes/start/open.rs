@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 use etcdtool_client::base::{counted, time};
 
 use super::case::{Case, Sources, quote};
+use super::transfers;
 use crate::causes::{Cause, Gap, RemedyAction};
 use crate::health::ProblemKind;
 use crate::logs::{LogEvent, LogOutput, Order, Precision, Side};
@@ -22,8 +23,8 @@ const SMALL_FLOOD: u64 = 20;
 const MAX_MESSAGES: usize = 5;
 const HOUR: i64 = 3600;
 
-pub(super) fn of_log(log: &LogOutput) -> Vec<Gap> {
-    let mut gaps: Vec<_> = messages(log).collect();
+pub(super) fn of_log(log: &LogOutput, causes: &[Cause]) -> Vec<Gap> {
+    let mut gaps: Vec<_> = messages(log, causes).collect();
     if log.is_of_earlier_start {
         gaps.push(Gap {
             subject: format!(
@@ -136,7 +137,7 @@ fn floods(log: &LogOutput) -> Vec<Gap> {
 }
 
 /// Returns gaps for messages that no rule explains: errors first, then the most frequent warnings.
-fn messages(log: &LogOutput) -> impl Iterator<Item = Gap> {
+fn messages(log: &LogOutput, causes: &[Cause]) -> impl Iterator<Item = Gap> {
     let mut all: Vec<_> = log
         .unexplained
         .iter()
@@ -145,6 +146,8 @@ fn messages(log: &LogOutput) -> impl Iterator<Item = Gap> {
     all.sort_by_key(|(it, is_error)| Reverse((*is_error, it.count)));
     // Show nothing after a failed start, because the earlier errors only repeat the fatal one.
     all.truncate(if log.has_failed() { 0 } else { MAX_MESSAGES });
+    all.retain(|(tally, _)| !transfers::is_evidence(log, tally, causes));
+
     all.into_iter().map(|(tally, is_error)| {
         let count = if is_error {
             counted(tally.count, "error", "errors")

@@ -3,6 +3,7 @@
 use etcdtool_client::base::{Suggestion, message};
 
 use super::case::{Case, quote, works};
+use super::data::OTHER_CLUSTER;
 use super::remedy::listing;
 use crate::causes::{Cause, RemedyAction};
 use crate::logs::{LogEvent, Peer, Tally};
@@ -79,7 +80,7 @@ pub(super) fn of_others(case: &Case<'_>) -> Vec<Cause> {
 
         if let Some(tally) = peer.events.get(&LogEvent::PeerForeign) {
             let summary = format!("{name} has the data of another cluster than {}", case.who());
-            return Some(cause("cluster-id-mismatch", summary, tally).now(ask()));
+            return Some(cause(OTHER_CLUSTER, summary, tally).now(ask()));
         }
 
         let probes = failed_probes(case, peer)?;

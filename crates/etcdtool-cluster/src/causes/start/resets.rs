@@ -7,6 +7,9 @@ use super::case::{Case, quote};
 use crate::causes::{Cause, Gap, RemedyAction};
 use crate::logs::{LogEvent, Tally};
 
+pub(super) const EMPTY_START: &str = "empty-start";
+pub(super) const FORCED_START: &str = "forced-new-cluster";
+
 /// An earlier empty or forced start no longer prevents "nothing found" if the log ends more than
 /// this many seconds after it.
 const DAY: i64 = 24 * 3600;
@@ -22,7 +25,7 @@ pub(super) fn empty_start(case: &Case<'_>) -> Option<Cause> {
         "{who} has started without its data{}, as a new and empty member",
         date.unwrap_or_default()
     );
-    let cause = case.cause("empty-start", summary, [Some(line), Some(earlier)])?;
+    let cause = case.cause(EMPTY_START, summary, [Some(line), Some(earlier)])?;
 
     if start.time.is_some_and(|it| case.sources.now - it > DAY) {
         return Some(cause.now(RemedyAction::advice(
@@ -62,7 +65,7 @@ pub(super) fn forced_start(case: &Case<'_>) -> Option<Cause> {
     let line = quote(log, log.forced_start()?);
     let summary =
         format!("{who} has --force-new-cluster, which removes all other members at each start");
-    let cause = case.cause("forced-new-cluster", summary, [Some(line)])?;
+    let cause = case.cause(FORCED_START, summary, [Some(line)])?;
     Some(
         cause
             .now(RemedyAction::advice(format!(

@@ -6,6 +6,7 @@ use etcdtool_client::base::{counted, rounded};
 use etcdtool_client::maintenance::AlarmKind;
 
 use super::case::{Case, quote};
+use super::data::OTHER_CLUSTER;
 use super::messages::{self, INCOMPATIBLE, NO_DESCRIPTORS, Row};
 use super::{handshakes, peers};
 use crate::causes::{Cause, NO_QUORUM, RemedyAction};
@@ -43,7 +44,7 @@ const WARNINGS: [Row; 2] = [
 #[rustfmt::skip]
 const SYMPTOMS: [(Row, u64); 7] = [
     (INCOMPATIBLE, 1),
-    ((LogEvent::ForeignRequest, "cluster-id-mismatch", "{} receives requests from a member of another cluster",
+    ((LogEvent::ForeignRequest, OTHER_CLUSTER, "{} receives requests from a member of another cluster",
         "keep all files, and run this command with the logs of the other members"), 1),
     ((LogEvent::RemovedPeer, "member-removed", "a member that was removed still connects to {}",
         "stop the removed member, and run this command with its log"), 3),

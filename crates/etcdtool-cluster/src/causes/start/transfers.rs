@@ -6,7 +6,7 @@ use super::case::{Case, quote, works};
 use crate::causes::{Cause, MEMBER_DOWN, RemedyAction};
 use crate::logs::{LogOutput, Tally};
 
-pub(super) const ID: &str = "snapshot-transfer-fails";
+const ID: &str = "snapshot-transfer-fails";
 /// The minimum number of failed transfers for a cause. One or two also fail when a member restarts.
 const MIN_FAILURES: u64 = 3;
 
@@ -25,6 +25,17 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) {
             }
         }
     }
+}
+
+/// Whether one of the causes is that transfers to this member fail.
+pub(super) fn is_receiver(case: &Case<'_>, causes: &[Cause]) -> bool {
+    causes.iter().any(|cause| cause.id == ID && cause.member == case.name)
+}
+
+/// Whether one of the causes quotes this message as evidence of failed transfers.
+pub(super) fn is_evidence(log: &LogOutput, message: &Tally, causes: &[Cause]) -> bool {
+    let line = quote(log, message);
+    causes.iter().any(|cause| cause.id == ID && cause.evidence.contains(&line))
 }
 
 /// Lists the full disk of a receiver before its failed transfers, because the disk is their reason.

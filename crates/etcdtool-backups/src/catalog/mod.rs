@@ -23,6 +23,7 @@ pub use self::known_times::{ClusterSpan, KnownTime, KnownTimes, cluster_at};
 pub use self::last_writes::{LastWrites, Samples};
 pub use self::location::{Files, Location};
 pub use self::name::BackupName;
+pub(crate) use self::name::MAX_CLOCK_DIFFERENCE;
 pub use self::prune::{PrunePlan, PruneStep};
 pub use self::record::{BackupRecord, Predecessor, RaftPosition};
 pub use self::retention::{Kept, RetentionPolicy};

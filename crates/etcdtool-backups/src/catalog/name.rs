@@ -19,8 +19,9 @@ pub struct BackupName {
     pub cluster: u64,
 }
 
-/// The tolerated clock skew, in seconds, between the machines that write and read backups.
-const MAX_CLOCK_DIFFERENCE: i64 = 600;
+/// The tolerated clock skew, in seconds, between the machines that write and read backups and
+/// change files.
+pub(crate) const MAX_CLOCK_DIFFERENCE: i64 = 600;
 
 impl BackupName {
     /// The name of a backup that starts now.

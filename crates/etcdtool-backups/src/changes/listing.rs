@@ -7,8 +7,8 @@ use etcdtool_client::base::time;
 use jiff::Timestamp;
 
 use super::folder::{ChangeFolder, FOLDER, MARKER_FILE};
-use super::{ChangeListing, Changes, MAX_CLOCK_DIFFERENCE, RouteTarget};
-use crate::catalog::Catalog;
+use super::{ChangeListing, Changes, RouteTarget};
+use crate::catalog::{Catalog, MAX_CLOCK_DIFFERENCE};
 
 /// In seconds.
 const HOUR: i64 = 3600;

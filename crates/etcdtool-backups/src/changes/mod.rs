@@ -39,10 +39,7 @@ pub use self::route::{Route, RouteTarget};
 pub use self::status::{ChangeStatus, Doubt};
 use etcdtool_client::base::time::date_and_time;
 
-use crate::catalog::Backup;
-
-/// The tolerated clock skew, in seconds, between the machines that write and read the files.
-const MAX_CLOCK_DIFFERENCE: i64 = 600;
+use crate::catalog::{Backup, MAX_CLOCK_DIFFERENCE};
 
 /// The names of the change files in a location.
 #[derive(Clone)]

@@ -1,7 +1,8 @@
 //! The API server that runs on this machine.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+
+use etcdtool_client::base::process::RunningProcess;
 
 pub(super) const PROGRAM: &str = "kube-apiserver";
 /// The default of `--etcd-prefix`.
@@ -10,34 +11,24 @@ pub(crate) const DEFAULT_PREFIX: &str = "/registry";
 /// A running API server and its flags.
 #[derive(Clone, Debug)]
 pub(crate) struct ApiServer {
-    arguments: Vec<String>,
-    /// The directory of the process below `/proc`.
-    process: PathBuf,
+    process: RunningProcess,
 }
 
 impl ApiServer {
     /// Finds the API server processes in `proc` below `root` that this user can see. Some systems
     /// have no `/proc`.
     pub(crate) fn running(root: &Path) -> impl Iterator<Item = Self> + use<> {
-        fs::read_dir(root.join("proc")).into_iter().flatten().flatten().filter_map(|process| {
-            let process = process.path();
-            let line = fs::read(process.join("cmdline")).ok()?;
-            Self::of(String::from_utf8_lossy(&line).split_terminator('\0'), process)
-        })
+        RunningProcess::find(root, PROGRAM).map(|process| Self { process })
     }
 
-    /// Parses a command line; `None` if it belongs to another program.
-    pub(crate) fn of<'a>(
-        mut words: impl Iterator<Item = &'a str>,
-        process: PathBuf,
-    ) -> Option<Self> {
-        (Path::new(words.next()?).file_name()? == PROGRAM)
-            .then(|| Self { arguments: words.map(str::to_owned).collect(), process })
+    /// Parses a command line from another machine; `None` if it belongs to another program.
+    pub(crate) fn of<'a>(words: impl Iterator<Item = &'a str>) -> Option<Self> {
+        Some(Self { process: RunningProcess::parse(PROGRAM, words, PathBuf::new())? })
     }
 
     /// The value of a flag, written as `--name=value` or `--name value`.
     pub(crate) fn flag(&self, name: &str) -> Option<&str> {
-        let mut arguments = self.arguments.iter();
+        let mut arguments = self.process.arguments.iter();
         while let Some(argument) = arguments.next() {
             match argument.strip_prefix("--").and_then(|it| it.strip_prefix(name)) {
                 Some("") => return arguments.next().map(String::as_str),
@@ -57,10 +48,6 @@ impl ApiServer {
     /// The file that a flag names, resolved through `/proc` because the server may run in a
     /// container.
     pub(crate) fn file(&self, name: &str) -> Option<PathBuf> {
-        let file = self.flag(name)?;
-        Some(match file.strip_prefix('/') {
-            Some(file) => self.process.join("root").join(file),
-            None => self.process.join("cwd").join(file),
-        })
+        Some(self.process.resolve(self.flag(name)?))
     }
 }

@@ -52,7 +52,7 @@ pub async fn find_on_host(tunnel: &Tunnel) -> Result<Vec<EtcdAccess>> {
     let output = tunnel.run_on_host(&format!("sh -c {}", unix_word(&script))).await?;
     let output = String::from_utf8_lossy(&output);
     let processes = output.lines().filter_map(|line| line.strip_prefix("process\t"));
-    let servers = processes.filter_map(|line| ApiServer::of(line.split('\t'), PathBuf::new()));
+    let servers = processes.filter_map(|line| ApiServer::of(line.split('\t')));
     Ok(find_among(servers, |pattern| {
         let start = format!("file\t{pattern}\t");
         let files = output.lines().filter_map(|line| line.strip_prefix(&start));

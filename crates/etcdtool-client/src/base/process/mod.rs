@@ -9,6 +9,7 @@ mod job;
 mod job_control;
 mod pipeline;
 mod program;
+mod running;
 mod sentinel;
 mod signals;
 
@@ -24,6 +25,7 @@ pub use job_control::JobControl;
 pub use pipeline::{Pipeline, is_foreground_job};
 pub(crate) use program::is_bare_name;
 pub use program::{check_command, split_command};
+pub use running::RunningProcess;
 pub use sentinel::{GROUP_SIGNAL_DELAY, SpareSentinel};
 pub(crate) use signals::survive_full_files;
 pub use signals::{Signal, Signals};

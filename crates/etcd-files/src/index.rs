@@ -271,27 +271,34 @@ impl<'a> Builder<'a> {
     /// Sorts and merges the locations into an index. Fails if the temporary file can't be read.
     pub(crate) fn finish(mut self) -> io::Result<Index> {
         self.sort();
-        if self.runs.is_empty() {
-            self.locations.retain(|it| !it.location.is_deletion);
-            let locations = Locations::InMemory(self.encoded());
-            return Ok(Index { locations });
+        if !self.runs.is_empty() {
+            return self.merge_runs();
         }
-        let last = self.encoded();
-        self.locations = Vec::new();
-        let written = self.scratch.finish()?;
-        let locations = entries(written.as_deref().unwrap_or_default());
-        let runs: Vec<_> = self
-            .runs
-            .iter()
-            .cloned()
-            .filter_map(|run| locations.get(run))
-            .chain([&last[..]])
-            .collect();
+        self.locations.retain(|it| !it.location.is_deletion);
+        Ok(Index { locations: Locations::InMemory(self.encoded()) })
+    }
+
+    /// Merges the runs in the scratch file with the sorted locations that are still in memory.
+    fn merge_runs(self) -> io::Result<Index> {
+        let last_run = self.encoded();
+        // Free the locations now, because the merge may need their memory.
+        drop(self.locations);
+
+        let scratch_file = self.scratch.finish()?;
+        let spilled = entries(scratch_file.as_deref().unwrap_or_default());
+        let mut runs: Vec<_> = self.runs.into_iter().filter_map(|run| spilled.get(run)).collect();
+        runs.push(&last_run);
+
         let locations = match write(merge(self.file, &runs)) {
             Ok(file) => Locations::InFile(file.into()),
+            // The result can't be written to a temporary file, so merge again into memory.
             Err(_) => Locations::InMemory(merge(self.file, &runs).collect()),
         };
-        written.map_or(Ok(()), |file| file.check_complete())?;
+
+        // Check after the merge, because a mapped file's read errors only occur on access.
+        if let Some(file) = scratch_file {
+            file.check_complete()?;
+        }
         Ok(Index { locations })
     }
 

@@ -60,7 +60,7 @@ impl OverwriteOptions {
         source: Option<&Path>,
         cx: &Context,
     ) -> Result<()> {
-        let files = Vec::from_iter(files);
+        let files: Vec<P> = files.into_iter().collect();
         if !self.no_overwrite
             && let Some(file) = files.iter().map(P::as_ref).find(|file| is_part_of_backup(file))
         {

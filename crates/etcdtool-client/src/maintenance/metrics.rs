@@ -40,6 +40,13 @@ impl MetricsResponse {
     }
 }
 
+/// A failed attempt to read the metrics of a particular member.
+struct FailedAttempt {
+    error: Error,
+    /// The ID of the member that responded instead, if any.
+    wrong_member: Option<u64>,
+}
+
 impl Connection {
     /// Returns if the member at the first endpoint reports that it is defragmenting, and otherwise
     /// waits forever. A defragmenting member answers neither reads nor status requests.
@@ -78,24 +85,41 @@ impl Connection {
         let Some(wanted) = endpoint.member() else {
             return self.http_get(endpoint, METRICS).await;
         };
-        let attempt = async || {
-            let mut metrics = self.http_get(endpoint, METRICS).await;
-            for _ in 1..MAX_CLOSED {
-                if !metrics.as_ref().is_err_and(is_closed) {
-                    break;
-                }
-                metrics = self.http_get(endpoint, METRICS).await;
-            }
-            let metrics = metrics.map_err(|error| (error, None))?;
-            let Some(member) = metrics.member().filter(|it| *it != wanted.member) else {
-                return Ok(metrics);
-            };
+
+        // A load balancer can pick any member, so retry until the required one responds.
+        let attempt = || self.try_member_metrics(endpoint, wanted);
+        let found = Box::pin(search(attempt, |failed| failed.wrong_member)).await;
+        found.map_err(|failed| failed.error)
+    }
+
+    /// Reads the metrics at the endpoint, and fails if they name another member than `wanted`.
+    async fn try_member_metrics(
+        &self,
+        endpoint: &Endpoint,
+        wanted: MemberId,
+    ) -> std::result::Result<MetricsResponse, FailedAttempt> {
+        let response = self.metrics_with_retries(endpoint).await;
+        let metrics = response.map_err(|error| FailedAttempt { error, wrong_member: None })?;
+
+        if let Some(member) = metrics.member()
+            && member != wanted.member
+        {
             let found = MemberId { member, ..wanted };
-            let reason = WrongMember { wanted, found }.reason();
-            Err((unread(endpoint, Stage::Connect, reason), Some(member)))
-        };
-        let found = Box::pin(search(attempt, |(_, other)| *other)).await;
-        found.map_err(|(error, _)| error)
+            let error = unread(endpoint, Stage::Connect, WrongMember { wanted, found }.reason());
+            return Err(FailedAttempt { error, wrong_member: Some(member) });
+        }
+        Ok(metrics)
+    }
+
+    /// Requests the metrics up to `MAX_CLOSED` times, as long as the server closes the connection.
+    async fn metrics_with_retries(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
+        for _ in 1..MAX_CLOSED {
+            let response = self.http_get(endpoint, METRICS).await;
+            if !response.as_ref().is_err_and(is_closed) {
+                return response;
+            }
+        }
+        self.http_get(endpoint, METRICS).await
     }
 
     async fn http_get(&self, endpoint: &Endpoint, path: &str) -> Result<MetricsResponse> {

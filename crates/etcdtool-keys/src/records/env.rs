@@ -5,6 +5,9 @@ use std::io::BufRead;
 use super::lines::LineReader;
 use super::{Reader, Record, RecordError};
 
+/// A value, or the reason why it is invalid. An invalid value affects only its own record.
+type ParsedValue = Result<String, &'static str>;
+
 pub(super) struct Env<R> {
     lines: LineReader<R>,
 }
@@ -17,34 +20,33 @@ impl<R: BufRead> Env<R> {
 
     /// Reads a value that begins with a quote. As in a shell, it can have several parts:
     /// `'it'\''s'`.
-    fn quoted(
-        &mut self,
-        start: &str,
-        number: u64,
-    ) -> Result<Result<String, &'static str>, RecordError> {
-        let mut value = Ok(String::new());
-        let mut rest = start.to_owned();
-        // How many bytes of `rest` are already parsed.
-        let mut read = 0;
+    fn quoted(&mut self, start: &str, number: u64) -> Result<ParsedValue, RecordError> {
+        let mut text = start.to_owned();
+        let mut parsed_bytes = 0;
+        // Keep reading after an invalid part, so that the next record starts after this value.
+        let mut parts: Vec<ParsedValue> = Vec::new();
+
         loop {
-            let text = rest.get(read..).unwrap_or_default();
-            let mut chars = text.chars();
-            let (part, after) = match (chars.next(), chars.clone().next()) {
-                (Some('\\'), Some(quote @ ('"' | '\''))) => {
-                    (Ok(quote.to_string()), text.get(2..).unwrap_or_default())
-                }
-                (Some(quote @ ('"' | '\'')), _) => match closed(chars.as_str(), quote) {
-                    Some(part) => part,
-                    None => {
-                        self.read_to_quote(&mut rest, quote, number)?;
-                        continue;
-                    }
-                },
-                _ if is_ignored(text) => return Ok(value),
-                _ => return Ok(Err("something follows the closing quote")),
+            let rest = text.get(parsed_bytes..).unwrap_or_default();
+            if is_ignored(rest) {
+                return Ok(parts.into_iter().collect());
+            }
+
+            if let Some((quote, after)) = rest.strip_prefix('\\').and_then(strip_quote) {
+                parts.push(Ok(quote.to_string()));
+                parsed_bytes = text.len() - after.len();
+                continue;
+            }
+
+            let Some((quote, inside)) = strip_quote(rest) else {
+                return Ok(Err("something follows the closing quote"));
             };
-            value = value.and_then(|value| Ok(value + &part?));
-            read = rest.len() - after.len();
+            if let Some((part, after)) = closed(inside, quote) {
+                parts.push(part);
+                parsed_bytes = text.len() - after.len();
+            } else {
+                self.read_to_quote(&mut text, quote, number)?;
+            }
         }
     }
 
@@ -98,6 +100,12 @@ impl<R: BufRead + Send> Reader for Env<R> {
     }
 }
 
+/// Returns the quote that the text begins with, and the text after it.
+fn strip_quote(text: &str) -> Option<(char, &str)> {
+    let after = text.strip_prefix(['"', '\''])?;
+    Some((text.chars().next()?, after))
+}
+
 /// Whether the text is blank or a comment.
 fn is_ignored(text: &str) -> bool {
     let text = text.trim_start();
@@ -116,7 +124,7 @@ pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
     is_valid.then_some((name, value.trim_start()))
 }
 
-fn unquoted(text: &str) -> Result<String, &'static str> {
+fn unquoted(text: &str) -> ParsedValue {
     let comment = text.match_indices('#').find(|(offset, _)| {
         let before = text.get(..*offset).unwrap_or_default();
         before.ends_with([' ', '\t'])
@@ -135,7 +143,7 @@ fn unquoted(text: &str) -> Result<String, &'static str> {
 
 /// Returns the value before the closing quote, and the text after it; none if the quote is not
 /// closed here.
-fn closed(text: &str, quote: char) -> Option<(Result<String, &'static str>, &str)> {
+fn closed(text: &str, quote: char) -> Option<(ParsedValue, &str)> {
     if quote == '\'' {
         let (value, after) = text.split_once(quote)?;
         return Some((Ok(value.to_owned()), after));

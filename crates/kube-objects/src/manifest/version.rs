@@ -33,40 +33,68 @@ impl Manifest {
     /// no definition.
     pub fn adapt(&mut self, definition: Option<&Value>) -> Option<VersionProblem> {
         let stored = self.version().to_owned();
-        let (group, name) = stored.split_once('/')?;
+        let (group, stored_name) = stored.split_once('/')?;
         let Some(definition) = definition else {
-            let is_preview = name.contains("alpha") || name.contains("beta");
-            let has_stable = built_in(&self.name().kind).is_some_and(|it| !it.is_preview);
-            return (is_preview && has_stable).then_some(VersionProblem::Superseded);
+            return self.is_superseded(stored_name).then_some(VersionProblem::Superseded);
         };
-        let is_set = |version: &Value, flag| version.get(flag) == Some(&Value::Bool(true));
-        let served: Vec<_> =
-            list(definition, "/spec/versions").filter(|it| is_set(it, "served")).collect();
-        let is_stored = |version: &Value| text(version, "/name") == name;
-        let best = served.iter().copied().max_by_key(|it| (is_stored(it), is_set(it, "storage")));
-        // Without a webhook, the API server converts an object by changing its `apiVersion`.
-        let has_webhook = text(definition, "/spec/conversion/strategy") == "Webhook";
-        let Some(version) = best.filter(|it| is_stored(it) || !has_webhook) else {
+        let Some(version) = choose_version(definition, stored_name) else {
             return Some(VersionProblem::NotServed);
         };
 
         // The API server ignores the status of a new object only if it is a subresource.
-        let status = version.pointer("/subresources/status");
-        let status = status.or_else(|| definition.pointer("/spec/subresources/status"));
-        if status.is_some() {
+        if has_status_subresource(definition, version) {
             self.drop_fields(&[], &["status"]);
         }
         self.pruned = prune(&mut self.json, definition, version);
 
-        let api_version = |version: &Value| format!("{group}/{}", text(version, "/name"));
-        let served: Vec<_> = served.into_iter().map(api_version).collect();
-        self.ownership.replace_versions(&served, &api_version(version));
-        if is_stored(version) {
+        let chosen = api_version(group, version);
+        let served: Vec<_> = served_versions(definition).map(|it| api_version(group, it)).collect();
+        self.ownership.replace_versions(&served, &chosen);
+
+        if chosen == stored {
             return None;
         }
-        *self.json.get_mut("apiVersion")? = api_version(version).into();
+        *self.json.get_mut("apiVersion")? = chosen.into();
         Some(VersionProblem::Replaced { stored })
     }
+
+    /// Whether this is an alpha or beta version of a built-in kind that has a stable one.
+    fn is_superseded(&self, version_name: &str) -> bool {
+        let is_preview = version_name.contains("alpha") || version_name.contains("beta");
+        let has_stable = built_in(&self.name().kind).is_some_and(|it| !it.is_preview);
+        is_preview && has_stable
+    }
+}
+
+/// Chooses a served version for the manifest: the object's own, or else the definition's storage
+/// version, or else the last one. `None` if there is none that the object can be converted to.
+fn choose_version<'a>(definition: &'a Value, stored_name: &str) -> Option<&'a Value> {
+    let is_own = |version: &Value| text(version, "/name") == stored_name;
+    let best = served_versions(definition).max_by_key(|it| (is_own(it), is_set(it, "storage")))?;
+
+    // Without a webhook, the API server converts an object by changing its `apiVersion`.
+    let has_webhook = text(definition, "/spec/conversion/strategy") == "Webhook";
+    if has_webhook && !is_own(best) {
+        return None;
+    }
+    Some(best)
+}
+
+fn served_versions(definition: &Value) -> impl Iterator<Item = &Value> {
+    list(definition, "/spec/versions").filter(|version| is_set(version, "served"))
+}
+
+fn is_set(version: &Value, flag: &str) -> bool {
+    version.get(flag) == Some(&Value::Bool(true))
+}
+
+fn has_status_subresource(definition: &Value, version: &Value) -> bool {
+    version.pointer("/subresources/status").is_some()
+        || definition.pointer("/spec/subresources/status").is_some()
+}
+
+fn api_version(group: &str, version: &Value) -> String {
+    format!("{group}/{}", text(version, "/name"))
 }
 
 #[cfg(test)]

@@ -84,28 +84,39 @@ impl DuArgs {
     }
 
     /// Opens the earlier state to compare `current` with, and returns it with its revision.
-    async fn earlier(
+    async fn open_earlier(
         &self,
         current: &KeySource,
         range: &KeyRange,
         cx: &Context,
     ) -> Result<(KeySource, i64)> {
-        let options = &self.source().when;
-        let when = match (&self.since, self.since_rev) {
-            (Some(since), _) if self.source().file() != Some(since) => self.since(since)?,
-            // Look the revision up in the backups, because with --rev the current source can be a
-            // file that does not have it.
-            (None, Some(revision))
-                if options.from.is_none()
-                    && options.time.at.is_none()
-                    && options.time.backups().is_some() =>
-            {
-                options.time.revision(revision)
-            }
-            _ => return Ok((current.clone(), self.since_rev.unwrap_or(0))),
+        let Some(when) = self.earlier_source()? else {
+            return Ok((current.clone(), self.since_rev.unwrap_or(0)));
         };
         let state = when.open(range, Purpose::Show, &cx.access()).await?;
         Ok((state.keys, state.revision))
+    }
+
+    /// Where to read the earlier state; `None` to read it from the current source.
+    fn earlier_source(&self) -> Result<Option<When>> {
+        if let Some(since) = &self.since {
+            if self.source().file() == Some(since) {
+                return Ok(None);
+            }
+            return self.since(since).map(Some);
+        }
+
+        // Look the revision up in the backups, because with --rev the current source can be a file
+        // that does not have it.
+        let options = &self.source().when;
+        let is_source_fixed = options.from.is_some() || options.time.at.is_some();
+        if let Some(revision) = self.since_rev
+            && !is_source_fixed
+            && options.time.backups().is_some()
+        {
+            return Ok(Some(options.time.revision(revision)));
+        }
+        Ok(None)
     }
 
     /// Interprets the value of `--since`: as a time if it parses as one and no such file exists,
@@ -165,7 +176,7 @@ async fn growth(args: &DuArgs, cx: &Context, printer: &mut Printer) -> Result<Ou
     let names = args.levels.names(&source, printer, cx).await;
     let (depth, mut ranking) = args.layout(&levels, printer);
     let mut show = ShowRows::new((), printer)?;
-    let (earlier, revision) = args.earlier(&source, &request.range, cx).await?;
+    let (earlier, revision) = args.open_earlier(&source, &request.range, cx).await?;
     let earlier_request = GetRequest { revision, ..request.clone() };
     let ranges = [(&earlier, earlier_request.clone()), (&source, request.clone())];
     let progress = reading::progress("comparing", ranges, cx).await?;

@@ -1,9 +1,15 @@
 //! Addresses that are dead or slow.
 
 use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::sync::Arc;
 use std::time::Duration;
 use std::{io, thread};
 
+use etcdtool::internal::settings::Settings;
+use etcdtool_client::base::Reporter;
+use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::{Connection, Deadline};
 use tokio::net::TcpSocket;
 
 use crate::support::{
@@ -73,6 +79,28 @@ fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
 
     let failed = offline_line(&line).run().expect(3);
     assert!(failed.stderr_text().contains("a longer --dial-timeout"), "{failed}");
+}
+
+/// A watch avoids a member that has cancelled it, as a member sometimes does when it shuts down.
+#[test]
+fn drop_in_returns_to_an_avoided_member_while_another_endpoint_is_silent() {
+    let silent = SocketAddr::from(([127, 0, 0, 1], free_ports(1)));
+    let _silent = drop_packets_at(silent);
+    let member = &SERVERS.newest().endpoints[0];
+    let variables = [
+        ("ETCDCTL_ENDPOINTS".into(), format!("{silent},{member}")),
+        ("ETCDCTL_DIAL_TIMEOUT".into(), "1h".into()),
+    ];
+    let environment = Environment::new(Mode::Etcdctl, variables);
+    let settings = Settings::resolve(&Default::default(), &environment, Mode::Etcdctl).unwrap();
+
+    let settings = Arc::new(settings.connection);
+    let endpoints = settings.endpoints.clone();
+    let all = Connection::new(endpoints, settings, Deadline::never(), Reporter::silent());
+    let avoiding = all.elsewhere(Some(member));
+
+    let connected = block_on(Deadline::after(Duration::from_secs(30)).limit(avoiding.connect()));
+    connected.expect("still waiting for the silent endpoint").unwrap();
 }
 
 #[test]

@@ -57,10 +57,10 @@ impl Connection {
         let avoided = self.shared.avoided.as_deref();
         let (last, first): (Vec<_>, Vec<_>) = chosen.partition(|one| Some(one.as_str()) == avoided);
 
-        // The drop-in waits 20 seconds for a silent endpoint, which is longer than most calls have.
-        // So it also tries the avoided endpoint once --dial-timeout has passed.
+        // The drop-in waits at least 20 seconds for a silent endpoint, which is longer than most
+        // calls have. So the other endpoints get only a short head start over the avoided one.
         let head_start = if self.shared.settings.redials && !last.is_empty() {
-            Deadline::after(self.dial_timeout())
+            Deadline::after(self.interval())
         } else {
             Deadline::never()
         };

@@ -19,7 +19,7 @@ pub(crate) enum Syntax {
     ConfigKey,
     Flag,
     Variable,
-    /// `ETCD_NAME: value`, as in a Compose file.
+    /// `ETCD_NAME: value` or a bare `- ETCD_NAME`, as in a Compose file.
     VariableInYaml,
     /// `name: ETCD_NAME` beside a key `value`, as in a pod's `env`.
     NamedVariable,
@@ -56,6 +56,11 @@ impl Setting {
     /// The value, or an empty string if there is none.
     pub(crate) fn text(&self) -> &str {
         self.value.as_deref().unwrap_or_default()
+    }
+
+    /// Whether Compose takes the variable's value from the user's shell or from `.env`.
+    pub(crate) fn is_inherited(&self) -> bool {
+        self.syntax == Syntax::VariableInYaml && self.value.is_none()
     }
 
     /// Whether the value has nothing for a shell, systemd or a template to expand.
@@ -149,9 +154,11 @@ impl EtcdSettings {
 
     /// Returns the occurrence that takes effect, normally the last one. A variable wins over a
     /// flag: etcd rejects having both, so the flag must belong to a wrapper such as Docker. Both
-    /// win over a config key, which then belongs to Compose.
+    /// win over a config key, which then belongs to Compose. An inherited variable may be unset, so
+    /// it hides nothing.
     pub(crate) fn effective(&self, name: &str) -> Option<&Setting> {
         self.named(name).max_by_key(|setting| match setting.syntax {
+            _ if setting.is_inherited() => 0,
             Syntax::Passed => 0,
             Syntax::ConfigKey => 1,
             Syntax::Flag => 2,

@@ -115,6 +115,13 @@ impl<'a> Word<'a> {
         self.text == "-" && self.lead().is_empty()
     }
 
+    /// Whether the word is a whole list item and names a variable, as in `- ETCD_NAME`.
+    pub(super) fn is_listed_variable(&self) -> bool {
+        self.text.starts_with("ETCD_")
+            && self.before.trim_end_matches(QUOTES).trim() == "-"
+            && self.after.trim_start_matches(QUOTES).is_empty()
+    }
+
     /// The text after the colon, if the word is a key. k3s appends `+` to extend a list.
     pub(super) fn after_key(&self) -> Option<&'a str> {
         let rest = self.after.trim_start_matches(['+', '"', '\'', ' ']).strip_prefix(':')?;
@@ -152,7 +159,7 @@ impl<'a> Word<'a> {
         let is_missing = value.starts_with('-') || (value.is_empty() && !rest.starts_with(QUOTES));
         let is_switch =
             self.text.starts_with('-') && SWITCHES.contains(&self.text.trim_matches('-'));
-        if is_missing || is_switch { None } else { Some(value) }
+        if is_missing || is_switch || self.is_listed_variable() { None } else { Some(value) }
     }
 }
 

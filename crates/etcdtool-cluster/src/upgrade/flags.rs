@@ -83,8 +83,8 @@ pub fn serves_v2_api(member: &Member) -> Finding {
 /// Describes how version `to` reacts to the setting; `None` if it accepts the setting.
 fn judge(setting: &Setting, all: &EtcdSettings, from: Minor, to: Minor) -> Option<(Level, String)> {
     let written = &setting.written;
-    let may_serve_v2 =
-        setting.name == "enable-v2" && !setting.is_off() && (from < V3_6) != (to < V3_6);
+    let may_be_on = setting.is_inherited() || !setting.is_off();
+    let may_serve_v2 = setting.name == "enable-v2" && may_be_on && (from < V3_6) != (to < V3_6);
     if may_serve_v2 && setting.is_on() && !is_overridden(setting, all) {
         let advice = if from < to { V2_ADVICE } else { "remove it first" };
         return Some((Level::Critical, format!("{written}: {V2_DANGER}; {advice}")));
@@ -213,11 +213,21 @@ mod tests {
         for (text, level) in [
             ("- ETCD_ENABLE_V2=${V2:-true}", Some(Level::Critical)),
             ("- ETCD_ENABLE_V2=${V2:-false}", Some(Level::Warn)),
+            ("- ETCD_ENABLE_V2\n- TZ=UTC", Some(Level::Warn)),
+            ("- \"ETCD_PROXY\"", Some(Level::Warn)),
             ("- name: ETCD_ENABLE_V2\n  valueFrom: {}", Some(Level::Warn)),
             ("sh -c 'etcd --auto-compaction-mode='\"$M\"", None),
         ] {
             let findings = incompatible_flags(&EtcdSettings::of_file("it", text), V3_5, V3_6);
             assert_eq!(findings.first().map(|it| it.level), level, "{text}");
+        }
+    }
+
+    #[test]
+    fn variable_that_compose_inherits_may_turn_the_v2_api_on() {
+        for text in ["environment:\n- ETCD_ENABLE_V2", "environment:\n  ETCD_ENABLE_V2:"] {
+            let findings = incompatible_flags(&EtcdSettings::of_file("it", text), V3_5, V3_6);
+            assert!(findings[0].message.contains("make sure that it is off"), "{text}");
         }
     }
 

@@ -97,7 +97,7 @@ impl Settings {
             let understood =
                 settings.iter().filter(|it| is_clear(it) && !is_only_mention(it)).count();
 
-            let advice = if settings.iter().any(|it| is_inherited(it)) {
+            let advice = if settings.iter().any(|it| it.is_inherited()) {
                 "its variable has no value, so Compose takes it from your shell or from .env; unset it there"
             } else if code.matches(FORCE).count() > understood {
                 "make sure that this does not turn the flag on"
@@ -168,8 +168,4 @@ impl Settings {
 /// Whether this is `--force-new-cluster` with a value that cannot be a boolean, such as `true//`.
 fn is_only_mention(setting: &Setting) -> bool {
     setting.name == FORCE && setting.is_literal() && setting.text().contains(['/', '#'])
-}
-
-fn is_inherited(setting: &Setting) -> bool {
-    setting.syntax == Syntax::VariableInYaml && setting.value.is_none()
 }

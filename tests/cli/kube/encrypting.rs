@@ -1,7 +1,7 @@
 //! The API server's `EncryptionConfiguration` in `kube check` and `kube encryption`.
 
 use super::{KEYS, Kubernetes};
-use crate::support::{Finished, offline, run, tool, words};
+use crate::support::{Finished, offline, put, run, tool, words};
 
 const CONFIG: &str = include_str!("encryption.yaml");
 const KEY1: &str = "Zmlyc3Qta2V5LTMyLWJ5dGVzLWxvbmctMDEyMzQ1Njc=";
@@ -220,4 +220,26 @@ fn rewrite_is_offered_only_for_kinds_that_it_encrypts() {
     let found = kubernetes.with_config("kube encryption --current-key key1 -o json", CONFIG);
     assert_has(&found, "a rewrite would use the key key3");
     assert!(found.json()["rewrite"].is_null());
+}
+
+#[test]
+fn rewrite_of_an_old_version_is_not_offered_if_it_would_decrypt() {
+    let kubernetes = Kubernetes::start();
+    let name = "widgets.demo.example.com";
+    let definition = serde_json::json!({
+        "apiVersion": "apiextensions.k8s.io/v1beta1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": name},
+        "spec": {"versions": [{"name": "v1"}, {"name": "v2", "storage": true}]},
+    });
+    let key = format!("/registry/apiextensions.k8s.io/customresourcedefinitions/{name}");
+    put(&kubernetes.server, &key, &definition.to_string());
+    let rewrite = format!("kubectl get {name} -A");
+    assert_has(&kubernetes.with_config("kube check", CONFIG), &rewrite);
+
+    let identity_first = CONFIG.replace("providers:\n", "providers:\n  - identity: {}\n");
+    let found = kubernetes.with_config("kube check", &identity_first);
+    assert_has(&found, "stored as v1");
+    assert_has(&found, "would decrypt");
+    assert!(!found.stdout_text().contains(&rewrite), "{found}");
 }

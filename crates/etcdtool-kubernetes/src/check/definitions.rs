@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use etcdtool_client::base::{Suggestion, message};
+use kube_objects::EncryptionKeys;
 use serde_json::json;
 
 use super::facts::{Fact, Facts};
@@ -29,7 +30,12 @@ pub(super) fn is_leftover(item: &Item<'_>, facts: &Facts) -> bool {
     REMOVED.iter().any(|(name, version)| *name == item.resource.name && !facts.is_served(version))
 }
 
-pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
+pub(super) fn check(
+    item: &Item<'_>,
+    config: Option<&EncryptionKeys>,
+    facts: &Facts,
+    findings: &mut Findings,
+) {
     if !item.resource.is_custom {
         return check_built_in(item, facts, findings);
     }
@@ -52,7 +58,7 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
             }
             if defined.versions.iter().any(|it| it == version) {
                 let state = format!("stored as {version}, while the storage version is {storage}");
-                (Problem::OldVersion, state, rewrite_command(resource).into())
+                (Problem::OldVersion, state, rewrite_advice(resource, config, facts).into())
             } else {
                 let state = format!("stored as {version}, which the definition lacks");
                 let definition = word(&definition());
@@ -65,6 +71,16 @@ pub(super) fn check(item: &Item<'_>, facts: &Facts, findings: &mut Findings) {
     };
 
     findings.add_to_group(problem, item, state, command);
+}
+
+/// The command that stores a resource's objects in the storage version, or what to do first if that
+/// command would decrypt them.
+fn rewrite_advice(resource: &str, config: Option<&EncryptionKeys>, facts: &Facts) -> String {
+    let writes_plain_text = config.is_some_and(|config| !config.encrypts(resource));
+    if writes_plain_text && facts.has(Fact::Encrypted(resource)) {
+        return "# a rewrite would decrypt objects: first make a provider with a key the resource's first provider, and check again".to_owned();
+    }
+    rewrite_command(resource)
 }
 
 /// Whether the item is a custom resource that may be stored in another version than the storage

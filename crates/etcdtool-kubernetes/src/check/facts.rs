@@ -26,6 +26,8 @@ pub(super) enum Fact<'a> {
         key: &'a str,
         resource: &'a str,
     },
+    /// At least one object of this resource is encrypted.
+    Encrypted(&'a str),
     /// An aggregated API server serves this group.
     Aggregated(&'a str),
     /// An APIService has this name: `VERSION.GROUP`.
@@ -195,7 +197,10 @@ impl Facts {
     pub(super) fn add(&mut self, item: &Item<'_>) {
         let name = item.name.name.as_str();
         let key_name = item.key.rsplit('/').next().unwrap_or_default();
-        self.has_encrypted |= item.envelope.is_some();
+        if item.envelope.is_some() {
+            self.has_encrypted = true;
+            self.insert(Fact::Encrypted(&item.resource.name));
+        }
         if item.plural() == "customresourcedefinitions" {
             let definition = item.content.as_ref().ok().map(definition);
             self.definitions.insert(key_name.to_owned(), definition);

@@ -76,7 +76,7 @@ pub async fn check(
         }
         values.check(item, &facts, &mut findings);
         values.check_expiry(item, &mut findings);
-        definitions::check(item, &facts, &mut findings);
+        definitions::check(item, config.as_ref(), &facts, &mut findings);
         deletions::check(item, now, &facts, &mut findings);
         references::check_namespace(item, &facts, &mut findings);
         references::check_owners(item, &facts, &mut findings);

@@ -191,3 +191,15 @@ fn content_of_a_key_counts_and_not_its_label() {
         server.get(&format!("--endpoints {{tls}} {{ca}} {}", pair.flags())).run().expect(0);
     }
 }
+
+#[test]
+fn openssh_key_does_not_hide_the_tls_key_in_the_same_file() {
+    let server = TlsServer::start(&newest(), "bundle", true, &[]);
+    let pair = signed(&server, "bundled", "genpkey -algorithm ED25519 -out {key}");
+    let label = "OPENSSH PRIVATE KEY";
+    let other = format!("-----BEGIN {label}-----\nb3BlbnNzaC1rZXktdjEA\n-----END {label}-----\n");
+    let key = std::fs::read_to_string(&pair.key).unwrap();
+    std::fs::write(&pair.key, other + &key).unwrap();
+
+    server.get(&format!("--endpoints {{tls}} {{ca}} {}", pair.flags())).run().expect(0);
+}

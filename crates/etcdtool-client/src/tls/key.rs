@@ -74,6 +74,8 @@ fn key_der(bytes: &[u8]) -> Option<Vec<u8>> {
 
 fn with_plain_label(part: &str) -> &str {
     match part.split_once(' ') {
+        // TLS cannot use OpenSSH's format, so such a key must not hide a later one.
+        Some((_, "OPENSSH PRIVATE KEY")) => part,
         Some(("BEGIN", label)) if label.ends_with("PRIVATE KEY") => "BEGIN PRIVATE KEY",
         Some(("END", label)) if label.ends_with("PRIVATE KEY") => "END PRIVATE KEY",
         _ => part,

@@ -1,6 +1,6 @@
 //! The examples of the README and of the pages about daily work.
 
-use super::{page, run_examples, scripts, section, shell};
+use super::{page, run_examples, run_steps, scripts, section, shell, steps};
 use crate::support::{Cluster, folder, installed, newest, newest_since, offline, put, words};
 
 /// Each page on a new cluster, so that the revisions are those on the page.
@@ -15,10 +15,24 @@ fn examples_print_the_documented_output() {
         &page("leases"),
         &page("scripting"),
         &page("import-export"),
+        &page("backup"),
         undo,
     ] {
         run_examples(&Cluster::start(&newest(), 1, &[]), text);
     }
+}
+
+#[test]
+fn uninstalling_leaves_no_file_in_the_home_directory() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let home = tempfile::tempdir().unwrap();
+    let in_home = |script: &str| shell(home.path(), script).env("HOME", home.path()).at(&cluster);
+    in_home("etcdtool config set prod user=root").run().expect(0);
+
+    run_steps(&steps(&page("install")), in_home);
+
+    let left = in_home("find . -type f").run().expect(0);
+    assert!(left.stdout_text().is_empty(), "{left}");
 }
 
 #[test]

@@ -33,6 +33,7 @@ use crate::{Deadline, Error, Result};
 const HEDGES: u32 = 4;
 const REDIAL_INTERVAL: Duration = Duration::from_millis(50);
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
+const MAX_HEAD_START: Duration = Duration::from_secs(5);
 const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout to see the reason";
 
 impl Connection {
@@ -60,7 +61,7 @@ impl Connection {
         // The drop-in waits at least 20 seconds for a silent endpoint, which is longer than most
         // calls have. So the other endpoints get only a short head start over the avoided one.
         let head_start = if self.shared.settings.redials && !last.is_empty() {
-            Deadline::after(self.interval())
+            Deadline::after(self.dial_timeout().min(MAX_HEAD_START))
         } else {
             Deadline::never()
         };

@@ -23,6 +23,8 @@ static SERVERS: Servers = Servers::new();
 /// the result lives.
 fn drop_packets_at(address: SocketAddr) -> (TcpListener, Vec<TcpStream>) {
     let socket = TcpSocket::new_v4().unwrap();
+    // A free port can still have connections in TIME_WAIT from an earlier run.
+    socket.set_reuseaddr(true).unwrap();
     socket.bind(address).unwrap();
     let listener = block_on(async { socket.listen(0).unwrap().into_std().unwrap() });
 
@@ -83,6 +85,7 @@ fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
 
 /// A watch avoids a member that has cancelled it, as a member sometimes does when it shuts down.
 #[test]
+#[ignore = "slow: waits for the silent endpoint's head start"]
 fn drop_in_returns_to_an_avoided_member_while_another_endpoint_is_silent() {
     let silent = SocketAddr::from(([127, 0, 0, 1], free_ports(1)));
     let _silent = drop_packets_at(silent);

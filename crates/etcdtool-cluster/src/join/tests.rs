@@ -78,6 +78,15 @@ fn flags_are_found_and_not_edited() {
 }
 
 #[test]
+fn variable_that_compose_only_lists_does_not_contradict_a_flag() {
+    let settings = Settings::new(
+        "command: etcd --initial-advertise-peer-urls=http://c:2380\nenvironment:\n- ETCD_INITIAL_ADVERTISE_PEER_URLS\n- ETCD_FORCE_NEW_CLUSTER\n",
+    );
+    assert!(settings.check_member("m3", &urls("c")).is_ok());
+    assert_eq!(settings.force_warnings().len(), 1);
+}
+
+#[test]
 fn only_a_variable_without_a_value_is_inherited() {
     for (value, is_inherited) in
         [("", true), (" # off\r", true), (" ''", false), (" false", false), ("\n    false", false)]

@@ -19,15 +19,20 @@ pub(crate) enum Syntax {
     ConfigKey,
     Flag,
     Variable,
-    /// `ETCD_NAME: value` or a bare `- ETCD_NAME`, as in a Compose file.
+    /// `ETCD_NAME: value`, as in a Compose file.
     VariableInYaml,
+    /// `- ETCD_NAME` without a value, as in a Compose file.
+    ListedVariable,
     /// `name: ETCD_NAME` beside a key `value`, as in a pod's `env`.
     NamedVariable,
 }
 
 impl Syntax {
     pub(crate) fn is_variable(self) -> bool {
-        matches!(self, Self::Variable | Self::VariableInYaml | Self::NamedVariable)
+        matches!(
+            self,
+            Self::Variable | Self::VariableInYaml | Self::ListedVariable | Self::NamedVariable
+        )
     }
 }
 
@@ -60,7 +65,8 @@ impl Setting {
 
     /// Whether Compose takes the variable's value from the user's shell or from `.env`.
     pub(crate) fn is_inherited(&self) -> bool {
-        self.syntax == Syntax::VariableInYaml && self.value.is_none()
+        matches!(self.syntax, Syntax::VariableInYaml | Syntax::ListedVariable)
+            && self.value.is_none()
     }
 
     /// Whether the value has nothing for a shell, systemd or a template to expand.
@@ -154,12 +160,10 @@ impl EtcdSettings {
 
     /// Returns the occurrence that takes effect, normally the last one. A variable wins over a
     /// flag: etcd rejects having both, so the flag must belong to a wrapper such as Docker. Both
-    /// win over a config key, which then belongs to Compose. An inherited variable may be unset, so
-    /// it hides nothing.
+    /// win over a config key, which then belongs to Compose.
     pub(crate) fn effective(&self, name: &str) -> Option<&Setting> {
         self.named(name).max_by_key(|setting| match setting.syntax {
-            _ if setting.is_inherited() => 0,
-            Syntax::Passed => 0,
+            Syntax::Passed | Syntax::ListedVariable => 0,
             Syntax::ConfigKey => 1,
             Syntax::Flag => 2,
             Syntax::Variable | Syntax::VariableInYaml | Syntax::NamedVariable => 3,

@@ -114,7 +114,9 @@ fn syntax(word: &Word<'_>, nesting: &Nesting<'_>) -> Option<Syntax> {
         Some(Syntax::Passed)
     } else if !word.stands_alone() || before.starts_with("Description=") {
         None
-    } else if (is_variable && is_key) || word.is_listed_variable() {
+    } else if word.is_listed_variable() {
+        Some(Syntax::ListedVariable)
+    } else if is_variable && is_key {
         Some(Syntax::VariableInYaml)
     } else if is_variable {
         is_assigned.then_some(Syntax::Variable)

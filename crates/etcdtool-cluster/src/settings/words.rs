@@ -117,9 +117,11 @@ impl<'a> Word<'a> {
 
     /// Whether the word is a whole list item and names a variable, as in `- ETCD_NAME`.
     pub(super) fn is_listed_variable(&self) -> bool {
+        let before = self.before.trim_end_matches(QUOTES).trim();
+        let after = self.after.trim_start_matches(QUOTES).trim();
         self.text.starts_with("ETCD_")
-            && self.before.trim_end_matches(QUOTES).trim() == "-"
-            && self.after.trim_start_matches(QUOTES).is_empty()
+            && (before == "-" || before.ends_with(['[', ',']))
+            && (after.is_empty() || after.starts_with([']', ',']))
     }
 
     /// The text after the colon, if the word is a key. k3s appends `+` to extend a list.

@@ -225,7 +225,11 @@ mod tests {
 
     #[test]
     fn variable_that_compose_inherits_may_turn_the_v2_api_on() {
-        for text in ["environment:\n- ETCD_ENABLE_V2", "environment:\n  ETCD_ENABLE_V2:"] {
+        for text in [
+            "environment:\n- ETCD_ENABLE_V2",
+            "environment: [ETCD_ENABLE_V2, TZ=UTC]",
+            "environment:\n  ETCD_ENABLE_V2:",
+        ] {
             let findings = incompatible_flags(&EtcdSettings::of_file("it", text), V3_5, V3_6);
             assert!(findings[0].message.contains("make sure that it is off"), "{text}");
         }

@@ -37,6 +37,8 @@ impl Settings {
     pub fn new(text: &str) -> Self {
         let lines = text.split_inclusive('\n').map(str::to_owned).collect();
         let mut found = EtcdSettings::of_file("", text);
+        // A listed variable has no value that could be checked or edited.
+        found.all.retain(|setting| setting.syntax != Syntax::ListedVariable);
         // A passed argument may belong to another program, so only the dangerous one counts.
         found.all.retain(|setting| setting.syntax != Syntax::Passed || setting.name == FORCE);
         Self { lines, code: code_lines(text), found }

@@ -7,7 +7,7 @@ impl Syntax {
     pub(super) fn setting(self, flag: &str, value: &str) -> String {
         match self {
             Self::Flag | Self::Passed => format!("--{flag}={value}"),
-            Self::Variable => format!("{}={value}", variable(flag)),
+            Self::Variable | Self::ListedVariable => format!("{}={value}", variable(flag)),
             Self::VariableInYaml => format!("{}: {value}", variable(flag)),
             Self::NamedVariable => format!("{{name: {}, value: \"{value}\"}}", variable(flag)),
             Self::ConfigKey => format!("{flag}: {value}"),

@@ -1,12 +1,29 @@
 //! Scenarios that the random ones do not reach.
 
-use etcd_files::Action;
+use etcd_files::{Action, Alarm, Operation};
 
-use super::{Bytes, Files, Store, name, put};
+use super::{Bytes, Files, Store, name, put, verdict};
 use crate::member_files::WriteVerdict;
 
 fn puts(keys: &[Bytes], value: Bytes) -> Vec<Action<'static>> {
     keys.iter().map(|key| Action::Write(put(key, value))).collect()
+}
+
+fn write(key: Bytes, value: Bytes) -> Action<'static> {
+    Action::Write(put(key, value))
+}
+
+fn write_with_lease(key: Bytes, lease: i64) -> Action<'static> {
+    Action::Write(Operation::Put { key, value: Some(b"1"), lease: Some(lease) })
+}
+
+fn delete(key: Bytes) -> Action<'static> {
+    Action::Write(Operation::Delete { key, end: b"" })
+}
+
+/// The files after a crash: the database has only the first `applied` entries.
+fn crashed(entries: &[Action<'static>], applied: usize) -> Files {
+    Files { applied: Some(applied), ..Files::intact(entries.to_vec()) }
 }
 
 fn numbered_keys(count: usize) -> Vec<Bytes> {
@@ -48,4 +65,111 @@ fn match_behind_many_overwritten_keys_is_found() {
     cluster.compacted = cluster.revision;
     let write_verdict = cluster.judge(&Files::intact(entries).tail());
     assert_eq!(name(&write_verdict), "incomplete", "{write_verdict:?}");
+}
+
+#[test]
+fn files_of_another_cluster_may_move_only_without_keys() {
+    let judge =
+        |entries: &[_]| name(&verdict::of_files(&crashed(entries, 0).tail(), true).unwrap());
+    assert_eq!(judge(&[]), "shared");
+    assert_eq!(judge(&[delete(b"a")]), "shared");
+
+    let mut entries = vec![write(b"a", b"1")];
+    assert_eq!(judge(&entries), "differs");
+
+    entries.extend(numbered_keys(2000).into_iter().map(delete));
+    assert_eq!(judge(&entries), "differs", "the put is older than the tail");
+}
+
+#[test]
+fn restored_cluster_with_the_same_keys_is_detected_by_its_raft_index() {
+    let entries = vec![Action::None, Action::None, write(b"a", b"1")];
+    let mut cluster = Store::after(&[entries.clone(), puts(&[b"b", b"c"], b"1")].concat());
+    let mut files = Files::intact(entries);
+
+    // The two new revisions need two entries, but only a database shows that they are new.
+    for (applied, index, expected) in
+        [(Some(3), 5, "shared"), (Some(3), 4, "differs"), (None, 3, "shared"), (None, 2, "differs")]
+    {
+        files.applied = applied;
+        cluster.index = index;
+        assert_eq!(name(&cluster.judge(&files.tail())), expected, "{applied:?} {index}");
+    }
+}
+
+#[test]
+fn put_that_etcd_may_have_refused_is_not_called_lost() {
+    let cluster = Store::after(&[write(b"a", b"1"), Action::None, Action::None]);
+    let no_space = Action::RaiseAlarm(Alarm { member: 1, kind: 1 });
+    for (before, auth_revision, expected) in [
+        (Action::None, 1, "differs"),
+        (Action::None, 2, "unconfirmed"),
+        (Action::SetAuth(true), 1, "unconfirmed"),
+        (no_space, 1, "unconfirmed"),
+    ] {
+        let entries = [write(b"a", b"1"), before, write(b"a", b"2")];
+        let files = Files { auth_revision, ..crashed(&entries, 1) };
+        assert_eq!(name(&cluster.judge(&files.tail())), expected, "{files:?}");
+    }
+}
+
+#[test]
+fn absent_key_is_no_refusal_if_its_lease_may_have_expired() {
+    for (lease, expected) in [(7, "incomplete"), (0, "unknown")] {
+        let entries = [write(b"a", b"1"), write_with_lease(b"b", lease)];
+        let mut cluster = Store::after(&entries);
+        cluster.apply(&delete(b"b"));
+        cluster.compacted = cluster.revision;
+
+        for applied in [1, 2] {
+            let files = crashed(&entries, applied);
+            assert_eq!(name(&cluster.judge(&files.tail())), expected, "{files:?}");
+        }
+    }
+}
+
+#[test]
+fn overwritten_put_after_an_expired_lease_is_found_in_the_history() {
+    let lock = write_with_lease(b"b", 7);
+    let files = crashed(&[lock.clone(), Action::RevokeLease(7), write(b"a", b"1")], 1);
+    let cluster = Store::after(&[lock, delete(b"b"), write(b"a", b"1"), write(b"a", b"2")]);
+    assert_eq!(name(&cluster.judge(&files.tail())), "shared");
+}
+
+#[test]
+fn missing_uncommitted_put_may_have_been_confirmed() {
+    let entries = [write(b"a", b"1"), write(b"b", b"1"), write(b"c", b"1")];
+    let files = Files { committed: 1, ..crashed(&entries, 1) };
+    for (later_keys, expected) in [
+        (&[][..], "unconfirmed"),
+        (&[b"c" as Bytes], "unconfirmed"),
+        (&[b"b", b"d"], "unconfirmed"),
+        (&[b"b", b"c"], "shared"),
+    ] {
+        let cluster = Store::after(&[puts(&[b"a"], b"1"), puts(later_keys, b"1")].concat());
+        assert_eq!(name(&cluster.judge(&files.tail())), expected, "{later_keys:?}");
+    }
+}
+
+#[test]
+fn missing_uncommitted_put_is_no_refusal_if_the_cluster_has_the_next_value() {
+    let entries = [write(b"a", b"1"), write(b"b", b"1"), write(b"b", b"2")];
+    let files = Files { committed: 1, ..crashed(&entries, 1) };
+    let cluster = Store::after(&[write(b"a", b"1"), write(b"b", b"2")]);
+    assert_eq!(name(&cluster.judge(&files.tail())), "incomplete");
+}
+
+#[test]
+fn deletions_alone_do_not_prove_that_the_cluster_has_the_keys_of_a_lost_database() {
+    let entries = vec![write(b"a", b"1"), delete(b"b")];
+    let files = Files { applied: None, purged: 1, ..Files::intact(entries) };
+    let empty_cluster = Store::after(&[Action::None, Action::None]);
+    assert_eq!(name(&empty_cluster.judge(&files.tail())), "unknown");
+}
+
+#[test]
+fn logged_put_is_lost_if_its_revision_belongs_to_another_key() {
+    let files = crashed(&puts(&[b"a", b"b", b"c"], b"1"), 1);
+    let cluster = Store::after(&puts(&[b"a", b"b", b"d"], b"1"));
+    assert_eq!(name(&cluster.judge(&files.tail())), "differs");
 }

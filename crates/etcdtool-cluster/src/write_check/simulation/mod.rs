@@ -64,12 +64,12 @@ impl Store {
 
     fn write(&mut self, operation: &Operation<'static>) {
         match operation {
-            Operation::Put { key, value, .. } => self.change(key, *value),
+            Operation::Put { key, value, lease } => self.change(key, *value, lease.unwrap()),
             Operation::Delete { key, end } => {
                 for other in KEYS {
                     let is_named = other == *key || (*key..*end).contains(&other);
                     if is_named && self.get(other, self.revision).is_some() {
-                        self.change(other, None);
+                        self.change(other, None, 0);
                     }
                 }
             }
@@ -87,7 +87,7 @@ impl Store {
         }
     }
 
-    fn change(&mut self, key: Bytes, value: Option<Bytes>) {
+    fn change(&mut self, key: Bytes, value: Option<Bytes>, lease: i64) {
         let main = self.revision + 1;
         let old = self.get(key, self.revision);
         let record = Record {
@@ -97,7 +97,7 @@ impl Store {
             value: value.unwrap_or_default(),
             create_revision: old.map_or(main, |old| old.create_revision),
             version: 0,
-            lease: 0,
+            lease,
         };
         self.changes.push((self.index, record));
     }
@@ -159,7 +159,7 @@ fn random_entry(rng: &mut Rng) -> Action<'static> {
     })
 }
 
-/// The files of a stopped member. All numbers count entries.
+/// The files of a stopped member. Positions count entries.
 #[derive(Debug)]
 struct Files {
     entries: Vec<Action<'static>>,
@@ -171,13 +171,22 @@ struct Files {
     purged: usize,
     /// The entries after this one are behind a damage.
     readable: usize,
+    /// The auth revision of each request. It is 1 until a user or a role is added.
+    auth_revision: u64,
 }
 
 impl Files {
     /// The files after a clean stop.
     fn intact(entries: Vec<Action<'static>>) -> Self {
         let end = entries.len();
-        Self { entries, applied: Some(end), committed: end, purged: 0, readable: end }
+        Self {
+            entries,
+            applied: Some(end),
+            committed: end,
+            purged: 0,
+            readable: end,
+            auth_revision: 1,
+        }
     }
 
     fn random(entries: Vec<Action<'static>>, rng: &mut Rng) -> Self {
@@ -220,7 +229,9 @@ impl Files {
         });
         for place in applied.max(self.purged)..self.readable {
             let action = self.entries[place].clone();
-            writes.add(&Request { action, ..Request::default() }, place < self.committed);
+            let request =
+                Request { action, auth_revision: self.auth_revision, ..Request::default() };
+            writes.add(&request, place < self.committed);
         }
         writes.finish(&mut tail);
         tail

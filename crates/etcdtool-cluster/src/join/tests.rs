@@ -459,3 +459,45 @@ fn settings_name_the_hosts_of_the_other_members() {
     let text = "    - --initial-advertise-peer-urls=https://10.0.0.2:2380\n    - --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://[fd00::3]:2380\n";
     assert_eq!(super::Settings::new(text).other_hosts(), ["10.0.0.1", "[fd00::3]"]);
 }
+
+/// The plan that replaces m3 in cluster 7.
+fn plan_for(members: &[PbMember], files: Option<&MemberFiles>) -> Join {
+    let facts = Facts {
+        name: "m3",
+        urls: &urls("c"),
+        cluster_id: 7,
+        revision: 20,
+        members,
+        files,
+        own_revision: 20,
+        is_unwritten: false,
+        configured_urls: Vec::new(),
+        is_forced: false,
+    };
+    facts.plan().unwrap()
+}
+
+#[test]
+fn second_run_keeps_the_learner_that_the_first_one_added() {
+    let join = plan_for(&[member(1, "m1", "a", false), member(4, "", "c", true)], None);
+    assert_eq!((join.old, join.new.map(|new| new.id)), (None, Some(4)));
+}
+
+#[test]
+fn files_without_a_log_show_an_earlier_cluster_by_their_member_ids() {
+    let members = [member(1, "m1", "a", false), member(3, "m3", "c", false)];
+    for (stored_id, expected) in [(1, OldData::OfMember(3)), (11, OldData::OfEarlierCluster)] {
+        let stored = [member(stored_id, "m1", "a", false)];
+        let mut rng = Rng::with_seed(1);
+        let mut all = std::iter::repeat_with(|| files(7, 3, &stored, &mut rng));
+        let without_log = all.find(|files| files.state == State::NoWalDir);
+        assert_eq!(plan_for(&members, without_log.as_ref()).data, expected);
+    }
+}
+
+#[test]
+fn member_at_a_new_address_gets_its_peer_urls() {
+    let settings = Settings::new("ETCD_INITIAL_CLUSTER=m3=http://old:2380\n");
+    let edited = settings.edited(&changes(&settings));
+    assert!(edited.contains("ETCD_INITIAL_ADVERTISE_PEER_URLS=http://c:2380"), "{edited}");
+}

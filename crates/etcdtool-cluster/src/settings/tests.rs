@@ -119,3 +119,33 @@ fn value_is_that_which_etcd_uses() {
         assert_eq!(settings.effective("name").map(|it| (it.text(), it.line)), Some(("b", 1)));
     }
 }
+
+#[test]
+fn each_item_in_a_list_of_environment_files_is_named() {
+    let settings = EtcdSettings::of_file("it", "etcd:\n  env_file:\n  - a.env\n  - path: b.env");
+    assert_eq!(Vec::from_iter(settings.included_files()), ["a.env", "b.env"]);
+}
+
+#[test]
+fn output_of_a_failed_command_is_not_taken_for_settings() {
+    for text in ["[ERROR no such container", "https://host/etcd.env?ref=main: 404"] {
+        assert!(EtcdSettings::of_file("it", text).problem.is_some(), "{text}");
+    }
+}
+
+#[test]
+fn truncated_output_of_docker_inspect_is_a_problem() {
+    let settings = EtcdSettings::of_file("it", "[\n{\"Args\": [\"--name=a\",");
+    assert!(settings.problem.unwrap().contains("invalid YAML"));
+}
+
+#[test]
+fn next_flag_is_not_the_value_of_a_flag() {
+    let settings = EtcdSettings::of_file("it", "etcd --wal-dir --name a");
+    assert_ne!(settings.value("wal-dir"), Some("--name"));
+}
+
+#[test]
+fn list_in_json_can_span_lines() {
+    assert_eq!(forms("{\n  \"etcd-arg\": [\n    \"logger=capnslog\"\n  ]\n}"), [Passed]);
+}

@@ -524,3 +524,143 @@ fn changed_users_keep_the_last_snapshot_of_each_hour() {
         stored(&["1<0 100 2..2 +4", "2<1 200 2..3 +5", "3<2 300 3..4 +6", "4<3 4000 4..5 +7"]);
     assert_eq!(location.pruned(1, Some(100_000)), (vec![200], vec![]));
 }
+
+#[test]
+fn timeline_is_not_recorded_in_a_json_file_that_cannot_be_read() {
+    let mut location =
+        stored(&["1<0 100 8..8 +", "2<0 2000 1..1 +", "3<2 3000 1..9 +", "4<3 4000 9..9 +"]);
+    location.listing.files.clear();
+    let unread = &mut location.catalog.backups_mut()[1];
+    unread.has_record = false;
+    unread.problem = Some("503".to_owned());
+    unread.failure = Some(Error::failed("503"));
+    assert_eq!(unrecorded(&location.plan_keeping(1)), [4000]);
+}
+
+#[test]
+fn changes_before_the_oldest_good_snapshot_are_removed_despite_a_damaged_one() {
+    let mut location = stored(&THREE_SNAPSHOTS);
+    location.catalog.backups_mut()[0].problem = Some("damaged".to_owned());
+    assert_eq!(location.pruned(2, None), (vec![], vec![1, 2]));
+}
+
+impl Stored {
+    /// The warnings of `backup restore` without a target.
+    fn restore_warnings(&self) -> String {
+        let chosen = restore::ChosenBackup::of(&self.catalog, None).unwrap().unwrap();
+        chosen.plan(&self.changes(), RouteTarget::default()).unwrap().warnings.join("\n")
+    }
+}
+
+#[test]
+fn restore_names_the_last_backup_of_the_previous_timeline_and_its_damage() {
+    let mut location = backups_at(&[8, 9, 1, 2].map(|revision| at_revision(revision, 3, 2)));
+    let warnings = location.restore_warnings();
+    assert!(warnings.contains("--at 1970-01-01T02:00:00Z selects"), "{warnings}");
+
+    location.catalog.backups_mut()[1].problem = Some("damaged".to_owned());
+    let warnings = location.restore_warnings();
+    assert!(warnings.contains("after etcd-19700101T020000Z-1: damaged"), "{warnings}");
+}
+
+#[test]
+fn damaged_older_backup_is_not_reported_as_a_restore() {
+    let mut location = backups_at(&[8, 9].map(|revision| at_revision(revision, 3, 2)));
+    location.catalog.backups_mut()[0].problem = Some("damaged".to_owned());
+    assert!(!location.restore_warnings().contains("was restored"));
+}
+
+#[test]
+fn restore_names_the_last_change_file_of_the_previous_timeline() {
+    let location = stored(&["1<0 100 5..5 +", "2<1 110 5..9", "3<0 5000 1..1 +"]);
+    let warnings = location.restore_warnings();
+    assert!(warnings.contains("--last-file 0000000000000002 selects"), "{warnings}");
+
+    let target = RouteTarget { file: Some(2), ..RouteTarget::default() };
+    assert_eq!(location.changes().route(target).unwrap().unwrap().end.last, 9);
+}
+
+#[test]
+fn named_backup_gets_a_warning_only_if_it_is_unusable() {
+    let mut catalog = stored(&THREE_SNAPSHOTS).catalog;
+    catalog.backups_mut()[0].problem = Some("damaged".to_owned());
+    assert!(catalog.unusable(name(100)).unwrap().ends_with("damaged"));
+    assert!(catalog.unusable(name(150)).unwrap().ends_with("no such backup"));
+    assert_eq!(catalog.unusable(name(200)), None);
+}
+
+#[test]
+fn route_warns_only_if_users_have_changed_since_its_snapshot() {
+    let location = stored(&["1<0 100 2..2 +4", "2<1 110 2..3", "3<2 120 3..4 5"]);
+    assert!(location.route(Some(105)).warnings.is_empty());
+    assert!(location.route(Some(115)).warnings.concat().contains("users and roles"));
+}
+
+#[test]
+fn route_to_a_revision_reads_the_files_up_to_that_revision() {
+    let location = stored(&["1<0 100 2..2 +", "2<1 110 2..4", "3<2 120 4..6"]);
+    for (revision, files) in [(4, vec![2]), (5, vec![2, 3])] {
+        let target = RouteTarget { revision: Some(revision), ..RouteTarget::default() };
+        let route = location.changes().route(target).unwrap().unwrap();
+        assert_eq!(Vec::from_iter(route.files_up_to_target()), files);
+    }
+}
+
+#[test]
+fn status_tolerates_a_stopped_follower_once_only_snapshots_are_saved() {
+    for (snapshot, is_required) in [("2<1 200 2..3 +", true), ("2<1 4000 2..3 +", false)] {
+        let mut location = stored(&["1<0 100 2..2 +", snapshot]);
+        location.listing.files.pop();
+
+        let status = location.changes().status(5000, None).unwrap();
+        assert_eq!(status.is_required, is_required);
+        assert_eq!(status.warning.is_some_and(|text| text.contains("has stopped")), !is_required);
+    }
+}
+
+#[test]
+fn time_in_an_outage_uses_a_snapshot_from_that_outage() {
+    let mut location = stored(&["1<0 100 2..2 +", "2<1 200 2..9", "3<0 150 5..5 +"]);
+    // A separate job has saved the second snapshot, so no file names it.
+    location.listing.files.retain(|file| file.id != 3);
+    let late = content::ReceivedRevision {
+        revision: 3,
+        late_since: 100_000,
+        time: 200_000,
+        events: Vec::new(),
+    };
+
+    let route = location.route(Some(160));
+    let nearer = route.outage(&late).unwrap().nearer.unwrap();
+    assert_eq!((nearer.base.name, nearer.files.len()), (name(150), 0));
+    assert!(location.route(Some(140)).outage(&late).unwrap().nearer.is_none());
+
+    let punctual = content::ReceivedRevision { late_since: 0, ..late };
+    assert!(route.outage(&punctual).is_none());
+}
+
+#[test]
+fn backup_between_two_timelines_displaces_neither() {
+    let mut location =
+        stored(&["1<0 100 5..5 +", "2<1 110 5..6", "3<0 1000 6..6 +", "4<0 2000 7..7 +"]);
+    // A separate job has saved the second snapshot while no follower ran.
+    location.listing.files.retain(|file| file.id != 3);
+    for backup in location.catalog.backups_mut() {
+        backup.raft = Some(RaftPosition::default());
+    }
+    assert!(location.pruned(1, None).0.is_empty());
+}
+
+#[test]
+fn repeated_time_can_start_at_a_snapshot_from_before_the_clock_was_set_back() {
+    let location = stored(&["1<0 300 2..2 +", "2<1 400 2..3", "3<2 110 3..3", "4<3 120 3..5"]);
+    assert_eq!(location.route(Some(115)).base.name, name(300));
+}
+
+#[test]
+fn latest_state_is_a_snapshot_after_the_last_file_even_with_a_lower_revision() {
+    let mut location = stored(&["1<0 100 5..5 +", "2<1 110 5..9", "3<0 200 7..7 +"]);
+    location.listing.files.pop();
+    let warnings = location.restore_warnings();
+    assert!(warnings.contains("reach revision 9, and the newest snapshot only 7"), "{warnings}");
+}

@@ -238,3 +238,12 @@ fn archived_backup_stays_until_a_newer_one_is_checked() {
         assert_eq!(kept(&policy, vec![archived, newer]).len(), count);
     }
 }
+
+#[test]
+fn snapshot_without_a_json_file_does_not_stop_the_removal_of_older_backups() {
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
+    let mut backups = [1, 2, 3].map(|hour| backup(&format!("20260101T0{hour}00"), "a"));
+    backups[2].has_record = false;
+    backups[2].problem = Some("no JSON file".to_owned());
+    assert!(policy.apply(backups.into())[0].is_removable());
+}

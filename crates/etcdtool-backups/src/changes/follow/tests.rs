@@ -259,3 +259,30 @@ fn clock_that_is_set_back_shows_in_the_names() {
          --at is uncertain between these times; check the clock; snapshot 3; 110001 2..2"
     );
 }
+
+#[test]
+fn follower_has_no_snapshot_after_a_gap_until_the_next_one_is_saved() {
+    let mut follower = Follower::started();
+    follower.handle(200, Event::Started(position(200, 9), Start::Compacted));
+    follower.ask(200, 9);
+    assert!(!follower.state.has_snapshot());
+
+    follower.save(201, 3, 9);
+    assert!(follower.state.has_snapshot());
+}
+
+#[test]
+fn probe_that_is_ahead_of_the_watch_counts_once_the_watch_has_caught_up() {
+    let mut follower = Follower::started();
+    for (revision, second) in [(2, 102), (3, 108)] {
+        follower.uptime = Duration::from_secs(second as u64);
+        let sent = Now { time: second * 1000, uptime: follower.uptime };
+        follower.handle(second, Event::Probed(revision, sent));
+    }
+
+    follower.receive(108, 3);
+    follower.receive(108, 4);
+    follower.ask(110, 4);
+    let late_since = follower.files[2].1.revisions().map(|received| received.late_since);
+    assert_eq!(Vec::from_iter(late_since), [102_000, 0]);
+}

@@ -200,6 +200,18 @@ mod tests {
     }
 
     #[test]
+    fn response_header_shows_a_restore_by_its_term_unless_that_is_unknown() {
+        for (raft_term, is_restored) in [(2, true), (3, false), (0, false)] {
+            let header =
+                PbResponseHeader { revision: 150, raft_term, ..PbResponseHeader::default() };
+            let status = PbStatusResponse { header: Some(header), ..PbStatusResponse::default() };
+            for position in [Position::from(&header), Position::from(&status)] {
+                assert_eq!(position.has_left(&at(100, 3, 120)), is_restored, "{position:?}");
+            }
+        }
+    }
+
+    #[test]
     fn revision_alone_is_no_evidence_of_the_same_timeline() {
         let known = at(100, 3, 120);
         let only = |revision| Position { revision, ..Position::default() };

@@ -112,6 +112,13 @@ mod tests {
     }
 
     #[test]
+    fn overhead_of_many_small_keys_does_not_hide_deleted_keys() {
+        let keys = vec![(10, 1); 10_000];
+        assert_eq!(judge(&keys, 4 * MB, 10_000), (false, None));
+        assert_eq!(judge(&keys, 90 * MB, 10_000), (true, Some(Misfit::TooLow)));
+    }
+
+    #[test]
     fn long_history_is_not_read() {
         let expected = (false, Some(Misfit::TooLow));
         assert_eq!(judge(&[(MB, 1)], 300 * MB, 10), expected);

@@ -1,5 +1,6 @@
 use std::collections::BTreeSet;
 
+use etcd_files::model::Model;
 use etcdtool_client::base::pattern::{Glob, Pattern};
 
 use super::log::{LOG, LogState, check_is_last, refusal_warning};
@@ -261,4 +262,21 @@ fn key_without_a_logged_value_is_named_if_it_matches_the_filter() {
     let doubts = doubts(&[("a2", Chosen::Lacking)]);
     let (plan, _) = log::plan(&matching("a*"), log_state(&["a1 1 -"], &doubts), false).unwrap();
     assert_eq!(risks(&plan), ["the write-ahead log has no value of 1 key: a2"]);
+}
+
+#[test]
+fn undecided_key_is_named_if_a_possible_value_matches_the_filter() {
+    let mut selection = all_keys();
+    selection.filter.value = Some(Pattern::parse("on").unwrap());
+
+    let mut doubts = doubts(&[("off", Chosen::Absent), ("on", Chosen::Absent)]);
+    for (key, undecided) in &mut doubts.undecided {
+        let mut candidate = Model::of_new_cluster(true).keys().get(key)[0].clone();
+        candidate.exists = true;
+        candidate.value = Some(key.as_slice().into());
+        undecided.candidates.push(candidate);
+    }
+
+    let (plan, _) = log::plan(&selection, log_state(&["a on -"], &doubts), false).unwrap();
+    assert_eq!(risks(&plan), ["assuming the absence of 1 key: on"]);
 }

@@ -5,9 +5,12 @@ use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{Backup, Catalog, Files, Location};
 use etcdtool_backups::changes::ChangeListing;
 use etcdtool_client::base::error::Kind;
+use etcdtool_client::kv::KeyRange;
 
+use super::membership::Membership;
 use super::*;
 use crate::past::backups::Backups;
+use crate::past::history::SavedHistory;
 
 const HOUR: i64 = 3600;
 const PRESENT: Start = Start { at: None, revision: 0, selects: false };
@@ -117,4 +120,37 @@ fn time_selects_the_cluster_that_had_the_location_then() {
     assert_eq!(cluster(in_turn, None, at(3), connected(0xb, 9)), Some((0xb, false)));
     assert_eq!(cluster(shared, None, at(3), unreachable()), None);
     assert_eq!(cluster(shared, Some(0xb), at(3), unreachable()), Some((0xb, false)));
+}
+
+#[test]
+fn previous_values_come_from_the_last_backup_before_the_first_revision() {
+    for (revision, base) in [(10, None), (20, Some(10)), (21, Some(20))] {
+        let chosen = choose("01:a:10 02:a:20", Start { revision, ..PRESENT }, connected(0xa, 30));
+        assert_eq!(chosen.base().map(|backup| backup.revision), base, "{revision}");
+    }
+}
+
+#[test]
+fn unusable_snapshot_is_skipped_and_counted_only_if_it_has_another_timeline() {
+    for (start, second, kept, left_out) in [
+        (at(2), Membership::Own, [20, 30], 0),
+        (at(2), Membership::Unreadable, [10, 30], 0),
+        (at(2), Membership::OtherTimeline, [10, 30], 1),
+        (PRESENT, Membership::Unreadable, [10, 30], 0),
+        (PRESENT, Membership::OtherTimeline, [10, 30], 1),
+    ] {
+        let mut chosen = choose("01:a:10 02:a:20 03:a:30", start, connected(0xa, 40));
+        let mut saved = SavedHistory::new(KeyRange::prefix(""));
+        let result = chosen.keep_own_backups(&mut saved, NeededSnapshots::All, |_, name, _| {
+            Ok(if name.time.as_second() == 2 * HOUR { second } else { Membership::Own })
+        });
+        assert_eq!((revisions(&chosen), result.unwrap().count), (kept.into(), left_out));
+    }
+}
+
+#[test]
+fn other_clusters_are_named_if_the_whole_history_is_requested() {
+    let all = location("01:a:10 02:b:5", None);
+    let (own, names_others) = choose_cluster(&all, PRESENT, &connected(0xb, 9)).unwrap();
+    assert_eq!((own.cluster, names_others), (0xb, true));
 }

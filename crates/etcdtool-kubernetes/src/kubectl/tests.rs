@@ -147,3 +147,21 @@ fn only_apply_refuses_a_duplicate_item() {
     let overwritten = plan(&[existing(with_duplicate(applied_metadata()))]);
     assert!(overwritten.refused[0].is_applied && !overwritten.needs_create_afterwards());
 }
+
+#[test]
+fn fields_of_a_created_object_return_to_helm_unless_the_command_is_too_long() {
+    for (key, is_complete) in [("color".to_owned(), true), ("x".repeat(20_000), false)] {
+        let field = format!("f:{key}");
+        let entry = json!({
+            "manager": "helm", "operation": "Apply", "apiVersion": "v1",
+            "fieldsType": "FieldsV1", "fieldsV1": {"f:data": {field: {}}},
+        });
+        let object = json!({"metadata": {"managedFields": [entry]}, "data": {key: "red"}});
+        let objects = [plain(), missing("/configmaps/shop/chart", "v1 ConfigMap", object)];
+
+        let steps = crate::handover::plan(&objects, &Conflicts::default(), Some(Verb::Create));
+        let [step] = steps.as_slice() else { panic!("{steps:?}") };
+        assert_eq!(step.is_complete, is_complete);
+        assert_eq!(step.command.contains("helm"), is_complete, "{}", step.command);
+    }
+}

@@ -91,3 +91,13 @@ fn deployment_gets_one_warning_once_a_pod_stops() {
     assert_eq!(warnings.len(), 1);
     assert_contains(&warnings[DEPLOYMENT], "has 1 of 2 pods");
 }
+
+#[test]
+fn advice_for_an_orphaned_claim_protects_its_disk_first() {
+    for (key, sets_policy) in [(CLAIM, true), (VOLUME, false)] {
+        let mut facts = shop();
+        facts.edit(key).owners = vec![reference(DEPLOYMENT)];
+        let advice = facts.blocker(key, &[].into()).unwrap();
+        assert_eq!(advice.contains("Retain"), sets_policy, "{advice}");
+    }
+}

@@ -73,3 +73,9 @@ fn deletion_of_a_new_claim_is_suggested_only_if_the_manifest_has_the_old_one() {
     let with_claim = Restored { existing_claims: [CLAIM.to_owned()].into(), ..manifest(1) };
     assert_contains(&warnings(&facts, &with_claim), "kubectl delete");
 }
+
+#[test]
+fn set_that_is_restored_into_a_terminating_namespace_does_not_last() {
+    assert!(!deleting(&[SET]).after(&manifest(1)).is_ending(SET));
+    assert!(deleting(&[SET, NAMESPACE]).after(&manifest(1)).is_ending(SET));
+}

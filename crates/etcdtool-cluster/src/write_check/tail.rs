@@ -61,7 +61,7 @@ pub(super) enum Source {
     /// A committed entry that may have failed, because it depends on a condition, a lease, a
     /// permission or an alarm.
     Conditional,
-    /// The branch of a committed transaction that runs only if a condition fails.
+    /// The branch of a transaction that runs only if a condition fails.
     Fallback,
     /// An entry after the saved commit index. etcd saves that index late, so the write may still
     /// have been acknowledged.
@@ -239,12 +239,8 @@ impl LoggedWrites {
             Operation::Delete { key, end: [] } => (KeyRange::single(key), Change::Delete),
             Operation::Delete { key, end } => (KeyRange::between(key, end), Change::Delete),
             Operation::Txn { ref success, ref failure, .. } => {
-                let fallback = match source {
-                    Source::Uncommitted => source,
-                    _ => Source::Fallback,
-                };
                 for operation in failure {
-                    self.add_operation(operation, fallback);
+                    self.add_operation(operation, Source::Fallback);
                 }
                 for operation in success {
                     self.add_operation(operation, source);

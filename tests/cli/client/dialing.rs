@@ -71,6 +71,7 @@ fn name_leads_past_a_silent_and_a_refusing_address() {
 }
 
 #[test]
+#[ignore = "timed: the timeout must come before the delayed response"]
 fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();

@@ -289,9 +289,14 @@ fn printed_commands_free_a_cluster_with_a_dead_member() {
     }
 
     let commands = refused.stderr_text().split('`').filter_map(|it| it.strip_prefix("etcdtool "));
-    let codes = Vec::from_iter(commands.take(3).map(|line| run(&cluster, line).code));
-    assert_eq!(codes, [0, 6, 0], "{refused}");
-    run(&cluster, "put accepted x").expect(0);
+    let commands: Vec<_> = commands.collect();
+    run(&cluster, commands[0]).expect(0);
+
+    // The compaction waits only for one member, so the other one may be defragmented too early.
+    wait_for("an accepted write", || {
+        run(&cluster, commands[1]).expect(6);
+        run(&cluster, commands[2]).code == 0 && run(&cluster, "put accepted x").code == 0
+    });
 }
 
 #[test]

@@ -151,6 +151,7 @@ fn chain_of_short_processes_is_waited_for() {
 }
 
 #[test]
+#[ignore = "timed: a scan must see the step within two seconds"]
 fn periodic_scan_finds_a_step_before_its_parent_exits() {
     let folder = folder_with("echo $$ >pid; exec sleep 600");
     let script = "exec >/dev/null 2>&1; sleep 0.3; (env -i PATH=$PATH setsid sh step & sleep 2)

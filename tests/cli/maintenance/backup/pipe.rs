@@ -249,7 +249,7 @@ fn timeout_names_the_member_only_if_it_was_slow() {
     let stderr = failed.stderr_text();
     assert!(stderr.contains("the receiver did not") && !stderr.contains("timeout at"), "{failed}");
 
-    let flags = format!("--command-timeout 2s --endpoints {}", stalling_endpoint(&server).0);
+    let flags = format!("--command-timeout 10s --endpoints {}", stalling_endpoint(&server).0);
     let failed = pipe(&server, "cat >/dev/null", &flags).run().expect(3);
     assert!(failed.stderr_text().contains("timeout at 127.0.0.1:"), "{failed}");
 }

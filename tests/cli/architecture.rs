@@ -278,11 +278,9 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("crates/etcdtool-client/src/connection/login/token_cache/", "its own files"),
     ("crates/etcdtool-cluster/src/member_files.rs", "a write-ahead log"),
     ("crates/etcdtool-cluster/src/recovery/machine.rs", "the system's users and groups"),
-    ("crates/etcdtool-cluster/src/upgrade/processes.rs", "/proc"),
     ("src/commands/kv/edit/", "a value, which keeps its bytes"),
     ("src/commands/kv/put/mod.rs", "a value, which keeps its bytes"),
     ("crates/etcdtool-keys/src/import/", "the first bytes of a stream, which keys/records decodes"),
-    ("crates/etcdtool-kubernetes/src/api_server.rs", "/proc"),
     ("crates/etcdtool-cluster/src/playground/", "its own files"),
     ("src/settings/context/stdin.rs", "standard input as bytes"),
 ];

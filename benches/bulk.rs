@@ -44,11 +44,13 @@ fn empty() -> Cluster {
 impl Bench<'_> {
     fn placed(&self, program: Program) -> Program {
         let program = program.at(&self.cluster).in_folder(self.folder);
-        program.env("ETCDCTL_COMMAND_TIMEOUT", "60s")
+        program.env("ETCDTOOL_COMMAND_TIMEOUT", "60s")
     }
 
     fn original(&self, name: &str, line: &str) -> Program {
-        Program::new(self.cluster.version.program(name), words(line))
+        // Use the flag, because etcdctl 3.7 can time out despite ETCDCTL_COMMAND_TIMEOUT.
+        let timeout = (name == "etcdctl").then_some("--command-timeout=60s");
+        Program::new(self.cluster.version.program(name), words(line).chain(timeout))
     }
 
     fn beside_etcdctl(&self, name: &str, line: &str, repetitions: usize) {

@@ -115,8 +115,7 @@ impl Connection {
         Self { shared: Arc::new(shared), deadline }
     }
 
-    /// A new connection to other endpoints with the same log-in. `avoided` is dialled only if all
-    /// others fail.
+    /// A new connection to other endpoints with the same log-in. `avoided` is dialled last.
     pub(crate) fn with_endpoints(&self, endpoints: Vec<Endpoint>, avoided: Option<String>) -> Self {
         let shared = &self.shared;
         let shared = Shared {
@@ -135,7 +134,7 @@ impl Connection {
         Self { shared: Arc::new(shared), deadline: self.deadline }
     }
 
-    /// A new connection that dials the failed endpoint only if all others fail.
+    /// A new connection that dials the failed endpoint last.
     pub fn elsewhere(&self, failed: Option<&str>) -> Self {
         self.with_endpoints(self.shared.endpoints.clone(), failed.map(str::to_owned))
     }

@@ -59,7 +59,7 @@ pub(super) fn needs_passphrase(bytes: &[u8]) -> bool {
 }
 
 /// The content of the first PEM section whose label ends in `PRIVATE KEY`, or else the whole file.
-/// Returns `None` for damaged PEM.
+/// Skips OpenSSH keys, and returns `None` for damaged PEM.
 fn key_der(bytes: &[u8]) -> Option<Vec<u8>> {
     // Programs invent labels and mix them up, so give all keys one label that the parser accepts.
     let text = String::from_utf8_lossy(bytes);

@@ -160,7 +160,8 @@ impl EtcdSettings {
 
     /// Returns the occurrence that takes effect, normally the last one. A variable wins over a
     /// flag: etcd rejects having both, so the flag must belong to a wrapper such as Docker. Both
-    /// win over a config key, which then belongs to Compose.
+    /// win over a config key, which then belongs to Compose. A listed variable has no value, so it
+    /// loses to all of these.
     pub(crate) fn effective(&self, name: &str) -> Option<&Setting> {
         self.named(name).max_by_key(|setting| match setting.syntax {
             Syntax::Passed | Syntax::ListedVariable => 0,

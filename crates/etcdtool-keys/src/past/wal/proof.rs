@@ -27,7 +27,7 @@ pub struct Difference {
     pub can_end_before: bool,
 }
 
-/// What is known about the result of a replay.
+/// The facts that decide whether a replay's result is proven.
 pub struct ReplayFacts {
     /// The result's revision.
     pub revision: i64,

@@ -6,8 +6,8 @@ use std::sync::{Arc, Once};
 use rustix::process::Signal;
 
 use crate::support::{
-    Action, Cluster, Member, Proxy, Running, Servers, deployments, newest, put, run, signal,
-    successful_calls, tool, txn_from_stdin, wait_for, words,
+    Action, Cluster, Member, Proxy, Running, Servers, deployments, metric, newest, put, run,
+    signal, successful_calls, tool, txn_from_stdin, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -191,4 +191,25 @@ fn wait_exits_with_3_if_the_cluster_is_gone_at_the_timeout() {
     let line = format!("wait gone --timeout 3s --endpoints {}", proxy.endpoint());
     let failed = run(server, &line).expect(3);
     assert!(failed.stderr_text().contains("timed out after 3s: "), "{failed}");
+}
+
+#[test]
+fn failed_wait_does_not_suggest_a_flag_of_watch() {
+    let mut member = Member::start(&newest(), &[]);
+    for line in ["user add root:old --role root", "auth enable"] {
+        member.tool(words(line)).run().expect(0);
+    }
+    let waiting = Running::start(member.tool(words("wait k --user root:old")));
+    wait_for("the watch", || metric(&member.url, "etcd_debugging_mvcc_watcher_total") > 0.0);
+
+    let change = member.tool(words("user passwd root --new-password-stdin --user root:old"));
+    change.stdin("new").run().expect(0);
+    // etcd 3.4 can answer before it has logged a write. A later write makes the password durable.
+    member.tool(words("put other v --user root:new")).run().expect(0);
+    member.end(Signal::KILL);
+    member.restart();
+
+    let (code, _, stderr) = waiting.end();
+    assert_eq!(code, 7, "{stderr}");
+    assert!(!stderr.contains("--rev"), "{stderr}");
 }

@@ -203,14 +203,18 @@ impl<'a> Watches<'a> {
                 self.command_finished(finished?)?;
             }
         }
+
+        let Some(next) = self.watcher.resumable_at() else {
+            return Err(error);
+        };
         let unhandled = self.watches.iter().filter_map(|watch| watch.unhandled_revision).min();
-        if let Some(revision) = unhandled
-            && self.watcher.has_suggested_resuming()
-        {
+        if let Some(revision) = unhandled {
             return Err(error.hint(format!(
                 "the command may not have handled revision {revision} and later ones: continue with --rev {revision}"
             )));
         }
-        Err(error)
+        let hint =
+            format!("no event before revision {next} was missed: continue with --rev {next}");
+        Err(error.hint(hint))
     }
 }

@@ -83,7 +83,7 @@ pub struct Watcher {
     loss: Option<Loss>,
     last_response: Instant,
     was_connected: bool,
-    has_suggested_resuming: bool,
+    resumable_at: Option<i64>,
     /// Whether a message can end inside a revision.
     divides_revisions: bool,
     reconnects: Arc<AtomicU64>,
@@ -143,7 +143,7 @@ impl Watcher {
             loss: None,
             last_response: Instant::now(),
             was_connected: false,
-            has_suggested_resuming: false,
+            resumable_at: None,
             divides_revisions: false,
             reconnects: Arc::default(),
         }

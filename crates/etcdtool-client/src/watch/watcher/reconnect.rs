@@ -195,10 +195,10 @@ impl Watcher {
         }
     }
 
-    /// Whether the watcher has failed with a hint to continue after its last message. A caller that
-    /// has not handled all messages must replace that hint.
-    pub fn has_suggested_resuming(&self) -> bool {
-        self.has_suggested_resuming
+    /// The revision at which a new watch can continue, if the watcher has given up on its only
+    /// watch. The watcher has returned all events before that revision.
+    pub fn resumable_at(&self) -> Option<i64> {
+        self.resumable_at
     }
 
     fn give_up(&mut self, error: CallError) -> Error {
@@ -210,19 +210,15 @@ impl Watcher {
         // Do not suggest resuming in a restored cluster, because the old revisions mean nothing
         // there.
         let is_impossible = matches!(error.failure, Failure::Settings(_));
-        let error = Error::from(error);
         let mut revisions = self.watches.iter().flatten().map(Watch::resume_revision);
         if self.was_connected
             && !is_impossible
             && let Some(revision @ 1..) = revisions.next()
             && revisions.next().is_none()
         {
-            self.has_suggested_resuming = true;
-            return error.hint(format!(
-                "no event before revision {revision} was missed: continue with --rev {revision}"
-            ));
+            self.resumable_at = Some(revision);
         }
-        error
+        error.into()
     }
 }
 

@@ -284,7 +284,7 @@ fn printed_commands_free_a_cluster_with_a_dead_member() {
     fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
 
     let refused = reclaim(&cluster, "--yes --keep 1").expect(6);
-    for text in ["--physical --keep 1`", "4. when m3", "reclaim --keep 1`"] {
+    for text in ["--physical --keep 1`", "go back to step 2", "4. when m3", "reclaim --keep 1`"] {
         assert!(refused.stderr_text().contains(text), "{refused}");
     }
 

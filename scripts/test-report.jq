@@ -6,10 +6,12 @@ def lines: split("\n") | map(select(. != ""));
 
 def facts: (.stdout // "") | lines[] | select(startswith("[test] ")) | ltrimstr("[test] ");
 
+def first_panic: map(test("^thread .* panicked at ")) | index(true);
+
 # Only the first panic counts: a skip does not hide an earlier failure.
 def skip_reason:
   (.stdout // "") | lines
-  | (map(test("^thread .* panicked at ")) | index(true)) as $panic
+  | first_panic as $panic
   | if $panic then .[$panic + 1] // "" else "" end
   | select(startswith("skipped: ")) | ltrimstr("skipped: ");
 
@@ -35,6 +37,11 @@ def with_older_versions($on_oldest):
   | select(($has_passed[.name] | not) or any(facts; . == "needs more than a run on the oldest version"))
   | .name;
 
+# The name of a failed test, and the beginning of its first panic. A log that CI has shortened then still shows the reason.
+def failure:
+  .name,
+  ((.stdout // "") | lines | first_panic as $panic | select($panic) | "  " + .[$panic:$panic + 6][][:300]);
+
 def section($title; $lines): if $lines == [] then empty else "", $title, "  " + $lines[] end;
 
 def summary($commands; $time; $log):
@@ -51,7 +58,7 @@ def summary($commands; $time; $log):
     ([those("ignored")] | length | select(. > 0) | "\n`make test-slow` runs \(.) more tests"),
     section("skipped:"; [$skipped | group_by(.reason)[] | .[0].reason, "  " + .[].name]),
     section("commands that no passed test has run:"; $unused),
-    section("failed:"; [$failed[].name]),
+    section("failed:"; [$failed[] | failure]),
     "\nafter \($time):\n\($passed | length) passed, \($failed | length) failed, \($skipped | length) skipped",
     if $passed == [] or $planned != ($results | length) or $codes != $expected_codes then
       "test: a test program has ended early; see \($log)\n" | halt_error(1)

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::support::{Finished, Program, repository, scratch, words};
+use crate::support::{Finished, Program, repository, scratch, words, write_script};
 
 /// All that `make demo` may use besides cargo, a compiler and etcd.
 const BASIC_TOOLS: &str = "bash sh env sed grep sort head tail paste dirname mkdir mktemp rm mv ln find readlink uname id";
@@ -37,12 +37,7 @@ impl Machine {
 
     /// Adds or replaces a program.
     fn install(&self, name: &str, script: &str) {
-        // A shell writes the file. If this process did, another test's child could inherit it, and
-        // Linux refuses to run a file that is open for writing.
-        let write = Program::new("sh", ["-c", "rm -f \"$0\"; cat >\"$0\"", name]);
-        let write = write.stdin(format!("#!/bin/sh\n{script}\n"));
-        write.in_folder(self.0.path()).run().expect(0);
-        fs::set_permissions(self.path(name), PermissionsExt::from_mode(0o755)).unwrap();
+        write_script(&self.path(name), &format!("#!/bin/sh\n{script}\n"));
     }
 
     fn program(&self, line: &str) -> Program {
@@ -197,6 +192,19 @@ fn slow_tier_leaves_out_only_runs_that_the_plain_tier_has_passed() {
         "skipped_in_plain every_version "
     );
     assert_eq!(further_runs(""), "covered skipped_in_plain every_version ");
+}
+
+#[test]
+fn summary_ends_with_the_reason_of_each_failure() {
+    let stdout = "on etcd 3.4\nthread 'a' panicked at a.rs:1:\nthe port is taken\n";
+    let event = json!({"type": "test", "event": "failed", "name": "a", "stdout": stdout});
+    let filter = r#"include "test-report"; summary(""; "1 s"; "log")"#;
+
+    let jq = Program::new("jq", ["-rRn", "-L", "scripts", filter]).stdin(event.to_string());
+    let summary = jq.in_folder(repository()).run().expect(1);
+
+    let failed = "failed:\n  a\n    thread 'a' panicked at a.rs:1:\n    the port is taken\n";
+    assert!(summary.stdout_text().contains(failed), "{summary}");
 }
 
 #[test]

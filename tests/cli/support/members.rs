@@ -8,6 +8,7 @@ use std::process::Child;
 use rustix::process::Signal;
 
 use super::etcd_line::EtcdLine;
+use super::metrics::http_get;
 use super::ports::free_url;
 use super::process::{print_log_after_failure, signal, wait_for, wait_while_running};
 use super::program::{Program, offline};
@@ -34,7 +35,21 @@ impl Members {
                 get.run().code == 0
             });
         }
+        if size > 1 {
+            members.wait_for_cluster_version();
+        }
         members
+    }
+
+    /// If a member misses the first election, the cluster has the version 3.0 for some seconds. It
+    /// would keep that version if the test stopped a member during that time.
+    pub(crate) fn wait_for_cluster_version(&self) {
+        for (place, url) in self.client_urls.iter().enumerate() {
+            self.wait_while_running(place, "the version of the cluster", || {
+                let versions = http_get(url, "/version");
+                !versions.contains("not_decided") && !versions.contains("\"3.0.0\"")
+            });
+        }
     }
 
     /// Members that have their addresses, and do not run yet.

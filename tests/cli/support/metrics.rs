@@ -35,11 +35,16 @@ pub(crate) fn metric(endpoint: &str, name: &str) -> f64 {
 }
 
 pub(super) fn metrics(endpoint: &str) -> String {
+    http_get(endpoint, "/metrics")
+}
+
+/// The whole response, with its headers.
+pub(super) fn http_get(endpoint: &str, path: &str) -> String {
     let address = endpoint.trim_start_matches("http://");
     let mut stream = TcpStream::connect(address).unwrap();
-    let request = format!("GET /metrics HTTP/1.0\r\nHost: {address}\r\n\r\n");
+    let request = format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n");
     stream.write_all(request.as_bytes()).unwrap();
-    let mut metrics = String::new();
-    stream.read_to_string(&mut metrics).unwrap();
-    metrics
+    let mut response = String::new();
+    stream.read_to_string(&mut response).unwrap();
+    response
 }

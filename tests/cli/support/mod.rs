@@ -59,7 +59,7 @@ pub(crate) use metrics::{calls_with_code, metric, successful_calls};
 pub(crate) use namespaces::require_namespaces;
 pub(crate) use new_member::NewMember;
 pub(crate) use parallel::{both, in_parallel};
-pub(crate) use ports::{free_ports, free_url};
+pub(crate) use ports::{free_ports, free_url, stop_listening};
 pub(crate) use process::{Running, signal, wait_for};
 pub(crate) use program::{
     ANNOUNCEMENT, Finished, Program, binary, drop_in, etcdctl, offline, offline_etcdctl, tool,
@@ -70,6 +70,7 @@ pub(crate) use runner::skip;
 pub(crate) use screen::Screen;
 pub(crate) use shorthand::{
     file, lines, offline_line, run_within, stderr_of, stdout_of, txn_from_file, txn_from_stdin,
+    write_script,
 };
 pub(crate) use site::{Layout, Site};
 pub(crate) use slow_disk::SlowDisk;

@@ -1,7 +1,8 @@
 //! Free ports. No two tests get the same one, also in test runs at the same time.
 
-use std::net::{Ipv4Addr, UdpSocket};
+use std::net::{Ipv4Addr, Shutdown, TcpListener, TcpStream, UdpSocket};
 use std::ops::Range;
+use std::os::fd::OwnedFd;
 use std::sync::Mutex;
 
 use tokio::net::TcpSocket;
@@ -64,4 +65,10 @@ fn is_free(port: u16) -> bool {
 /// Returns a loopback URL with a free port.
 pub(crate) fn free_url() -> String {
     format!("http://127.0.0.1:{}", free_ports(1))
+}
+
+/// Frees the port of a listener at once. Dropping the listener is not enough: a child that another
+/// test has just forked has a copy of the socket, which listens until the child's `exec`.
+pub(crate) fn stop_listening(listener: TcpListener) {
+    TcpStream::from(OwnedFd::from(listener)).shutdown(Shutdown::Both).unwrap();
 }

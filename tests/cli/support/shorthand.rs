@@ -52,3 +52,10 @@ pub(crate) fn file(name: &str, text: &(impl AsRef<[u8]> + ?Sized)) -> PathBuf {
     std::fs::write(&path, text).unwrap();
     path
 }
+
+/// Creates or replaces an executable script. A shell writes the file. If this process did, another
+/// test's child could inherit the open file, and Linux refuses to run a file that is being written.
+pub(crate) fn write_script(path: &Path, script: &str) {
+    let write = r#"rm -f "$0"; cat >"$0"; chmod 755 "$0""#;
+    Program::new("sh", ["-ec", write, path.to_str().unwrap()]).stdin(script).run().expect(0);
+}

@@ -2,7 +2,6 @@
 //! containers, and [`kubelet`] forwards their ports to the members on loopback.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Child, Stdio};
 
@@ -12,7 +11,7 @@ use serde_json::{Value, json};
 use super::{authority, client, failed_step, kubelet, maintain, processes_with, start_member};
 use crate::support::{
     Authority, Cluster, Members, NAMES, Program, Running, Terminal, certificate, free_ports,
-    in_target, lines, newest, skip, spawn, stderr_of, wait_for, words,
+    in_target, lines, newest, skip, spawn, stderr_of, wait_for, words, write_script,
 };
 
 fn program(name: &str) -> PathBuf {
@@ -302,8 +301,7 @@ fn slow_kubectl_finds_new_pods(site: &Site) {
     let (real, sign) = (real.display(), is_slow.display());
     let script =
         format!("#!/bin/sh\n[ $1 = get ] && [ -e '{sign}' ] && sleep 5\nexec '{real}' \"$@\"\n");
-    fs::write(&slow, script).unwrap();
-    fs::set_permissions(&slow, fs::Permissions::from_mode(0o755)).unwrap();
+    write_script(&slow, &script);
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
 
     site.direct(0, "put slow 1").run().expect(0);

@@ -1,8 +1,6 @@
 //! `BulkWriter` and atomic batches: server limits, refused entries and lost connections.
 
 use std::collections::BTreeMap;
-use std::fs::Permissions;
-use std::os::unix::fs::PermissionsExt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -20,7 +18,7 @@ use rustix::process::Signal;
 
 use crate::support::{
     Action, Cluster, Proxy, Servers, block_on, connection, connection_to, connections, installed,
-    newest, require_etcd, signal, successful_calls, wait_for,
+    newest, require_etcd, signal, successful_calls, wait_for, write_script,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -167,8 +165,7 @@ fn transactions_are_not_nested_beside_an_older_member() {
     let [old, new] = [&version, &new].map(|version| version.program("etcd").display().to_string());
     let script =
         format!("#!/bin/sh\ncase \"$2\" in *1) exec {old} \"$@\";; *) exec {new} \"$@\";; esac\n");
-    std::fs::write(&either, script).unwrap();
-    std::fs::set_permissions(&either, Permissions::from_mode(0o700)).unwrap();
+    write_script(&either, &script);
     let flag = either.display().to_string();
     let mut server = Cluster::start(&version, 2, &["--auth", "--etcd", &flag]);
     let newer = server.endpoints[1].clone();

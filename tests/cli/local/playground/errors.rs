@@ -2,12 +2,11 @@
 
 use std::io::{BufRead, BufReader};
 use std::net::{Ipv4Addr, TcpListener};
-use std::os::unix::fs::PermissionsExt;
 
 use rustix::process::Signal;
 
 use super::folder::{Running, TempFolder};
-use crate::support::{newest, offline, versions};
+use crate::support::{newest, offline, versions, write_script};
 
 #[test]
 fn playground_reports_a_port_in_use() {
@@ -93,8 +92,7 @@ fn playground_checks_its_command_before_it_starts() {
     let folder = TempFolder::new();
     let etcd = folder.path().join("etcd");
     // If the program were started, the exit code would be 1.
-    std::fs::write(&etcd, "#!/bin/sh\nexit 1\n").unwrap();
-    std::fs::set_permissions(&etcd, PermissionsExt::from_mode(0o755)).unwrap();
+    write_script(&etcd, "#!/bin/sh\nexit 1\n");
     let etcd = etcd.to_str().unwrap();
     for (command, reason) in [
         ("no-such-command", "no such program in PATH"),

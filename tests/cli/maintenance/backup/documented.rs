@@ -1,6 +1,5 @@
 //! The commands, units and manifests about backups in the manual and in examples/ work.
 
-use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use super::SERVERS;
@@ -10,7 +9,7 @@ use crate::maintenance::snapshot::Folder;
 use crate::manual::{file, scripts, section};
 use crate::support::{
     Cluster, EtcdLine, Finished, Program, Running, Store, free_url, newest, offline_line, put,
-    tool, wait_for,
+    tool, wait_for, write_script,
 };
 
 const DIRECTORY: &str = "/var/backups/etcd";
@@ -26,8 +25,7 @@ fn shell(script: &str, folder: &Folder) -> Finished {
     let programs = folder.path("programs");
     std::fs::create_dir_all(&programs).unwrap();
     let stand_in = programs.join("gcloud");
-    std::fs::write(&stand_in, "#!/bin/sh\ncat > \"$STORED\"\n").unwrap();
-    std::fs::set_permissions(&stand_in, PermissionsExt::from_mode(0o755)).unwrap();
+    write_script(&stand_in, "#!/bin/sh\ncat > \"$STORED\"\n");
     let ours = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
     let path = std::env::var("PATH").unwrap();
     let path = format!("{}:{}:{path}", programs.display(), ours.display());

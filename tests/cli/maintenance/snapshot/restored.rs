@@ -1,7 +1,6 @@
 //! `snapshot restore` and `snapshot check --boot`: etcd runs on what they write.
 
 use std::cell::RefCell;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 
@@ -13,7 +12,7 @@ use super::{Folder, SERVERS, save};
 use crate::schema::check;
 use crate::support::{
     Cluster, Finished, NewMember, Program, Running, Terminal, Version, every_version, free_url,
-    in_parallel, newest, offline, run, spawn, tool, wait_for, words,
+    in_parallel, newest, offline, run, spawn, tool, wait_for, words, write_script,
 };
 
 fn restore(file: &Path, flags: &str) -> Program {
@@ -324,8 +323,7 @@ fn fake_etcd(path: &Path, version: &str, command: &str) {
     let script = format!(
         "#!/bin/sh\n[ \"$1\" != --version ] || {{ echo 'etcd Version: {version}'; exit; }}\n{command}\n"
     );
-    std::fs::write(path, script).unwrap();
-    std::fs::set_permissions(path, PermissionsExt::from_mode(0o700)).unwrap();
+    write_script(path, &script);
 }
 
 #[test]

@@ -3,7 +3,9 @@
 use std::net::TcpListener;
 
 use super::{EXISTING, Incident, M3, assert_no_cause, diagnose, each, only_cause, text};
-use crate::support::{Members, Program, installed, require_namespaces, skip, versions};
+use crate::support::{
+    Members, Program, installed, require_namespaces, skip, stop_listening, versions,
+};
 
 #[test]
 fn only_the_last_start_counts() {
@@ -19,11 +21,11 @@ fn only_the_last_start_counts() {
         assert_eq!(found["member"], "m1");
         assert!(found["summary"].as_str().unwrap().contains("--no-such-flag"));
 
-        let port = TcpListener::bind(members.client_urls[0].trim_start_matches("http://"));
+        let port = TcpListener::bind(members.client_urls[0].trim_start_matches("http://")).unwrap();
         members.start_one(0, &version, &[]);
         members.wait_for_end(0);
         assert_eq!(cause("port-in-use")["member"], "m1");
-        drop(port);
+        stop_listening(port);
 
         members.start_one(0, &version, &["--log-outputs=stderr", "--heartbeat-interval=900"]);
         members.wait_for_end(0);
@@ -56,11 +58,12 @@ fn unknown_flag_and_port_in_use() {
         it.record("unknown-flag");
         it.carry_out(&it.all_show("unknown-flag"));
         it.members.stop(M3);
-        let port = TcpListener::bind(it.members.peer_urls[M3].trim_start_matches("http://"));
+        let port =
+            TcpListener::bind(it.members.peer_urls[M3].trim_start_matches("http://")).unwrap();
         it.fail(&[]);
         it.record("port-in-use");
         it.all_show("port-in-use");
-        drop(port);
+        stop_listening(port);
         it.start_one(M3, &[]);
         it.assert_recovered();
     });
@@ -86,7 +89,6 @@ fn join_wrong_list() {
 fn data_of_newer_version() {
     for minor in [4, 5, 6] {
         let mut it = Incident::start(Members::planned(3), &installed(&[3, minor + 1]), &[]);
-        it.wait_for_log(M3, 1, &[&format!("\"cluster-version\":\"3.{}\"", minor + 1)]);
         it.write(super::KEYS);
         it.members.stop(M3);
         let newer = std::mem::replace(&mut it.version, installed(&[3, minor]));

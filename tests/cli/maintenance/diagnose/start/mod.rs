@@ -90,6 +90,7 @@ impl Incident {
         };
         (0..3).for_each(|place| incident.start_one(place, &[]));
         incident.wait_until_healthy();
+        incident.members.wait_for_cluster_version();
         incident
     }
 

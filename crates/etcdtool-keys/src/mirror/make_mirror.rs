@@ -62,7 +62,11 @@ impl MakeMirror<'_> {
         });
 
         loop {
-            let message = watcher.next().await.map_err(|error| self.with_next_revision(error))?;
+            let message = match watcher.next().await {
+                Ok(message) => message,
+                Err(error) if watcher.has_lost_timeline() => return Err(error),
+                Err(error) => return Err(self.with_next_revision(error)),
+            };
             if message.response.canceled {
                 return Err(watch_ended(&message));
             }

@@ -267,3 +267,24 @@ fn drop_in_warns_that_a_revision_strips_the_prefix() {
     let line = format!("make-mirror --prefix stripped/ --rev 2 {}", source.endpoints[0]);
     Running::start(drop_in(source, words(&line))).wait_for_stderr("add --dest-prefix stripped/");
 }
+
+#[test]
+fn revision_of_a_recreated_source_is_not_suggested() {
+    let restarts: [fn(&mut Member); 2] = [Member::restart_empty, Member::restart_as_other_cluster];
+    for restart in restarts {
+        let mut source = Member::start(&newest(), &[]);
+        let destination = Cluster::start(&newest(), 1, &[]);
+        let mirror = Running::start(source.tool(["make-mirror", &destination.endpoints[0]]));
+        // The second key arrives through the watch.
+        for key in ["first", "second"] {
+            source.tool(["put", key, "last"]).run().expect(0);
+            wait_for_key(&destination, key);
+        }
+
+        restart(&mut source);
+
+        let (code, _, stderr) = mirror.end();
+        assert_ne!(code, 0, "{stderr}");
+        assert!(stderr.contains("restored") && !stderr.contains("with --rev"), "{stderr}");
+    }
+}

@@ -52,6 +52,7 @@ pub struct Watcher {
     /// snapshot.
     is_behind: bool,
     is_rolled_back: bool,
+    is_other_cluster: bool,
     witness: Option<Witness>,
     /// Behind a proxy, the oldest witness that has been replaced without being checked.
     unchecked: Option<Witness>,
@@ -123,6 +124,7 @@ impl Watcher {
             furthest: Position::default(),
             is_behind: false,
             is_rolled_back: false,
+            is_other_cluster: false,
             witness: None,
             unchecked: None,
             checked: Instant::now(),

@@ -201,8 +201,15 @@ impl Watcher {
         self.resumable_at
     }
 
+    /// Whether the watcher has failed because the cluster was restored or recreated. The revisions
+    /// that it has returned mean nothing there.
+    pub fn has_lost_timeline(&self) -> bool {
+        self.is_rolled_back || self.is_other_cluster
+    }
+
     fn give_up(&mut self, error: CallError) -> Error {
         if error.wrong_cluster().is_some() {
+            self.is_other_cluster = true;
             return Error::from(error).hint(
                 "was the cluster restored or recreated? If so, read the keys again: its revisions do not match the ones already seen",
             );

@@ -194,22 +194,28 @@ fn wait_exits_with_3_if_the_cluster_is_gone_at_the_timeout() {
 }
 
 #[test]
-fn failed_wait_does_not_suggest_a_flag_of_watch() {
+fn refused_login_keeps_its_hint_and_only_watch_adds_a_revision() {
     let mut member = Member::start(&newest(), &[]);
     for line in ["user add root:old --role root", "auth enable"] {
         member.tool(words(line)).run().expect(0);
     }
     let waiting = Running::start(member.tool(words("wait k --user root:old")));
-    wait_for("the watch", || metric(&member.url, "etcd_debugging_mvcc_watcher_total") > 0.0);
+    let mut watching = Running::start(member.tool(words("watch other --rev 1 --user root:old")));
+    wait_for("the watches", || metric(&member.url, "etcd_debugging_mvcc_watcher_total") >= 2.0);
 
     let change = member.tool(words("user passwd root --new-password-stdin --user root:old"));
     change.stdin("new").run().expect(0);
     // etcd 3.4 can answer before it has logged a write. A later write makes the password durable.
     member.tool(words("put other v --user root:new")).run().expect(0);
+    assert_eq!(watching.line(), "PUT");
     member.end(Signal::KILL);
     member.restart();
 
     let (code, _, stderr) = waiting.end();
     assert_eq!(code, 7, "{stderr}");
     assert!(!stderr.contains("--rev"), "{stderr}");
+
+    let hint = stderr.split_once("hint: ").unwrap().1.trim_end();
+    let (_, _, stderr) = watching.end();
+    assert!(stderr.contains(hint) && stderr.contains("continue with --rev 3"), "{stderr}");
 }

@@ -192,9 +192,9 @@ impl<'a> Watches<'a> {
         }
     }
 
-    /// Fails with the watcher's error. Runs the command for the collected events first, because the
-    /// error suggests resuming after them. If a command has not succeeded yet, the hint names its
-    /// first event instead.
+    /// Fails with the watcher's error, and adds a hint where to continue. Runs the command for the
+    /// collected events first, because the hint skips them. If a command has not succeeded yet, the
+    /// hint names its first event instead.
     async fn fail(&mut self, error: Error) -> Result<Option<End>> {
         self.flush()?;
         if self.has_burst() {
@@ -209,12 +209,12 @@ impl<'a> Watches<'a> {
         };
         let unhandled = self.watches.iter().filter_map(|watch| watch.unhandled_revision).min();
         if let Some(revision) = unhandled {
-            return Err(error.hint(format!(
+            return Err(error.add_hint(format!(
                 "the command may not have handled revision {revision} and later ones: continue with --rev {revision}"
             )));
         }
         let hint =
             format!("no event before revision {next} was missed: continue with --rev {next}");
-        Err(error.hint(hint))
+        Err(error.add_hint(hint))
     }
 }

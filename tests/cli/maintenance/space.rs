@@ -5,8 +5,9 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Cluster, Finished, Members, NewMember, Program, Servers, Terminal, USUAL_ELECTIONS, Version,
-    free_url, installed, newest, offline, run, signal, tool, versions, wait_for, words,
+    Cluster, Finished, Members, NewMember, Program, SLOW_ELECTIONS, Servers, Terminal,
+    USUAL_ELECTIONS, Version, free_url, installed, newest, offline, run, signal, tool, versions,
+    wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -278,13 +279,15 @@ fn reclaim_needs_all_members() {
 
 #[test]
 fn printed_commands_free_a_cluster_with_a_dead_member() {
-    let cluster = start_with_quota(&newest(), 3);
+    let quota = format!("--etcd-arg=--quota-backend-bytes={QUOTA}");
+    let cluster = Cluster::start(&newest(), 3, &[&quota, SLOW_ELECTIONS]);
     signal(cluster.pids[2], Signal::KILL);
     wait_for("a leader without it", || run(&cluster, "put a b --command-timeout 1s").code == 0);
     fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
 
     let refused = reclaim(&cluster, "--yes --keep 1").expect(6);
-    for text in ["--physical --keep 1`", "go back to step 2", "4. when m3", "reclaim --keep 1`"] {
+    for text in ["--physical --keep 1`", "repeat steps 2 and 3", "4. when m3", "reclaim --keep 1`"]
+    {
         assert!(refused.stderr_text().contains(text), "{refused}");
     }
 

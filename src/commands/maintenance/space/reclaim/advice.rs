@@ -39,8 +39,9 @@ pub(super) async fn for_missing_members(
         "{REACH_MEMBERS}. To free only the members that respond:
         1. drop the history: `{}`
         2. defragment, and ignore exit code 6: `{}`
-        3. allow writes, and go back to step 2 if they are still refused: `{}`
-        4. when {missing} is back, free it too, or it can raise the alarm again: `{}`",
+        3. allow writes: `{}`
+        4. when {missing} is back, free it too, or it can raise the alarm again: `{}`
+        If writes are still refused a minute after step 3, repeat steps 2 and 3 once. If that does not help, raise --quota-backend-bytes.",
         compaction,
         Suggestion::on_cluster("defrag --cluster --keep-going"),
         Suggestion::on_cluster("alarm disarm --type nospace"),

@@ -62,7 +62,9 @@ fn name_leads_past_a_silent_and_a_refusing_address() {
     let mount = r#"mount --bind "$0" /etc/hosts && exec "$@""#;
     let with_hosts = ["unshare", "-rm", "sh", "-c", mount, hosts.to_str().unwrap()];
 
-    let line = format!("member list --endpoints etcd.test:{port}");
+    let line = format!(
+        "member list --endpoints etcd.test:{port} --dial-timeout 60s --command-timeout 10s"
+    );
     for program in [offline_line(&line), tool_as("etcdctl", words(&line))] {
         let listed =
             program.started_by(&with_hosts).env("RESOLV_HOST_CONF", &options).run().expect(0);

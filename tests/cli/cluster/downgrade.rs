@@ -171,6 +171,7 @@ fn downgrade_warns_of_flags_and_is_cancelled_at_a_downgraded_member() {
     wait_for("the version of the cluster", || {
         members.tool(words("downgrade validate 3.5")).run().code == 0
     });
+    members.wait_for_cluster_version();
 
     for line in ["downgrade validate 3.5", "downgrade enable 3.5", "downgrade status"] {
         let warned = members.tool(words(line)).run().expect(0);

@@ -14,7 +14,7 @@ use crate::support::{in_parallel, put};
 const WORKER: &str =
     "trap 'sleep 1; echo ended >>log; exit' TERM; echo started >>log; while :; do sleep 0.02; done";
 const START_DAEMON: &str = "exec >/dev/null 2>&1; setsid -f sh -c 'echo $$ >pid; exec sleep 600'
-    until [ -s pid ]; do sleep 0.02; done";
+    until [ -s pid ] && grep -qa ^sleep /proc/$(cat pid)/cmdline; do sleep 0.02; done";
 
 /// Checks that the daemon of [`START_DAEMON`] is running and was named, and kills it.
 fn assert_daemon_is_left(folder: &Path, stderr: &str) {
@@ -84,7 +84,7 @@ fn background_worker_that_a_trap_stops_finishes_its_clean_up() {
 }
 
 #[test]
-#[ignore = "slow: waits for the grace period"]
+#[ignore = "timed: a scan must see the step within a second"]
 fn step_that_ctrl_c_does_not_reach_is_named_and_ends_only_with_a_killed_script() {
     let cases = [
         ("left-background", "trap 'exit 1' INT;", 1),
@@ -207,7 +207,8 @@ fn step_that_sigterm_ends_after_a_successful_exit_gets_a_warning() {
 #[test]
 fn orphan_without_an_environment_is_named_after_ctrl_c() {
     let folder = folder_with("echo $$ >pid; exec sleep 600");
-    let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; sleep 1; (env -i PATH=$PATH sh step &)
+    let script = "exec >/dev/null 2>&1; trap 'exit 1' INT; sleep 1
+        (trap '' INT; env -i PATH=$PATH sh step &)
         while :; do sleep 0.02; done";
     let (running, pid, step) = start_with_step("bare-orphan", script, folder.path());
     Target::Group.send(pid, Signal::INT);

@@ -47,7 +47,7 @@ impl Members {
         for (place, url) in self.client_urls.iter().enumerate() {
             self.wait_while_running(place, "the version of the cluster", || {
                 let versions = http_get(url, "/version");
-                !versions.contains("not_decided") && !versions.contains("\"3.0.0\"")
+                versions.contains(r#""etcdcluster":"3."#) && !versions.contains("\"3.0.0\"")
             });
         }
     }

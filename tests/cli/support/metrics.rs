@@ -4,6 +4,7 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 
 use super::cluster::Cluster;
+use super::process::TIMEOUT;
 
 /// The number of successful calls of this method at all members.
 pub(crate) fn successful_calls(cluster: &Cluster, method: &str) -> u64 {
@@ -42,6 +43,7 @@ pub(super) fn metrics(endpoint: &str) -> String {
 pub(super) fn http_get(endpoint: &str, path: &str) -> String {
     let address = endpoint.trim_start_matches("http://");
     let mut stream = TcpStream::connect(address).unwrap();
+    stream.set_read_timeout(Some(TIMEOUT)).unwrap();
     let request = format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n");
     stream.write_all(request.as_bytes()).unwrap();
     let mut response = String::new();

@@ -8,7 +8,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use super::ssh::{Site, append};
-use crate::support::{Bastion, Program, free_url, offline_line, stderr_of, words};
+use crate::support::{Bastion, Program, free_url, offline_line, stderr_of, words, write_script};
 
 const NODE: &str = r#"cd "$(dirname "$0")"
 mount --bind passwd /etc/passwd
@@ -54,7 +54,8 @@ fn make_node(site: &mut Site) -> PathBuf {
         0o644,
     );
     write(&node.join("start"), NODE.as_bytes(), 0o644);
-    write(&node.join("bin/sudo"), SUDO.as_bytes(), 0o755);
+    fs::create_dir_all(node.join("bin")).unwrap();
+    write_script(&node.join("bin/sudo"), SUDO);
     let enter = format!("{} unshare -mpf --mount-proc bash {}/start", site.enter, node.display());
     site.bastion = Bastion::start(&Vec::from_iter(words(&enter)));
     append(

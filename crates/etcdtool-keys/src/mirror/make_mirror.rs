@@ -64,7 +64,11 @@ impl MakeMirror<'_> {
         loop {
             let message = match watcher.next().await {
                 Ok(message) => message,
-                Err(error) if watcher.has_lost_timeline() => return Err(error),
+                Err(error) if watcher.has_lost_timeline() => {
+                    return Err(error.add_hint(
+                        "the destination may have newer values: save them before you start again without --rev, which overwrites them",
+                    ));
+                }
                 Err(error) => return Err(self.with_next_revision(error)),
             };
             if message.response.canceled {
@@ -87,7 +91,9 @@ impl MakeMirror<'_> {
     /// Adds how to continue, because a new copy of all keys would miss the deletions.
     fn with_next_revision(&self, error: Error) -> Error {
         let next = (self.stats.get().revision + 1).max(self.options.from_revision.unwrap_or(0));
-        error.add_hint(format!("to continue, run the same command with --rev {next}"))
+        error.add_hint(format!(
+            "to continue, unless the source has been restored or recreated, run the same command with --rev {next}"
+        ))
     }
 
     /// Copies all keys, and returns their revision.

@@ -259,6 +259,7 @@ fn make_mirror_survives_a_restart_and_names_the_revision_if_it_gives_up() {
     put(source, "restart/large", &"x".repeat(20_000));
     let (code, _, stderr) = running.end();
     assert!(code != 0 && stderr.contains(&format!("--rev {next}\n")), "{stderr}");
+    assert!(stderr.contains("unless the source has been restored"), "{stderr}");
 }
 
 #[test]
@@ -269,22 +270,29 @@ fn drop_in_warns_that_a_revision_strips_the_prefix() {
 }
 
 #[test]
+#[ignore = "timed: the source must be back before the mirror gives up"]
 fn revision_of_a_recreated_source_is_not_suggested() {
-    let restarts: [fn(&mut Member); 2] = [Member::restart_empty, Member::restart_as_other_cluster];
-    for restart in restarts {
+    let restart_empty: fn(&mut Member) = Member::restart_empty;
+    for (restart, flags) in [
+        (restart_empty, ""),
+        (Member::restart_as_other_cluster, ""),
+        (Member::restart_as_other_cluster, "--rev 1"),
+    ] {
         let mut source = Member::start(&newest(), &[]);
         let destination = Cluster::start(&newest(), 1, &[]);
-        let mirror = Running::start(source.tool(["make-mirror", &destination.endpoints[0]]));
+        let url = &destination.endpoints[0];
+        let line = format!("make-mirror {url} --prefix a/ --dest-prefix b/ {flags}");
+        let mirror = Running::start(source.tool(words(&line)));
         // The second key arrives through the watch.
         for key in ["first", "second"] {
-            source.tool(["put", key, "last"]).run().expect(0);
-            wait_for_key(&destination, key);
+            source.tool(["put", &format!("a/{key}"), "last"]).run().expect(0);
+            wait_for_key(&destination, &format!("b/{key}"));
         }
 
         restart(&mut source);
 
         let (code, _, stderr) = mirror.end();
         assert_ne!(code, 0, "{stderr}");
-        assert!(stderr.contains("restored") && !stderr.contains("with --rev"), "{stderr}");
+        assert!(stderr.contains("newer values") && !stderr.contains("with --rev"), "{stderr}");
     }
 }

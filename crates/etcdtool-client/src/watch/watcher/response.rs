@@ -90,6 +90,7 @@ impl Watcher {
         if !is_shared && self.policy.is_native() {
             let cluster = *self.cluster.get_or_insert(header.cluster_id);
             if cluster != header.cluster_id {
+                self.is_other_cluster = true;
                 return Err(reconnect::other_cluster(cluster, header.cluster_id));
             }
         }

@@ -286,8 +286,13 @@ fn printed_commands_free_a_cluster_with_a_dead_member() {
     fill(&cluster, std::iter::repeat_with(|| "jobs/state".to_owned()));
 
     let refused = reclaim(&cluster, "--yes --keep 1").expect(6);
-    for text in ["--physical --keep 1`", "repeat steps 2 and 3", "4. when m3", "reclaim --keep 1`"]
-    {
+    for text in [
+        "--physical --keep 1`",
+        "repeat steps 2 and 3",
+        "or lower --keep",
+        "4. when m3",
+        "reclaim --keep 1`",
+    ] {
         assert!(refused.stderr_text().contains(text), "{refused}");
     }
 

@@ -41,11 +41,12 @@ pub(super) async fn for_missing_members(
         2. defragment, and ignore exit code 6: `{}`
         3. allow writes: `{}`
         4. when {missing} is back, free it too, or it can raise the alarm again: `{}`
-        If writes are still refused a minute after step 3, repeat steps 2 and 3 once. If that does not help, raise --quota-backend-bytes.",
+        If writes are still refused a minute after step 3, repeat steps 2 and 3 once. If that does not help, delete keys{}, and start again at step 1.",
         compaction,
         Suggestion::on_cluster("defrag --cluster --keep-going"),
         Suggestion::on_cluster("alarm disarm --type nospace"),
-        reclaim
+        reclaim,
+        if keep == 0 { "" } else { " or lower --keep" }
     )
 }
 

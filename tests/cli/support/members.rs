@@ -41,8 +41,9 @@ impl Members {
         members
     }
 
-    /// If a member misses the first election, the cluster has the version 3.0 for some seconds. It
-    /// would keep that version if the test stopped a member during that time.
+    /// Waits until each member reports the final cluster version. If a member misses the first
+    /// election, the version is 3.0 for some seconds, and would stay so if the test stopped a
+    /// member during that time.
     pub(crate) fn wait_for_cluster_version(&self) {
         for (place, url) in self.client_urls.iter().enumerate() {
             self.wait_while_running(place, "the version of the cluster", || {

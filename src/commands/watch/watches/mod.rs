@@ -192,7 +192,7 @@ impl<'a> Watches<'a> {
         }
     }
 
-    /// Fails with the watcher's error, and adds a hint where to continue. Runs the command for the
+    /// Fails with the watcher's error, and says where to continue. Runs the command for the
     /// collected events first, because the hint skips them. If a command has not succeeded yet, the
     /// hint names its first event instead.
     async fn fail(&mut self, error: Error) -> Result<Option<End>> {

@@ -66,7 +66,7 @@ impl MakeMirror<'_> {
                 Ok(message) => message,
                 Err(error) if watcher.has_lost_timeline() => {
                     return Err(error.add_hint(
-                        "the destination may have newer values: save them before you start again without --rev, which overwrites them",
+                        "the destination may have newer values, which a new copy overwrites: save them, then start again without --rev",
                     ));
                 }
                 Err(error) => return Err(self.with_next_revision(error)),

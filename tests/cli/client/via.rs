@@ -1,5 +1,6 @@
 //! `--via`: the cluster behind an SSH host or in Kubernetes.
 
+mod closed_port;
 mod kube;
 mod kubelet;
 mod node;

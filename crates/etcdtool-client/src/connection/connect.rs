@@ -173,6 +173,7 @@ impl Connection {
             let mut renewed = None;
             loop {
                 trace = Trace::default();
+                trace.is_redial = closed > 0;
                 let dialer = renewed.as_ref().unwrap_or(dialer);
                 let dialled = dialer.dial(endpoint, &mut trace).await;
                 if let Err(error) = &dialled {

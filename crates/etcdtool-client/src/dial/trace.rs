@@ -10,6 +10,14 @@ use tokio_rustls::rustls::{ClientConnection, ProtocolVersion};
 
 use crate::base::printable;
 use crate::base::process::Log;
+use crate::connection::deadline::Deadline;
+
+/// Part of kubectl's message for a socket that has failed inside the pod.
+const FORWARDING_ERROR: &str = "error occurred forwarding";
+/// How long a redial waits for that message. Longer waits would add up to the command's timeout.
+const WAIT_AFTER_REDIAL: Duration = Duration::from_millis(20);
+/// How long kubectl may take to exit after a refusal. Before 1.23, kubectl keeps running instead.
+const EXIT_TIME: Duration = Duration::from_secs(5);
 
 /// A step on the way to an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, JsonSchema)]
@@ -93,6 +101,7 @@ pub(crate) struct Trace {
     pub(crate) is_tunneled: bool,
     /// The output of `kubectl port-forward`, and when the socket was opened.
     pub(crate) forwarder: Option<(Log, Instant)>,
+    pub(crate) is_redial: bool,
 }
 
 impl Trace {
@@ -108,12 +117,18 @@ impl Trace {
     }
 
     /// Why kubectl closed the socket. kubectl accepts a connection before it connects inside the
-    /// pod, so failures show up late.
+    /// pod, so failures show up late. A recent refusal of another socket counts, too: kubectl then
+    /// exits, and closes its other sockets without a message.
     pub(crate) async fn forwarding_error(&self) -> Option<String> {
         let (log, since) = self.forwarder.as_ref()?;
-        // kubectl has already printed the reason, but give the reader thread time to collect it.
-        tokio::time::sleep(Duration::from_millis(20)).await;
-        let line = log.find(*since, "error occurred forwarding")?;
+        let is_reason = |time, line: &str| {
+            let is_refusal = line.to_ascii_lowercase().contains("connection refused");
+            let max_age = if is_refusal { EXIT_TIME } else { Duration::ZERO };
+            line.contains(FORWARDING_ERROR) && since.saturating_duration_since(time) <= max_age
+        };
+        let limit =
+            if self.is_redial { Deadline::after(WAIT_AFTER_REDIAL) } else { Deadline::never() };
+        let line = limit.limit(log.find(is_reason)).await??;
         let reason = printable(forwarding_reason(&line)?.as_bytes());
         Some(format!("kubectl: {reason}"))
     }
@@ -141,6 +156,43 @@ fn forwarding_reason(line: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn reason_may_reach_the_log_late() {
+        let log = Log::default();
+        let trace = Trace { forwarder: Some((log.clone(), Instant::now())), ..Trace::default() };
+        let read_late = async {
+            tokio::time::sleep(Duration::from_millis(200)).await;
+            log.add("an error occurred forwarding 1 -> 2379: no sandbox");
+        };
+
+        let (reason, ()) = tokio::join!(trace.forwarding_error(), read_late);
+        assert_eq!(reason.as_deref(), Some("kubectl: no sandbox"));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn only_a_recent_refusal_explains_a_later_socket() {
+        for (line, age, expected) in [
+            ("an error occurred forwarding 1 -> 2379: Connection refused", 1, true),
+            ("an error occurred forwarding 1 -> 2379: Connection refused", 60, false),
+            ("an error occurred forwarding 1 -> 2379: broken pipe", 1, false),
+            ("cannot renew the token: connection refused", 1, false),
+        ] {
+            let log = Log::default();
+            log.add(line);
+            let opened = Instant::now() + Duration::from_secs(age);
+            let trace = Trace { forwarder: Some((log, opened)), ..Trace::default() };
+            assert_eq!(trace.forwarding_error().await.is_some(), expected, "{line}, {age} s old");
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn redial_waits_only_briefly_for_a_reason() {
+        let forwarder = Some((Log::default(), Instant::now()));
+        let trace = Trace { forwarder, is_redial: true, ..Trace::default() };
+        let reason = tokio::time::timeout(Duration::from_millis(50), trace.forwarding_error());
+        assert_eq!(reason.await, Ok(None));
+    }
 
     #[test]
     fn reason_is_found_in_each_format_of_kubectl() {

@@ -5,7 +5,9 @@ use tokio_rustls::rustls::pki_types::ServerName;
 
 use crate::base::error::Kind;
 use crate::base::no_response_within;
+use crate::connection::deadline::Deadline;
 use crate::dial::dialer::uses_tls;
+use crate::dial::first_byte::FirstByte;
 use crate::dial::socket;
 use crate::dial::stream::Stream;
 use crate::dial::trace::Trace;
@@ -71,14 +73,7 @@ impl Connection {
         let Ok((socket, name)) = self.socket(&mut trace).await else {
             return Probe::Closed;
         };
-        let response = uses_tls(socket, name, self.deadline).await;
-        if trace.forwarding_error().await.is_some() {
-            return Probe::Closed;
-        }
-        match response {
-            Some(uses_tls) => Probe::Responds { uses_tls },
-            None => Probe::Silent,
-        }
+        probe_socket(socket, name, &trace, self.deadline).await
     }
 
     /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing
@@ -102,5 +97,54 @@ impl Connection {
         let name = tls::server_name(endpoint.server_name());
         let name = name.filter(|name| !tls::is_substitute(name));
         Ok((socket, name.unwrap_or(none)))
+    }
+}
+
+async fn probe_socket(
+    socket: Box<dyn Stream>,
+    name: ServerName<'static>,
+    trace: &Trace,
+    deadline: Deadline,
+) -> Probe {
+    let (socket, mut first_byte) = FirstByte::new(socket);
+    let Some(uses_tls) = uses_tls(Box::new(socket), name, deadline).await else {
+        return Probe::Silent;
+    };
+
+    // kubectl also reports an error if a running member responds and then resets the connection.
+    let has_responded = matches!(first_byte.try_recv(), Ok(Ok(_)));
+    if !has_responded && trace.forwarding_error().await.is_some() {
+        return Probe::Closed;
+    }
+    Probe::Responds { uses_tls }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Instant;
+
+    use super::*;
+    use crate::base::process::Log;
+
+    /// Probes a port that sends `response`, and for which kubectl reports `error`.
+    async fn probe_through_kubectl(response: &'static [u8], error: &str) -> Probe {
+        let log = Log::default();
+        let mut trace = Trace::default();
+        trace.forwarder = Some((log.clone(), Instant::now()));
+        log.add(&format!("an error occurred forwarding 1 -> 2380: {error}"));
+
+        let socket = Box::new(tokio::io::join(response, tokio::io::sink()));
+        probe_socket(socket, tls::server_name("member").unwrap(), &trace, Deadline::never()).await
+    }
+
+    #[tokio::test]
+    async fn refused_port_is_closed() {
+        assert!(matches!(probe_through_kubectl(b"", "connection refused").await, Probe::Closed));
+    }
+
+    #[tokio::test]
+    async fn response_counts_although_kubectl_reports_an_error() {
+        let probe = probe_through_kubectl(b"HTTP/1.1 400 Bad Request", "connection reset").await;
+        assert!(matches!(probe, Probe::Responds { uses_tls: false }));
     }
 }

@@ -208,7 +208,8 @@ fn errors_name_the_part_that_failed(site: &Site) {
     site.ports.lock().unwrap().extend([closed]);
     let ping = site.tool("ping -o json --via kube://shop/pod/pod-a:1").run();
     let step = failed_step(&ping.expect(3));
-    assert!(step.starts_with("connect: kubectl: ") && step.contains("refused"), "{step}");
+    let reason = "connect: kubectl: error forwarding port to pod pod-a: Connection refused";
+    assert!(step.starts_with(reason), "{step}");
 
     let tool = |line: &str| site.tool(line).env("ETCDTOOL_CONFIG", "config.toml");
     tool("config set shop via=kube://shop/etcd protected=true").run().expect(0);

@@ -17,6 +17,7 @@ const MAX_LINES: usize = 64;
 const MAX_LINE_BYTES: u64 = 2048;
 /// Time for a program to end after SIGTERM, and for its last output to arrive.
 const GRACE: Duration = Duration::from_millis(300);
+const LOG_INTERVAL: Duration = Duration::from_millis(10);
 
 /// The program ends when this is dropped, and on Unix also when this process is killed. Its
 /// children get SIGTERM, too, such as a `ProxyCommand` or a credential plugin. Their children do
@@ -198,13 +199,16 @@ impl Log {
         thread::Builder::new().spawn(move || {
             let mut line = Vec::new();
             while let Ok(1..) = (&mut pipe).take(MAX_LINE_BYTES).read_until(b'\n', &mut line) {
-                let text = String::from_utf8_lossy(&line).trim().to_owned();
-                let mut lines = log.lock();
-                lines.truncate(MAX_LINES);
-                lines.push_front((Instant::now(), text));
+                log.add(String::from_utf8_lossy(&line).trim());
                 line.clear();
             }
         })
+    }
+
+    pub(crate) fn add(&self, line: &str) {
+        let mut lines = self.lock();
+        lines.truncate(MAX_LINES);
+        lines.push_front((Instant::now(), line.to_owned()));
     }
 
     pub fn lines(&self) -> Vec<String> {
@@ -217,10 +221,16 @@ impl Log {
         lines.iter().rev().filter(|(time, _)| *time > since).cloned().collect()
     }
 
-    /// The latest line that has arrived after `since` and contains `text`.
-    pub fn find(&self, since: Instant, text: &str) -> Option<String> {
-        let lines = self.lock();
-        let mut recent = lines.iter().take_while(|(time, _)| *time >= since);
-        recent.find_map(|(_, line)| line.contains(text).then(|| line.clone()))
+    /// Returns the latest line that `is_wanted` accepts, given its time and its text. Waits briefly
+    /// for such a line, because the reader thread can be behind what the program has printed.
+    pub(crate) async fn find(&self, is_wanted: impl Fn(Instant, &str) -> bool) -> Option<String> {
+        for _ in 0..GRACE.as_millis() / LOG_INTERVAL.as_millis() {
+            if let Some((_, line)) = self.lock().iter().find(|(time, line)| is_wanted(*time, line))
+            {
+                return Some(line.clone());
+            }
+            tokio::time::sleep(LOG_INTERVAL).await;
+        }
+        None
     }
 }

@@ -4,7 +4,6 @@ use std::io;
 use std::pin::Pin;
 use std::process::{Command, Stdio};
 use std::task::{Context, Poll};
-use std::time::Duration;
 
 use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader, ReadBuf};
 use tokio::process::Child;
@@ -52,8 +51,6 @@ pub(super) async fn forward(
         }
     }
 
-    // Give the reader thread time to collect the master's error message.
-    tokio::time::sleep(Duration::from_millis(10)).await;
     Err(program::failure(SSH, messages))
 }
 

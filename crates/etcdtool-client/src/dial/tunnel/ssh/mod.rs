@@ -257,15 +257,21 @@ impl Ssh {
                 } else {
                     UNREACHED.to_owned()
                 };
-                // Look in the master's log, because only the master prints the host's reason.
-                let reason =
-                    master.and_then(|(_, log)| log.find(since, "open failed: ")).and_then(|line| {
-                        Some(program::failure(SSH, [line.split_once("open failed: ")?.1]))
-                    });
+                let reason = match &master {
+                    Some((_, log)) => limit.limit(host_reason(log, since)).await.flatten(),
+                    None => None,
+                };
                 Err(reason.unwrap_or(error).hint(&hint))
             }
         }
     }
+}
+
+/// Why the host could not open a socket. Only the master prints that reason.
+async fn host_reason(master: &Log, since: Instant) -> Option<DialError> {
+    const PREFIX: &str = "open failed: ";
+    let line = master.find(|time, line| time >= since && line.contains(PREFIX)).await?;
+    Some(program::failure(SSH, [line.split_once(PREFIX)?.1]))
 }
 
 /// The output of an ssh that does not connect.

@@ -14,6 +14,8 @@ use super::signals::{self, Request, Signal};
 
 /// The time within which a signal to the process group reaches all its processes.
 pub const GROUP_SIGNAL_DELAY: Duration = Duration::from_millis(100);
+/// How long a sentinel with a pending signal may take to exit on a busy machine.
+const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// An idle shell in our process group, which exits on any signal. It also exits with this process,
 /// because its input ends.
@@ -49,16 +51,25 @@ impl Sentinel {
 
     /// Whether the signal that we have just received has also reached the sentinel.
     pub(super) async fn has_been_signalled(&mut self) -> bool {
-        time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await.is_ok()
+        self.exit_status().await.is_some()
     }
 
     /// Like [`Sentinel::has_been_signalled`], but for SIGTERM also checks which signal it was.
     pub(super) async fn has_received(&mut self, request: Request) -> bool {
-        let Ok(Ok(status)) = time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await else {
+        let Some(status) = self.exit_status().await else {
             return false;
         };
         request != Request::End(Signal::Terminate)
             || signal_of(status) == Some(Signal::Terminate.number().into())
+    }
+
+    /// How the sentinel has exited; `None` if no signal reaches it within [`GROUP_SIGNAL_DELAY`].
+    async fn exit_status(&mut self) -> Option<ExitStatus> {
+        let _ = time::timeout(GROUP_SIGNAL_DELAY, self.shell.wait()).await;
+        if !self.has_signal() {
+            return None;
+        }
+        time::timeout(EXIT_TIMEOUT, self.shell.wait()).await.ok()?.ok()
     }
 
     /// Waits for the sentinel's exit. Returns `None` at once if there is no sentinel.
@@ -87,5 +98,33 @@ impl SpareSentinel {
         if let Ok(mut spare) = self.0.lock() {
             *spare = sentinel;
         }
+    }
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use rustix::process::{self, Pid, WaitOptions};
+    use tokio::signal::unix::{SignalKind, signal};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn signal_counts_if_the_sentinel_exits_late() {
+        // The sentinel would inherit an ignored SIGTERM, but inherits no handler.
+        let _handler = signal(SignalKind::terminate()).unwrap();
+        let mut sentinel = Sentinel::start().unwrap();
+        let id = sentinel.shell.id().unwrap();
+        let pid = Pid::from_raw(id.try_into().unwrap()).unwrap();
+        family::send(id, Request::Freeze);
+        process::waitpid(Some(pid), WaitOptions::UNTRACED).unwrap();
+
+        let request = Request::End(Signal::Terminate);
+        family::send(id, request);
+        let resume = async {
+            time::sleep(2 * GROUP_SIGNAL_DELAY).await;
+            process::kill_process(pid, process::Signal::CONT).unwrap();
+        };
+        let (has_received, ()) = tokio::join!(sentinel.has_received(request), resume);
+        assert!(has_received);
     }
 }

@@ -75,9 +75,22 @@ fn wait_for_server_waits_until_the_server_listens() {
     assert_eq!((code, out.as_str()), (0, "OK\n"), "{stderr}");
 
     let closed = offline_line("get k").env("ETCDTOOL_ENDPOINTS", free_url());
-    let late = closed.env("ETCDTOOL_WAIT_FOR_SERVER", "300ms");
+    let late = closed.env("ETCDTOOL_WAIT_FOR_SERVER", "1s");
     let late = late.run().expect(3);
     assert!(late.stderr_text().contains("refused"), "{late}");
+}
+
+#[test]
+fn short_last_attempt_does_not_hide_why_the_wait_failed() {
+    let url = free_url();
+    let get = offline_line(&format!("get k --wait-for-server=1s --endpoints {url}"));
+    let mut waiting = Running::start(get);
+    waiting.wait_for_stderr("waiting for a server: connect: connection refused");
+
+    let _silent = std::net::TcpListener::bind(url.trim_start_matches("http://")).unwrap();
+    let (code, _, stderr) = waiting.end();
+    assert_eq!(code, 3, "{stderr}");
+    assert!(!stderr.contains("no response"), "{stderr}");
 }
 
 #[test]

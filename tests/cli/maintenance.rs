@@ -5,7 +5,7 @@ pub(crate) mod backup;
 mod bench;
 mod check;
 mod defrag;
-mod diagnose;
+pub(crate) mod diagnose;
 mod endpoint;
 pub(crate) mod health;
 pub(crate) mod ping;

@@ -257,6 +257,14 @@ impl Drop for User {
     }
 }
 
+/// Waits until each member has applied all confirmed changes, such as a change of the members.
+pub(crate) fn wait_until_applied(cluster: &Cluster) {
+    for url in &cluster.endpoints {
+        let read = format!("get k --endpoints {url}");
+        super::wait_for("a read at each member", || super::run(cluster, &read).code == 0);
+    }
+}
+
 /// Returns its URL and its process, once it responds.
 pub(crate) fn start_grpc_proxy(
     version: &Version,

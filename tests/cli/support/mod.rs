@@ -46,7 +46,9 @@ pub(crate) use client::{
     LARGE, LARGE_SIZE, block_on, connection, connection_to, connections, count_keys, grant_leases,
     put, revision, write_keys, write_large, write_revisions,
 };
-pub(crate) use cluster::{Cluster, SLOW_ELECTIONS, Servers, USUAL_ELECTIONS, start_grpc_proxy};
+pub(crate) use cluster::{
+    Cluster, SLOW_ELECTIONS, Servers, USUAL_ELECTIONS, start_grpc_proxy, wait_until_applied,
+};
 pub(crate) use compressed::compressed;
 pub(crate) use environment::{NO_HOME, in_target, isolated_command, scratch};
 pub(crate) use etcd_line::EtcdLine;

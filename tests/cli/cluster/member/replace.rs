@@ -7,12 +7,13 @@ use std::time::{Duration, Instant};
 use rustix::process::Signal;
 use serde_json::Value;
 
+use crate::maintenance::diagnose::slow::lab::{Lab, Link};
 use crate::maintenance::snapshot::Folder;
 use crate::schema::check;
 use crate::support::{
     self, Cluster, Members, Program, Running, SlowDisk, USUAL_ELECTIONS, Version, free_url,
     in_parallel, installed, newest, newest_since, run, signal, spawn, tool, versions, wait_for,
-    words,
+    wait_until_applied, words,
 };
 
 /// A new member, started as the command prints it.
@@ -101,6 +102,7 @@ fn replace_dead_member(version: &Version, arguments: &[&str]) {
     let (code, stdout, stderr) = replacing.end();
     assert_eq!(code, 0, "{stderr}");
     assert!(stdout.contains(" promoted in cluster "), "{stdout}");
+    wait_until_applied(&cluster);
     assert_eq!(voters(&cluster), ["m1", "m2", "m3"]);
     // Its client URL has the port of the old member.
     let read = format!("get before --raw --endpoints {}", cluster.endpoints[2]);
@@ -348,4 +350,27 @@ fn slow_leader_does_not_drop_the_new_member() {
         }
         added.join().unwrap();
     }
+}
+
+/// The new etcd exits if it gets the member list from a member that lags.
+#[test]
+#[ignore = "slow: a member that lags"]
+fn start_is_requested_after_each_voter_has_applied_the_addition() {
+    let mut lab = Lab::start(&newest_since(&[3, 6]), 4, &[]);
+    lab.members.kill(2);
+    lab.set_network(|from, to| {
+        if from == 3 || to == 3 { Link::Delayed(Duration::from_millis(300)) } else { Link::Good }
+    });
+
+    // m4 also accepts connections slowly, so that the changes go to another member.
+    let _slow = SlowDisk::of_calls(lab.members.pid(3), "accept4", "50ms");
+
+    let url = free_url();
+    let replace = lab.tool(&format!("member replace m3 --peer-urls {url} --command-timeout 30s"));
+    let mut replacing = Running::start(replace.in_folder(lab.members.folder()));
+    replacing.wait_for_stderr("etcd --data-dir");
+
+    let list = format!("member list --consistency s --endpoints {}", lab.members.client_urls[3]);
+    let listed = Program::new(newest().program("etcdctl"), words(&list)).run().expect(0);
+    assert!(listed.stdout_text().contains(&url), "{listed}");
 }

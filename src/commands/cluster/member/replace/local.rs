@@ -118,15 +118,15 @@ pub(super) async fn run(
     {
         move_aside(plan, files, cx)?;
     }
-    let connection = cx.connector().connection_to(endpoints, cx.connector().fresh_deadline());
     let joined = async {
         let mut waiting = args.waiting();
         let new = match new {
             Some(new) => new,
-            None => replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx).await?,
+            None => replace(old.as_ref(), &others, &urls, &endpoints, &mut waiting, cx).await?,
         };
         // List the members again, because another one may have joined meanwhile and etcd requires
         // the exact list.
+        let connection = cx.connector().connection_to(endpoints, cx.connector().fresh_deadline());
         let mut others = list_members(&connection.with_command_timeout(), true).await?.members;
         others.retain(|it| it.id != new.id && Some(it.id) != old_id);
         Ok::<_, Error>((new, initial_cluster(&others, name, &urls)))

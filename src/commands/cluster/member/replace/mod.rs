@@ -20,7 +20,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Message, Outcome, Suggestion, message, printable, shell_word};
 use etcdtool_client::kv::read_from_majority;
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::{Connection, Endpoint, Error, Result};
 use etcdtool_cluster::join::Settings;
 use etcdtool_cluster::joining_member::{EnvironmentFile, JoiningMember};
 use etcdtool_cluster::plan::{MembershipPlan, NewRole};
@@ -262,9 +262,7 @@ pub(super) async fn run(
     let new = match new {
         Some(new) => new,
         None => {
-            let connection =
-                cx.connector().connection_to(endpoints, cx.connector().fresh_deadline());
-            let replaced = replace(old.as_ref(), &others, &urls, &connection, &mut waiting, cx);
+            let replaced = replace(old.as_ref(), &others, &urls, &endpoints, &mut waiting, cx);
             replaced.await.map_err(|error| error.add_hint(CONTINUE))?
         }
     };
@@ -395,13 +393,15 @@ async fn replace(
     old: Option<&PbMember>,
     others: &[PbMember],
     urls: &[String],
-    connection: &Connection,
+    voters: &[Endpoint],
     waiting: &mut Waiting,
     cx: &Context,
 ) -> Result<PbMember> {
+    let connector = cx.connector();
+    let connection = connector.connection_to(voters.to_vec(), connector.fresh_deadline());
     if let Some(old) = old {
         let remove = async |connection: &Connection| remove(old.id, connection, cx).await;
-        waiting.repeat(connection, cx, is_unsettled, remove).await?;
+        waiting.repeat(&connection, cx, is_unsettled, remove).await?;
         cx.reporter().status(&format!("removed member {}", naming::name(old)));
         // A follower can respond before the leader has finished the removal. Until then, the leader
         // drops further changes of members without an error, and confirms no read. If the read
@@ -415,6 +415,11 @@ async fn replace(
     let added = waiting.repeat(&connection, cx, is_refused_for_now, add);
     let new = added.await?.member.unwrap_or_default();
     cx.reporter().status(&format!("added learner {}", naming::name(&new)));
+
+    // A new etcd exits if the member that it asks does not list it yet. A member answers this read
+    // only after it has applied the addition. If a read fails, the start can still succeed.
+    let read = async |member: Connection| read_from_majority(&member).await;
+    connector.ask_each_within(connector.fresh_deadline(), voters, read).await;
     Ok(new)
 }
 

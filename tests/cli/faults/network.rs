@@ -2,7 +2,7 @@
 //! not from clients.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::thread;
 use std::time::Duration;
 
@@ -17,8 +17,8 @@ pub(super) struct Network(Arc<Mutex<Option<Isolated>>>);
 struct Isolated {
     index: usize,
     pid: i32,
-    /// Whether a connection from this port belongs to the member.
-    ports: BTreeMap<u16, bool>,
+    /// Whether a connection with this local and remote port belongs to the member.
+    ownership: BTreeMap<(u16, u16), bool>,
 }
 
 /// The member is isolated until this is dropped. Data in transit arrives then.
@@ -28,28 +28,46 @@ impl Network {
     /// Starts a proxy before the peer URL of this member.
     pub(super) fn proxy(&self, index: usize, url: &str) -> String {
         let network = self.clone();
-        let wait = Duration::from_millis(5);
-        let gate = move |port| {
-            while network.is_blocked(index, port) {
-                thread::sleep(wait);
+        let own_port = Arc::new(OnceLock::new());
+        let remote = Arc::clone(&own_port);
+        let gate = move |local| {
+            while network.is_blocked(index, (local, *remote.wait())) {
+                thread::sleep(Duration::from_millis(5));
             }
         };
-        Proxy::gated(url, gate).url()
+
+        let url = Proxy::gated(url, gate).url();
+        own_port.set(url.rsplit(':').next().unwrap().parse().unwrap()).unwrap();
+        url
     }
 
     pub(super) fn partition(&self, index: usize, pid: i32) -> Partition {
-        *self.0.lock().unwrap() = Some(Isolated { index, pid, ports: BTreeMap::new() });
+        let ownership = sockets::ownership(pid);
+        *self.0.lock().unwrap() = Some(Isolated { index, pid, ownership });
         Partition(self.clone())
     }
 
-    /// Whether a connection from this port to this member is blocked.
-    fn is_blocked(&self, index: usize, port: u16) -> bool {
-        let mut isolated = self.0.lock().unwrap();
-        let Some(Isolated { index: isolated_index, pid, ports }) = &mut *isolated else {
+    /// Whether a connection to this member is blocked, given its local and its remote port.
+    fn is_blocked(&self, index: usize, ports: (u16, u16)) -> bool {
+        let (pid, known) = match &*self.0.lock().unwrap() {
+            None => return false,
+            Some(isolated) if isolated.index == index => return true,
+            Some(isolated) => (isolated.pid, isolated.ownership.get(&ports).copied()),
+        };
+        if let Some(is_owned) = known {
+            return is_owned;
+        }
+
+        // Read /proc without the lock, because stalling all links can cost the leader its quorum.
+        let Some(is_owned) = sockets::ownership(pid).remove(&ports) else {
             return false;
         };
-        index == *isolated_index
-            || *ports.entry(port).or_insert_with(|| sockets::is_from(*pid, port))
+        if let Some(isolated) = &mut *self.0.lock().unwrap()
+            && isolated.pid == pid
+        {
+            isolated.ownership.insert(ports, is_owned);
+        }
+        is_owned
     }
 }
 

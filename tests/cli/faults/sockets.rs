@@ -1,6 +1,10 @@
 //! TCP connections of processes, from /proc.
 
+use std::collections::BTreeMap;
 use std::fs::{read_dir, read_link, read_to_string};
+
+/// The state column of an established connection. No other column can have this text.
+const ESTABLISHED: &str = " 01 ";
 
 /// An established connection, from one of its ends.
 struct Connection {
@@ -14,14 +18,13 @@ fn connections() -> Vec<Connection> {
     let port = |address: &str| u16::from_str_radix(address.split(':').nth(1)?, 16).ok();
     let connection = |line: &str| {
         let words: Vec<_> = line.split_whitespace().collect();
-        let is_established = *words.get(3)? == "01";
-        is_established.then_some(Connection {
+        Some(Connection {
             local: port(words[1])?,
             remote: port(words[2])?,
             socket: format!("socket:[{}]", words.get(9)?),
         })
     };
-    table.lines().skip(1).filter_map(connection).collect()
+    table.lines().filter(|line| line.contains(ESTABLISHED)).filter_map(connection).collect()
 }
 
 /// The sockets of a process; none if it has ended.
@@ -40,9 +43,9 @@ pub(super) fn ports_of(pid: i32) -> Vec<u16> {
     all.map(|connection| connection.remote).collect()
 }
 
-/// Whether the process has a connection from this local port.
-pub(super) fn is_from(pid: i32, port: u16) -> bool {
+/// For the local and the remote port of each connection, whether it belongs to the process.
+pub(super) fn ownership(pid: i32) -> BTreeMap<(u16, u16), bool> {
+    let all = connections();
     let own = sockets(pid);
-    let mut all = connections().into_iter();
-    all.any(|connection| connection.local == port && own.contains(&connection.socket))
+    all.iter().map(|it| ((it.local, it.remote), own.contains(&it.socket))).collect()
 }

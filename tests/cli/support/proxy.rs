@@ -116,11 +116,16 @@ impl Proxy {
             let filter = || -> Filter {
                 let (wait, url) = (wait.clone(), Arc::clone(&url));
                 Box::new(move |chunk| {
-                    wait(url.get_or_init(|| {
+                    // A member can reuse the connection of a probe, which lacks the header.
+                    if url.get().is_none() {
                         let head = String::from_utf8_lossy(chunk).to_lowercase();
-                        let url = head.lines().find_map(|it| it.strip_prefix("x-peerurls: "));
-                        url.unwrap_or_default().to_owned()
-                    }));
+                        if let Some(found) =
+                            head.lines().find_map(|it| it.strip_prefix("x-peerurls: "))
+                        {
+                            url.get_or_init(|| found.to_owned());
+                        }
+                    }
+                    wait(url.get().map_or("", String::as_str));
                     Action::Forward
                 })
             };

@@ -99,7 +99,9 @@ impl Trial {
             let upgrade = site.run("upgrade check").expect(5);
             assert!(upgrade.stdout_text().contains("authentication is on"), "{upgrade}");
         }
-        let top = site.run("top --count 1 --no-writes -o json").expect(0);
+        // `top` has half of its interval to find out that an unreachable member is up.
+        let interval = if layout.reaches_all() { "2s" } else { "8s" };
+        let top = site.run(&format!("top --count 1 -i {interval} --no-writes -o json")).expect(0);
         assert_eq!(top.json()[0]["has_quorum"], true, "{top}");
         let has_remedy = top.stderr_text().contains("--endpoint-map");
         assert_eq!(has_remedy, layout == Layout::PortForward, "{top}");

@@ -12,7 +12,7 @@ use serde_json::Value;
 use super::case::{Case, line, lines, named};
 use super::compare::{Outcome, Target, difference_of};
 use super::protobuf;
-use crate::support::{both, etcdctl, run, signal, wait_for};
+use crate::support::{both, etcdctl, metric, run, signal, wait_for, wait_until_applied};
 
 const FORMATS: [&str; 8] =
     ["", "-w simple", "-w json", "-w json --hex", "-w protobuf", "-w fields", "-w table", "--hex"];
@@ -216,6 +216,14 @@ pub(super) fn settle(target: &Target<'_>) {
 pub(super) fn kill_one(target: &Target<'_>) {
     run(target.cluster, "move-leader m1").expect(0);
     signal(target.cluster.pids[2], Signal::KILL);
+
+    // A member that has not noticed the loss would accept the removal below.
+    let ids = target.names.lock().unwrap().clone();
+    for (url, name) in target.cluster.endpoints.iter().zip(["{m1}", "{m2}"]) {
+        let (own, dead) = (&ids[name], &ids["{m3}"]);
+        let link = format!(r#"etcd_network_active_peers{{Local="{own}",Remote="{dead}"}}"#);
+        wait_for("the loss of m3", || metric(url, &link) == 0.0);
+    }
     wait_for("an unhealthy cluster", || {
         let remove = run(target.cluster, "member remove m1 --force");
         remove.stderr_text().contains("unhealthy cluster")
@@ -248,6 +256,9 @@ fn outcome(target: &Target<'_>, case: &Case, is_ours: bool) -> (Outcome, String)
         });
     }
     let mut outcome = target.run(case, is_ours);
+    if case.line.starts_with("downgrade") && outcome.code == Some(0) {
+        wait_until_applied(target.cluster);
+    }
     let Members { ports, state } = read_members(target);
     let ids = target.member_ids.lock().unwrap().clone();
     let names = Names { ids, ports };

@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
 
 use super::three_members;
-use crate::support::{Action, Proxy, offline, put, run, stdout_of, words};
+use crate::support::{Action, Proxy, offline, put, run, stdout_of, wait_for, words};
 
 #[test]
 #[ignore = "slow: faults and timeouts"]
@@ -19,9 +18,12 @@ fn earlier_values_come_from_another_member() {
         }
         if dies.load(Ordering::SeqCst) { Action::Disconnect } else { Action::Forward }
     });
-    // The command connects to the faster one first.
-    let slow = Proxy::slow(&cluster.endpoints[1], Duration::from_millis(300));
-    let endpoints = [dying.url(), slow.url()].join(",");
+    // The other member is silent at first, so that the command connects to the dying one.
+    let has_died = Arc::clone(&is_dead);
+    let other = Proxy::gated(&cluster.endpoints[1], move |_| {
+        wait_for("the first member to die", || has_died.load(Ordering::SeqCst));
+    });
+    let endpoints = [dying.url(), other.url()].join(",");
     let first = put(&cluster, "precious/a", "old");
     let second = put(&cluster, "precious/a", "new");
     put(&cluster, "precious/b", "deleted");

@@ -124,13 +124,13 @@ fn view_survives_the_loss_of_members_and_of_the_quorum() {
     // Only the first endpoint is known.
     let line = format!("top -i 500ms --endpoints {}", cluster.endpoints[0]);
     let mut screen = Screen::start(tool(&cluster, words(&line)));
-    let shown = screen.wait_for("3 of 3 voters healthy, 1 more may fail");
-    for name in ["m1 ", "m2 ", "m3 ", "leader", "follower"] {
-        assert!(shown.contains(name), "{shown}");
-    }
+    let texts =
+        ["3 of 3 voters healthy, 1 more may fail", "m1 ", "m2 ", "m3 ", "leader", "follower"];
+    screen.wait_until("all members", |shown| texts.iter().all(|text| shown.contains(text)));
     signal(cluster.pids[0], Signal::KILL);
-    let shown = screen.wait_for("2 of 3 voters healthy, 0 more may fail");
-    assert!(shown.contains("down"), "{shown}");
+    let shown = screen.wait_until("a member that is down", |shown| {
+        shown.contains("2 of 3 voters healthy, 0 more may fail") && shown.contains("down")
+    });
     assert_eq!(shown.matches("voters").count(), 1, "{shown}");
     // Writes are counted through another member.
     screen.wait_for("PREFIX");

@@ -7,8 +7,9 @@ use std::sync::Once;
 use rustix::process::Signal;
 use tokio::signal::unix::{SignalKind, signal};
 
-/// The signals that `nohup` and shells make their children ignore.
-const OFTEN_IGNORED: [Signal; 4] = [Signal::HUP, Signal::INT, Signal::QUIT, Signal::TERM];
+/// The signals that `nohup`, `perf` and shells make their children ignore.
+const OFTEN_IGNORED: [Signal; 5] =
+    [Signal::HUP, Signal::INT, Signal::QUIT, Signal::TERM, Signal::USR2];
 
 /// A child process inherits ignored signals, but not handlers. So each ignored signal gets a
 /// handler that does nothing.

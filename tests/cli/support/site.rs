@@ -108,6 +108,8 @@ impl Site {
         if let [url] = &learner_url[..] {
             let add = format!("member add m4 --learner --peer-urls {url}");
             site.run(&add).expect(0);
+            // The learner exits if the member that it asks has not applied the addition.
+            wait_for("a read at each member", || site.run("endpoint health").code == 0);
             site.members.peer_urls.push(url.clone());
             site.start_member(3, version, "--initial-cluster-state=existing");
             let health = "health --sample 0 --exclude versions";

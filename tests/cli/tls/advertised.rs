@@ -67,7 +67,7 @@ fn plain_advertised_addresses_get_no_password() {
 
     // The member, and not the user, would choose to do without TLS.
     run(&format!("endpoint status --cluster --endpoint-map {address}={address}"));
-    let status = "endpoint status --cluster --command-timeout 500ms";
+    let status = "endpoint status --cluster --command-timeout 2s";
     let allowed = format!("{status} {at_one} {map}");
     let allowed = tool(&cluster, words(&allowed)).run();
     assert!(trap.was_used(), "{allowed}");

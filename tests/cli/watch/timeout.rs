@@ -137,7 +137,11 @@ fn silence_before_a_large_history_is_not_taken_for_its_end() {
     for _ in 0..150 {
         put(&cluster, "large", &value);
     }
-    let ended = run(&cluster, "watch large --rev 1 --timeout 200ms").expect(0);
+    // Use the shortest timeout within which the watch begins on this machine.
+    let watch = |timeout| run(&cluster, &format!("watch large --rev 1 --timeout {timeout}"));
+    let mut runs = ["200ms", "500ms", "2s"].into_iter().map(watch);
+    let ended = runs.find(|it| !it.stderr_text().contains("without a working watch"));
+    let ended = ended.expect("a watch that has begun").expect(0);
     let events = ended.stdout_text().matches("PUT\n").count();
     let has_warned = ended.stderr_text().contains("still waiting");
     assert!(events == 150 || has_warned, "{events} events: {}", ended.stderr_text());

@@ -5,7 +5,7 @@ use rustix::process::Signal;
 
 use crate::support::{
     Cluster, NewMember, Running, Transcript, Version, free_url, in_parallel, newest, run, signal,
-    tool, versions, wait_for, words,
+    tool, versions, wait_for, wait_until_applied, words,
 };
 
 pub(super) fn members(cluster: &Cluster) -> Vec<(String, bool)> {
@@ -43,6 +43,7 @@ fn add_promote_and_remove(version: &Version) {
         added.stderr_text().contains("after:  4 members, 3 voters (3 healthy), 1 more may fail"),
         "{added}"
     );
+    wait_until_applied(&cluster);
     assert!(members(&cluster).contains(&(String::new(), true)));
     let number = id(&cluster, "");
 
@@ -61,9 +62,11 @@ fn add_promote_and_remove(version: &Version) {
     let (code, stdout, stderr) = waiting.end();
     assert_eq!(code, 0, "{stderr}");
     assert!(stdout.contains(" promoted in cluster "), "{stdout}");
+    wait_until_applied(&cluster);
     assert_eq!(members(&cluster), voters(&["m1", "m2", "m3", "m4"]));
     run(&cluster, "put joined yes").expect(0);
     let read = format!("get joined --raw --endpoints {}", newcomer.client_url);
+    wait_for("the new voter", || run(&cluster, &read).code == 0);
     assert_eq!(run(&cluster, &read).expect(0).stdout_text(), "yes");
 
     let again = run(&cluster, "member promote m4").expect(0);
@@ -73,6 +76,7 @@ fn add_promote_and_remove(version: &Version) {
         removed.stdout_text().contains(&format!("{number:>16} removed from cluster")),
         "{removed}"
     );
+    wait_until_applied(&cluster);
     assert_eq!(members(&cluster), voters(&["m1", "m2", "m3"]));
     run(&cluster, "member remove m4").expect(4);
     run(&cluster, &format!("member remove {number}")).expect(4);

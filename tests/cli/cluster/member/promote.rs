@@ -1,7 +1,8 @@
 //! `member promote`
 
 use crate::support::{
-    Cluster, NewMember, Running, USUAL_ELECTIONS, free_url, installed, newest, run, tool, words,
+    Cluster, NewMember, Running, USUAL_ELECTIONS, free_url, installed, newest, run, tool,
+    wait_until_applied, words,
 };
 
 #[test]
@@ -31,6 +32,7 @@ fn promotion_with_a_user_succeeds_through_a_follower_of_an_old_version() {
     let peer_url = free_url();
     let add = format!("member add m4 --peer-urls {peer_url} --learner");
     let added = run(&cluster, &add).expect(0);
+    wait_until_applied(&cluster);
     let _newcomer = NewMember::start(&version, added.stdout_text(), &peer_url);
     for line in
         ["move-leader m2", "user add root:secret", "user grant-role root root", "auth enable"]

@@ -1,7 +1,9 @@
 //! `member update`
 
 use super::changes::{id, members};
-use crate::support::{Cluster, Terminal, free_url, newest, run, tool, versions, words};
+use crate::support::{
+    Cluster, Terminal, free_url, newest, run, tool, versions, wait_until_applied, words,
+};
 
 /// After an update, etcd before 3.5.31 and 3.6.12 lists a learner as a voter.
 #[test]
@@ -68,6 +70,7 @@ fn member_update_is_refused_while_another_member_listens_with_another_scheme() {
             run(&cluster, &format!("member update {name} --peer-urls {url}{flags}"))
         };
         to_https("m2", "").expect(0);
+        wait_until_applied(&cluster);
 
         let plan = to_https("m3", " --dry-run").expect(5);
         let mut lines = plan.stdout_text().lines();

@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::json;
 
 use crate::schema::check;
-use crate::support::{Cluster, newest, run, scratch};
+use crate::support::{Cluster, newest, run, scratch, wait_until_applied};
 
 /// A cluster whose second member has lost a change of a value, as after a damaged disk.
 fn damaged_cluster(folder: &Path) -> Cluster {
@@ -17,6 +17,7 @@ fn damaged_cluster(folder: &Path) -> Cluster {
     }
     let (_, port) = cluster.endpoints[0].rsplit_once(':').unwrap();
     let port = port.to_owned();
+    wait_until_applied(&cluster);
     drop(cluster);
     let file = data.join("m2/member/snap/db");
     let mut database = std::fs::read(&file).unwrap();

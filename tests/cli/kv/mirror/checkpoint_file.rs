@@ -47,6 +47,8 @@ fn mirror_with_a_checkpoint_file_loses_nothing() {
         mirror.signal(Signal::KILL);
         mirror = start(&destination);
     }
+    // The mirror has locked the file when it prints this.
+    mirror.wait_for_stderr("mirroring to");
     let is_same = |destination: &Member| values(&source) == values(destination);
     wait_for("equal keys on both sides", || is_same(&destination));
     let all = ["count", "", "--prefix"];

@@ -74,10 +74,14 @@ fn make_mirror_copies_from_the_oldest_to_the_newest_etcd() {
     assert_eq!(got, expected);
     assert!(keys(&destination, "other").is_empty());
 
+    // A write is visible before the mirror counts it, so only this last write may be uncounted.
+    write_last(&source, "app/extra");
+    wait_for_key(&destination, "copy/extra");
     let (code, stdout, stderr) = running.signal(Signal::TERM);
     assert_eq!(code, 143, "{stderr}");
     let counts: serde_json::Value = serde_json::from_str(stdout.trim()).unwrap();
-    assert_eq!((&counts["puts"], &counts["deletes"]), (&2004.into(), &101.into()));
+    assert!(counts["puts"] == 2004 || counts["puts"] == 2005, "{counts}");
+    assert_eq!(counts["deletes"], 101);
     // With JSON output, stderr has only errors.
     assert_eq!(stderr, "");
 }

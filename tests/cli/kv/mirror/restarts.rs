@@ -50,6 +50,8 @@ fn mirror_loses_and_repeats_nothing_after_crashes() {
         mirror.signal(Signal::KILL);
         mirror = start(&source, &destination);
     }
+    // Only the last mirror can copy this key, so the copy shows that it has claimed the checkpoint.
+    source.tool(["put", "k/claimed", "1"]).run().expect(0);
     wait_for("equal keys on both sides", || {
         versions_of_keys(&source) == versions_of_keys(&destination)
     });

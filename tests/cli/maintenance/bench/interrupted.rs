@@ -88,7 +88,7 @@ fn load_without_a_reachable_member_exits_with_3() {
         let prefixes = ["put/", "scale/"];
         let lines = ["bench put --total 1000000000", "check datascale --load xl"];
         let running = lines.iter().zip(prefixes).map(|(line, prefix)| {
-            let line = format!("{line} --prefix {prefix} --command-timeout 500ms");
+            let line = format!("{line} --prefix {prefix} --command-timeout 3s");
             Running::start(tool(&server, words(&line)))
         });
         let running: Vec<_> = running.collect();

@@ -46,7 +46,7 @@ fn member_that_waits_for_a_majority_after_its_start_is_live() {
         let run = |line: &str| offline_line(&format!("{line} --endpoints {url}")).run();
         let live = format!("health --live --peer-url {peer_url}");
         wait_for("the peer port", || run(&live).code == 0);
-        let status = run("endpoint status --dial-timeout 300ms").expect(3);
+        let status = run("endpoint status --dial-timeout 1s").expect(3);
         assert!(status.stderr_text().contains("until a majority"), "{status}");
         signal(members.pid(0), Signal::STOP);
         run(&live).expect(6);

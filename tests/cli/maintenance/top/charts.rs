@@ -83,8 +83,7 @@ fn five_members_fit_into_80_columns_and_tiny_terminals_are_survived() {
         (1..=5).all(has_bar) && shown.contains("all keys")
     });
     for (rows, columns) in [(1, 1), (3, 10), (5, 80), (24, 5), (24, 40), (20, 66)] {
-        let mut screen = Screen::start(tool(&cluster, words("top -i 100ms -c 3")));
-        screen.resize_terminal(rows, columns);
-        assert_eq!(screen.end(), 0);
+        let top = tool(&cluster, words("top -i 100ms -c 3")).with_size(rows, columns);
+        assert_eq!(Screen::start(top).end(), 0);
     }
 }

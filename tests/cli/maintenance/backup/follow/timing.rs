@@ -51,9 +51,15 @@ fn snapshot_has_the_writes_that_its_member_lacked() {
     // The member still believes in its leader, until the election timeout is over.
     lab.set_network(|from, to| if from == 1 || to == 1 { Link::Cut } else { Link::Good });
     write("cut");
-    let alone = run(&format!("snapshot save old.db --command-timeout 500ms --endpoints {slow}"));
+    let alone = run(&format!("snapshot save old.db --command-timeout 1500ms --endpoints {slow}"));
     assert_ends(alone, 0, &["warning: "]);
-    run(&format!("snapshot save new.db --command-timeout 1s --endpoints {slow},{leader}"))
+
+    // Cut the link anew, because the member's election timeout is nearly over.
+    lab.set_network(|_, _| Link::Good);
+    lab.succeed(&format!("get k --endpoints {slow}"));
+    lab.set_network(|from, to| if from == 1 || to == 1 { Link::Cut } else { Link::Good });
+    write("again");
+    run(&format!("snapshot save new.db --command-timeout 3s --endpoints {slow},{leader}"))
         .expect(0);
-    assert_eq!(saved("new.db"), "cut\n");
+    assert_eq!(saved("new.db"), "again\n");
 }

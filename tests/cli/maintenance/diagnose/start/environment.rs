@@ -76,6 +76,8 @@ fn join_wrong_list() {
         let urls = it.members.peer_urls.clone();
         it.repeat("etcdtool member remove m3 --yes");
         it.repeat(&format!("etcdtool member add m3 --yes --peer-urls {}", urls[M3]));
+        // m3 gets the member list from m1, so m1 must have applied the addition.
+        it.repeat(&format!("etcdtool get k --endpoints {}", it.members.client_urls[0]));
         it.run("rm -r m3");
         it.fail(&[EXISTING, &format!("--initial-cluster=m1={},m3={}", urls[0], urls[M3])]);
         it.record("join-wrong-list");

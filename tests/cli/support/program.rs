@@ -5,15 +5,21 @@ use std::fmt;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
-use std::sync::OnceLock;
+use std::sync::{OnceLock, mpsc};
+use std::time::Duration;
+
+use rustix::process::{Pid, Signal, kill_process};
 
 use super::cluster::Cluster;
 use super::environment::{isolated_command, scratch};
-use super::runner::log_for_runner;
+use super::runner::{IS_TEST, log_for_runner};
 use super::versions::Version;
 
 /// The first output of a program after [`Program::announced`].
 pub(crate) const ANNOUNCEMENT: &str = "-- started --\r\n";
+
+/// How long [`Program::run`] waits. Benchmarks have no limit, because their data can have any size.
+const RUN_TIMEOUT: Duration = if IS_TEST { Duration::from_secs(600) } else { Duration::MAX };
 
 /// A program that has not started yet.
 pub(crate) struct Program {
@@ -198,7 +204,12 @@ impl Program {
     }
 
     /// Runs the program and waits for its end.
-    pub(crate) fn run(mut self) -> Finished {
+    pub(crate) fn run(self) -> Finished {
+        self.run_with_timeout(RUN_TIMEOUT)
+    }
+
+    /// Like [`Self::run`]. After the timeout, it kills the program and fails the test.
+    pub(crate) fn run_with_timeout(mut self, timeout: Duration) -> Finished {
         let line: Vec<OsString> = std::iter::once(self.command.get_program())
             .chain(self.command.get_args())
             .map(OsStr::to_owned)
@@ -213,9 +224,20 @@ impl Program {
         let mut stdin = child.stdin.take().unwrap();
         let bytes = std::mem::take(&mut self.stdin);
         // A program that doesn't read its input may close it early.
-        let writer = std::thread::spawn(move || drop(stdin.write_all(&bytes)));
-        let output = child.wait_with_output().unwrap();
-        writer.join().unwrap();
+        std::thread::spawn(move || drop(stdin.write_all(&bytes)));
+
+        let pid = Pid::from_child(&child);
+        let (sender, outputs) = mpsc::channel();
+        std::thread::spawn(move || drop(sender.send(child.wait_with_output().unwrap())));
+        let Ok(output) = outputs.recv_timeout(timeout) else {
+            let _ = kill_process(pid, Signal::KILL);
+            let output = match outputs.recv_timeout(Duration::from_secs(2)) {
+                Ok(output) => format!("{output:?}"),
+                Err(_) => "one of its child processes keeps its output open".to_owned(),
+            };
+            panic!("{line:?} has not ended after {timeout:?}: {output}");
+        };
+
         // The other codes are for errors before a result.
         if [0, 5, 6].contains(&code(output.status)) {
             self.log_command();

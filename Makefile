@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help build-tools tools etcd minio servers build demo playground test test-plain test-slow test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
+.PHONY: help build-tools tools etcd minio slow-servers servers build demo playground test-docs-and-release test test-plain test-slow test-full test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -16,11 +16,15 @@ etcd: ## Install etcd in target/etcd: all available versions, or ETCD_VERSIONS
 minio:
 	scripts/downloads/get-conda minio minio-server
 
-servers: etcd minio ## Install all that the slow tests run: etcd and kine need Go, the others micromamba
+slow-servers: minio
+	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)
+	-scripts/get-etcd distribution
 	scripts/install-tools test-slow
 	scripts/downloads/get-conda kubernetes kubernetes-server kubernetes-client
 	scripts/downloads/get-conda rclone rclone
 	scripts/downloads/get-azurite
+
+servers: etcd slow-servers ## Install all servers that tests run: etcd and kine need Go, the others micromamba
 	scripts/downloads/get-kine
 
 build: build-tools ## Build the release binary
@@ -32,18 +36,25 @@ demo: ## Show etcdtool on a local cluster of three members
 playground: ## Open a shell with etcdtool and a local cluster of three members
 	scripts/demo shell
 
-test: tools ## Run the quick tests, on the newest etcd
-	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)
+test-docs-and-release: tools
 	scripts/test-release
 	cargo test --quiet --workspace --doc
+
+test: test-docs-and-release ## Run the quick tests, on the newest etcd
+	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)
 	scripts/test quick
 
 test-plain: tools ## Run the quick tests as an ordinary user, on the distribution's etcd, without Go, TERM or namespaces
 	scripts/get-etcd distribution
 	scripts/test plain
 
-test-slow: test servers ## After make test: the other versions of etcd, and the slow tests
+test-slow: test slow-servers ## After make test: the slow tests that CI runs, on the oldest and the newest etcd
 	scripts/test slow
+
+test-full: demo lint lint-workflows check-oldest-rust check-platforms test-docs-and-release servers ## Run all checks for a release
+	scripts/test full
+	scripts/get-etcd distribution
+	scripts/test plain-full
 
 test-all: tools servers ## Run all tests on all versions of etcd, and test the packages
 	scripts/test all

@@ -16,26 +16,24 @@ def skip_reason:
   | select(startswith("skipped: ")) | ltrimstr("skipped: ");
 
 def result:
-  select(.type == "test" and (.event | IN("ok", "failed", "ignored")))
+  select(.type == "test" and (.event | IN("ok", "failed")))
   | .reason = ((select(.event == "failed") | skip_reason) // null)
   | if .reason then .event = "skipped" else . end;
 
 def progress:
-  events | result | select(.event != "ignored") | "test \(.name) ... \(if .event == "failed" then "FAILED" else .event end)";
+  events | result | "test \(.name) ... \(if .event == "failed" then "FAILED" else .event end)";
 
-def is_timed: .ignore_message | startswith("timed");
+def discovered: select(.event == "discovered");
 
-def ignored(condition): events | select(.event == "discovered" and condition) | .name;
+def test_label: if .ignore then .ignore_message | sub(": .*"; "") else "none" end;
 
-def passed: events | result | select(.event == "ok") | .name;
+def names_with_label($pattern): events | discovered | select(test_label | test("^(\($pattern))$")) | .name;
 
-# The quick tests that still need a run on older versions. $on_oldest are the names of those that have passed on the oldest one.
-def with_older_versions($on_oldest):
-  (reduce ($on_oldest | lines[]) as $name ({}; .[$name] = true)) as $has_passed
-  | events | result
-  | select(any(facts; . == "has older versions"))
-  | select(($has_passed[.name] | not) or any(facts; . == "needs more than a run on the oldest version"))
-  | .name;
+# Fails if a test has an unknown label, because no tier would run that test.
+def check_labels:
+  events | discovered
+  | select(.ignore and (test_label | IN("needs", "slow", "slow, plain", "slow, timed", "full", "full, timed") | not))
+  | "test: no tier runs \(.name): begin its #[ignore] with a label from CONTRIBUTING.md\n" | halt_error(1);
 
 # The name of a failed test, and the beginning of its first panic. A log that CI has shortened then still shows the reason.
 def failure:
@@ -52,20 +50,29 @@ def summary($commands; $time; $log):
   | (($commands | lines) - [$passed[] | facts | ltrimstr("ran ")]) as $unused
   | ([$events[] | select(.type == "suite" and .event == "started") | .test_count] | add // 0) as $planned
   | [$events[] | select(.type == "exit") | .code] as $codes
-  | [$events[] | select(.type == "suite" and .event != "started") | if .event == "ok" then 0 else 101 end] as $expected_codes
+  | [$events[] | select(.type == "suite" and (.event | IN("completed", "ok", "failed")))
+     | if .event == "failed" then 101 else 0 end] as $expected_codes
+  | ([$events[] | select(.type == "test" and .event == "started") | .name] - [$results[].name]) as $unfinished
+  | ([$skipped[].name] - [$events[] | discovered | select(.ignore) | .name]) as $unlabelled
+  | (([$events[] | discovered] | length) - $planned) as $others
   | ($failed[] | "\n---- \(.name) ----", ((.stdout // "") | lines[] | select(startswith("[test] ") | not))),
     section("above 10 s:"; [$results | sort_by(-(.exec_time // 0))[] | select(.exec_time > 10) | "\(.exec_time | round) s  \(.name)"]),
-    ([those("ignored")] | length | select(. > 0) | "\n`make test-slow` runs \(.) more tests"),
+    ($others | select(. > 0) | "\nother tiers have \(.) more tests; see CONTRIBUTING.md"),
     section("skipped:"; [$skipped | group_by(.reason)[] | .[0].reason, "  " + .[].name]),
     section("commands that no passed test has run:"; $unused),
     section("failed:"; [$failed[] | failure]),
+    section("unfinished:"; $unfinished),
     "\nafter \($time):\n\($passed | length) passed, \($failed | length) failed, \($skipped | length) skipped",
-    if $passed == [] or $planned != ($results | length) or $codes != $expected_codes then
+    if any($codes[]; . == 124) then
+      "test: the run has timed out; on a slow machine, set TEST_TIMEOUT to more seconds\n" | halt_error(1)
+    elif $passed == [] or $planned != ($results | length) or $codes != $expected_codes then
       "test: a test program has ended early; see \($log)\n" | halt_error(1)
     elif $failed != [] then
       "test: tests have failed\n" | halt_error(1)
     elif $unused != [] and $skipped == [] then
-      "test: each command needs a test without #[ignore]\n" | halt_error(1)
+      "test: each command needs a quick test\n" | halt_error(1)
+    elif $unlabelled != [] then
+      "test: a skip fails `cargo test`, so add #[ignore = \"needs: REASON\"] to \($unlabelled | join(", "))\n" | halt_error(1)
     elif any($skipped[]; .reason | test($ENV.ALLOWED_SKIPS // "") | not) then
       "test: a test was skipped for a reason that does not match '\($ENV.ALLOWED_SKIPS)'\n" | halt_error(1)
     else

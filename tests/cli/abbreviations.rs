@@ -74,6 +74,7 @@ fn help_text(line: &str) -> String {
 
 /// `abbreviations.txt` has each command with the abbreviations that a release accepts.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn each_released_abbreviation_keeps_its_command() {
     for line in include_str!("abbreviations.txt").lines() {
         let (path, abbreviations) = line.split_once(": ").unwrap();

@@ -199,6 +199,7 @@ fn rules_that_can_lose_data_need_no_server_and_no_clock() {
 
 /// The compiler reports an unused function only if its crate does not export it.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn exported_functions_are_named_outside_their_crate() {
     let words_below = |root: &Path| {
         let files = files_below(root);

@@ -20,7 +20,7 @@ use crate::support::{
 macro_rules! layouts {
     ($($name:ident: $layout:ident on $versions:expr,)*) => {$(
         #[test]
-        #[ignore = "slow: deployment"]
+        #[ignore = "full: deployment"]
         fn $name() {
             in_parallel(&$versions, |version| Trial::run(Layout::$layout, version));
         }

@@ -103,6 +103,7 @@ fn check_reads(cases: &[Case]) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn reads_match_etcdctl() {
     check_reads(&reads::cases());
 }
@@ -114,6 +115,7 @@ fn command_line_parsing_matches_etcdctl() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn make_mirror_errors_match_etcdctl() {
     check_reads(&mirrors::cases());
 }
@@ -143,7 +145,7 @@ fn log_ins_match_etcdctl() {
 }
 
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn tls_flags_match_etcdctl() {
     let version = version();
     let secured = tls::TlsServer::start(&version);
@@ -152,6 +154,7 @@ fn tls_flags_match_etcdctl() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn authority_over_unix_sockets_matches_etcdctl() {
     let version = version();
     let folder = folder("authority");
@@ -172,6 +175,7 @@ fn authority_over_unix_sockets_matches_etcdctl() {
 
 /// Without the log lines of etcdctl's client library.
 #[test]
+#[ignore = "needs: etcd 3.7 or later"]
 fn debug_settings_match_etcdctl() {
     // Older versions print fewer settings.
     let version = newest_since(&[3, 7]);
@@ -214,6 +218,7 @@ fn check_errors_match_etcdctl() {
 const SMALL_QUOTA: &[&str] = &["--etcd-arg=--quota-backend-bytes=1048576"];
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn nospace_alarm_output_matches_etcdctl() {
     let version = version();
     let cluster = Cluster::start(&version, 1, SMALL_QUOTA);
@@ -223,6 +228,7 @@ fn nospace_alarm_output_matches_etcdctl() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn alarm_disarm_matches_etcdctl() {
     // Without the large values.
     let state = "get --from-key '' -w fields --keys-only";
@@ -266,7 +272,7 @@ fn writes_match_etcdctl() {
 }
 
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn leases_match_etcdctl() {
     check_writes(&leases::cases(), &[], writes::STATE);
 }
@@ -331,7 +337,7 @@ fn locks_and_elections_match_etcdctl() {
 }
 
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn member_changes_match_etcdctl() {
     // The differences of 3.5 would change the state for later command lines.
     let version = newest_since(&[3, 6]);
@@ -366,6 +372,7 @@ fn drop_in_has_every_command_and_flag() {
 
 /// Scripts from the time of etcd's v2 API read it.
 #[test]
+#[ignore = "needs: etcd 3.7 or later"]
 fn version_flag_prints_etcdctls_version() {
     let original = offline_etcdctl(&newest_since(&[3, 7]), ["version"]);
     let original = original.run().expect(0);

@@ -226,6 +226,7 @@ fn unsent_write_exits_with_3() {
 
 /// Also if --command-timeout is shorter than --dial-timeout.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn error_names_each_silent_endpoint() {
     let silent = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
     let endpoints = silent.map(|listener| {

@@ -47,7 +47,7 @@ fn get(endpoints: &str, flags: &[&str]) -> Program {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn commands_succeed_with_one_of_three_endpoints_down() {
     let runs = repeats(42, 1_000);
     let all = one_of_three::measure(runs);
@@ -65,7 +65,7 @@ fn commands_succeed_with_one_of_three_endpoints_down() {
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn error_has_the_cause_of_each_broken_endpoint() {
     let cluster = three_members();
     let (refusing, black_hole) = (Refusing::new(), BlackHole::new());
@@ -86,7 +86,7 @@ fn error_has_the_cause_of_each_broken_endpoint() {
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn frozen_member_is_unreachable_after_the_dial_timeout() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let _frozen = Frozen::member(cluster.pids[0]);
@@ -100,7 +100,7 @@ fn frozen_member_is_unreachable_after_the_dial_timeout() {
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn slow_server_is_awaited_until_the_timeouts() {
     let server = SERVERS.newest();
     tool(server, ["put", "k", "slow"]).run().expect(0);
@@ -135,7 +135,7 @@ fn commands_succeed_with_a_dead_first_endpoint() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn short_keepalive_time_does_not_end_an_idle_watch() {
     let server = SERVERS.newest();
     tool(server, ["put", "silent", "before"]).run().expect(0);

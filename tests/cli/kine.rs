@@ -82,7 +82,7 @@ fn each(test: impl Fn(&Kine) + Sync) {
 }
 
 #[test]
-#[ignore = "slow: kine"]
+#[ignore = "full: kine"]
 fn terminal_claims_no_state_of_members() {
     each(|kine| {
         for (line, expected) in
@@ -95,7 +95,7 @@ fn terminal_claims_no_state_of_members() {
 }
 
 #[test]
-#[ignore = "slow: kine"]
+#[ignore = "full: kine"]
 fn reads_are_those_of_etcd() {
     each(|kine| {
         let etcd = Cluster::start(&newest(), 1, &[]);
@@ -136,7 +136,7 @@ fn reads_are_those_of_etcd() {
 }
 
 #[test]
-#[ignore = "slow: kine"]
+#[ignore = "full: kine"]
 fn export_has_all_keys_of_several_pages() {
     each(|kine| {
         let keys = 1200;
@@ -162,7 +162,7 @@ fn export_has_all_keys_of_several_pages() {
 }
 
 #[test]
-#[ignore = "slow: kine"]
+#[ignore = "full: kine"]
 fn history_and_watch_have_the_changes_of_their_range() {
     each(|kine| {
         let first = kine.put("/h/a1", "old");
@@ -205,7 +205,7 @@ fn history_and_watch_have_the_changes_of_their_range() {
 }
 
 #[test]
-#[ignore = "slow: kine"]
+#[ignore = "full: kine"]
 fn kube_commands_show_living_objects() {
     each(|kine| {
         let namespace = r#"{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"default"}}"#;
@@ -229,7 +229,7 @@ fn kube_commands_show_living_objects() {
 }
 
 #[test]
-#[ignore = "slow: kine"]
+#[ignore = "full: kine"]
 fn kine_is_healthy_and_other_commands_name_it() {
     each(|kine| {
         assert_eq!(kine.stdout("health"), "healthy\n");

@@ -5,7 +5,7 @@ use crate::support::{
 };
 
 #[test]
-#[ignore = "slow: three members with authentication"]
+#[ignore = "full: three members with authentication"]
 fn user_with_one_prefix_works_beside_a_dead_member() {
     let cluster = Cluster::start(&newest(), 3, &["--auth"]);
     for line in [

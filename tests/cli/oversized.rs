@@ -12,7 +12,7 @@ fn with_endless_input(program: Program) -> Program {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn endless_input_is_refused_with_its_limit() {
     for (line, limit) in [
         ("put k", "256 MiB"),

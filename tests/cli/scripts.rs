@@ -1,5 +1,7 @@
 //! The scripts behind `make`, on machines that lack something.
 
+mod runner;
+
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
@@ -7,7 +9,9 @@ use std::path::PathBuf;
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::support::{Finished, Program, repository, scratch, words, write_script};
+use crate::support::{
+    Finished, Program, find_or_install_etcd, repository, scratch, words, write_script,
+};
 
 /// All that `make demo` may use besides cargo, a compiler and etcd.
 const BASIC_TOOLS: &str = "bash sh env sed grep sort head tail paste dirname mkdir mktemp rm mv ln find readlink uname id";
@@ -21,7 +25,7 @@ impl Machine {
         let setup = format!(
             r#"mkdir -p bin tools target/debug
             cp -R "$0/scripts" "$0/Cargo.toml" . && cp -R "$0/tools/etcd" tools
-            for tool in {BASIC_TOOLS} jq sha256sum; do ln -s "$(command -v $tool)" bin; done"#
+            for tool in {BASIC_TOOLS} sha256sum; do ln -s "$(command -v $tool)" bin; done"#
         );
         let setup = Program::new("sh", ["-ec", &setup, repository().to_str().unwrap()]);
         setup.in_folder(machine.0.path()).run().expect(0);
@@ -102,6 +106,44 @@ fn demo_takes_the_newest_installed_etcd() {
 }
 
 #[test]
+fn tests_install_the_etcd_in_path_if_there_is_none() {
+    let machine = Machine::new();
+    for name in ["etcd", "etcdctl"] {
+        machine.install(&format!("bin/{name}"), &format!("echo {name} version: 3.4.30"));
+    }
+    let folder = machine.path("target/etcd");
+    let find = || find_or_install_etcd(&folder, machine.program("scripts/get-etcd").command());
+
+    let found = find().unwrap();
+    assert_eq!(fs::read_link(found[0].program("etcd")).unwrap(), machine.path("bin/etcd"));
+
+    machine.install("scripts/get-etcd", ": >called");
+    assert_eq!(find(), Ok(found));
+    assert!(!machine.path("called").exists());
+
+    fs::remove_file(machine.path("bin/etcd")).unwrap();
+    assert!(find().is_err() && machine.path("called").exists());
+}
+
+#[test]
+fn tests_name_the_command_that_installs_etcd_instead_of_using_sudo() {
+    let machine = Machine::new();
+    for name in ["apt-get", "apt-cache", "dpkg-deb"] {
+        machine.install(&format!("bin/{name}"), "");
+    }
+    machine.install("bin/id", "echo 1000");
+    machine.install("bin/sudo", ": >sudo-was-used");
+
+    let get_etcd = machine.program("scripts/get-etcd").command();
+    let error = find_or_install_etcd(&machine.path("target/etcd"), get_etcd).unwrap_err();
+    assert!(error.ends_with("run `make etcd`"), "{error}");
+    assert!(!machine.path("sudo-was-used").exists());
+
+    machine.run("scripts/get-etcd").expect(1);
+    assert!(machine.path("sudo-was-used").exists());
+}
+
+#[test]
 fn macos_can_build_but_not_test() {
     let machine = Machine::new();
     machine.install("bin/uname", "echo Darwin");
@@ -136,8 +178,11 @@ fn old_rust_is_refused() {
 }
 
 #[test]
+#[ignore = "needs: jq"]
 fn licences_are_found_in_any_directory_of_the_registry() {
     let machine = Machine::new();
+    let link = Program::new("sh", ["-ec", r#"ln -s "$(command -v jq)" bin"#]);
+    link.in_folder(machine.0.path()).run().expect(0);
     let mut packages = Vec::new();
     for (index, name, file) in [("a a", "one", "LICENSE"), ("b", "two", "c/license.txt")] {
         let directory = machine.path(&format!("registry/src/{index}/{name}-1.0.0"));
@@ -167,34 +212,7 @@ fn licences_are_found_in_any_directory_of_the_registry() {
 }
 
 #[test]
-fn slow_tier_leaves_out_only_runs_that_the_plain_tier_has_passed() {
-    let mut events = String::new();
-    let usual = "[test] has older versions\n";
-    let more = format!("{usual}[test] needs more than a run on the oldest version\n");
-    for (name, stdout) in [
-        ("covered", usual),
-        ("newest_only", ""),
-        ("skipped_in_plain", usual),
-        ("every_version", &more),
-    ] {
-        events +=
-            &json!({"type": "test", "event": "ok", "name": name, "stdout": stdout}).to_string();
-        events += "\n";
-    }
-    let further_runs = |plain: &str| {
-        let filter = format!("include \"test-report\"; with_older_versions({plain:?})");
-        let jq = Program::new("jq", ["-rRn", "-L", "scripts", &filter]).stdin(events.clone());
-        let names = jq.in_folder(repository()).run().expect(0);
-        names.stdout_text().replace('\n', " ")
-    };
-    assert_eq!(
-        further_runs("covered\nnewest_only\nevery_version\n"),
-        "skipped_in_plain every_version "
-    );
-    assert_eq!(further_runs(""), "covered skipped_in_plain every_version ");
-}
-
-#[test]
+#[ignore = "needs: jq"]
 fn summary_ends_with_the_reason_of_each_failure() {
     let stdout = "on etcd 3.4\nthread 'a' panicked at a.rs:1:\nthe port is taken\n";
     let event = json!({"type": "test", "event": "failed", "name": "a", "stdout": stdout});
@@ -208,6 +226,7 @@ fn summary_ends_with_the_reason_of_each_failure() {
 }
 
 #[test]
+#[ignore = "needs: git"]
 fn clone_on_windows_keeps_the_line_ends() {
     let folder = tempfile::tempdir().unwrap();
     let clone = r#"git init -q; cp "$0/.gitattributes" "$0/src/cli/flag_groups.txt" .; git add .

@@ -179,6 +179,7 @@ fn errors_never_contain_new_passwords() {
 
 /// Damaged and encrypted key files.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn errors_never_contain_private_keys() {
     let mut secrets = Secrets(Vec::new());
     let folder = folder("secret-keys");

@@ -137,6 +137,7 @@ fn change_value(intact: &Path, changed: &Path) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn each_command_has_each_source_with_the_checks_of_its_purpose() {
     let member = Logged::start(&newest());
     let revision = prepare(&member).to_string();

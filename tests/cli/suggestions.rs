@@ -26,6 +26,7 @@ fn full_cluster() -> Cluster {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn hint_finding_and_warning_reach_the_same_cluster() {
     let (default, full) = (DEFAULT.newest(), full_cluster());
     let flag = format!("--endpoints {}", full.endpoint_list());

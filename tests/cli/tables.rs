@@ -24,6 +24,7 @@ fn run_on_terminal(program: Program, columns: usize) -> String {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn tables_fit_the_terminal_and_never_split_names_or_urls() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     run(&cluster, "put key value").expect(0);

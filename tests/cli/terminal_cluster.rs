@@ -121,7 +121,7 @@ fn member_list_in_a_pipe_requests_a_status_only_for_the_leader_in_json() {
 }
 
 #[test]
-#[ignore = "slow: four clusters"]
+#[ignore = "full: four clusters"]
 fn member_list_claims_only_what_is_seen_from_here() {
     let unreached = ["m1 leader", "m2 up, not reached", "m3 up, not reached", "m2, m3 could not"];
     for (layout, expected) in [
@@ -139,7 +139,7 @@ fn member_list_claims_only_what_is_seen_from_here() {
 }
 
 #[test]
-#[ignore = "slow: waits for the leader to step down"]
+#[ignore = "full: waits for the leader to step down"]
 fn without_a_quorum_health_has_one_command() {
     // etcd 3.4 lists its members without a quorum.
     let mut members = Members::start(&newest_since(&[3, 5]), 3, &[]);
@@ -204,6 +204,7 @@ fn ping_shows_steps_only_for_failures_and_with_verbose() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn good_verdicts_name_what_was_checked() {
     // `health` warns of the faults of earlier versions.
     let cluster = Cluster::start(&newest_since(&[3, 7, 1]), 1, &[]);
@@ -298,7 +299,7 @@ fn playground_exports_the_processes_and_outlives_a_member() {
 }
 
 #[test]
-#[ignore = "slow: health and diagnose take samples"]
+#[ignore = "full: health and diagnose take samples"]
 fn demo_runs_with_and_without_a_terminal() {
     let tour = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/demo-tour");
     let programs = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();

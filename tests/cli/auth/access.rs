@@ -49,7 +49,7 @@ fn is_allowed(cluster: &Cluster, user: &str, access: &str, keys: &str) -> bool {
 }
 
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn answers_are_those_of_the_server() {
     in_parallel(&versions(), |version| {
         let cluster = with_users(version);

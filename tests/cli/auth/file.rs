@@ -306,6 +306,7 @@ fn restricted_user_gets_the_reason_of_the_refusal() {
 
 /// With JWT each change makes the token outdated.
 #[test]
+#[ignore = "needs: openssl"]
 fn own_password_changes_last_with_tokens_that_each_change_invalidates() {
     for version in versions() {
         let keys = tempfile::tempdir().unwrap();
@@ -325,6 +326,7 @@ fn own_password_changes_last_with_tokens_that_each_change_invalidates() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn export_and_apply_work_with_a_dead_member() {
     for version in crate::support::versions_since(&[3, 5]) {
         let setup = Setup::new(&version, 3, &[]).with_auth();

@@ -49,6 +49,7 @@ fn relay(listener: TcpListener, server: &Cluster, delay: Duration) {
 }
 
 #[test]
+#[ignore = "needs: namespaces"]
 fn name_leads_past_a_silent_and_a_refusing_address() {
     require_namespaces(&["unshare", "-rm"]);
     let port = free_ports(1);
@@ -73,7 +74,7 @@ fn name_leads_past_a_silent_and_a_refusing_address() {
 }
 
 #[test]
-#[ignore = "timed: the timeout must come before the delayed response"]
+#[ignore = "full, timed: the timeout must come before the delayed response"]
 fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
@@ -88,7 +89,7 @@ fn only_the_drop_in_waits_for_a_connection_beyond_the_dial_timeout() {
 
 /// A watch avoids a member that has cancelled it, as a member sometimes does when it shuts down.
 #[test]
-#[ignore = "slow: waits for the silent endpoint's head start"]
+#[ignore = "full: waits for the silent endpoint's head start"]
 fn drop_in_returns_to_an_avoided_member_while_another_endpoint_is_silent() {
     let silent = SocketAddr::from(([127, 0, 0, 1], free_ports(1)));
     let _silent = drop_packets_at(silent);
@@ -110,7 +111,7 @@ fn drop_in_returns_to_an_avoided_member_while_another_endpoint_is_silent() {
 }
 
 #[test]
-#[ignore = "slow: restarts a member"]
+#[ignore = "full: restarts a member"]
 fn silent_endpoint_does_not_delay_the_drop_ins_return_to_a_restarted_member() {
     let silent = SocketAddr::from(([127, 0, 0, 1], free_ports(1)));
     let _silent = drop_packets_at(silent);

@@ -74,6 +74,7 @@ fn run_through(proxy: &HttpProxy, program: Program) -> Finished {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn https_proxy_is_used_like_by_etcdctl() {
     require_etcd(&[3, 5]);
     let server = SERVERS.newest();

@@ -315,6 +315,7 @@ fn token(folder: &Path, user: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn jwt_replaces_user_and_password() {
     for version in versions() {
         let folder = folder(&format!("jwt-{version}"));
@@ -355,7 +356,7 @@ fn watch_continues(member: &mut Member, watch: &mut Running, flags: &str) {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn log_in_reads_the_password_file_again() {
     let mut member = Member::start(&newest(), &[]);
     secure(&member);
@@ -373,7 +374,7 @@ fn log_in_reads_the_password_file_again() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn new_connection_reads_the_token_file_again() {
     let folder = folder("renewed-token");
     let mut member = Member::start(&newest(), &[&format!("--auth-token={}", jwt(&folder))]);
@@ -460,6 +461,7 @@ fn client_certificate_common_name_is_the_user() {
 const TOKEN_EXPIRY: Duration = Duration::from_secs(3);
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn expired_token_is_renewed_during_a_mirror() {
     for version in versions() {
         let source = Cluster::start(&version, 1, &[]);

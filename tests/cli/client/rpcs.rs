@@ -44,6 +44,7 @@ async fn error_if_unknown(server: &Cluster, rpc: Rpc, timeout: Duration) -> Opti
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn rpcs_exist_since_their_documented_version() {
     // In parallel, because most of the time is spent on calls that wait.
     std::thread::scope(|scope| {
@@ -84,7 +85,7 @@ const ADDED_LATER: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn command_on_an_older_server_names_the_required_version() {
     let late = KNOWN.iter().filter(|rpc| rpc.since_minor.is_some());
     let late: BTreeSet<_> = late.map(|rpc| rpc.path).collect();

@@ -94,6 +94,7 @@ fn short_last_attempt_does_not_hide_why_the_wait_failed() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn wait_for_server_reports_a_missing_leader() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     cluster.pids[1..].iter().for_each(|pid| signal(*pid, Signal::KILL));

@@ -22,6 +22,7 @@ fn eight_endpoints(cluster: &Cluster) -> String {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn eight_endpoints_need_one_log_in() {
     // A member that is behind does not know a new simple token yet, which needs another log-in.
     // Each member can verify a JWT.
@@ -55,7 +56,7 @@ fn eight_endpoints_need_one_log_in() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn concurrent_calls_with_an_expired_token_need_one_log_in() {
     for version in versions() {
         let flags = ["--auth", "--etcd-arg=--auth-token-ttl=3"];
@@ -118,7 +119,7 @@ fn endpoints_of_two_clusters_each_get_a_token() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn lock_is_silent_while_its_tokens_expire() {
     let tokens = jwt(&folder("expiring-tokens")).replace("ttl=10m", "ttl=2s");
     let flags = ["--auth", &format!("--etcd-arg=--auth-token={tokens}")];

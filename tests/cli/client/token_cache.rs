@@ -104,6 +104,7 @@ fn mode(path: &Path) -> u32 {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn cached_token_saves_the_next_log_in() {
     for version in versions() {
         let cluster = CachedCluster::new("next", &version, &[]);
@@ -154,7 +155,7 @@ fn wrong_password_never_uses_the_cached_token() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn expired_cached_token_is_replaced_silently() {
     for version in versions() {
         let flags = ["--etcd-arg=--auth-token-ttl=1"];
@@ -180,7 +181,7 @@ fn expired_cached_token_is_replaced_silently() {
 }
 
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn cached_jwt_is_replaced_after_a_change_of_roles() {
     for version in versions() {
         let keys = folder(&format!("tokens-keys-{version}"));

@@ -78,6 +78,7 @@ fn downgrade_is_validated_enabled_and_cancelled() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn downgrade_enable_prompts_if_it_is_possible() {
     require_etcd(&[3, 6]);
     let server = Cluster::start(&newest(), 1, &[]);
@@ -113,7 +114,7 @@ fn downgrade_usage_errors_exit_with_2() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn downgrade_needs_all_members() {
     let cluster = Cluster::start(&installed(&[3, 6]), 3, &[]);
     signal(cluster.pids[2], Signal::KILL);
@@ -130,7 +131,7 @@ fn downgrade_needs_all_members() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn downgrade_status_leads_through_a_downgrade() {
     let mut members = Members::start(&installed(&[3, 7]), 2, &[]);
     let status = |members: &Members| members.tool(words("downgrade status -o json")).run();
@@ -167,7 +168,7 @@ fn downgrade_status_leads_through_a_downgrade() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn downgrade_warns_of_flags_and_is_cancelled_at_a_downgraded_member() {
     let mut members = Members::planned(2);
     let gate = "--feature-gates=InitialCorruptCheck=false";

@@ -47,7 +47,7 @@ fn move_leader_to_every_member(version: &Version) {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn move_leader_works_through_every_endpoint() {
     for version in versions() {
         println!("on etcd {version}");
@@ -56,7 +56,7 @@ fn move_leader_works_through_every_endpoint() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn move_leader_refuses_learners_and_dead_members() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     wait_for("a learner", || {

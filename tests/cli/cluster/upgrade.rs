@@ -27,7 +27,7 @@ fn expect_refusal(checked: Finished, reason: &str) {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn upgrade_by_the_printed_steps_keeps_the_data() {
     let (old, new) = (installed(&[3, 6, 11]), installed(&[3, 7]));
     let mut members = Members::start(&old, 3, &[]);
@@ -58,6 +58,7 @@ fn upgrade_by_the_printed_steps_keeps_the_data() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.7"]
 fn members_of_an_earlier_patch_do_not_have_the_target() {
     let cluster = Cluster::start(&installed(&[3, 7]), 1, &[]);
     let later = run(&cluster, "upgrade check --to 3.7.999").expect(0);
@@ -69,7 +70,7 @@ fn members_of_an_earlier_patch_do_not_have_the_target() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn upgrade_is_refused_with_the_reason() {
     let cluster = Cluster::start(&installed(&[3, 5]), 1, &[]);
     let check = |flags: &str| run(&cluster, &format!("upgrade check -o json {flags}"));
@@ -96,6 +97,7 @@ fn upgrade_is_refused_with_the_reason() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn upgrade_to_an_older_version_is_refused() {
     let cluster = Cluster::start(&newest_since(&[3, 5]), 1, &[]);
     let checked = run(&cluster, "upgrade check --to 3.4 -o json");
@@ -119,7 +121,7 @@ fn request_v2(url: &str, method: &str, key: &str, form: &str) {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn data_of_the_v2_api_prevents_an_upgrade_to_3_6() {
     let (old, new) = (installed(&[3, 5, 32]), installed(&[3, 6]));
     let mut members = Members::start(&old, 1, &["--enable-v2"]);
@@ -173,7 +175,7 @@ fn data_of_the_v2_api_prevents_an_upgrade_to_3_6() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn v2_api_must_be_off_but_its_data_can_be_skipped() {
     let old = installed(&[3, 5, 32]);
     let check = |members: &Members| members.tool(words("upgrade check -o json"));
@@ -210,7 +212,7 @@ fn v2_api_must_be_off_but_its_data_can_be_skipped() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn log_entries_of_3_5_prevent_an_upgrade_to_3_7() {
     let [oldest, old, new] = [&[3, 5, 32][..], &[3, 6, 11], &[3, 7]].map(installed);
     let mut members = Members::start(&oldest, 1, &[]);
@@ -266,7 +268,7 @@ fn earlier_patch(cluster: &Cluster) -> Proxy {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn removed_flags_are_found_in_files() {
     let cluster = Cluster::start(&installed(&[3, 6, 11]), 1, &[]);
     let check = |text: &str| {

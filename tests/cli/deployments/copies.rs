@@ -45,6 +45,7 @@ fn servers_with_the_same_ids_are_not_one_healthy_member() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.6 or later"]
 fn copies_without_metrics_are_found_by_their_data_and_revisions() {
     require_etcd(&[3, 6]);
     let without_metrics = |()| copy(&[&format!("--listen-client-http-urls={}", free_url())]);
@@ -98,6 +99,7 @@ fn endpoint_without_a_status_is_named() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn data_is_unknown_if_a_slow_endpoint_of_a_member_returns_no_hash() {
     let server = copy(&[]);
     let own = &server.client_urls[0];

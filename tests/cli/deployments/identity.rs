@@ -11,7 +11,7 @@ use crate::support::{
 const DEFRAGMENTATIONS: &str = "etcd_disk_backend_defrag_duration_seconds_count";
 
 #[test]
-#[ignore = "slow: deployment"]
+#[ignore = "full: deployment"]
 fn member_with_other_data_is_found_through_a_balancer() {
     let version = newest();
     let mut members = Members::start(&version, 3, &[]);
@@ -37,7 +37,7 @@ fn member_with_other_data_is_found_through_a_balancer() {
 }
 
 #[test]
-#[ignore = "slow: deployment"]
+#[ignore = "full: deployment"]
 fn member_that_has_founded_another_cluster_is_no_voter() {
     let version = newest();
     let mut members = Members::start(&version, 3, &[]);
@@ -58,6 +58,7 @@ fn member_that_has_founded_another_cluster_is_no_voter() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn member_is_not_compared_with_itself() {
     let mut site = Site::start(Layout::OneAddress, &newest());
     let first = site.members.client_urls[0].clone();
@@ -70,7 +71,7 @@ fn member_is_not_compared_with_itself() {
 
 /// `top` has half a second to see the leader's heartbeats in two samples of the metrics.
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn follower_behind_a_port_forward_shows_only_the_leader() {
     let site = Site::start(Layout::PortForward, &newest());
     site.make_leader(1);
@@ -94,6 +95,7 @@ fn follower_behind_a_port_forward_shows_only_the_leader() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn frozen_member_behind_a_port_forward_is_down() {
     let site = Site::start(Layout::PortForward, &newest());
     signal(site.members.pid(2), Signal::STOP);
@@ -118,7 +120,7 @@ fn proxy_that_chooses_a_member_for_each_request_defragments_none() {
 }
 
 #[test]
-#[ignore = "slow: deployment"]
+#[ignore = "full: deployment"]
 fn learner_among_the_endpoints_is_skipped_and_has_no_failures() {
     let site = Site::start(Layout::Learner, &newest());
     let done = site.run("defrag").expect(0);
@@ -132,7 +134,7 @@ fn learner_among_the_endpoints_is_skipped_and_has_no_failures() {
 }
 
 #[test]
-#[ignore = "slow: deployment"]
+#[ignore = "full: deployment"]
 fn members_answer_through_a_balancer_that_chooses_one_for_each_request() {
     let mut site = Site::start(Layout::Balancer, &newest());
     let balancer = SlowProxy::balancing(&site.members.client_urls);
@@ -146,7 +148,7 @@ fn members_answer_through_a_balancer_that_chooses_one_for_each_request() {
 }
 
 #[test]
-#[ignore = "slow: deployment"]
+#[ignore = "full: deployment"]
 fn frozen_member_behind_a_balancer_is_passed() {
     let site = Site::start(Layout::Balancer, &newest());
     signal(site.members.pid(2), Signal::STOP);
@@ -159,7 +161,7 @@ fn frozen_member_behind_a_balancer_is_passed() {
 
 /// A member that starts exchanges heartbeats before it serves clients.
 #[test]
-#[ignore = "slow: deployment"]
+#[ignore = "full: deployment"]
 fn member_that_accepts_a_connection_and_is_silent_is_not_healthy() {
     let members = Members::start(&newest(), 3, &[]);
     let [first, _, third] = &members.client_urls[..] else { unreachable!() };

@@ -67,6 +67,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
 ];
 
 #[test]
+#[ignore = "needs: etcd 3.7 or later"]
 fn bbolt_is_replaced() {
     let version = newest_since(&[3, 7]);
     if !version.program("bbolt").exists() {

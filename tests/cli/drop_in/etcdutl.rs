@@ -297,7 +297,7 @@ const MOVED: &[&str] = &[
 ];
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn etcdctl_checks_and_restores_snapshots_as_before_3_6() {
     let files = Files::new(&newest_since(&[3, 7]));
     let original = installed(&[3, 5]);
@@ -321,6 +321,7 @@ fn etcdctl_checks_and_restores_snapshots_as_before_3_6() {
 
 /// The original refuses them.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn compressed_snapshots_are_restored() {
     let files = Files::new(&newest_since(&[3, 7]));
     let content = std::fs::read(files.path("snap.db")).unwrap();

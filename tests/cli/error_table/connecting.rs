@@ -41,6 +41,7 @@ fn name_resolution_and_connect_errors() {
 
 /// In a new network namespace, whose only interface is a loopback that is down.
 #[test]
+#[ignore = "needs: namespaces"]
 fn no_route_error() {
     let isolated = ["unshare", "-rn"];
     require_namespaces(&isolated);
@@ -72,6 +73,7 @@ fn https_proxy_errors() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn errors_of_servers_that_accept_but_do_not_respond() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let _frozen = Frozen::member(cluster.pids[0]);
@@ -85,6 +87,7 @@ fn errors_of_servers_that_accept_but_do_not_respond() {
 }
 
 #[test]
+#[ignore = "needs: ca-certificates"]
 fn errors_of_servers_that_are_not_etcd() {
     for words in
         [&b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"[..], b"SSH-2.0-OpenSSH_9.9\r\n"]

@@ -17,7 +17,7 @@ fn at(endpoint: &str, line: &str) -> Program {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn no_leader_errors_without_a_majority() {
     for version in versions() {
         let cluster = Cluster::start(&version, 3, &[]);
@@ -42,6 +42,7 @@ fn no_leader_errors_without_a_majority() {
 
 /// The members have a long election timeout, so that the leader stays the same during the command.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn errors_while_the_other_members_are_frozen() {
     for version in versions() {
         let cluster = Cluster::start(&version, 3, &[SLOW_ELECTIONS]);
@@ -83,7 +84,7 @@ fn silent_member_error() {
 /// One response is slow. The member still answers small reads, or it is the only one and needs no
 /// majority.
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn busy_member_error() {
     for (members, slow) in [(3, &["slow"][..]), (1, &["slow", "health"])] {
         let cluster = Cluster::start(&newest(), members, &[]);

@@ -31,7 +31,7 @@ pub(super) fn connect_to_broken(broken: &str, healthy: &str, program: Program) -
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn read_is_also_sent_elsewhere_if_its_member_is_silent() {
     let server = SERVERS.newest();
     tool(server, ["put", "greeted", "v"]).run().expect(0);
@@ -117,7 +117,7 @@ fn retries_0_disables_retries() {
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn log_in_is_retried_at_another_endpoint() {
     let version = newest();
     let cluster = Cluster::start(&version, 1, &["--auth"]);
@@ -132,6 +132,7 @@ fn log_in_is_retried_at_another_endpoint() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn read_is_also_sent_elsewhere_if_its_member_freezes() {
     let cluster = three_members();
     let (victim, once) = (cluster.pids[0], Once::new());
@@ -167,7 +168,7 @@ fn write_is_retried_if_the_server_did_not_process_it() {
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn requests_move_from_a_learner_to_a_voter() {
     let version = newest();
     let cluster = Cluster::start(&version, 1, &[]);
@@ -224,6 +225,7 @@ fn connection(endpoints: &[&str], log: Box<dyn std::io::Write + Send>) -> Connec
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn members_of_another_cluster_are_not_used() {
     let version = newest();
     let (home, other) = (Cluster::start(&version, 1, &[]), Cluster::start(&version, 1, &[]));
@@ -268,7 +270,7 @@ fn endpoint_of_another_cluster_is_named() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn verbose_log_has_each_attempt_once() {
     let cluster = three_members();
     let _frozen: Vec<_> = cluster.pids[1..].iter().map(|pid| Frozen::member(*pid)).collect();

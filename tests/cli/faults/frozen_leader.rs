@@ -31,6 +31,7 @@ fn cluster(intervals: [&'static str; 2]) -> Members {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn reads_succeed_while_one_member_hangs() {
     let mut reads = READS.to_vec();
     if newest().at_least(&[3, 5]) {
@@ -49,7 +50,7 @@ fn reads_succeed_while_one_member_hangs() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn read_outlasts_a_slow_election() {
     let members = cluster(SLOW_ELECTION);
     let _frozen = members.freeze(members.leader());
@@ -58,7 +59,7 @@ fn read_outlasts_a_slow_election() {
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn read_fails_without_a_majority_and_succeeds_with_it() {
     let members = cluster(DEFAULT);
     let leader = members.leader();

@@ -26,6 +26,7 @@ fn run_and_kill_member(command: &[&str]) -> (Cluster, Finished) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn read_is_retried_when_its_member_dies() {
     let (_, got) = run_and_kill_member(&["get", "k"]);
     assert_eq!((got.stdout_text(), got.code), ("k\nv\n", 0), "{got}");

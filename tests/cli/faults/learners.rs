@@ -43,7 +43,7 @@ impl Pair {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn streams_move_from_a_learner_to_a_voter() {
     for version in versions() {
         println!("on etcd {version}");
@@ -79,7 +79,7 @@ fn streams_move_from_a_learner_to_a_voter() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn watch_with_a_learner_survives_a_restart_of_the_voter() {
     for version in versions() {
         println!("on etcd {version}");
@@ -105,7 +105,7 @@ fn watch_with_a_learner_survives_a_restart_of_the_voter() {
 }
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn streams_with_only_a_learner_exit_with_1() {
     let pair = Pair::start(&newest());
     pair.voter.tool(["lease", "grant", "600", "--id", "77"]).run().expect(0);

@@ -52,6 +52,7 @@ fn transaction_without_writes_is_repeated_like_a_read() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn lost_response_to_a_proven_change_exits_with_0() {
     SERVERS.each(|server| {
         let check = |line: &str| {

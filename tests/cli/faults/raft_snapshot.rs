@@ -8,7 +8,7 @@ use rustix::process::Signal;
 use crate::support::{Cluster, Members, newest, require_etcd_flag, signal, wait_for, words};
 
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn outdated_term_is_no_restore_and_no_lag() {
     require_etcd_flag("--snapshot-catchup-entries");
     let flags = ["--snapshot-count=100", "--snapshot-catchup-entries=100"];

@@ -192,7 +192,7 @@ impl Gets {
 }
 
 #[test]
-#[ignore = "slow: soak"]
+#[ignore = "full: soak"]
 fn clients_survive_dying_members() {
     // The leader, the member of a watch and another one each die once and freeze once.
     let deaths = repeats(6, 100);
@@ -210,7 +210,7 @@ const PARTITION: Duration = Duration::from_secs(4);
 
 /// Clients still reach the member: the leader, the member of a watch, then another one.
 #[test]
-#[ignore = "slow: soak"]
+#[ignore = "full: soak"]
 fn clients_survive_partitions() {
     let (partitions, network) = (repeats(3, 9), Network::default());
     let members =
@@ -238,7 +238,7 @@ fn clients_survive_partitions() {
 
 /// As in an upgrade: one member after the other.
 #[test]
-#[ignore = "slow: soak"]
+#[ignore = "full: soak"]
 fn clients_survive_a_rolling_restart() {
     let members = Members::start(&newest(), members::DEFAULT, |_, url| url.to_owned());
     let (end, gets) = (End::default(), Gets::default());

@@ -53,6 +53,7 @@ fn a_diff_has_order_owned_secrets_and_the_default_account() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn a_log_reads_backups_and_names_of_all_namespaces() {
     let kubernetes = Kubernetes::start();
     paint(&kubernetes, "shop", "blue", &[("create", 1)]);
@@ -156,6 +157,7 @@ fn each_write_counts_for_the_manager_that_made_it() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn long_reads_show_their_progress_on_a_terminal() {
     let kubernetes = Kubernetes::start();
     let delay = Duration::from_millis(600);

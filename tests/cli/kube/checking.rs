@@ -74,6 +74,7 @@ fn space_is_shown_by_group() {
 }
 
 #[test]
+#[ignore = "needs: namespaces"]
 fn the_flags_of_an_api_server_become_a_context() {
     let kubernetes = Kubernetes::start();
     let endpoints = format!("--etcd-servers={}", kubernetes.server.endpoint_list());

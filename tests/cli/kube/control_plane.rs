@@ -23,13 +23,13 @@ fn deletions_are_cancelled_and_disks_survive() {
 }
 
 #[test]
-#[ignore = "slow: Kubernetes"]
+#[ignore = "full: Kubernetes"]
 fn broken_cluster_is_repaired() {
     run("kubernetes/test-check");
 }
 
 #[test]
-#[ignore = "slow: Kubernetes"]
+#[ignore = "full: Kubernetes"]
 fn restored_objects_can_be_upgraded() {
     run("kubernetes/test-upgrades");
 }

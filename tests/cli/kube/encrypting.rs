@@ -46,6 +46,7 @@ fn assert_has(output: &Finished, text: &str) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn values_that_the_configuration_refuses_are_named_and_never_removed() {
     let kubernetes = Kubernetes::start();
     let other_entry = "- {resources: ['*.*'], providers: [identity: {}]}\n";
@@ -89,6 +90,7 @@ fn values_that_the_configuration_refuses_are_named_and_never_removed() {
 }
 
 #[test]
+#[ignore = "needs: namespaces"]
 fn only_the_api_server_of_the_cluster_has_its_configuration() {
     let kubernetes = Kubernetes::start();
     let ours = format!("--etcd-servers={}", kubernetes.server.endpoint_list());

@@ -26,6 +26,7 @@ fn terminating_namespace() -> Value {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn a_compacted_namespace_comes_back_from_the_log() {
     let logged = Logged::start(&newest());
     let import = logged.tool("import -").stdin(*include_bytes!("before.jsonl.zst"));
@@ -72,6 +73,7 @@ fn object(kind: &str, name: &str, uid: &str, text: &str) -> Value {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn objects_that_are_older_than_the_log_are_named() {
     let logged = Logged::start(&newest());
     let (namespace, settings) = ("/registry/namespaces/shop", "/registry/configmaps/shop/a");
@@ -166,6 +168,7 @@ fn an_object_that_one_transaction_writes_and_deletes_is_deleted() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn objects_have_their_own_entries_and_times() {
     let logged = Logged::start(&newest());
     let write = |name: &str, text: Option<&str>| {
@@ -218,6 +221,7 @@ fn objects_have_their_own_entries_and_times() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn selection_by_label_names_its_earlier_deletions() {
     let logged = Logged::start(&newest());
     for (name, app) in [("kept", "web"), ("other", "db"), ("early", "web")] {

@@ -214,6 +214,7 @@ fn mistakes_are_refused_with_a_hint() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn tab_completes_kinds_names_and_namespaces() {
     let kubernetes = Kubernetes::start();
     kubernetes.lose_namespace();

@@ -162,6 +162,7 @@ fn protected_context_is_not_written_without_confirmation() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn deletion_and_lost_finalizer_after_the_write_fail_the_command() {
     let kubernetes = Kubernetes::start();
     for name in ["gone", "kept", "robbed"] {

@@ -130,7 +130,7 @@ fn lost_connection_is_shown() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn frozen_server_is_not_live_and_its_error_leaves_with_it() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     put(&cluster, "frozen/a", "one");
@@ -151,7 +151,7 @@ fn frozen_server_is_not_live_and_its_error_leaves_with_it() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn error_of_a_change_is_replaced_when_the_quorum_is_back() {
     let mut members = Members::start(&newest(), 2, &[]);
     members.tool(words("put k one")).run().expect(0);

@@ -153,7 +153,7 @@ fn changed_lines_of_values_are_shown() {
 const MAX_MEMORY: u64 = 90 << 20;
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn large_sources_are_compared_in_little_memory() {
     let server = Cluster::start(&newest(), 1, &[]);
     let keys = |prefix: &str| {

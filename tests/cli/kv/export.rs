@@ -291,6 +291,7 @@ fn failed_export_leaves_no_file() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn interrupted_export_keeps_the_old_file() {
     let server = SERVERS.newest();
     for number in 0..20 {

@@ -50,6 +50,7 @@ fn without_ids(output: &[u8]) -> String {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn a_backup_answers_like_its_server() {
     SERVERS.each(|server| {
         let revision = fill(server);

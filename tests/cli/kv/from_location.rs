@@ -68,6 +68,7 @@ fn glob_is_reported_and_destroys_no_backup() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn history_of_a_snapshot_equals_that_of_its_cluster() {
     let member = Logged::start(&newest());
     for line in ["put a 1", "put b 1", "put a 2", "del a", "put a 3"] {

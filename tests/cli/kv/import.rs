@@ -172,7 +172,7 @@ fn lines(prefix: &str, keys: std::ops::Range<usize>) -> String {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn import_memory_does_not_grow_with_the_file() {
     let server = SERVERS.newest();
     let folder = tempfile::tempdir().unwrap();

@@ -67,6 +67,7 @@ struct Model {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn commands_agree_with_the_model() {
     let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
     let (steps, seed) = (number("MODEL_STEPS", 4 * STEPS.len() as u64), number("MODEL_SEED", 1));

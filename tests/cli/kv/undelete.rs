@@ -75,6 +75,7 @@ fn undelete_restores_a_deletion_of_small_transactions() {
 
 /// The first search covers a part of the deletion, and then nothing of it.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn undelete_finds_a_deletion_behind_many_revisions() {
     let server = &Cluster::start(&newest(), 1, &[]);
     let keys = (0..600).map(|number| format!("far/{number}").into_bytes());

@@ -6,6 +6,7 @@ use super::{SERVERS, grant};
 use crate::support::{Cluster, Running, drop_in, newest, run, signal, tool, words};
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn keep_alive_renews_a_lease_until_it_is_revoked() {
     let server = SERVERS.newest();
     let lease = grant(server, "3");
@@ -86,6 +87,7 @@ fn keep_alive_fails_over_to_another_member() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn keep_alive_gives_up_after_the_ttl() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let lease = grant(&cluster, "4");

@@ -33,7 +33,7 @@ fn lease_list_is_sorted_by_id() {
 const MAX_MEMORY: u64 = 10 << 20;
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn lease_list_streams_thousands_of_leases() {
     let leases = repeats(1_000, 5_000);
     let server = Cluster::start(&newest(), 1, &[]);

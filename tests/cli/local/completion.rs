@@ -98,12 +98,14 @@ fn tab_completes_names_in_bash() {
 }
 
 #[test]
+#[ignore = "needs: zsh"]
 fn tab_completes_names_in_zsh() {
     let load = "autoload -Uz compinit; compinit -u -D; source <(etcdtool completion zsh)";
     tab_completes_names("zsh -f -i", load);
 }
 
 #[test]
+#[ignore = "needs: fish"]
 fn tab_completes_names_in_fish() {
     tab_completes_names("fish --no-config -i", "etcdtool completion fish | source");
 }
@@ -242,6 +244,7 @@ fn password_commands_do_not_run() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn distant_cluster_needs_a_longer_timeout() {
     let server = SERVERS.newest();
     run(server, "put distant x").expect(0);

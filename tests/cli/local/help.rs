@@ -123,6 +123,7 @@ fn first_help_fits_one_screen_and_its_examples_can_be_run() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn every_page_of_the_manual_is_listed_with_a_description() {
     let overview = offline(["help"]).run().expect(0);
     let (_, topics) = overview.stdout_text().split_once("\nTopics:\n").unwrap();
@@ -149,6 +150,7 @@ fn every_page_of_the_manual_is_listed_with_a_description() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn topics_of_earlier_releases_and_short_ones_are_found() {
     let names = "auth backups bench browse certificates commands connecting contexts continuous-backup diagnose \
         diagnosis diff drop-in etcdutl export health import install keys kubernetes locks lost-majority measurements \

@@ -384,6 +384,7 @@ fn set_old(path: &Path) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn member_without_a_leader_is_not_backed_up() {
     let cluster = Cluster::start(&newest(), 2, &[]);
     let folder = Folder::new();

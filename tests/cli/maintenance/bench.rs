@@ -164,6 +164,7 @@ fn bench_prompts_on_a_cluster_with_other_keys() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn bench_works_with_permission_for_the_prefix_only() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     for line in [
@@ -226,6 +227,7 @@ fn bench_usage_errors_exit_with_2() {
 
 /// A call in progress has no buffer of the maximum size.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn bench_needs_little_memory_per_client() {
     const CLIENTS: u64 = 500;
     const EACH: u64 = 64 << 10;

@@ -66,7 +66,7 @@ fn check_perf_shows_the_result_in_every_format() {
 
 /// Reads the memory from the members' metrics, here with TLS.
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn check_datascale_measures_memory() {
     let versions = versions();
     for version in versions.iter().rev().take(repeats(1, usize::MAX)) {
@@ -87,7 +87,7 @@ fn check_datascale_measures_memory() {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn check_datascale_prints_a_table() {
     let shown = run(SERVERS.newest(), "check datascale -o table").expect(0);
     assert!(shown.stdout_text().contains("│ memory used "), "{shown}");
@@ -95,7 +95,7 @@ fn check_datascale_prints_a_table() {
 
 /// On a server of its own, since both compact it.
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn check_datascale_prints_the_same_as_etcdctl() {
     // etcdctl 3.4 prints its progress bar on stdout.
     let server = &Cluster::start(&newest_since(&[3, 6]), 1, &[]);

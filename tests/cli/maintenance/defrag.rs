@@ -128,6 +128,7 @@ fn defrag_of_an_unreachable_member_exits_with_3_or_6() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn defrag_cluster_takes_the_leader_last_and_stops_at_a_timeout() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     fragment(&cluster);
@@ -152,6 +153,7 @@ fn defrag_cluster_takes_the_leader_last_and_stops_at_a_timeout() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn defrag_cluster_starts_only_if_all_members_are_up() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     fragment(&cluster);

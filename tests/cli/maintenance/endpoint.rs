@@ -141,6 +141,7 @@ fn endpoint_health_of_a_healthy_member() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn endpoint_health_lists_the_same_alarm_once() {
     let quota = "--etcd-arg=--quota-backend-bytes=1048576";
     let cluster = Cluster::start(&newest(), 3, &[quota]);

@@ -41,13 +41,14 @@ fn expect(finished: &Finished, check: &str, level: &str, text: &str) {
 }
 
 #[test]
-#[ignore = "timed: verdict on the speed"]
+#[ignore = "full, timed: verdict on the speed"]
 fn idle_cluster_is_healthy_during_a_sample() {
     let cluster = Cluster::start(&newest_since(&[3, 7, 1]), 3, &[]);
     assert_eq!(run(&cluster, "health").expect(0).stdout_text(), "healthy\n");
 }
 
 #[test]
+#[ignore = "needs: etcd 3.7.1 or later"]
 fn cluster_without_problems_is_healthy() {
     // `health` warns of the faults of earlier versions.
     require_etcd(&[3, 7, 1]);
@@ -82,7 +83,7 @@ fn cluster_without_problems_is_healthy() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn members_that_are_down_degrade_the_cluster_until_the_quorum_is_lost() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     signal(cluster.pids[2], Signal::STOP);
@@ -118,6 +119,7 @@ fn members_that_are_down_degrade_the_cluster_until_the_quorum_is_lost() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn health_waits_until_the_cluster_is_healthy() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     signal(cluster.pids[2], Signal::STOP);
@@ -153,7 +155,7 @@ fn unreachable_cluster_has_an_unknown_health() {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn full_database_is_critical() {
     in_parallel(&versions(), |version| {
         let quota = "--etcd-arg=--quota-backend-bytes=16777216";
@@ -204,7 +206,7 @@ fn endpoints_of_several_clusters_are_critical() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn different_versions_are_a_warning() {
     let (older, newer) = (installed(&[3, 6]), installed(&[3, 7]));
     let cluster = Cluster::start(&older, 1, &[]);

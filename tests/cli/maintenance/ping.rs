@@ -84,6 +84,7 @@ fn ping_succeeds_on_every_version() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.7 or later"]
 fn ping_in_every_format() {
     require_etcd(&[3, 7]);
     let server = SERVERS.newest();

@@ -166,6 +166,7 @@ fn snapshot_save_refuses_invalid_paths() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn snapshot_is_taken_from_a_follower() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let folder = Folder::new();

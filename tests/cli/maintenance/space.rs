@@ -123,6 +123,7 @@ fn overfill(tool: impl Fn(&str) -> Program, flags: &str) -> Finished {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn cluster_that_stays_full_keeps_its_alarm() {
     for version in versions() {
         let cluster = start_with_quota(&version, 1);
@@ -137,7 +138,7 @@ fn cluster_that_stays_full_keeps_its_alarm() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn unknown_quota_is_never_assumed() {
     // Only the metrics have the quota, and they are at another address.
     let version = installed(&[3, 5]);
@@ -258,6 +259,7 @@ fn old_revisions_of_deleted_and_shrunk_keys_are_attributed() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn reclaim_needs_all_members() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     for value in ["1", "2", "3"] {
@@ -308,6 +310,7 @@ fn printed_commands_free_a_cluster_with_a_dead_member() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn smaller_keep_is_advised_if_the_history_fills_the_database() {
     let mut members = Members::start(&newest(), 1, &[]);
     for _ in 0..5 {
@@ -334,7 +337,7 @@ fn learner_that_has_not_started_does_not_keep_the_alarm() {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn hint_for_a_full_learner_is_to_promote_it() {
     let (cluster, url) = (Cluster::start(&newest(), 1, &[USUAL_ELECTIONS]), free_url());
     let line = format!("member add m2 --learner --peer-urls {url}");

@@ -63,6 +63,7 @@ fn writes_are_counted_by_prefix() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn writes_are_counted_while_a_member_is_frozen() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let mut running = start(&cluster, "top -i 500ms -o jsonl");
@@ -119,6 +120,7 @@ fn user_without_permissions_sees_what_is_allowed() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn view_survives_the_loss_of_members_and_of_the_quorum() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     // Only the first endpoint is known.

@@ -79,7 +79,7 @@ fn last_line(job: &Finished) -> &str {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "full, timed: the verdicts depend on the speed of the members"]
 fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
     // The oldest version has a warning of its own.
     for version in [installed(&[3, 4]), newest()] {
@@ -104,6 +104,7 @@ fn ci_jobs_pass_on_a_healthy_cluster_and_name_a_dead_member() {
 }
 
 #[test]
+#[ignore = "needs: curl"]
 fn ci_jobs_refuse_an_archive_with_another_checksum() {
     let cluster = Cluster::start(&newest(), 1, &["--tls"]);
     let folder = tempfile::tempdir().unwrap();
@@ -118,7 +119,7 @@ fn ci_jobs_refuse_an_archive_with_another_checksum() {
 
 /// `health` warns about two voters, for which `diagnose` has no cause.
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "full, timed: the verdicts depend on the speed of the members"]
 fn ci_jobs_end_with_the_finding_if_there_is_no_cause() {
     let cluster = Cluster::start(&newest(), 2, &["--tls"]);
     let folder = tempfile::tempdir().unwrap();

@@ -5,6 +5,7 @@ use crate::support::{Cluster, folder, installed, newest, newest_since, offline, 
 
 /// Each page on a new cluster, so that the revisions are those on the page.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn examples_print_the_documented_output() {
     let undo = page("undo");
     // recovery/stories.rs has the others.
@@ -36,6 +37,7 @@ fn uninstalling_leaves_no_file_in_the_home_directory() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn examples_of_users_and_roles_print_the_documented_output() {
     // etcd 3.4 has no `auth status`.
     let cluster = Cluster::start(&newest_since(&[3, 5]), 1, &[]);
@@ -45,6 +47,7 @@ fn examples_of_users_and_roles_print_the_documented_output() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn commands_for_users_of_etcdctl_work_with_its_variables() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let page = page("from-etcdctl");
@@ -59,6 +62,7 @@ fn commands_for_users_of_etcdctl_work_with_its_variables() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn first_command_for_each_symptom_answers_and_changes_nothing() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let revision = put(&cluster, "app/a", "1");
@@ -80,6 +84,7 @@ fn first_command_for_each_symptom_answers_and_changes_nothing() {
 }
 
 #[test]
+#[ignore = "needs: ca-certificates"]
 fn first_command_for_a_refused_certificate_prints_an_error_of_the_page() {
     let cluster = Cluster::start(&newest(), 1, &["--tls"]);
     let section = section("troubleshooting", "A certificate is refused");
@@ -93,7 +98,7 @@ fn first_command_for_a_refused_certificate_prints_an_error_of_the_page() {
 
 /// On a cluster of the version that the text is about.
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn commands_for_monitoring_and_upgrades_succeed() {
     let folder = folder("runbooks");
     for name in ["etcd.service", "etcd.yaml"] {

@@ -85,6 +85,7 @@ impl TlsCluster {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn renewal_without_the_key_of_the_ca_keeps_the_working_keys() {
     let folder = tempfile::tempdir().unwrap();
     let renew = steps("security", "Renew the certificates");
@@ -97,6 +98,7 @@ fn renewal_without_the_key_of_the_ca_keeps_the_working_keys() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn renewal_installs_a_key_only_with_its_certificate() {
     let folder = tempfile::tempdir().unwrap();
     Authority::new(folder.path(), "CA");
@@ -112,6 +114,7 @@ fn renewal_installs_a_key_only_with_its_certificate() {
 
 /// A new file would have another owner and mode, so that the client could not read its key.
 #[test]
+#[ignore = "needs: openssl"]
 fn renewal_writes_into_the_existing_key_file() {
     let folder = tempfile::tempdir().unwrap();
     Authority::new(folder.path(), "CA");
@@ -124,6 +127,7 @@ fn renewal_writes_into_the_existing_key_file() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn expired_certificate_is_renewed_without_a_restart() {
     let mut members = Members::planned(1);
     members.client_urls[0] = members.client_urls[0].replace("http:", "https:");
@@ -195,7 +199,7 @@ fn certificates_and_their_ca_are_rotated_as_documented() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn keys_are_moved_to_another_cluster_as_documented() {
     let steps = steps("import-export", "Move to another cluster");
     assert_eq!(steps.len(), 8);
@@ -226,6 +230,7 @@ fn keys_are_moved_to_another_cluster_as_documented() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn users_are_moved_to_another_cluster_as_documented() {
     let steps = steps("security", "Move users to another cluster");
     let version = crate::support::newest_since(&[3, 5]);

@@ -179,7 +179,7 @@ fn steps<const N: usize>(page: &str, heading: &str) -> [String; N] {
 const BACKUP: &str = "etcdtool snapshot save backup.db; etcdtool put shop/currency later; settle";
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn dead_member_is_replaced() {
     let [find, replace, check] = steps("members", "Replace a dead member");
     let site = Site::start("start_cluster; settle; crash m3; chmod 640 m3/default/etcd");
@@ -199,7 +199,7 @@ fn dead_member_is_replaced() {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn one_member_is_restored() {
     let site = Site::start(&format!("SIZE=1 start_cluster; {BACKUP}"));
     let printed = site.follow(&section("restore", "One member"));
@@ -209,7 +209,7 @@ fn one_member_is_restored() {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn three_members_are_restored() {
     let [check, stop, print, restore, start, _] = steps("restore", "Three members");
     let site = Site::start(&format!("start_cluster; {BACKUP}"));
@@ -239,7 +239,7 @@ fn restores_from_backups() -> [String; 2] {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn one_member_is_restored_from_backups() {
     let [restore, _] = restores_from_backups();
     let [_, _, start] = steps("restore", "One member");
@@ -250,7 +250,7 @@ fn one_member_is_restored_from_backups() {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn three_members_are_restored_from_backups() {
     let [_, print] = restores_from_backups();
     let [_, _, _, _, start, _] = steps("restore", "Three members");
@@ -265,7 +265,7 @@ fn three_members_are_restored_from_backups() {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn cluster_continues_without_its_majority() {
     let [stop, compare, recover, start, add, check] = steps("restore", "The majority is lost");
     let site = Site::start(
@@ -291,7 +291,7 @@ fn cluster_continues_without_its_majority() {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "full, timed: the verdicts depend on the speed of the members"]
 fn five_members_with_tls_and_users_continue_by_the_printed_commands() {
     // m2 has lost its log, m3 has started once on an empty disk, m4 has all its files, and m5 has
     // none.
@@ -314,7 +314,7 @@ fn five_members_with_tls_and_users_continue_by_the_printed_commands() {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn full_database_accepts_writes_again() {
     let [see, save, free, delete, _] = steps("troubleshooting", "The database is full");
     let site = Site::start(

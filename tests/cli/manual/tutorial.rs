@@ -28,13 +28,13 @@ fn run_in_playground(steps: &[Step]) {
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "full, timed: the verdicts depend on the speed of the members"]
 fn tutorial_prints_the_documented_output() {
     run_in_playground(&steps(&page("tutorial")));
 }
 
 #[test]
-#[ignore = "timed: the verdicts depend on the speed of the members"]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn readme_prints_the_documented_output() {
     run_in_playground(&steps(&file("README.md")));
 }

@@ -137,6 +137,7 @@ fn a_compacted_result_needs_evidence_for_each_key_of_the_backup() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn a_log_of_another_cluster_is_refused() {
     let logged = Logged::start(&newest());
     logged.run("snapshot save ours.db");

@@ -81,6 +81,7 @@ impl Scene {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn a_copy_whose_database_is_later_than_its_log_is_read() {
     let scene = Scene::start(&newest(), 1, &[]);
     scene.run("snapshot save old.db; put app/a 1; put app/b 2; del app/ --prefix --yes; put k 1");
@@ -97,6 +98,7 @@ fn a_copy_whose_database_is_later_than_its_log_is_read() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn the_log_can_have_a_directory_of_its_own() {
     let (mut members, version) = (Members::planned(1), newest());
     let log = members.folder().join("log");
@@ -125,6 +127,7 @@ fn the_log_can_have_a_directory_of_its_own() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn zeros_before_intact_records_are_damage() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("snapshot save old.db; put first value");
@@ -151,7 +154,7 @@ fn zeros_before_intact_records_are_damage() {
 }
 
 #[test]
-#[ignore = "timed: a leader that must keep its role"]
+#[ignore = "slow, timed: a leader that must keep its role"]
 fn entries_that_a_received_snapshot_has_ended_are_not_used() {
     let flags = ["--snapshot-count=10", "--snapshot-catchup-entries=5"];
     let (mut members, version) = (Members::planned(3), newest_since(&[3, 6]));

@@ -200,6 +200,7 @@ fn prove(version: &Version) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn replay_has_the_hash_of_the_original() {
     in_parallel(&every_version(), prove);
 }

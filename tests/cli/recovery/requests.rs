@@ -13,6 +13,7 @@ fn alarm(logged: &Logged, action: AlarmAction) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn requests_that_have_failed_are_marked() {
     for version in versions() {
         let logged = Logged::start(&version);

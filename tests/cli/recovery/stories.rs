@@ -100,6 +100,7 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn the_log_alone_brings_back_the_keys() {
     let members = after_the_mistake();
     run(&members, "compaction --latest --physical");

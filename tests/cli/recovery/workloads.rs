@@ -273,6 +273,7 @@ fn compare((version, has_leader): &(Version, bool)) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn decided_keys_equal_those_of_a_watch() {
     // A leader's key shows most about the revisions, so that the log decides the most keys.
     let leaders = match std::env::var_os("LOG_STEPS") {

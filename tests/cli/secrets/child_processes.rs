@@ -14,6 +14,7 @@ echo shown
 "#;
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn commands_get_no_secrets() {
     let guarded = Cluster::start(&newest(), 1, &["--auth"]);
     let password = guarded.environment["ETCDTOOL_PASSWORD"].clone();

@@ -28,6 +28,7 @@ fn assert_daemon_is_left(folder: &Path, stderr: &str) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn second_ctrl_c_ends_the_steps_but_not_a_daemon() {
     let lines = [
         "lock again --",
@@ -84,7 +85,7 @@ fn background_worker_that_a_trap_stops_finishes_its_clean_up() {
 }
 
 #[test]
-#[ignore = "timed: a scan must see the step within a second"]
+#[ignore = "full, timed: a scan must see the step within a second"]
 fn step_that_ctrl_c_does_not_reach_is_named_and_ends_only_with_a_killed_script() {
     let cases = [
         ("left-background", "trap 'exit 1' INT;", 1),
@@ -112,7 +113,7 @@ fn step_that_ctrl_c_does_not_reach_is_named_and_ends_only_with_a_killed_script()
 }
 
 #[test]
-#[ignore = "timed: Ctrl-C must be handled well before the job exits"]
+#[ignore = "full, timed: Ctrl-C must be handled well before the job exits"]
 fn job_that_continues_after_ctrl_c_does_not_wait_for_its_helper() {
     let folder = folder_with("trap : INT; echo $$ >pid; while :; do sleep 0.1; done");
     let script = "exec >/dev/null 2>&1; trap : INT; env --default-signal sh step &
@@ -178,7 +179,7 @@ fn service_that_a_rollback_restarts_is_named_and_keeps_running() {
 }
 
 #[test]
-#[ignore = "timed: a scan must see the step within a second"]
+#[ignore = "full, timed: a scan must see the step within a second"]
 fn step_that_ctrl_c_has_reached_has_no_deadline() {
     // The first pause lets a scan see the step before it ignores the signal.
     let folder = folder_with(

@@ -90,6 +90,7 @@ fn stop(server: &Cluster, line: &str, signal: Signal, target: Target, has_termin
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn command_outlasts_the_step_of_its_wrapper_script() {
     let server = SERVERS.newest();
     let revision = put(server, "stop/event", "1");
@@ -294,6 +295,7 @@ fn step_in_its_own_group_ends_with_a_service_that_exits_after_a_hangup() {
 }
 
 #[test]
+#[ignore = "needs: pgrep"]
 fn signal_is_forwarded_after_a_signal_to_our_children() {
     let script = "trap : HUP; trap 'exit 7' INT TERM; echo ready; while :; do sleep 0.02; done";
     for signal in [Signal::TERM, Signal::INT] {

@@ -21,6 +21,7 @@ fn step_in_another_session_is_found_after_its_parent_has_ended() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn step_without_an_environment_is_found_after_its_parent_has_ended() {
     let folder = folder_with(STEP);
     let folder = folder.path();
@@ -93,6 +94,7 @@ fn orphan_that_has_removed_only_the_variable_of_its_job_is_waited_for() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn orphans_without_an_environment_are_waited_for_after_an_early_signal_to_the_group() {
     let step = "trap 'sleep 0.5; echo ended >>log; exit' TERM; echo started >>log; kill -TERM 0";
     // This parent exits before its step, so the step becomes an orphan only during the wait.
@@ -123,7 +125,7 @@ fn orphans_that_our_caller_keeps_starting_do_not_delay_the_release() {
 }
 
 #[test]
-#[ignore = "slow: 100 stops"]
+#[ignore = "full: 100 stops"]
 fn process_whose_parent_exits_during_a_scan_is_waited_for() {
     let runs: Vec<u32> = (0..100).collect();
     in_parallel(&runs, |run| {
@@ -151,7 +153,7 @@ fn chain_of_short_processes_is_waited_for() {
 }
 
 #[test]
-#[ignore = "timed: a scan must see the step within two seconds"]
+#[ignore = "full, timed: a scan must see the step within two seconds"]
 fn periodic_scan_finds_a_step_before_its_parent_exits() {
     let folder = folder_with("echo $$ >pid; exec sleep 600");
     let script = "exec >/dev/null 2>&1; sleep 0.3; (env -i PATH=$PATH setsid sh step & sleep 2)

@@ -65,6 +65,7 @@ fn watch_whose_output_is_blocked_still_ends_after_a_signal() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn cursor_stays_if_a_signal_to_the_group_has_ended_a_step() {
     let server = SERVERS.newest();
     let first = put(server, "group/a", "1");
@@ -135,7 +136,7 @@ fn cursor_of_a_watch_under_a_lock_moves_if_its_stopped_command_succeeds() {
 }
 
 #[test]
-#[ignore = "slow: 200 stops"]
+#[ignore = "full: 200 stops"]
 fn command_that_starts_just_after_a_signal_to_the_group_gets_the_signal() {
     let server = SERVERS.newest();
     let first = put(server, "busy/a", "1");
@@ -157,7 +158,7 @@ fn command_that_starts_just_after_a_signal_to_the_group_gets_the_signal() {
 }
 
 #[test]
-#[ignore = "slow: 60 stops"]
+#[ignore = "full: 60 stops"]
 fn command_that_signals_its_group_at_once_gets_one_signal() {
     let server = SERVERS.newest();
     let first = put(server, "single/a", "1");

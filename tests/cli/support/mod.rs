@@ -86,6 +86,6 @@ pub(crate) use terminal::Terminal;
 pub(crate) use tls_member::TlsMember;
 pub(crate) use transcript::{Transcript, normalize, run, words};
 pub(crate) use versions::{
-    Version, behind_proxy, deployments, every_version, installed, newest, newest_since, repeats,
-    require_etcd, require_etcd_flag, versions, versions_since,
+    Version, behind_proxy, deployments, every_version, find_or_install_etcd, installed, newest,
+    newest_since, repeats, require_etcd, require_etcd_flag, versions, versions_since,
 };

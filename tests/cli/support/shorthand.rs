@@ -26,7 +26,7 @@ pub(crate) fn lines(running: &mut Running, count: usize) -> Vec<String> {
 }
 
 /// Runs the program, which must end within the limit; returns the run and its duration. A limit of
-/// a few seconds needs a test of the tier `timed`.
+/// a few seconds needs a test whose label ends in `timed`.
 pub(crate) fn run_within(limit: Duration, program: Program) -> (Finished, Duration) {
     let start = Instant::now();
     let finished = program.run();

@@ -71,8 +71,8 @@ pub(crate) fn source_file(name: &str) -> SourceFile {
 }
 
 /// Runs cargo in the repository, and returns its stdout. It keeps the user's variables, because it
-/// needs their toolchain and crates. `make test-plain` has neither, so only slow tests can call
-/// this.
+/// needs their toolchain and crates. The plain machine has neither, so a test that calls this needs
+/// the label `slow` or `full`, without `plain`.
 pub(crate) fn cargo<'a>(arguments: impl IntoIterator<Item = &'a str>) -> String {
     let mut cargo = std::process::Command::new(env!("CARGO"));
     let output = cargo.args(arguments).current_dir(repository()).output();

@@ -1,14 +1,12 @@
 //! The etcd versions below `target/etcd`, where `scripts/get-etcd` installs them.
 
 use std::fmt;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 use super::program::Program;
-use super::runner::{IS_TEST, log_for_runner, skip};
-
-/// Keeps a test in the slow tier even if `make test-plain` has run it on the oldest version. It
-/// names no versions, because the older ones may be installed only after the quick tests.
-const MORE_THAN_THE_OLDEST: &str = "needs more than a run on the oldest version";
+use super::runner::{IS_TEST, skip};
 
 /// One version of etcd.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,7 +73,6 @@ pub(crate) fn versions_since(numbers: &[u32]) -> Vec<Version> {
 
 /// All versions, oldest first: for behaviour that changed between the oldest and the newest.
 pub(crate) fn every_version() -> Vec<Version> {
-    log_for_runner(MORE_THAN_THE_OLDEST);
     of_this_run(selected())
 }
 
@@ -87,7 +84,7 @@ pub(crate) fn newest_since(numbers: &[u32]) -> Version {
 
 /// Skips the test if the newest version is older, as it is on Debian without Go.
 pub(crate) fn require_etcd(numbers: &[u32]) {
-    if !last_selected().at_least(numbers) {
+    if !newest().at_least(numbers) {
         skip(&format!("needs etcd {} or later", dotted(numbers)));
     }
 }
@@ -103,13 +100,6 @@ pub(crate) fn require_etcd_flag(flag: &str) {
 
 /// The newest version.
 pub(crate) fn newest() -> Version {
-    // The test may combine this version with an older one. `make test-plain` has only one version,
-    // so it cannot replace that run.
-    log_for_runner(MORE_THAN_THE_OLDEST);
-    last_selected()
-}
-
-fn last_selected() -> Version {
     selected().pop().unwrap()
 }
 
@@ -141,7 +131,6 @@ pub(crate) fn deployments() -> Vec<Deployment> {
     let (mut all, usual) = (selected(), usual());
     all.retain(|version| usual.contains(version) || version.numbers == [3, 5, 12]);
     let direct = of_this_run(all).into_iter().map(Deployment::from);
-    log_for_runner(MORE_THAN_THE_OLDEST);
     let has_proxy = !matches!(Choice::get(), Choice::Newest);
     direct.chain(has_proxy.then(behind_proxy)).collect()
 }
@@ -172,9 +161,7 @@ pub(crate) fn repeats(seldom: usize, often: usize) -> usize {
 enum Choice {
     /// Unset: only the newest version.
     Newest,
-    /// `older`: the versions that [`Choice::Newest`] leaves out, and the proxy.
-    Older,
-    /// `several`: both.
+    /// `several`: the oldest and the newest version, or more if the test asks for them.
     Several,
     /// `all`: every version for every test.
     All,
@@ -186,7 +173,6 @@ impl Choice {
     fn get() -> Self {
         match std::env::var("ETCD_VERSIONS").unwrap_or_default().trim() {
             "" => Self::Newest,
-            "older" => Self::Older,
             "several" => Self::Several,
             "all" => Self::All,
             list => Self::Listed(list.split_whitespace().map(str::to_owned).collect()),
@@ -196,14 +182,9 @@ impl Choice {
 
 /// The part of a test's versions that this run covers.
 fn of_this_run(mut versions: Vec<Version>) -> Vec<Version> {
-    let newest = last_selected();
-    match Choice::get() {
-        Choice::Newest => {
-            log_for_runner("has older versions");
-            versions.retain(|version| *version == newest);
-        }
-        Choice::Older => versions.retain(|version| *version != newest),
-        _ => {}
+    if matches!(Choice::get(), Choice::Newest) {
+        let newest = newest();
+        versions.retain(|version| *version == newest);
     }
     versions
 }
@@ -234,15 +215,49 @@ fn selected() -> Vec<Version> {
     found
 }
 
-/// All installed versions, oldest first.
+/// All installed versions, oldest first. If there is none, the first call installs one.
 fn all_installed() -> Vec<Version> {
-    let folder = super::in_target("etcd");
-    let mut found: Vec<Version> = std::fs::read_dir(&folder)
-        .unwrap_or_else(|error| panic!("{}: {error}; run 'make etcd' first", folder.display()))
-        .filter_map(|entry| version(entry.unwrap().path()))
-        .collect();
+    static INSTALLED: OnceLock<Result<Vec<Version>, String>> = OnceLock::new();
+    let installed = INSTALLED.get_or_init(|| {
+        // The script keeps the user's variables, because apt and Go may need a proxy or a home.
+        let get_etcd = Command::new(super::repository().join("scripts/get-etcd"));
+        find_or_install_etcd(&super::in_target("etcd"), get_etcd)
+    });
+    installed.clone().unwrap_or_else(|error| panic!("{error}"))
+}
+
+/// The versions in this directory, oldest first. If there is none, `get_etcd` runs first.
+pub(crate) fn find_or_install_etcd(
+    folder: &Path,
+    mut get_etcd: Command,
+) -> Result<Vec<Version>, String> {
+    let found = versions_in(folder);
+    if !found.is_empty() {
+        return Ok(found);
+    }
+
+    get_etcd.arg("any").env("NO_SUDO", "1").stderr(Stdio::piped());
+    let reason = match get_etcd.output() {
+        Ok(output) => String::from_utf8_lossy(&output.stderr).into_owned(),
+        Err(error) => format!("scripts/get-etcd: {error}"),
+    };
+    let found = versions_in(folder);
+    if found.is_empty() {
+        // Print the details only once, because each test that needs etcd repeats the error.
+        println!("{reason}");
+        return Err("the tests could not install etcd: run `make etcd`".to_owned());
+    }
+    Ok(found)
+}
+
+fn versions_in(folder: &Path) -> Vec<Version> {
+    let Ok(entries) = std::fs::read_dir(folder) else {
+        return Vec::new();
+    };
+    let mut found: Vec<_> = entries.filter_map(|entry| version(entry.unwrap().path())).collect();
+    // The programs can be links to an etcd that has since been removed from `PATH`.
+    found.retain(|version| version.program("etcd").exists());
     found.sort();
-    assert!(!found.is_empty(), "no etcd is installed; run 'make etcd' first");
     found
 }
 

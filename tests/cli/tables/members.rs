@@ -29,6 +29,7 @@ fn cluster() -> Members {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
     let mut members = cluster();
     members.stop(0);
@@ -75,6 +76,7 @@ fn dead_member_costs_no_columns_and_hidden_ones_are_announced() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn unstarted_member_keeps_its_id_and_its_peer_url() {
     let members = cluster();
     let add = format!("member add new --learner --peer-urls {NEW_PEER} -o json");
@@ -86,6 +88,7 @@ fn unstarted_member_keeps_its_id_and_its_peer_url() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn endpoints_of_one_table_are_spelled_alike() {
     let members = cluster();
     let bare = members.client_urls[0].trim_start_matches("http://");

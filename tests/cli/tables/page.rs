@@ -102,7 +102,7 @@ fn record(server: &Cluster, folder: &Path, commands: &[(&str, &[&str])]) -> Stri
 }
 
 #[test]
-#[ignore = "slow: runs the load tests"]
+#[ignore = "full: runs the load tests"]
 fn tables_have_one_style() {
     let (server, folder) =
         (Cluster::start(&newest_since(&[3, 7]), 1, &[]), tempfile::tempdir().unwrap());

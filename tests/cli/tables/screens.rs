@@ -39,6 +39,7 @@ fn server_with_data() -> Cluster {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn real_data_is_readable_at_80_and_160_columns() {
     let server = server_with_data();
     for line in [
@@ -109,6 +110,7 @@ fn watched(program: Program, columns: usize) -> String {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn pipes_and_plain_text_keep_the_lines_of_etcdctl() {
     let server = server_with_data();
     let expected = "/service/pg/leader\npg-0\n";

@@ -18,6 +18,7 @@ fn check_row(server: &TlsServer, flags: &str, name: &str) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn refused_server_certificates_have_their_own_messages() {
     for version in versions() {
         let server = TlsServer::start(&version, "theirs", false, &[]);
@@ -47,7 +48,7 @@ fn refused_server_certificates_have_their_own_messages() {
 }
 
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn tls_on_one_side_only_has_its_own_message() {
     for version in versions() {
         for asks in [false, true] {
@@ -69,6 +70,7 @@ fn tls_on_one_side_only_has_its_own_message() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn refused_client_certificates_have_their_own_messages() {
     require_etcd(&[3, 5]);
     for version in versions() {

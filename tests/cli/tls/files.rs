@@ -58,6 +58,7 @@ fn refusal(program: Program) -> (String, String) {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn der_base64_and_byte_order_marks_are_read() {
     let setup = Setup::new("encodings");
     for (index, (name, command)) in
@@ -89,6 +90,7 @@ fn der_base64_and_byte_order_marks_are_read() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn hints_convert_pkcs12_and_keys_with_other_encryption() {
     let setup = Setup::new("conversions");
     let convert = |hint: &str| {
@@ -122,6 +124,7 @@ fn hints_convert_pkcs12_and_keys_with_other_encryption() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn passphrase_comes_from_a_variable_a_file_a_command_or_a_prompt() {
     let setup = Setup::new("passphrase");
     for flags in ["-outform DER", "-v2 des3", "-v2 aes128 -v2prf hmacWithSHA1", "-v2 aes256"] {
@@ -169,6 +172,7 @@ fn passphrase_comes_from_a_variable_a_file_a_command_or_a_prompt() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn ec_key_may_lack_its_public_part() {
     let setup = Setup::new("no-public");
     for curve in ["P-256", "P-384", "P-521"] {
@@ -189,6 +193,7 @@ fn ec_key_may_lack_its_public_part() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn size_of_an_unsupported_rsa_key_is_named() {
     let setup = Setup::new("rsa-size");
     setup.openssl("genrsa -out small 1024");

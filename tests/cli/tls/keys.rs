@@ -26,6 +26,7 @@ fn head(path: &Path) -> String {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn client_keys_of_every_type_and_format_work() {
     let server = TlsServer::start(&newest(), "keys", true, &[]);
     for (name, line, first) in [
@@ -83,7 +84,7 @@ fn client_keys_of_every_type_and_format_work() {
 }
 
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn server_keys_of_every_type_are_verified() {
     let server = TlsServer::start(&newest(), "verified", false, &[]);
     for (name, line) in [
@@ -134,6 +135,7 @@ fn server_keys_of_every_type_are_verified() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn unusable_certificate_files_are_usage_errors() {
     let server = TlsServer::start(&newest(), "unusable", true, &[]);
     let ours = server.authority.sign("ours", &certificate(&[], ""));
@@ -176,6 +178,7 @@ fn unusable_certificate_files_are_usage_errors() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn content_of_a_key_counts_and_not_its_label() {
     let server = TlsServer::start(&newest(), "labels", true, &[]);
     for (line, label, wrong_label) in [
@@ -193,6 +196,7 @@ fn content_of_a_key_counts_and_not_its_label() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn openssh_key_does_not_hide_the_tls_key_in_the_same_file() {
     let server = TlsServer::start(&newest(), "bundle", true, &[]);
     let pair = signed(&server, "bundled", "genpkey -algorithm ED25519 -out {key}");

@@ -141,7 +141,7 @@ fn wait_for_next_second() {
 }
 
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn server_certificate_may_be_an_authority() {
     let setup = Setup::new("ca-true", &[]);
     let extensions = format!("{ADDRESS} {AUTHORITY}");
@@ -158,6 +158,7 @@ fn server_certificate_may_be_an_authority() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn constraints_of_intermediates_are_checked() {
     let setup = Setup::new("constraints", &[]);
     let extensions = format!("{ADDRESS} {AUTHORITY}");
@@ -173,6 +174,7 @@ fn constraints_of_intermediates_are_checked() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn trusted_certificate_signs_only_if_it_is_an_authority() {
     let setup = Setup::new("trusted-leaf", &[]);
     for extensions in ["basicConstraints=CA:FALSE", "subjectAltName=DNS:other"] {
@@ -186,6 +188,7 @@ fn trusted_certificate_signs_only_if_it_is_an_authority() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn trusted_authority_signs_only_within_its_limits() {
     let setup = Setup::new("trusted-limits", &[]);
     setup.trust(&format!("{AUTHORITY} keyUsage=digitalSignature"));
@@ -201,6 +204,7 @@ fn trusted_authority_signs_only_within_its_limits() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn intermediate_needs_the_key_usage_for_signing() {
     let setup = Setup::new("middle-usage", &[]);
     setup.sign("middle", "ca", P256, &format!("{AUTHORITY} keyUsage=digitalSignature"), "");
@@ -209,6 +213,7 @@ fn intermediate_needs_the_key_usage_for_signing() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn expired_root_is_refused_until_it_is_renewed() {
     let setup = Setup::new("old-root", &[]);
     setup.serve("ca", ADDRESS);
@@ -230,7 +235,7 @@ fn expired_root_is_refused_until_it_is_renewed() {
 }
 
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn wildcard_may_have_one_label_after_it() {
     let setup = Setup::new("wildcard", &[]);
     setup.serve("ca", "subjectAltName=DNS:*.etcd,DNS:*");
@@ -244,6 +249,7 @@ fn wildcard_may_have_one_label_after_it() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn constraint_that_cannot_be_checked_is_not_called_violated() {
     let setup = Setup::new("uncheckable", &[]);
     setup.root(
@@ -260,6 +266,7 @@ fn constraint_that_cannot_be_checked_is_not_called_violated() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn host_name_may_end_in_a_number() {
     let setup = Setup::new("digits", &[]);
     setup.serve("ca", "subjectAltName=DNS:1811400001,DNS:etcd.1,DNS:127.0.0.1");
@@ -273,6 +280,7 @@ fn host_name_may_end_in_a_number() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn key_usage_any_includes_servers() {
     let setup = Setup::new("any-usage", &[]);
     let any = "extendedKeyUsage=anyExtendedKeyUsage";
@@ -288,7 +296,7 @@ fn key_usage_any_includes_servers() {
 }
 
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn policies_may_be_critical() {
     require_etcd_flag("--tls-max-version");
     // Each version of TLS has its own check of the handshake.
@@ -309,6 +317,7 @@ fn policies_may_be_critical() {
 /// The change is in an extension that the checked copy lacks, so only the signature on the original
 /// shows it.
 #[test]
+#[ignore = "needs: openssl"]
 fn changed_extension_breaks_the_signature() {
     let setup = Setup::new("changed", &[]);
     setup.serve("ca", &format!("{ADDRESS} certificatePolicies=1.2.3.4.5.6.7"));
@@ -323,7 +332,7 @@ fn changed_extension_breaks_the_signature() {
 }
 
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn authority_may_use_sha_512_or_rsa_with_1024_bits() {
     // An older etcdctl can be built with a Go that accepts the weak algorithms.
     require_etcd(&[3, 6]);
@@ -347,6 +356,7 @@ fn authority_may_use_sha_512_or_rsa_with_1024_bits() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn unsupported_certificates_are_refused_with_the_reason() {
     require_etcd(&[3, 5]);
     let setup = Setup::new("unsupported", &[]);
@@ -362,6 +372,7 @@ fn unsupported_certificates_are_refused_with_the_reason() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn expired_intermediate_is_named() {
     let setup = Setup::new("old-middle", &[]);
     setup.sign("middle", "ca", P256, AUTHORITY, "-days 0");
@@ -371,6 +382,7 @@ fn expired_intermediate_is_named() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn ipv6_address_may_have_a_zone() {
     let setup = Setup::new("zone", &[]);
     let endpoint = setup.0.fill("https://{tls6}").replace(']', "%25lo]");

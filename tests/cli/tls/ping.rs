@@ -72,6 +72,7 @@ fn ping_shows_a_trusted_chain() {
 }
 
 #[test]
+#[ignore = "needs: ca-certificates"]
 fn ping_shows_an_untrusted_chain() {
     for version in versions() {
         let server = TlsServer::start(&version, "unaccepted", false, &[]);
@@ -156,6 +157,7 @@ fn ping_detects_tls_on_one_side_only() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.6 or later"]
 fn ping_accepts_unix_sockets() {
     for version in versions_since(&[3, 6]) {
         let server = TlsServer::start(&version, "sockets", false, &[]);
@@ -183,6 +185,7 @@ fn normalized(server: &TlsServer, finished: &Finished) -> String {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.7 or later"]
 fn ping_shows_certificates_in_every_format() {
     require_etcd(&[3, 7]);
     let server = TlsServer::start(&crate::support::newest(), "lines", false, &[]);

@@ -80,6 +80,7 @@ fn waiting_commands_name_each_cause_and_continue_with_renewed_files() {
 }
 
 #[test]
+#[ignore = "needs: openssl"]
 fn files_that_are_ahead_of_the_member_do_not_end_a_watch() {
     let mut members = Members::planned(1);
     let url = members.client_urls[0].replace("http:", "https:");

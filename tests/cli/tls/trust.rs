@@ -149,6 +149,7 @@ fn intermediate_certificate_may_come_from_server_or_cacert() {
 }
 
 #[test]
+#[ignore = "needs: ca-certificates"]
 fn insecure_skip_tls_verify_disables_verification_with_a_warning() {
     let server = TlsServer::start(&newest(), "unchecked", false, &[]);
     let mut old = certificate(&["other.example"], "other");

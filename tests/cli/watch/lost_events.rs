@@ -304,6 +304,7 @@ fn mirror_notices_the_way_back_by_a_new_key_whose_revision_is_compacted() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn cursor_notices_the_way_back_by_a_deletion_and_with_a_filter() {
     for (flag, count, last) in [("", 6, "revision 4"), ("--only put", 3, "revision 3")] {
         let (mut it, old) = abandoned(["put other 1", "put app/new 1", "del app/new"]);

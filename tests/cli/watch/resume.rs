@@ -121,6 +121,7 @@ fn hint_after_giving_up_skips_no_event_that_the_command_has_not_handled() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn watch_gives_up_on_a_frozen_member_in_time() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let first = put(&cluster, "k", "v");
@@ -138,6 +139,7 @@ fn watch_gives_up_on_a_frozen_member_in_time() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn watch_resumes_after_the_loss_of_the_leader() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let first = put(&cluster, "k", "1");
@@ -160,6 +162,7 @@ fn watch_resumes_after_the_loss_of_the_leader() {
 const TOKEN_EXPIRY: Duration = Duration::from_secs(3);
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn watch_resumes_with_an_expired_token() {
     for version in versions() {
         println!("on etcd {version}");

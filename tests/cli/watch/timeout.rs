@@ -9,7 +9,7 @@ use crate::support::{
 };
 
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn watch_ends_after_the_timeout_and_the_next_one_continues() {
     SERVERS.each_deployment(|server| {
         let folder = tempfile::tempdir().unwrap();
@@ -24,7 +24,7 @@ fn watch_ends_after_the_timeout_and_the_next_one_continues() {
 }
 
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn command_runs_for_each_event_that_was_shown() {
     let server = SERVERS.newest();
     let first = put(server, "handled/a", "1");
@@ -52,7 +52,7 @@ fn command_runs_for_each_event_that_was_shown() {
 }
 
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn timeout_without_a_working_watch_exits_with_3() {
     for fault in [Signal::KILL, Signal::STOP] {
         let member = Member::start(&newest(), &[]);
@@ -70,7 +70,7 @@ fn timeout_without_a_working_watch_exits_with_3() {
 }
 
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn resync_is_completed_after_the_timeout() {
     let (cluster, folder) = (Cluster::start(&newest(), 1, &[]), tempfile::tempdir().unwrap());
     let watch = || {
@@ -89,7 +89,7 @@ fn resync_is_completed_after_the_timeout() {
 }
 
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn past_events_arrive_despite_a_short_timeout() {
     let server = SERVERS.newest();
     let first = put(server, "short", "1");
@@ -100,7 +100,7 @@ fn past_events_arrive_despite_a_short_timeout() {
 }
 
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "slow, timed: the watch must begin within its timeout"]
 fn cursor_of_a_quiet_prefix_survives_a_compaction() {
     // Older members cannot report their progress reliably.
     let cluster = Cluster::start(&newest_since(&[3, 6]), 1, &[]);
@@ -119,7 +119,7 @@ fn cursor_of_a_quiet_prefix_survives_a_compaction() {
 
 /// etcd sends 1,000 past revisions every 100 ms.
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn history_that_is_cut_off_is_reported() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     write_revisions(&cluster, "long", 20_000);
@@ -130,7 +130,7 @@ fn history_that_is_cut_off_is_reported() {
 
 /// The member needs a while to read these values before it sends the first one.
 #[test]
-#[ignore = "timed: the watch must begin within its timeout"]
+#[ignore = "full, timed: the watch must begin within its timeout"]
 fn silence_before_a_large_history_is_not_taken_for_its_end() {
     let cluster = Cluster::start(&newest_since(&[3, 6]), 1, &[]);
     let value = "v".repeat(1 << 20);
@@ -170,7 +170,7 @@ fn oldest_event_of_a_second_prefix_is_not_starved() {
 }
 
 #[test]
-#[ignore = "timed: the password must change within the timeout"]
+#[ignore = "full, timed: the password must change within the timeout"]
 fn changed_password_is_not_blamed_on_the_member() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     for line in ["put k v", "user add root:old --role root", "auth enable"] {

@@ -178,6 +178,7 @@ fn wait_without_a_quorum_ends_with_its_timeout() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn wait_exits_with_3_if_the_cluster_is_gone_at_the_timeout() {
     let server = SERVERS.newest();
     // Only the first read has a connection that works.

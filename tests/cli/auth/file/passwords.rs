@@ -41,6 +41,7 @@ fn password_that_etcd_would_ignore_is_refused() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn passwords_move_through_a_private_file_and_the_empty_one_never_works() {
     let old = Setup::new(&versions()[0], 1, &[]).with_auth();
     old.apply(format!("{SHOP}  node: {{no_password: true}}"), "").expect(0);

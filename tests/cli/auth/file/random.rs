@@ -97,6 +97,7 @@ async fn assert_permits(endpoint: &str, user: &str, file: &Value, permissions: &
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn server_permits_exactly_what_random_files_say() {
     let number = |name| std::env::var(name).ok().map(|it| it.parse().unwrap());
     for version in versions() {

@@ -139,6 +139,7 @@ fn auth_forget_empties_the_token_cache() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn concurrent_commands_share_the_token_cache() {
     const COMMANDS: usize = 12;
     let cluster = CachedCluster::new("many", &newest(), &[]);

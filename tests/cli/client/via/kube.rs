@@ -189,7 +189,7 @@ fn start_api_server(storage: &Cluster, authority: &Authority) -> Child {
 
 /// One test, because the API server takes long to start.
 #[test]
-#[ignore = "slow: Kubernetes"]
+#[ignore = "full: Kubernetes"]
 fn members_are_reached_through_their_pods() {
     let mut site = Site::start();
     let advertised = [0, 1, 2].map(|place| format!("https://{}:2379", host(place)));

@@ -67,7 +67,7 @@ fn make_node(site: &mut Site) -> PathBuf {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn keys_of_a_node_are_read_with_sudo_and_stay_there() {
     let mut site = Site::start(3);
     let node = make_node(&mut site);
@@ -118,7 +118,7 @@ fn keys_of_a_node_are_read_with_sudo_and_stay_there() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn context_of_a_node_explains_what_does_not_work() {
     let mut site = Site::start(1);
     let node = make_node(&mut site);

@@ -23,7 +23,7 @@ fn add_relay(site: &Site, commands: &str) {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn commands_wait_for_the_host_and_do_not_blame_the_members() {
     let site = Site::start(3);
     let gate = site.bastion.file("open");
@@ -52,7 +52,7 @@ fn commands_wait_for_the_host_and_do_not_blame_the_members() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn silent_connection_is_replaced_whatever_the_configuration_says() {
     let site = Site::start(1);
     add_relay(&site, "true");
@@ -73,7 +73,7 @@ fn silent_connection_is_replaced_whatever_the_configuration_says() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn no_prompt_reaches_the_program_of_a_lock() {
     let site = Site::start(1);
     let encrypt = Program::new("ssh-keygen", words("-q -p -a 1 -N phrase -f key"));
@@ -91,7 +91,7 @@ fn no_prompt_reaches_the_program_of_a_lock() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn script_sends_no_password_to_a_jump_host_and_does_not_try_again() {
     let site = Site::start(1);
     let config = site.bastion.file("sshd_config");
@@ -104,7 +104,7 @@ fn script_sends_no_password_to_a_jump_host_and_does_not_try_again() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn slow_log_in_does_not_count_against_the_wait_for_a_server() {
     let mut site = Site::start(1);
     site.members.kill(0);

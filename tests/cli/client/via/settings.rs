@@ -115,6 +115,7 @@ fn drop_in_refuses_the_flag_and_warns_of_the_variable() {
 }
 
 #[test]
+#[ignore = "needs: pgrep"]
 fn log_in_instructions_reach_the_terminal_and_the_program_ends_with_the_command() {
     // Without the trap, the end of the terminal's session would end both processes.
     const SCRIPT: &str = r#"for name in ssh kubectl; do

@@ -98,7 +98,7 @@ pub(super) fn append(bastion: &Bastion, file: &str, text: &str) {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn all_members_are_reached_with_one_log_in() {
     let site = Site::start(3);
     site.tool("endpoint status --cluster").run().expect(0);
@@ -111,7 +111,7 @@ fn all_members_are_reached_with_one_log_in() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn member_that_advertises_loopback_is_on_the_host_only_with_its_id() {
     let mut site = Site::start(3);
     let (authority, enter) = (authority(&site.members), site.enter.clone());
@@ -135,7 +135,7 @@ fn member_that_advertises_loopback_is_on_the_host_only_with_its_id() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn watch_lock_and_follower_continue_after_the_tunnel_broke() {
     let site = Site::start(1);
     site.inside("put k 0").run().expect(0);
@@ -184,7 +184,7 @@ fn watch_lock_and_follower_continue_after_the_tunnel_broke() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn prompts_reach_the_terminal_and_fail_in_a_script() {
     let site = Site::start(1);
     let known_hosts = site.bastion.file("known_hosts");
@@ -223,7 +223,7 @@ fn prompts_reach_the_terminal_and_fail_in_a_script() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn errors_name_the_part_that_failed() {
     let site = Site::start(1);
     let ping =
@@ -251,7 +251,7 @@ fn errors_name_the_part_that_failed() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn jump_hosts_and_shared_connections_of_the_user_apply() {
     let (bastion, cluster) = (Bastion::start(&[]), Cluster::start(&newest(), 1, &[]));
     put(&cluster, "k", "v");
@@ -345,7 +345,7 @@ fn protection_covers_the_loopback_address_and_the_aliases_of_the_host() {
 }
 
 #[test]
-#[ignore = "slow: sshd"]
+#[ignore = "full: sshd"]
 fn second_clusters_and_suggestions_name_their_route() {
     let (site, here) = (Site::start(1), Cluster::start(&newest(), 1, &[]));
     let url = &site.members.client_urls[0];

@@ -41,6 +41,7 @@ fn running_member_is_found_at_its_peer_url() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn member_with_the_alarm_corrupt_comes_last() {
     let mut site = Site::start(&newest(), 1);
     block_on(async {
@@ -61,6 +62,7 @@ fn member_with_the_alarm_corrupt_comes_last() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn voter_that_only_the_log_has_needs_a_recovery() {
     let mut site = Site::start(&newest(), 1);
     site.at(0, &format!("member add m2 --peer-urls {} --force", free_url()));
@@ -69,6 +71,7 @@ fn voter_that_only_the_log_has_needs_a_recovery() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn process_that_has_opened_the_database_stops_the_swap() {
     let mut site = Site::start(&newest(), 1);
     site.members.kill(0);

@@ -48,6 +48,7 @@ impl Site {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn wrong_machine_changes_nothing() {
     let site = Site::start();
     site.write("of-m2", "ETCD_NAME=m2\n");
@@ -224,6 +225,7 @@ fn start_with_other_data_is_an_error() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn new_name_is_refused_before_any_change_while_a_dead_voter_blocks_it() {
     let site = Site::start();
     site.write("own", "ETCD_NAME=m4\n");
@@ -237,7 +239,7 @@ fn new_name_is_refused_before_any_change_while_a_dead_voter_blocks_it() {
 }
 
 #[test]
-#[ignore = "slow: a wait gets its advice after 15 s"]
+#[ignore = "full: a wait gets its advice after 15 s"]
 fn long_waits_say_what_to_do() {
     let site = Site::start();
     let url = free_url();

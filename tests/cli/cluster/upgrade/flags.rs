@@ -71,7 +71,7 @@ fn starts(version: &Version, setting: &str) -> bool {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn settings_are_accepted_exactly_if_etcd_starts() {
     let versions = [4, 5, 6, 7].map(|minor| installed(&[3, minor]));
     let index = |minor: u32| minor as usize - 4;

@@ -68,7 +68,7 @@ fn changed_keys_and_their_closed_prefixes_are_marked() {
 }
 
 #[test]
-#[ignore = "slow: a mark lasts 5 seconds"]
+#[ignore = "full: a mark lasts 5 seconds"]
 fn marks_expire() {
     let server = SERVERS.newest();
     put(server, "fade/a", "1");

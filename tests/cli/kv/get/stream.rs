@@ -117,6 +117,7 @@ fn streamed_empty_range_is_empty() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn interrupted_stream_is_resumed_up_to_the_limit() {
     CUT.each(|server| {
         // Long keys, so that the response is cut several times.
@@ -146,6 +147,7 @@ fn interrupted_stream_is_resumed_up_to_the_limit() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn silence_in_the_middle_of_a_range_causes_a_timeout() {
     let server = Cluster::start(&crate::support::newest(), 1, &[]);
     seed(&server, "silent/");

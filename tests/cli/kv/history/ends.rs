@@ -28,7 +28,7 @@ fn history_has_all_batches_around_their_size() {
 
 /// The slow link makes counting too slow, so that markers decide.
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn silent_range_ends_after_many_other_revisions() {
     for deployment in deployments() {
         println!("on etcd {deployment}");
@@ -89,7 +89,7 @@ fn history_continues_inside_a_revision_after_a_lost_connection() {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn history_of_a_large_revision_needs_little_memory() {
     let server = SERVERS.newest();
     let memory = || {
@@ -106,7 +106,7 @@ fn history_of_a_large_revision_needs_little_memory() {
 
 /// Only root may read the status of etcd 3.6.0 to 3.6.11.
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn history_needs_only_the_permission_for_its_keys() {
     let server = Cluster::start(&installed(&[3, 6]), 1, &["--auth"]);
     for line in [
@@ -131,7 +131,7 @@ fn history_needs_only_the_permission_for_its_keys() {
 
 /// The proxy merges the watches of a range, also with those that a compaction has ended.
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn several_clients_of_a_proxy_get_the_whole_history() {
     let server = Cluster::deploy(&behind_proxy(), &[]);
     put(&server, "other", "1");

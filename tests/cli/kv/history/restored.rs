@@ -18,6 +18,7 @@ fn back_up(member: &Member, folder: &Path, values: &[&str], flags: &[&str]) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn history_leaves_out_backups_from_before_a_restore() {
     let mut member = Member::start(&newest(), &[]);
     // The revision is lower than in the backup, or has passed it again.

@@ -103,7 +103,7 @@ fn import_checks_a_whole_document_before_it_writes() {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn imported_document_takes_less_than_three_times_its_size_in_memory() {
     let server = SERVERS.newest();
     let folder = tempfile::tempdir().unwrap();

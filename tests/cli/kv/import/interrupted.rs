@@ -104,6 +104,7 @@ fn interrupted_import_finishes_its_current_transactions() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn import_reports_a_file_that_changes_while_it_is_read() {
     let server = SERVERS.newest();
     let folder = tempfile::tempdir().unwrap();

@@ -52,6 +52,7 @@ async fn all_keys(connection: &Connection) -> BTreeMap<Vec<u8>, Vec<u8>> {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn bulk_write_adapts_to_server_limits() {
     for arguments in [
         "--etcd-arg=--max-txn-ops=1",
@@ -105,6 +106,7 @@ fn many_keys() -> Batch {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.6 or later"]
 fn server_version_is_requested_once_for_nested_transactions() {
     require_etcd(&[3, 6]);
     let mut server = Cluster::start(&newest(), 1, &["--auth"]);
@@ -157,7 +159,7 @@ fn transactions_are_not_nested_if_the_version_is_unknown() {
 /// Each member checks permissions when it applies a transaction, and etcd 3.4.23 does not check
 /// nested ones.
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn transactions_are_not_nested_beside_an_older_member() {
     let (version, new) = (installed(&[3, 4]), installed(&[3, 5]));
     let folder = tempfile::tempdir().unwrap();

@@ -138,6 +138,7 @@ fn scan_returns_the_range_at_its_revision() {
 const LARGE: usize = 40;
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn compaction_ends_a_consistent_scan_only() {
     each(&OVERTAKING, async |connection, _| {
         let mut kv = connection.kv().await.unwrap();
@@ -163,7 +164,7 @@ fn compaction_ends_a_consistent_scan_only() {
 
 /// Each page takes longer than the client waits before it reports a slow member.
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn slow_scan_is_reported_once() {
     block_on(async {
         let connection = connection(SLOW.newest(), LONG);

@@ -72,6 +72,7 @@ fn range_larger_than_max_recv_bytes_is_read_in_pages() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn ten_thousand_keys_in_every_format() {
     let server = SERVERS.newest();
     fill(server, "many/", 10_000);
@@ -98,7 +99,7 @@ const LARGE: usize = 70;
 const MAX_MEMORY: u64 = (LARGE as u64 + 30) << 20;
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn large_range_is_read_in_little_memory() {
     let servers = Servers::new();
     servers.each(|server| {
@@ -134,7 +135,7 @@ fn large_range_is_read_in_little_memory() {
 
 /// The server sends up to a thousand past revisions in one message.
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn large_history_is_watched_in_little_memory() {
     SERVERS.each(|server| {
         write_megabytes(server, "history/", b'v');
@@ -170,7 +171,7 @@ fn fill(server: &Cluster, prefix: &str, count: usize) {
 const NAMES_MEMORY: u64 = 32 << 20;
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn many_long_names_are_listed_in_little_memory() {
     let server = SERVERS.newest();
     let name = "n".repeat(4000);
@@ -195,7 +196,7 @@ fn many_long_names_are_listed_in_little_memory() {
 const COPY_MEMORY: u64 = 52 << 20;
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn large_values_are_copied_in_little_memory() {
     let server = SERVERS.newest();
     write_megabytes(server, "from/", b'v');

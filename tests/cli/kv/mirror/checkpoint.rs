@@ -228,6 +228,7 @@ fn mirror_refuses_contradictory_arguments() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn mirror_prune_counts_the_deletions_of_repeated_comparisons() {
     let (source, destination) = (cluster(), cluster());
     run(&source, "put app/a 1").expect(0);

@@ -116,7 +116,7 @@ fn make_mirror_copies_the_same_keys_as_etcdctl() {
 
 /// etcdctl prints the count every 30 seconds, so the test takes that long.
 #[test]
-#[ignore = "slow: comparison with etcdctl"]
+#[ignore = "full: comparison with etcdctl"]
 fn make_mirror_prints_its_count_every_30_seconds() {
     let version = newest();
     let source = Cluster::start(&version, 1, &[]);

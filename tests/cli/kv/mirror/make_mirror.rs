@@ -35,7 +35,7 @@ fn mirror(source: &Cluster, destination: &Cluster, flags: &str) -> Running {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn make_mirror_copies_from_the_oldest_to_the_newest_etcd() {
     let oldest = versions().remove(0);
     let source = Cluster::start(&oldest, 1, &[]);
@@ -128,6 +128,7 @@ fn secured(destination: &Cluster) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "needs: ca-certificates"]
 fn make_mirror_uses_tls_and_a_user_at_the_destination() {
     let version = newest();
     let source = Cluster::start(&version, 1, &[]);
@@ -274,7 +275,7 @@ fn drop_in_warns_that_a_revision_strips_the_prefix() {
 }
 
 #[test]
-#[ignore = "timed: the source must be back before the mirror gives up"]
+#[ignore = "slow, timed: the source must be back before the mirror gives up"]
 fn revision_of_a_recreated_source_is_not_suggested() {
     let restart_empty: fn(&mut Member) = Member::restart_empty;
     for (restart, flags) in [

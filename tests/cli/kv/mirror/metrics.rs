@@ -9,7 +9,7 @@ use crate::support::prometheus::{http_request, parse_samples};
 use crate::support::{Cluster, Member, Running, newest, offline, run, tool, versions, wait_for};
 
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn metrics_show_counts_lag_and_reconnects() {
     let mut source = Member::start(&newest(), &[]);
     let destination = cluster();

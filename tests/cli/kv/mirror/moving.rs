@@ -42,7 +42,7 @@ fn diff_ignores_checkpoints_unless_their_prefix_is_named() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn mirror_once_ends_at_a_certificate_that_is_refused_later() {
     let folder = folder("mirror-refused-later");
     let [trusted, other] =

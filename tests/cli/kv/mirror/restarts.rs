@@ -254,6 +254,7 @@ fn mirror_gives_up_on_a_frozen_destination() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn mirror_count_is_a_minimum_after_a_lost_response() {
     let folder = tempfile::tempdir().unwrap();
     let file = format!("--checkpoint-file={}", folder.path().join("mark").display());

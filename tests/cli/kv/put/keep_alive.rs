@@ -74,6 +74,7 @@ fn hang_up(key: &str, script: &str, code: i32) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn script_that_sighup_ends_leaves_no_step_and_no_key() {
     let service = "sh -c 'echo started; exec sleep 600'";
     hang_up("alive/ends", &format!("{service}; true"), 129);
@@ -115,6 +116,7 @@ fn key_comes_back_after_its_lease_was_revoked() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn key_of_another_client_is_neither_overwritten_nor_deleted() {
     let server = SERVERS.newest();
     let mut running = register(server, "alive/d");

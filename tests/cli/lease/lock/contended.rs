@@ -45,6 +45,7 @@ fn read(place: &Path, name: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn a_lock_has_one_holder_at_a_time() {
     let server = SERVERS.newest();
     let (rounds, place) = (repeats(8, 25), place());

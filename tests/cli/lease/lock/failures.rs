@@ -91,6 +91,7 @@ fn lock_exits_with_8_if_its_lease_may_remain() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn lock_exits_with_8_if_it_cannot_be_released() {
     let server = Cluster::start(&newest(), 1, &[]);
     let pid = server.pids[0];
@@ -110,6 +111,7 @@ fn lock_exits_with_8_if_it_cannot_be_released() {
 /// The only reachable member has no quorum for a while. The other endpoint, which the program tries
 /// in the meantime, accepts connections and never answers.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn lock_is_released_once_there_is_a_quorum_again() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let others = [cluster.pids[1], cluster.pids[2]];

@@ -85,6 +85,7 @@ fn handover_time(server: &Cluster, is_etcdtool: bool, ttl: u32, signal: Signal) 
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn killed_holder_keeps_the_lock_until_its_ttl_ends() {
     let server = SERVERS.newest();
     let check = |is_etcdtool| {
@@ -108,6 +109,7 @@ fn end_with(server: &Cluster, program: Program, signal: Signal) -> (i32, String,
 
 /// A holder exits with 0 and a waiter with 1, and a running command finishes first.
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn interrupted_drop_in_lock_ends_like_etcdctl() {
     require_etcd(&[3, 5]);
     SERVERS.each(|server| {

@@ -43,6 +43,7 @@ fn deleted_lock_key_ends_the_lock() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn command_that_ignores_sigterm_is_killed() {
     let server = SERVERS.newest();
     let stubborn = "trap '' TERM; echo $$; echo $ETCD_LOCK_KEY; while :; do sleep 0.05; done";
@@ -133,6 +134,7 @@ fn success_after_the_loss_of_the_lock_exits_with_8() {
 
 /// etcdctl watches the lease only without a command, and then exits with 1.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn drop_in_reports_a_lost_lock_like_etcdctl() {
     SERVERS.each(|server| {
         let lock = ["lock", "lost/drop-in", "--ttl", "2"];

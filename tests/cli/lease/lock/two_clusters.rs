@@ -20,6 +20,7 @@ fn both(clusters: [&Cluster; 2]) -> String {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn locks_and_elections_refuse_endpoints_of_two_clusters() {
     let clusters = [ONE.newest(), OTHER.newest()];
     let endpoints = both(clusters);

@@ -80,6 +80,7 @@ fn failed_password_command_is_reported_with_its_line() {
 }
 
 #[test]
+#[ignore = "needs: ca-certificates"]
 fn context_password_is_only_for_the_endpoints_of_the_context() {
     let home =
         home("own", "127.0.0.1:1", "password-command = ['sh', '-c', 'echo ran >&2; echo secret']");

@@ -41,6 +41,7 @@ fn playground_reports_a_missing_etcd() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn playground_refuses_other_data_directories() {
     let place = TempFolder::new();
     let folder = place.path().join("kept");

@@ -52,6 +52,7 @@ fn interrupted(folder: &TempFolder, signal: Signal, script: &str) -> i32 {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn playground_passes_signals_to_its_command() {
     for (signal, code) in SIGNALS {
         let folder = TempFolder::new();

@@ -35,6 +35,7 @@ fn shell(script: &str, folder: &Folder) -> Finished {
 }
 
 #[test]
+#[ignore = "needs: age"]
 fn documented_commands_work() {
     let folder = Folder::new();
     let scripts = scripts(&moved(&crate::manual::page("backup"), &folder));

@@ -69,6 +69,7 @@ fn encrypted_backup_is_listed_checked_read_and_pruned() {
 
 /// Also without a private key.
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn prune_keeps_the_last_intact_backup_if_a_newer_one_has_decayed() {
     let server = SERVERS.newest();
     for flags in [String::new(), Key::new().encrypt() + " --compress"] {
@@ -206,6 +207,7 @@ fn mistakes_in_the_settings_write_no_plain_text() {
 }
 
 #[test]
+#[ignore = "needs: age"]
 fn program_age_opens_our_files_and_the_reverse() {
     let (server, key) = (SERVERS.newest(), Key::new());
     let age = |flags: &str, input: &[u8]| {

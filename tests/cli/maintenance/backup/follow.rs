@@ -183,6 +183,7 @@ fn any_second_is_read_and_restored_from_encrypted_changes() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn change_of_users_leads_to_a_snapshot() {
     crate::support::require_etcd(&[3, 5]);
     let it = Followed::start();

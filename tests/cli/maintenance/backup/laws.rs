@@ -377,6 +377,7 @@ fn assert_all_laws(store: &'static Store) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn directory_keeps_the_laws() {
     assert_all_laws(Store::directory());
 }

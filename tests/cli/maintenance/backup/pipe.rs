@@ -220,6 +220,7 @@ fn command_on_a_terminal_can_end_its_helper() {
 }
 
 #[test]
+#[ignore = "needs: namespaces"]
 fn ctrl_c_ends_the_pipeline_on_a_system_without_proc() {
     let without_proc =
         ["unshare", "-rm", "sh", "-c", "mount -t tmpfs none /proc && exec \"$@\"", "sh"];

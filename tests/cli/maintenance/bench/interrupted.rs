@@ -56,7 +56,7 @@ fn interrupted_bench_revokes_its_leases() {
 
 /// A frozen member delays the end only until a timeout.
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn clean_up_at_a_frozen_member_times_out() {
     let server = Cluster::start(&newest(), 1, &[]);
     let start = |line: &str| {
@@ -81,7 +81,7 @@ fn clean_up_at_a_frozen_member_times_out() {
 
 /// Without --duration a load would wait forever.
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn load_without_a_reachable_member_exits_with_3() {
     for (signal, stage) in [(Signal::STOP, "cause: "), (Signal::KILL, "cause: connect")] {
         let server = Cluster::start(&newest(), 1, &[]);
@@ -112,7 +112,7 @@ fn load_without_a_reachable_member_exits_with_3() {
 
 /// And not by each client.
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn silent_member_is_reported_once() {
     let server = Cluster::start(&newest(), 1, &[]);
     let is_silent = Arc::new(AtomicBool::new(false));

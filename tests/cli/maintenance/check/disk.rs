@@ -30,6 +30,7 @@ fn check_disk_passes_or_fails_by_its_figures() {
 
 #[test]
 #[cfg(target_os = "linux")]
+#[ignore = "needs: the permission to write to /dev/shm"]
 fn directory_in_memory_does_not_pass() {
     let Ok(folder) = tempfile::tempdir_in("/dev/shm") else {
         skip("needs the permission to write to /dev/shm");

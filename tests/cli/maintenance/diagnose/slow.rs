@@ -12,6 +12,7 @@ use self::lab::{causes, diagnose, expect_first};
 use crate::support::{Cluster, file, folder, newest, offline, offline_line, run, signal, wait_for};
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn dead_member_and_lost_quorum_are_causes() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let diagnose = |incident| diagnose(incident, "--sample 0", |line| run(&cluster, line));
@@ -46,7 +47,7 @@ fn failed_connection_is_the_cause() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn report_of_health_has_all_that_a_diagnosis_needs() {
     let cluster = Cluster::start(&newest(), 3, &["--auth"]);
     let path = folder("diagnose-report").join("report.json");

@@ -248,6 +248,7 @@ fn endpoints_of_different_clusters_are_refused() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn hashkv_compare_needs_a_common_revision() {
     let clusters = diverged_servers();
     run(&clusters[0], "compaction 3").expect(0);

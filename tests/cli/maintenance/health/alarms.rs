@@ -63,6 +63,7 @@ fn alarm_of_a_member_that_is_gone_counts() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn alarm_is_only_disarmed_once_the_quota_was_raised() {
     let mut members = Members::start(&newest(), 1, &["--quota-backend-bytes=1000000"]);
     wait_for("the alarm", || {

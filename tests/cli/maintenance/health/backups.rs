@@ -6,7 +6,7 @@ use super::expect;
 use crate::support::{Cluster, folder, installed, offline, run, tool};
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn missing_and_old_backups_are_a_warning() {
     let cluster = Cluster::start(&installed(&[3, 6, 11]), 1, &[]);
     let folder = folder("health-backups");

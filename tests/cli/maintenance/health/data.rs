@@ -17,6 +17,7 @@ fn replace(file: &std::path::Path, old: &[u8], new: &[u8]) {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn members_with_different_data_are_critical() {
     let version = newest();
     let mut members = Members::start(&version, 3, &[]);

@@ -94,7 +94,7 @@ fn wrong_checks_are_refused_and_right_ones_are_completed() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn dead_voter_fails_the_check_whatever_is_excluded() {
     let mut members = Members::start(&newest(), 3, &[]);
     members.kill(2);
@@ -106,7 +106,7 @@ fn dead_voter_fails_the_check_whatever_is_excluded() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn wait_names_the_flag_at_once_and_ends_with_it() {
     let cluster = Cluster::start(&installed(&[3, 4]), 1, &[]);
     let mut waiting = Running::start(tool(&cluster, words("health --sample 0 --wait")));

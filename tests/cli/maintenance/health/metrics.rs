@@ -23,6 +23,7 @@ fn busy(cluster: &Cluster, flags: &str) -> Running {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn rates_and_percentiles_are_those_during_the_sample() {
     in_parallel(&versions(), |version| {
         let syncs = "--etcd-arg=--unsafe-no-fsync=false";
@@ -41,7 +42,7 @@ fn rates_and_percentiles_are_those_during_the_sample() {
 }
 
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn fast_growth_and_failed_requests_are_found() {
     let quota = "--etcd-arg=--quota-backend-bytes=134217728";
     let cluster = Cluster::start(&newest(), 1, &[quota]);
@@ -62,6 +63,7 @@ fn fast_growth_and_failed_requests_are_found() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn repeated_leader_changes_are_a_warning() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let stable = run(&cluster, "health --sample 0 --exclude versions -o json").expect(0);
@@ -87,6 +89,7 @@ fn repeated_leader_changes_are_a_warning() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.6 or later"]
 fn closed_metrics_are_unknown_and_can_be_named() {
     require_etcd(&[3, 6]);
     let [http, metrics] = [free_url(), free_url()];
@@ -107,7 +110,7 @@ fn closed_metrics_are_unknown_and_can_be_named() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn leader_without_cpu_is_found() {
     let cluster = Cluster::start(&newest(), 3, &[SLOW_ELECTIONS]);
     wait_for("the leader", || run(&cluster, "move-leader m1").code == 0);
@@ -134,7 +137,7 @@ fn leader_without_cpu_is_found() {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn large_unused_part_of_a_database_is_a_warning() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let value = vec![b'x'; 1 << 20];

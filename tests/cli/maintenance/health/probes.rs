@@ -13,6 +13,7 @@ fn probe(cluster: &Cluster, member: usize, flag: &str) -> Program {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn live_member_is_ready_only_with_a_quorum() {
     // Probes need no user.
     in_parallel(&versions(), |version| {
@@ -38,6 +39,7 @@ fn live_member_is_ready_only_with_a_quorum() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn member_that_waits_for_a_majority_after_its_start_is_live() {
     in_parallel(&versions(), |version| {
         let mut members = Members::planned(3);

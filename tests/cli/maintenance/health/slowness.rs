@@ -34,7 +34,7 @@ fn relayed(wait: impl Fn(usize) + Clone + Send + 'static) -> Members {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn slow_network_is_a_warning() {
     let is_slow = Arc::new(AtomicBool::new(false));
     let slows = Arc::clone(&is_slow);
@@ -49,7 +49,7 @@ fn slow_network_is_a_warning() {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn member_without_a_leader_does_not_count_the_requests_of_the_check() {
     let is_cut = Arc::new(AtomicBool::new(false));
     let cuts = Arc::clone(&is_cut);
@@ -77,7 +77,7 @@ fn syncing() -> Members {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn slow_disk_of_the_leader_is_a_warning() {
     let members = syncing();
     let _disk = SlowDisk::of(members.pid(0), "80ms");
@@ -88,7 +88,7 @@ fn slow_disk_of_the_leader_is_a_warning() {
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn commands_end_if_the_disk_of_a_follower_hangs() {
     let members = syncing();
     let _disk = SlowDisk::of(members.pid(2), "600s");

@@ -33,7 +33,7 @@ fn silent_member(write_metrics: fn(&mut TcpStream)) -> String {
 }
 
 #[test]
-#[ignore = "slow: faults and timeouts"]
+#[ignore = "full: faults and timeouts"]
 fn member_that_defragments_is_not_called_frozen() {
     let member = silent_member(|stream| {
         let _ = stream.write_all(b"etcd_disk_defrag_inflight 1\n");

@@ -19,7 +19,7 @@ use crate::support::{
 const SLACK: Duration = Duration::from_secs(3);
 
 #[test]
-#[ignore = "timed: limit of a command"]
+#[ignore = "full, timed: limit of a command"]
 fn each_kind_of_dead_endpoint_fails_at_its_own_step() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let frozen = Frozen::member(cluster.pids[1]);
@@ -62,6 +62,7 @@ fn each_kind_of_dead_endpoint_fails_at_its_own_step() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn only_the_linearizable_read_fails_without_a_quorum() {
     for version in versions() {
         let cluster = Cluster::start(&version, 3, &[]);

@@ -64,7 +64,7 @@ fn gateway_that_is_off_is_named() {
 
 /// https://github.com/patroni/patroni/issues/1939
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn config_file_turns_the_gateway_off() {
     let mut members = Members::planned(1);
     let (url, peer) = (members.client_urls[0].clone(), &members.peer_urls[0]);
@@ -134,6 +134,7 @@ fn user_without_access_to_the_key_passes() {
 }
 
 #[test]
+#[ignore = "needs: etcd with --listen-client-http-urls"]
 fn gateway_on_a_port_of_its_own_is_tested() {
     require_etcd_flag("--listen-client-http-urls");
     let http = free_url();

@@ -77,6 +77,7 @@ fn status_is_that_of_etcds_own_tool() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn a_running_members_database_can_be_read() {
     let server = SERVERS.newest();
     fill(server);

@@ -185,6 +185,7 @@ fn each_command_reports_each_kind_of_damage() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
     for version in every_version() {
         let scene = Scene::new(&version);
@@ -276,6 +277,7 @@ fn check_salvage_and_etcdutl_name_the_damage_of_a_snapshot() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn copy_of_member_is_read_but_not_changed() {
     let scene = Scene::new(&newest());
     scene.crash();
@@ -304,6 +306,7 @@ fn copy_of_member_is_read_but_not_changed() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn only_member_with_an_old_database_is_recovered_with_all_keys() {
     let scene = Scene::new(&newest());
     let etcd = scene.start("");
@@ -331,6 +334,7 @@ fn only_member_with_an_old_database_is_recovered_with_all_keys() {
 
 /// etcd 3.4 can end with an empty transaction, after which its database looks like a snapshot.
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn outdated_checksum_in_a_member_is_no_damage() {
     let scene = Scene::new(&newest_since(&[3, 5]));
     let etcd = scene.start("");

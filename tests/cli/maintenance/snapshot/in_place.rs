@@ -57,6 +57,7 @@ fn undo_command(restored: &Finished) -> String {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn member_keeps_its_name_and_owner_and_can_go_back() {
     let mut stopped = Stopped::new(&newest(), false);
     let is_root = rustix::process::geteuid().is_root();
@@ -109,6 +110,7 @@ fn wrong_directories_and_backups_change_nothing() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn one_of_several_members_is_not_restored_alone_or_twice() {
     let mut members = Members::start(&newest(), 2, &[]);
     let folder = members.folder().to_owned();
@@ -146,6 +148,7 @@ fn one_of_several_members_is_not_restored_alone_or_twice() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn data_and_log_can_be_mount_points() {
     let mut stopped = Stopped::new(&newest(), true);
     if stopped.sh("unshare --mount true").code != 0 {

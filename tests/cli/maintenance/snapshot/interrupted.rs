@@ -98,6 +98,7 @@ fn snapshot_shows_its_progress_on_a_terminal() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn interrupted_snapshot_leaves_no_file() {
     let server = large();
     let folder = Folder::new();

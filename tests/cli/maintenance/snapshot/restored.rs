@@ -431,6 +431,7 @@ fn command_of_a_plan_makes_another_cluster_from_another_backup() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn member_from_an_older_backup_has_different_data() {
     let folder = Folder::new();
     let files = two_backups(&folder);

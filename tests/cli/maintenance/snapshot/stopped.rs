@@ -166,12 +166,13 @@ fn migrated(folder: &Folder) -> PathBuf {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.7"]
 fn migration_lowers_the_storage_version() {
     migrated(&Folder::new());
 }
 
 #[test]
-#[ignore = "slow: older etcd"]
+#[ignore = "full: older etcd"]
 fn migrated_member_starts_with_the_previous_version() {
     let (older, folder) = (installed(&[3, 6]), Folder::new());
     let data = migrated(&folder);

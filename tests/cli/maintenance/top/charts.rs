@@ -74,7 +74,7 @@ fn charts_have_colors_unless_they_are_turned_off() {
 }
 
 #[test]
-#[ignore = "slow: five members"]
+#[ignore = "full: five members"]
 fn five_members_fit_into_80_columns_and_tiny_terminals_are_survived() {
     let cluster = Cluster::start(&newest(), 5, &[]);
     let mut screen = Screen::start(tool(&cluster, words("top -i 200ms")));

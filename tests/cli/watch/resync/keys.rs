@@ -121,7 +121,7 @@ fn resync_works_for_binary_keys() {
 }
 
 #[test]
-#[ignore = "slow: size"]
+#[ignore = "full: size"]
 fn resync_of_many_keys_takes_little_memory() {
     let many = repeats(30_000, 100_000);
     let server = Cluster::start(&newest(), 1, &[]);

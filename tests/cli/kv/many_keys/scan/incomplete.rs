@@ -55,6 +55,7 @@ fn pages_that_end_early_are_an_error() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.7 or later"]
 fn each_way_of_reading_is_compared_with_the_count() {
     require_etcd(&[3, 7]);
     let server = SERVERS.newest();

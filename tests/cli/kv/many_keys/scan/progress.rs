@@ -7,7 +7,7 @@ use crate::support::{Servers, SlowProxy, Terminal, put, tool, wait_for, words, w
 static SERVERS: Servers = Servers::new();
 
 #[test]
-#[ignore = "slow: many cases"]
+#[ignore = "full: many cases"]
 fn slow_search_shows_its_progress_on_a_terminal() {
     let server = SERVERS.newest();
     let keys = (0..120).map(|number| format!("search/{number:03}").into_bytes());

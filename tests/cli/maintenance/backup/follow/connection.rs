@@ -12,6 +12,7 @@ use super::Followed;
 use crate::support::{Action, Proxy, Running, metric, wait_for};
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn follower_continues_after_a_new_connection_that_takes_longer_than_its_interval() {
     let it = Followed::start();
     let (cuts, is_slow) = (Arc::new(AtomicBool::new(false)), Arc::new(AtomicBool::new(false)));

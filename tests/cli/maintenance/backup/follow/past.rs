@@ -41,6 +41,7 @@ impl Followed {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
     let mut it = Followed::start();
     let follower = it.follow("");

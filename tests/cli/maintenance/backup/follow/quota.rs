@@ -4,6 +4,7 @@ use super::Followed;
 use crate::support::{Member, newest, words};
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn restore_notes_a_history_that_can_exceed_the_quota() {
     let it = Followed::start();
     let _follower = it.follow("");

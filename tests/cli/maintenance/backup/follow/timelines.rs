@@ -9,6 +9,7 @@ use crate::recovery::assert_ends;
 use crate::support::{Cluster, Member, Running, newest, tool, versions, wait_for, words};
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
     let mut it = Followed::start();
     it.write("put config good");
@@ -30,6 +31,7 @@ fn restore_that_raises_the_revision_keeps_the_last_backup_before_it() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn cluster_that_has_passed_all_numbers_is_noticed_by_its_keys() {
     let mut it = Followed::start();
     it.write("put config good");
@@ -55,6 +57,7 @@ fn cluster_that_has_passed_all_numbers_is_noticed_by_its_keys() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn name_of_a_backup_selects_that_backup() {
     let mut it = Followed::start();
     let follower = it.follow("");
@@ -197,6 +200,7 @@ fn way_back_to_compacted_data_keeps_the_backup_of_the_abandoned_timeline() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn restored_cluster_that_overtakes_the_old_one_is_restored_only_once() {
     let mut it = Followed::start();
     let add_entries = |it: &Followed, count| {
@@ -223,6 +227,7 @@ fn restored_cluster_that_overtakes_the_old_one_is_restored_only_once() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn retention_keeps_the_backup_before_a_rollback_to_data_with_the_same_writes() {
     let mut it = Followed::start();
     let work = |it: &Followed, order| {

@@ -188,7 +188,7 @@ fn restore_has_the_leases_that_were_alive_also_without_keys() {
 }
 
 #[test]
-#[ignore = "slow: 100,000 keys"]
+#[ignore = "full: 100,000 keys"]
 fn large_deletion_needs_little_memory() {
     let it = Followed::start();
     it.with_client(async |client| {

@@ -18,7 +18,7 @@ fn lossy() -> Link {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn slow_disk_of_the_leader_is_found_in_each_minor_version() {
     for minor in 4..=7 {
         let version = installed(&[3, minor]);
@@ -31,7 +31,7 @@ fn slow_disk_of_the_leader_is_found_in_each_minor_version() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn slow_disk_of_a_follower_slows_only_its_clients() {
     let lab = Lab::start(&newest(), 3, syncs(&newest()));
     let _disk = lab.slow_disk(2, "120ms");
@@ -43,7 +43,7 @@ fn slow_disk_of_a_follower_slows_only_its_clients() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn leader_is_not_moved_if_all_disks_are_slow() {
     let lab = Lab::start(&newest(), 3, syncs(&newest()));
     let _disks = [0, 1, 2].map(|place| lab.slow_disk(place, "120ms"));
@@ -53,7 +53,7 @@ fn leader_is_not_moved_if_all_disks_are_slow() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn hanging_disk_is_told_from_a_dead_member() {
     for version in versions() {
         let lab = Lab::start(&version, 3, syncs(&version));
@@ -65,7 +65,7 @@ fn hanging_disk_is_told_from_a_dead_member() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn stall_of_a_disk_is_found_afterwards() {
     let lab = Lab::start(&newest(), 3, syncs(&newest()));
     let disk = lab.slow_disk(2, "1100ms");
@@ -77,7 +77,7 @@ fn stall_of_a_disk_is_found_afterwards() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn cpu_limit_is_found_at_a_follower_and_at_the_leader() {
     let lab = Lab::start(&newest(), 3, syncs(&newest()));
     let limit = lab.limit_cpu(2);
@@ -94,7 +94,7 @@ fn cpu_limit_is_found_at_a_follower_and_at_the_leader() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn cut_link_is_bypassed_by_the_member_that_reaches_both() {
     let lab = Lab::start(&newest(), 3, &[]);
     lab.set_network(|from, to| if from != 1 && to != 1 { Link::Cut } else { Link::Good });
@@ -107,7 +107,7 @@ fn cut_link_is_bypassed_by_the_member_that_reaches_both() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn blocked_peer_port_is_named() {
     let lab = Lab::start(&newest(), 3, &[]);
     lab.set_network(|_, to| if to == 2 { Link::Cut } else { Link::Good });
@@ -120,7 +120,7 @@ fn blocked_peer_port_is_named() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn slow_link_is_found_at_a_follower_and_at_the_leader() {
     let lab = Lab::start(&newest(), 3, &[]);
     lab.set_network(|from, to| if from == 2 || to == 2 { DELAY } else { Link::Good });
@@ -132,7 +132,7 @@ fn slow_link_is_found_at_a_follower_and_at_the_leader() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn lossy_link_is_found_at_a_follower_and_at_the_leader() {
     let lab = Lab::start(&newest(), 3, &[]);
     lab.set_network(|from, to| if from == 2 || to == 2 { lossy() } else { Link::Good });
@@ -145,7 +145,7 @@ fn lossy_link_is_found_at_a_follower_and_at_the_leader() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn clock_that_differs_from_the_majority_is_named() {
     let lab = Lab::start(&newest(), 3, &[]);
     let urls = &lab.members.client_urls;
@@ -162,7 +162,7 @@ fn clock_that_differs_from_the_majority_is_named() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn defragmentation_is_told_from_a_dead_member() {
     let lab = Lab::start(&newest(), 3, &[]);
     // Its last step replaces the file.
@@ -173,7 +173,7 @@ fn defragmentation_is_told_from_a_dead_member() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn three_faults_among_five_members_are_three_causes() {
     let lab = Lab::start(&newest(), 5, syncs(&newest()));
     let _disk = lab.slow_disk(1, "250ms");
@@ -185,7 +185,7 @@ fn three_faults_among_five_members_are_three_causes() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn dead_member_does_not_hide_a_slow_disk() {
     let mut lab = Lab::start(&newest(), 3, syncs(&newest()));
     lab.members.kill(2);
@@ -195,7 +195,7 @@ fn dead_member_does_not_hide_a_slow_disk() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn metrics_at_another_port_are_used_with_tls() {
     let mut members = Members::planned(3);
     let metrics = [(); 3].map(|()| free_url());

@@ -9,7 +9,7 @@ fn expect_nothing_found(lab: &Lab, recording: &str) {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn healthy_cluster_has_no_cause_idle_or_under_ordinary_load() {
     for (minor, size) in [(4, 3), (5, 5), (6, 1), (7, 3)] {
         let lab = Lab::start(&installed(&[3, minor]), size, &[]);

@@ -23,7 +23,7 @@ fn bench(lab: &Lab, place: usize, line: &str) -> Running {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn flood_of_writes_is_named_with_its_prefix() {
     let lab = Lab::start(&newest(), 3, &[]);
     // A debug build of this program is too slow for a flood.
@@ -35,7 +35,7 @@ fn flood_of_writes_is_named_with_its_prefix() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn writes_that_wait_for_a_slow_disk_are_no_flood() {
     let lab = Lab::start(&newest(), 3, syncs(&newest()));
     let _disk = lab.slow_disk(0, "120ms");
@@ -47,7 +47,7 @@ fn writes_that_wait_for_a_slow_disk_are_no_flood() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn many_watchers_are_named_with_their_prefix() {
     let lab = Lab::start(&newest(), 3, &[]);
     let _load = bench(
@@ -60,7 +60,7 @@ fn many_watchers_are_named_with_their_prefix() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn large_ranges_are_named() {
     let lab = Lab::start(&newest(), 3, &[]);
     for key in 0..20 {
@@ -80,7 +80,7 @@ fn large_ranges_are_named() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn storm_of_logins_is_named() {
     let lab = Lab::start(&newest(), 3, &[]);
     for line in
@@ -97,7 +97,7 @@ fn storm_of_logins_is_named() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn flood_of_leases_is_named() {
     let lab = Lab::start(&newest(), 3, &[]);
     let url = lab.members.client_urls[0].clone();
@@ -113,7 +113,7 @@ fn flood_of_leases_is_named() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn watcher_that_does_not_read_is_named() {
     let lab = Lab::start(&newest(), 3, &[]);
     let mut watch = Running::start(lab.tool_at(1, "watch --prefix --rev 1 k"));
@@ -126,7 +126,7 @@ fn watcher_that_does_not_read_is_named() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn long_compaction_is_named() {
     require_etcd_flag("--compaction-sleep-interval");
     let flags = [

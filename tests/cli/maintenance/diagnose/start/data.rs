@@ -102,7 +102,7 @@ fn a_log_that_ends_before_the_database_is_damaged() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn wal_corrupt() {
     each(|it| {
         it.damage_wal();
@@ -111,7 +111,7 @@ fn wal_corrupt() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn wal_torn() {
     each(|it| {
         let half =
@@ -126,7 +126,7 @@ fn wal_torn() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn wal_missing() {
     each(|it| {
         it.run("rm m3/member/wal/*.wal");
@@ -135,7 +135,7 @@ fn wal_missing() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn data_wiped() {
     each(|it| {
         it.run("rm -r m3");
@@ -162,7 +162,7 @@ fn with_lasting_leader(test: impl Fn(&mut Incident)) {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn data_wiped_existing() {
     with_lasting_leader(|it| {
         it.run("rm -r m3");
@@ -174,7 +174,7 @@ fn data_wiped_existing() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn data_rolled_back() {
     with_lasting_leader(|it| {
         it.keep_old_copy();
@@ -187,7 +187,7 @@ fn data_rolled_back() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn snap_missing() {
     each(|it| {
         it.start_one(M3, &[]);
@@ -207,7 +207,7 @@ fn snap_missing() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn db_missing() {
     each(|it| {
         it.run("rm m3/member/snap/db");
@@ -217,7 +217,7 @@ fn db_missing() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn db_old() {
     each(|it| {
         it.keep_old_copy();
@@ -227,7 +227,7 @@ fn db_old() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn db_corrupt() {
     each(|it| {
         // All but the first two pages of 4 KiB.
@@ -239,7 +239,7 @@ fn db_corrupt() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn member_removed() {
     each(|it| {
         it.repeat("etcdtool member remove m3 --yes");
@@ -252,7 +252,7 @@ fn member_removed() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn added_with_old_data() {
     each(|it| {
         it.repeat("etcdtool member remove m3 --yes");
@@ -269,7 +269,7 @@ fn added_with_old_data() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn cluster_id_mismatch() {
     each(|it| {
         it.run("rm -r m3");

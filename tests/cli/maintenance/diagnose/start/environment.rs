@@ -51,7 +51,7 @@ fn a_log_in_a_directory_of_its_own_is_not_missing() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn unknown_flag_and_port_in_use() {
     each(|it| {
         it.fail(&["--no-such-flag"]);
@@ -70,7 +70,7 @@ fn unknown_flag_and_port_in_use() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn join_wrong_list() {
     each(|it| {
         let urls = it.members.peer_urls.clone();
@@ -87,7 +87,7 @@ fn join_wrong_list() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn data_of_newer_version() {
     for minor in [4, 5, 6] {
         let mut it = Incident::start(Members::planned(3), &installed(&[3, minor + 1]), &[]);
@@ -109,7 +109,7 @@ fn can_run(words: &[&str], command: &[&str]) -> bool {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn wrong_permissions() {
     let user = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--pdeathsig=keep"];
     each(|it| {
@@ -134,7 +134,7 @@ fn wrong_permissions() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn disk_full() {
     each(|it| {
         // The program sees a copy of the data on a small file system of its own.

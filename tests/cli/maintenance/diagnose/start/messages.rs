@@ -58,7 +58,7 @@ fn wrong_settings_are_named() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn other_fatal_error_is_quoted() {
     each(|it| {
         it.run("mkdir m3/proxy");
@@ -70,7 +70,7 @@ fn other_fatal_error_is_quoted() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn refused_client_is_named_with_the_side_that_must_change() {
     for version in versions() {
         let mut members = Members::planned(1);
@@ -121,7 +121,7 @@ fn refused_client_is_named_with_the_side_that_must_change() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn restart_loop_is_named_with_its_signal() {
     for version in versions() {
         let stop: fn(&mut Members, usize) = Members::stop;
@@ -166,7 +166,7 @@ fn exceeded_quota_is_in_the_log_and_in_the_database() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn syncs_below_a_second_are_a_slow_disk() {
     let version = newest();
     let syncs = version.no_fsync().map(|_| "--unsafe-no-fsync=false");
@@ -289,6 +289,7 @@ fn elections_without_a_leader_are_no_quorum() {
 }
 
 #[test]
+#[ignore = "needs: curl"]
 fn signal_to_a_pod_is_a_cause_only_soon_after_its_start() {
     let mut members = Members::planned(1);
     let data = format!("--data-dir={}", text(&members.folder().join("bitnami/etcd")));
@@ -330,7 +331,7 @@ fn stall_of_last_night_is_mentioned_beside_nothing_found() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn members_that_were_restored_apart_are_named_by_their_endpoints_and_by_their_logs() {
     // etcd 3.4 does not log the --initial-cluster of a member that has data.
     require_etcd(&[3, 5]);

@@ -22,7 +22,7 @@ impl Incident {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn alone() {
     each(|it| {
         it.members.kill(0);
@@ -43,7 +43,7 @@ fn alone() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn peer_url_changed() {
     each(|it| {
         // The leader keeps 5000 entries. After more, it must connect to m3 to send a snapshot.
@@ -100,7 +100,7 @@ fn with_wrong_certificate(cause: &str, refusal: &str, wrong: &rcgen::Certificate
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn peer_cert_expired() {
     let mut expired = certificate(NAMES, "peer");
     expired.not_after = date_time_ymd(2020, 1, 1);
@@ -108,7 +108,7 @@ fn peer_cert_expired() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn peer_cert_wrong_address() {
     with_wrong_certificate(
         "peer-cert-wrong-address",
@@ -133,7 +133,7 @@ fn serve_old_time(url: &str) {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn a_log_shows_the_peer_whose_clock_is_behind() {
     each(|it| {
         serve_old_time(&it.members.peer_urls[M3]);
@@ -147,7 +147,7 @@ fn a_log_shows_the_peer_whose_clock_is_behind() {
 }
 
 #[test]
-#[ignore = "timed: incident"]
+#[ignore = "full, timed: incident"]
 fn a_log_shows_large_reads_with_their_prefix_and_client() {
     for version in versions() {
         // So the reads are logged also on a fast machine.
@@ -201,7 +201,7 @@ fn a_log_shows_large_reads_with_their_prefix_and_client() {
 }
 
 #[test]
-#[ignore = "slow: incident"]
+#[ignore = "full: incident"]
 fn a_log_shows_a_stalled_disk() {
     for version in versions() {
         let syncs = version.no_fsync().map(|_| "--unsafe-no-fsync=false");

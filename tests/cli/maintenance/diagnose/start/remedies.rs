@@ -175,7 +175,7 @@ fn member_whose_keys_differ_keeps_its_data() {
 }
 
 #[test]
-#[ignore = "slow: etcd logs a slow start after 10 seconds"]
+#[ignore = "full: etcd logs a slow start after 10 seconds"]
 fn slow_start_is_not_restarted() {
     let mut members = Members::start(&newest(), 1, &[JSON_LOG]);
     members.stop(0);

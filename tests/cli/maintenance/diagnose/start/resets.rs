@@ -33,7 +33,7 @@ fn assert_is_open_question(members: &Members, words: &str) {
 }
 
 #[test]
-#[ignore = "slow: restarts etcd"]
+#[ignore = "full: restarts etcd"]
 fn start_without_the_earlier_data_is_named() {
     for version in versions() {
         let mut members = Members::planned(1);
@@ -52,7 +52,7 @@ fn start_without_the_earlier_data_is_named() {
 }
 
 #[test]
-#[ignore = "slow: restarts etcd"]
+#[ignore = "full: restarts etcd"]
 fn forced_new_cluster_is_named() {
     for version in versions() {
         let mut members = Members::start(&version, 1, &[]);

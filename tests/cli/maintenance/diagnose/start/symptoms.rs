@@ -51,6 +51,7 @@ fn cut_last_record_gets_a_newer_etcd_before_a_backup() {
 }
 
 #[test]
+#[ignore = "slow, plain: takes several seconds"]
 fn log_that_is_full_of_refused_tokens_or_slow_requests_is_unknown() {
     for (message, name) in [
         (r#""invalid auth token","token":"hidden.7""#, "refused auth"),

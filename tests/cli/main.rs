@@ -40,6 +40,7 @@ mod piped_questions;
 mod pipes;
 mod program_name;
 mod recovery;
+mod released;
 mod saved_files;
 mod schema;
 mod scripts;

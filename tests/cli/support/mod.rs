@@ -62,7 +62,7 @@ pub(crate) use namespaces::require_namespaces;
 pub(crate) use new_member::NewMember;
 pub(crate) use parallel::{both, in_parallel};
 pub(crate) use ports::{free_ports, free_url, stop_listening};
-pub(crate) use process::{Running, signal, wait_for};
+pub(crate) use process::{KilledOnDrop, Running, signal, wait_for};
 pub(crate) use program::{
     ANNOUNCEMENT, Finished, Program, binary, drop_in, etcdctl, offline, offline_etcdctl, tool,
     tool_as,

@@ -23,7 +23,7 @@ pub(crate) struct Running {
     stderr: BufReader<Pipe<ChildStderr>>,
 }
 
-struct KilledOnDrop(Child);
+pub(crate) struct KilledOnDrop(pub(crate) Child);
 
 impl Drop for KilledOnDrop {
     fn drop(&mut self) {

@@ -16,6 +16,8 @@ jobs:
   checks:
     needs: tag
     uses: ./.github/workflows/checks.yml
+    with:
+      target: test-full
   advisories:
     uses: ./.github/workflows/advisories.yml
   packages:

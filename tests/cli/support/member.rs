@@ -110,9 +110,9 @@ impl Member {
         let (data, aside) = (self.folder.join("data"), self.folder.join("aside"));
         std::fs::rename(&data, &aside).unwrap();
         if other.exists() {
-            std::fs::rename(other, &data).unwrap();
+            move_directory(other, &data);
         }
-        std::fs::rename(&aside, other).unwrap();
+        move_directory(&aside, other);
         self.restart();
         self.wait_until_ready();
     }
@@ -136,6 +136,11 @@ impl Member {
         self.restart();
         self.wait_until_ready();
     }
+}
+
+/// Unlike `fs::rename`, this also works if `TMPDIR` and `target/` are on different file systems.
+fn move_directory(from: &Path, to: &Path) {
+    Program::new("mv", ["-T", from.to_str().unwrap(), to.to_str().unwrap()]).run().expect(0);
 }
 
 impl Drop for Member {

@@ -34,7 +34,7 @@ use crate::commands::maintenance::diagnose::{self, DiagnoseArgs};
 use crate::commands::maintenance::snapshot::SnapshotCommand;
 use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space, top};
 use crate::commands::watch::{self, wait};
-use crate::output::Printer;
+use crate::output::{Printer, Work};
 use crate::settings::context::Context;
 use crate::settings::options::SourceOptions;
 
@@ -182,6 +182,29 @@ impl Command {
             Self::Du(args) => args.source(),
             _ => return None,
         })
+    }
+
+    /// The kind of the command's work. A command that is not listed is finished without a reader.
+    pub(super) fn work(&self) -> Work {
+        match self {
+            Self::Get(args) if !args.requires_each() => Work::LongRead,
+            Self::Top(args) if args.count.is_some() => Work::LongRead,
+            Self::Export(_)
+            | Self::Ls(_)
+            | Self::Tree(_)
+            | Self::Du(_)
+            | Self::History(_)
+            | Self::Lease(LeaseCommand::List(_))
+            | Self::Snapshot(SnapshotCommand::Save(_))
+            | Self::Kube(KubeCommand::Get(_) | KubeCommand::Log(_)) => Work::LongRead,
+            Self::Mirror(args) if !args.once => Work::Endless,
+            Self::Watch(_)
+            | Self::Top(_)
+            | Self::Elect(_)
+            | Self::MakeMirror(_)
+            | Self::Lease(LeaseCommand::KeepAlive(_)) => Work::Endless,
+            _ => Work::Finite,
+        }
     }
 
     /// Whether the settings of the context apply.

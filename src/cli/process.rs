@@ -40,12 +40,34 @@ impl Process {
         Self {
             words,
             environment: Environment::of_process(mode),
-            stdin: Box::new(io::stdin()),
+            stdin: stdin(),
             stdout: stdout(),
             prompts: Box::new(io::stdout()),
             stderr: Box::new(io::stderr()),
             terminals,
         }
+    }
+}
+
+/// Standard input without a buffer, so that reading a password leaves the following lines to the
+/// next program.
+#[cfg(unix)]
+fn stdin() -> Stdin {
+    use std::os::fd::AsFd;
+    match io::stdin().as_fd().try_clone_to_owned() {
+        Ok(stdin) => Box::new(std::fs::File::from(stdin)),
+        Err(_) => Box::new(io::stdin()),
+    }
+}
+
+/// Standard input without a buffer, except on a console, where only the standard library can read
+/// Unicode.
+#[cfg(windows)]
+fn stdin() -> Stdin {
+    use std::os::windows::io::AsHandle;
+    match io::stdin().as_handle().try_clone_to_owned() {
+        Ok(stdin) if !io::stdin().is_terminal() => Box::new(std::fs::File::from(stdin)),
+        _ => Box::new(io::stdin()),
     }
 }
 

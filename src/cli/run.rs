@@ -162,6 +162,7 @@ fn resolve_and_run(
         process.stdout
     };
     let mut printer = printer(stdout, terminals.stdout, &cli.command, called_as, &settings)
+        .for_work(cli.command.work())
         .with_notes(reporter.clone(), style.color);
     if settings.output.force_tty && called_as.is_native() {
         printer.force_terminal(process.environment.columns());
@@ -196,7 +197,7 @@ fn run_command(
 ) -> Result<Outcome> {
     let ready = get_ready(cli, called_as, context);
     let outcome = ready.and_then(|()| block_on(cli.command.run(context, printer)));
-    outcome.map_err(|error| {
+    printer.conclude(outcome).map_err(|error| {
         let has_user = context.settings().connection.identity.is_some();
         other_members::add_hint(for_failure(cli, error, has_user), &cli.command, context)
     })
@@ -209,7 +210,9 @@ fn run_as_etcdctl(
     printer: &mut Printer,
 ) -> std::result::Result<Outcome, Failure> {
     get_ready(cli, called_as, context)?;
-    block_on(super::etcdctl::run(&cli.command, context, printer))
+    printer.stop_at_closed_pipe();
+    let outcome = block_on(super::etcdctl::run(&cli.command, context, printer))?;
+    Ok(printer.conclude(Ok(outcome))?)
 }
 
 /// Gets the password, and waits for a server that is starting.
@@ -393,6 +396,7 @@ fn finish(outcome: Result<Outcome>, called_as: Mode, style: Style, reporter: &Re
     }
     match outcome {
         Ok(outcome) => outcome.code(),
+        Err(error) if error.kind() == Kind::ClosedPipe => exit::OK,
         Err(error) => {
             report(&error, style, reporter);
             let code = error.signal_code().or(style.exit_code);

@@ -130,6 +130,7 @@ impl Claim<'_> {
             return Err(Failure::new(self.expired));
         }
         printer.print(&GetOutput::from(key))?;
+        printer.require_written()?;
         tokio::select! {
             signal = signals.next() => Ok(after(signal)),
             _ = session.lost() => Err(Failure::new(self.expired)),

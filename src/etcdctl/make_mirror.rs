@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::{Outcome, shell_bytes};
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_keys::mirror::{MakeMirror, SharedStats};
+use etcdtool_keys::mirror::{ConfirmedWrites, MakeMirror, SharedStats};
 use tokio::time::{Instant, interval_at};
 
 use super::Result;
@@ -44,6 +44,7 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
         options: &options,
         stats: &stats,
         reporter: cx.reporter(),
+        confirmed: ConfirmedWrites::default(),
     };
     let mut work = pin!(mirror.run());
     let mut ticks = interval_at(Instant::now() + PERIOD, PERIOD);

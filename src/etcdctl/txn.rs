@@ -29,7 +29,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result 
 async fn read(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<TxnRequest> {
     let mut reader = Reader::new(ScriptInput::Stdin);
     let mut prompted = None;
-    let mut read_line = cx.line_reader(cx.request_limit());
+    let mut input = cx.line_reader(cx.request_limit());
     while reader.step() != ScriptSection::Done {
         if args.interactive
             && prompted != Some(reader.step())
@@ -38,7 +38,7 @@ async fn read(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<Txn
             printer.raw(format!("{prompt}\n").as_bytes())?;
         }
         prompted = Some(reader.step());
-        let line = read_line()?;
+        let line = input.line()?;
         if !line.ends_with(b"\n") {
             break;
         }

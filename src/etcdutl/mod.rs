@@ -80,16 +80,16 @@ impl Line {
     }
 
     pub fn run(&self, stdout: Box<dyn Write + Send>, reporter: &Reporter) -> Result<Outcome> {
-        let log = &Log(reporter);
-        let format = WriteOut::from_str(&self.write_out, false);
-        let mut printer = Printer::new(
-            stdout,
-            Format::Etcdctl(*format.as_ref().unwrap_or(&WriteOut::Simple)),
-            false,
-            false,
-            false,
-        );
+        let format = WriteOut::from_str(&self.write_out, false).unwrap_or(WriteOut::Simple);
+        let mut printer = Printer::new(stdout, Format::Etcdctl(format), false, false, false);
+        printer.stop_at_closed_pipe();
 
+        let result = self.run_command(&mut printer, &Log(reporter));
+        printer.conclude(result)
+    }
+
+    fn run_command(&self, printer: &mut Printer, log: &Log<'_>) -> Result<Outcome> {
+        let format = WriteOut::from_str(&self.write_out, false);
         let storage = Storage::files_only(&Reporter::silent());
         let open = |file: &Path| -> Result<Snapshot> {
             let snapshot = Snapshot::new(&Address::local(file), &storage).without_log();
@@ -100,27 +100,27 @@ impl Line {
             |_| Error::usage("unsupported output format").etcdctl_code(etcdctl::BAD_FEATURE);
 
         match &self.command {
-            None => print_help(&[], &mut printer),
+            None => print_help(&[], printer),
             Some(Command::Snapshot { command }) => match command {
                 Some(SnapshotCommand::Status(args)) => {
                     let file = args.only("status")?;
                     check_exists(file)?;
                     format.map_err(unsupported)?;
-                    let shown = open(file).and_then(|it| status(&it, &mut printer));
+                    let shown = open(file).and_then(|it| status(&it, printer));
                     shown.map_err(with_reason).map_err(without_bad_args)
                 }
                 Some(SnapshotCommand::Restore(args)) => args.run(log),
-                Some(SnapshotCommand::Unknown(_)) | None => print_help(&["snapshot"], &mut printer),
+                Some(SnapshotCommand::Unknown(_)) | None => print_help(&["snapshot"], printer),
             },
             Some(Command::Hashkv { file, rev }) => {
                 format.map_err(unsupported)?;
                 check_exists(file)?;
-                let shown = open(file).and_then(|it| hashkv::hash(&it, *rev, &mut printer));
+                let shown = open(file).and_then(|it| hashkv::hash(&it, *rev, printer));
                 shown.map_err(without_bad_args)
             }
             Some(Command::Defrag { data_dir, .. }) => {
                 wait_until_unused(&database_path(data_dir), self.timeout);
-                defrag::run(data_dir, &mut printer, log).map_err(without_bad_args)
+                defrag::run(data_dir, printer, log).map_err(without_bad_args)
             }
             Some(Command::Migrate { args, .. }) => {
                 let target = args.target()?;
@@ -128,15 +128,15 @@ impl Line {
                 args.run(target, log).map_err(without_bad_args)
             }
             Some(Command::Check { command }) => match command {
-                Some(command) => command.run(&mut printer),
-                None => print_help(&["check"], &mut printer),
+                Some(command) => command.run(printer),
+                None => print_help(&["check"], printer),
             },
             Some(Command::Bbolt { command }) => match command {
                 Some(command) => {
-                    let done = command.run(self.timeout, &mut printer);
+                    let done = command.run(self.timeout, printer);
                     done.map_err(without_bad_args)
                 }
-                None => print_help(&["bbolt"], &mut printer),
+                None => print_help(&["bbolt"], printer),
             },
             Some(Command::Version { .. }) => {
                 printer.raw(version_of_original("etcdutl").as_bytes())?;

@@ -1,5 +1,8 @@
 //! Closed pipes, full disks, and standard streams that are no terminal.
 
+mod failed_writes;
+mod input;
+
 use std::process::Stdio;
 
 use crate::support::{Cluster, Running, Servers, offline, run, tool, words};
@@ -26,25 +29,6 @@ fn output_pipe_closed_early_is_no_error() {
         let mut get = Running::start(tool(server, words(&format!("get pipes/ --prefix {flags}"))));
         get.byte();
         assert_eq!(get.close_stdout(), (0, String::new()), "{flags}");
-    }
-}
-
-#[test]
-fn verdicts_count_although_the_output_pipe_is_closed() {
-    let server = SERVERS.newest();
-    fill(server);
-    let folder = tempfile::tempdir().unwrap();
-    let empty = folder.path().to_str().unwrap();
-    for (line, code) in [
-        ("diff rev=1 --values", 5),
-        (&format!("backup status {empty}"), 6),
-        (&format!("health --sample 0 --backups {empty}"), 6),
-    ] {
-        let (reader, writer) = std::io::pipe().unwrap();
-        drop(reader);
-        let mut command = tool(server, words(line)).command();
-        let status = command.stdout(writer).status().unwrap();
-        assert_eq!(status.code(), Some(code), "{line}");
     }
 }
 

@@ -114,7 +114,8 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         shared::checked::report(&subject, cx, printer);
     }
     let failure = (!checked.allowed).then_some(Kind::ConditionNotMet);
-    Outcome::of_verdict(printer.print(&checked), failure)
+    printer.print(&checked)?;
+    Outcome::unless(failure)
 }
 
 fn version_of(process: &LocalMember, members: &[Member]) -> Option<Minor> {

@@ -199,10 +199,10 @@ pub(super) async fn run(
         }
     }
 
-    let mut shown = show.end();
+    show.end()?;
     if let Some(screen) = &screen {
-        shown = shown.and_then(|()| screen.note_cuts("-o json", printer));
+        screen.note_cuts("-o json", printer)?;
     }
     let failure = (differ > 0).then_some(Kind::ConditionNotMet);
-    Outcome::of_verdict(shown, failure)
+    Outcome::unless(failure)
 }

@@ -8,7 +8,7 @@ use etcdtool_client::base::golang::integer;
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::mirror::{MakeMirror, MakeMirrorOptions, SharedStats};
+use etcdtool_keys::mirror::{ConfirmedWrites, MakeMirror, MakeMirrorOptions, SharedStats};
 
 use super::mirror::destination::{connect, is_same_cluster, loop_error};
 use super::mirror::output::MirrorOutput;
@@ -112,6 +112,7 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
         options: &options,
         stats: &stats,
         reporter: cx.reporter(),
+        confirmed: ConfirmedWrites::default(),
     };
     let is_plain_number = true;
     show_until_end(mirror.run(), &stats, show, Mirroring::Simple, is_plain_number, cx).await

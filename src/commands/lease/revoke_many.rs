@@ -94,7 +94,7 @@ pub(super) async fn run(
 
     let kept = leases.iter().filter(|it| it.result == Revocation::Kept).count();
     let has_revoked = leases.iter().any(|it| it.result == Revocation::Revoked);
-    let shown = printer.print(&LeaseRevokeManyOutput { leases });
+    printer.print(&LeaseRevokeManyOutput { leases })?;
     if let Some(error) = failure {
         // Use the general failure code once a lease was revoked, because the "unreachable" exit
         // code promises that nothing changed.
@@ -111,7 +111,7 @@ pub(super) async fn run(
         return Err(Error::new(Kind::ConditionNotMet, message)
             .hint("use --with-keys to delete the keys too"));
     }
-    shown.map(|()| Outcome::DONE)
+    Ok(Outcome::DONE)
 }
 
 /// The IDs in their order, each once.

@@ -111,6 +111,7 @@ async fn run_until_signal(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.print(&PlaygroundOutput::from(&*cluster))?;
+    printer.require_written()?;
     loop {
         let next = async { cluster.next_ended().await.map_err(explain) };
         let Some(ended) = signals.until_signal(next).await? else {

@@ -34,7 +34,7 @@ pub use self::exec::variables;
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdtool watch jobs/ --prefix
+  etcdtool watch jobs/ --prefix                    # for jq, add -o jsonl
   etcdtool watch jobs/ --prefix --match 'jobs/*/state'
   etcdtool watch services/ --prefix --only delete  # also expired keys
   etcdtool watch jobs/ --prefix --timeout 30s      # then exits

@@ -7,7 +7,8 @@ use etcdtool_client::Result;
 use serde::Serialize;
 
 use super::drawing::LongTable;
-use super::printer::{as_cut_off, decided};
+use super::failed_write::Written;
+use super::printer::decided;
 use super::{Auto, Lines, Printer, Table, Text, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
@@ -125,15 +126,20 @@ impl<L: List> ShowList<'_, L> {
             }
             Format::Ours(_) => Ok(()),
         };
-        written.map_err(as_cut_off)
+        self.output.record(Written::Part, written)
     }
 
     /// Writes the next item into the buffer.
     pub fn item(&mut self, list: &L, item: L::Item<'_>) -> Result<()> {
+        let written = self.write_item(list, item);
+        self.output.record(Written::Part, written)
+    }
+
+    fn write_item(&mut self, list: &L, item: L::Item<'_>) -> io::Result<()> {
         let is_first = self.items == 0;
         self.items += 1;
         if let Some(table) = &mut self.table {
-            return table.add(list.table([item]), &mut self.output.out).map_err(as_cut_off);
+            return table.add(list.table([item]), &mut self.output.out);
         }
 
         let hex = self.output.hex;
@@ -143,7 +149,7 @@ impl<L: List> ShowList<'_, L> {
         let color = self.output.color && is_terminal;
         let out = &mut self.output.out;
 
-        let written = match self.format {
+        match self.format {
             Format::Etcdctl(format) => {
                 let part = ListPart::Item { item, is_first };
                 list.write_out(format, part, &mut Text::new(out, hex))
@@ -158,12 +164,11 @@ impl<L: List> ShowList<'_, L> {
                     && is_terminal
                     && let Some(heading) = list.heading()
                 {
-                    text.heading(&heading).map_err(as_cut_off)?;
+                    text.heading(&heading)?;
                 }
                 list.plain(item, &mut text)
             }
-        };
-        written.map_err(as_cut_off)
+        }
     }
 
     /// Shows the items so far, even if a table would rather wait for more rows to choose its
@@ -174,7 +179,7 @@ impl<L: List> ShowList<'_, L> {
             Some(table) => table.flush(out),
             None => out.flush(),
         };
-        flushed.map_err(as_cut_off)
+        self.output.record(Written::Part, flushed)
     }
 
     /// Writes the text after the items, and flushes.
@@ -182,7 +187,8 @@ impl<L: List> ShowList<'_, L> {
         let is_empty = self.items == 0;
         if let Some(table) = self.table {
             let out = &mut self.output.out;
-            return table.end(out).and_then(|()| out.flush()).map_err(as_cut_off);
+            let written = table.end(out).and_then(|()| out.flush());
+            return self.output.record(Written::LastPart, written);
         }
         let out = &mut self.output.out;
         let written = match self.format {
@@ -194,6 +200,7 @@ impl<L: List> ShowList<'_, L> {
             Format::Ours(OutputChoice::Yaml) => yaml::list_end(out, list, L::ITEMS, is_empty),
             Format::Ours(_) => Ok(()),
         };
-        written.and_then(|()| out.flush()).map_err(as_cut_off)
+        let flushed = written.and_then(|()| out.flush());
+        self.output.record(Written::LastPart, flushed)
     }
 }

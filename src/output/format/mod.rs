@@ -4,6 +4,7 @@ mod audience;
 mod bordered;
 mod cell;
 mod drawing;
+mod failed_write;
 mod json;
 mod layout;
 mod list;
@@ -21,6 +22,7 @@ mod yaml;
 
 pub use audience::Audience;
 pub use cell::Cell;
+pub use failed_write::Work;
 pub use json::Lines;
 pub use list::{List, ListPart, ShowList};
 pub use output::{Auto, Output, View};

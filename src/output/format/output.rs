@@ -53,6 +53,11 @@ pub trait Output: View {
     /// The table for `-o table`.
     fn table(&self) -> Table;
 
+    /// The reasons for a failure that the table does not show. They follow the table on stderr.
+    fn reasons_beside_table(&self) -> Vec<String> {
+        Vec::new()
+    }
+
     /// Writes one JSON object per line for `-o jsonl`: the items of a list, or the whole document.
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
         out.line(&self.view())

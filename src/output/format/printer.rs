@@ -4,10 +4,10 @@
 use std::io::{self, Write};
 
 use clap::ValueEnum as _;
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Reporter, exit};
 use etcdtool_client::{Error, Result};
 
+use super::failed_write::{FailedWrite, Work, Written};
 use super::layout::TableStyle;
 use super::sink::Notes;
 use super::{Audience, Auto, Lines, Output, Sink, Table, Text, json, yaml};
@@ -30,6 +30,9 @@ pub struct Printer {
     fallback: Option<OutputChoice>,
     /// Whether an unsupported format is refused only after the command has run.
     checks_late: bool,
+    pub(super) work: Work,
+    pub(super) stops_at_closed_pipe: bool,
+    pub(super) failed_write: Option<FailedWrite>,
 }
 
 impl Printer {
@@ -51,6 +54,9 @@ impl Printer {
             decodes: false,
             fallback: None,
             checks_late: false,
+            work: Work::Finite,
+            stops_at_closed_pipe: false,
+            failed_write: None,
         }
     }
 
@@ -169,7 +175,8 @@ impl Printer {
 
     /// Prints a remark on the output as a dim line on stderr.
     pub fn note(&mut self, text: &str) -> Result<()> {
-        self.out.note(text).map_err(as_unwritten)
+        let result = self.out.note(text);
+        self.record(Written::Whole, result)
     }
 
     /// The height of the terminal, if there is one.
@@ -200,7 +207,8 @@ impl Printer {
     ) -> std::result::Result<Outcome, E> {
         self.check::<O>()?;
         let output = command.await?;
-        Ok(Outcome::of_verdict(self.print(&output), output.failure())?)
+        self.print(&output)?;
+        Ok(Outcome::unless(output.failure())?)
     }
 
     /// Fails if `O` does not support the requested output format. Call it before the command
@@ -222,7 +230,17 @@ impl Printer {
     /// Prints the only output of a command.
     pub fn print<O: Output>(&mut self, output: &O) -> Result<()> {
         self.require::<O>()?;
-        self.write(output).map_err(as_unwritten)
+        let result = self.write(output);
+        self.record(Written::Whole, result)?;
+
+        if self.format == Format::Ours(OutputChoice::Table)
+            && let Some(notes) = &self.out.notes
+        {
+            for reason in output.reasons_beside_table() {
+                notes.reporter.problem(&reason);
+            }
+        }
+        Ok(())
     }
 
     fn write<O: Output>(&mut self, output: &O) -> io::Result<()> {
@@ -269,7 +287,8 @@ impl Printer {
 
     /// Writes bytes without any formatting.
     pub fn raw(&mut self, bytes: &[u8]) -> Result<()> {
-        self.write_bytes(bytes).map_err(as_unwritten)
+        let result = self.write_bytes(bytes);
+        self.record(Written::Whole, result)
     }
 
     /// Writes a sentence as the only output, whatever the format is.
@@ -279,19 +298,21 @@ impl Printer {
 
     /// Writes text as the only output, whatever the format is.
     pub fn text(&mut self, write: impl FnOnce(&mut Text<'_>) -> io::Result<()>) -> Result<()> {
-        self.write_with(write).map_err(as_unwritten)
+        let result = self.write_with(write);
+        self.record(Written::Whole, result)
     }
 
     /// Writes a table as the only output, whatever the format is.
     pub fn table(&mut self, table: Table) -> Result<()> {
         let style = self.table_style();
-        let written = table.write(&mut self.out, style);
-        written.and_then(|()| self.out.flush()).map_err(as_unwritten)
+        let result = table.write(&mut self.out, style).and_then(|()| self.out.flush());
+        self.record(Written::Whole, result)
     }
 
     /// Like [`Printer::text`], for a part of the output.
     pub fn text_part(&mut self, write: impl FnOnce(&mut Text<'_>) -> io::Result<()>) -> Result<()> {
-        self.write_with(write).map_err(as_cut_off)
+        let result = self.write_with(write);
+        self.record(Written::Part, result)
     }
 
     fn write_with(
@@ -307,7 +328,8 @@ impl Printer {
 
     /// Writes a part of the output without any formatting.
     pub fn chunk(&mut self, bytes: &[u8]) -> Result<()> {
-        self.write_bytes(bytes).map_err(as_cut_off)
+        let result = self.write_bytes(bytes);
+        self.record(Written::Part, result)
     }
 
     /// Unformatted bytes are data, so this ends `--force-tty` for the rest of the command.
@@ -351,25 +373,6 @@ impl Printer {
         } else {
             error.hint(format!("etcdctl has {} here; -o wide shows everything", known.join(", ")))
         })
-    }
-}
-
-/// The error for an output that could not be written.
-fn as_unwritten(error: io::Error) -> Error {
-    let message = "the command succeeded, but writing its output failed";
-    write_error(error, message)
-}
-
-/// The error for output that was only partly written.
-pub(super) fn as_cut_off(error: io::Error) -> Error {
-    write_error(error, "writing the output failed: it is incomplete")
-}
-
-fn write_error(error: io::Error, message: &str) -> Error {
-    match error.kind() {
-        io::ErrorKind::BrokenPipe => Error::already_reported(Kind::ClosedPipe),
-        // etcdctl ignores write errors, so the drop-in still exits with code 0.
-        _ => Error::failed(message).local_cause(error.to_string()).etcdctl_code(exit::OK),
     }
 }
 

@@ -1,4 +1,18 @@
-//! Detects that the reader of standard output has closed it, even when there is nothing to write.
+//! Detects whether standard output has a reader, even when there is nothing to write.
+
+/// Whether standard output goes to another program. Some shells use sockets for their pipes.
+#[cfg(unix)]
+pub(super) fn is_piped() -> bool {
+    use rustix::fs::{FileType, fstat};
+
+    let kind = fstat(rustix::stdio::stdout()).map(|it| FileType::from_raw_mode(it.st_mode));
+    matches!(kind, Ok(FileType::Fifo | FileType::Socket))
+}
+
+#[cfg(not(unix))]
+pub(super) fn is_piped() -> bool {
+    !std::io::IsTerminal::is_terminal(&std::io::stdout())
+}
 
 /// Waits until the reader of standard output has closed it; for ever if that can't be detected.
 #[cfg(unix)]

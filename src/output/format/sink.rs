@@ -44,6 +44,13 @@ impl Sink {
         self.forced_columns = columns.or(self.columns()).or(Some(DEFAULT_COLUMNS));
     }
 
+    /// Drops the buffered output, and all output from now on.
+    pub(super) fn discard(&mut self) {
+        let failed = std::mem::replace(&mut self.out, BufWriter::new(Box::new(io::sink())));
+        // Take the writer apart, because dropping it would write its buffer.
+        drop(failed.into_parts());
+    }
+
     /// The width of the terminal, if it is known.
     pub(super) fn columns(&self) -> Option<usize> {
         self.forced_columns.or_else(|| terminal_size().map(|(Width(width), _)| width.into()))

@@ -6,7 +6,8 @@ use std::marker::PhantomData;
 use etcdtool_client::{Error, Result};
 
 use super::drawing::LongTable;
-use super::printer::as_cut_off;
+use super::failed_write::{Work, Written};
+use super::reader::is_piped;
 use super::{Output, Printer, Table, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
@@ -51,16 +52,31 @@ impl<O: Output> Show<'_, O> {
     pub fn add(&mut self, output: &O) -> Result<()> {
         let is_first = self.written == 0;
         self.written += 1;
-        if self.output.format == Format::Ours(OutputChoice::Table) {
-            return self.add_rows(output.table()).map_err(as_cut_off);
+        if is_first {
+            self.suggest_jsonl();
         }
+
         let out = &mut self.output.out;
         let written = match self.output.format {
             Format::Ours(OutputChoice::Json) => json::item(out, &output.view(), is_first),
             Format::Ours(OutputChoice::Yaml) => yaml::item(out, &output.view()),
+            Format::Ours(OutputChoice::Table) => self.add_rows(output.table()),
             _ => self.output.write_text(output),
         };
-        written.map_err(as_cut_off)
+        self.output.record(Written::Part, written)
+    }
+
+    /// Warns that the reader of an endless JSON array, such as jq, probably waits for its end.
+    fn suggest_jsonl(&self) {
+        if self.needs_end()
+            && self.output.work == Work::Endless
+            && is_piped()
+            && let Some(notes) = &self.output.out.notes
+        {
+            notes.reporter.warn(
+                "-o json prints one array, which jq shows only when the command ends: -o jsonl shows each event at once",
+            );
+        }
     }
 
     fn add_rows(&mut self, rows: Table) -> io::Result<()> {
@@ -82,7 +98,12 @@ impl<O: Output> Show<'_, O> {
             }
             _ => out.flush(),
         };
-        flushed.map_err(as_cut_off)
+        self.output.record(Written::Part, flushed)
+    }
+
+    /// See [`Printer::require_written`].
+    pub fn require_written(&mut self) -> Result<()> {
+        self.output.require_written()
     }
 
     /// Ends a stream.
@@ -93,7 +114,8 @@ impl<O: Output> Show<'_, O> {
             (_, Some(table)) => table.end(out),
             _ => Ok(()),
         };
-        ended.and_then(|()| out.flush()).map_err(as_cut_off)
+        let flushed = ended.and_then(|()| out.flush());
+        self.output.record(Written::LastPart, flushed)
     }
 
     /// Whether the output is one JSON document, which is invalid without its end.

@@ -47,7 +47,7 @@ impl Context {
         let answer = if self.terminals.stdin {
             ask();
             // A terminal delivers one line at a time, so this does not consume later input.
-            String::from_utf8_lossy(&self.line_reader(files::SMALL)()?).into_owned()
+            String::from_utf8_lossy(&self.line_reader(files::SMALL).line()?).into_owned()
         } else {
             prompt::line_from_terminal(ask)?
         };

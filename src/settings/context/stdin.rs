@@ -32,13 +32,13 @@ impl Context {
         files::read_at_most(limit, &mut *self.lock_input()).map_err(unreadable)
     }
 
-    /// Returns a function that reads the next line of standard input, including its line break, or
-    /// nothing at the end. `limit` applies to all lines together. It reads ahead, so a later reader
-    /// may miss any input that was already available.
-    pub fn line_reader(&self, limit: u64) -> impl FnMut() -> Result<Vec<u8>> {
-        let mut stdin = BufReader::new(files::Limited::new(SharedStdin(self), limit));
-        let is_drop_in = self.settings.mode.is_drop_in();
-        move || read_line(&mut stdin, is_drop_in).map_err(unreadable)
+    /// Reads standard input line by line. `limit` applies to all lines together. The reader reads
+    /// ahead, so a later reader may miss any input that was already available.
+    pub fn line_reader(&self, limit: u64) -> LineReader<'_> {
+        LineReader {
+            stdin: BufReader::new(files::Limited::new(SharedStdin(self), limit)),
+            is_drop_in: self.settings.mode.is_drop_in(),
+        }
     }
 
     /// Streams the lines of standard input, including their line breaks. Later readers find
@@ -70,16 +70,30 @@ impl Context {
 
     /// Takes the rest of standard input. Later readers find it empty.
     pub fn take_stdin(&self) -> Stdin {
-        std::mem::replace(&mut *self.lock_input(), Box::new(std::io::empty()))
+        let stdin = std::mem::replace(&mut *self.lock_input(), Box::new(std::io::empty()));
+        Box::new(BufReader::new(stdin))
     }
 
     /// Waits for the first data on standard input if a prompt may follow, because until then the
     /// other end of the pipe may be using the terminal, as ssh does for a password. For commands
-    /// that do not read standard input through this context before prompting.
+    /// that prompt before they read.
     pub fn expect_input(&self) {
+        let mut stdin = self.lock_stdin();
+        let unbuffered = std::mem::replace(&mut *stdin, Box::new(std::io::empty()));
+        let mut buffered = BufReader::new(unbuffered);
+        self.wait_for_data(&mut buffered);
+        *stdin = Box::new(buffered);
+    }
+
+    /// Like [`Context::expect_input`] for a snapshot, which is read from the standard input of the
+    /// process instead of this context.
+    pub fn expect_snapshot(&self) {
+        self.wait_for_data(&mut std::io::stdin().lock());
+    }
+
+    fn wait_for_data(&self, stdin: &mut dyn BufRead) {
         // Ignore errors and empty input here, because the code that reads the data reports them.
-        let has_data = || std::io::stdin().lock().fill_buf().is_ok_and(|data| !data.is_empty());
-        if self.pipeline().is_some() && has_data() {
+        if self.pipeline().is_some() && stdin.fill_buf().is_ok_and(|data| !data.is_empty()) {
             self.reads_stdin.store(true, Ordering::Relaxed);
         }
     }
@@ -101,6 +115,25 @@ impl Context {
 
     pub(super) fn lock_stdin(&self) -> std::sync::MutexGuard<'_, Stdin> {
         self.stdin.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// The lines of standard input.
+pub struct LineReader<'a> {
+    stdin: BufReader<files::Limited<SharedStdin<'a>>>,
+    is_drop_in: bool,
+}
+
+impl LineReader<'_> {
+    /// The next line including its line break, or nothing at the end.
+    pub fn line(&mut self) -> Result<Vec<u8>> {
+        read_line(&mut self.stdin, self.is_drop_in).map_err(unreadable)
+    }
+
+    /// Whether further text has already been read ahead. Never waits for input.
+    pub fn has_buffered_text(&self) -> bool {
+        // Skip zeros too, because white space in UTF-16 contains them.
+        self.stdin.buffer().iter().any(|byte| !byte.is_ascii_whitespace() && *byte != 0)
     }
 }
 

@@ -3,7 +3,7 @@
 use rustix::process::Signal;
 
 use super::{SERVERS, grant};
-use crate::support::{Cluster, Running, drop_in, newest, run, signal, tool, words};
+use crate::support::{Cluster, Running, drop_in, newest, newest_since, run, signal, tool, words};
 
 #[test]
 #[ignore = "slow, plain: takes several seconds"]
@@ -99,4 +99,22 @@ fn keep_alive_gives_up_after_the_ttl() {
     assert_eq!(code, 3, "{stderr}");
     let expected = format!("the lease {lease} could not be renewed within its 4 seconds");
     assert!(stderr.contains(&expected), "{stderr}");
+}
+
+#[test]
+#[ignore = "slow: the proxy tries to renew for several seconds"]
+fn renewal_that_the_proxy_ignores_is_a_failure() {
+    let version = newest_since(&[3, 7]);
+    let mut cluster = Cluster::start(&version, 1, &["--auth"]);
+    let proxy = cluster.start_proxy(&version, &[]);
+    run(&cluster, "lease grant 600 --id 7").expect(0);
+    run(&cluster, "lease keep-alive 7 --once").expect(0);
+
+    for (line, code) in [
+        ("lease keep-alive 7 --once --command-timeout 30s", 1),
+        ("lock job --ttl 3 -- sleep 60", 8),
+    ] {
+        let failed = run(&cluster, &format!("--endpoints {proxy} {line}")).expect(code);
+        assert!(failed.stderr_text().contains("grpc-proxy"), "{failed}");
+    }
 }

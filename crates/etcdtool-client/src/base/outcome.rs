@@ -18,13 +18,11 @@ impl Outcome {
         self.0
     }
 
-    /// The outcome of a command whose exit code is a verdict: `failure`, or none for success. The
-    /// verdict counts even if the reader of the output has closed the pipe.
-    pub fn of_verdict(shown: Result<()>, failure: Option<Kind>) -> Result<Self> {
-        match (shown, failure) {
-            (Err(error), _) if error.kind() != Kind::ClosedPipe => Err(error),
-            (_, Some(kind)) => Err(Error::already_reported(kind)),
-            (shown, None) => shown.map(|()| Self::DONE),
+    /// Success, unless the command's output has shown a `failure`.
+    pub fn unless(failure: Option<Kind>) -> Result<Self> {
+        match failure {
+            Some(kind) => Err(Error::already_reported(kind)),
+            None => Ok(Self::DONE),
         }
     }
 }

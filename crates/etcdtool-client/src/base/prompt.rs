@@ -91,7 +91,7 @@ pub fn first_line_of(path: &Path) -> Result<SecretString> {
         return Err(unreadable().cause(Stage::Settings, None, reason));
     }
     // Name the file in read errors too, because a folder can be opened but not read.
-    first_line(&mut BufReader::new(file)).map_err(|error| {
+    first_line(&mut &file).map_err(|error| {
         let explained = unreadable().because(&error);
         match error.hint_message() {
             Some(hint) => explained.hint(hint),

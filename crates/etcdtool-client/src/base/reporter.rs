@@ -36,6 +36,12 @@ pub struct Reporter {
     warnings: Arc<Mutex<Vec<String>>>,
 }
 
+impl std::fmt::Debug for Reporter {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Reporter").finish_non_exhaustive()
+    }
+}
+
 impl Reporter {
     pub fn new(
         err: Box<dyn Write + Send>,
@@ -132,6 +138,13 @@ impl Reporter {
             self.keep(&message.rendered(&self.connection_flags));
         } else {
             self.warn_always(message);
+        }
+    }
+
+    /// Like [`Reporter::warn`], unless the same warning was given before.
+    pub(crate) fn warn_once(&self, message: &str) {
+        if !self.warnings().iter().any(|it| it == message) {
+            self.warn(message);
         }
     }
 

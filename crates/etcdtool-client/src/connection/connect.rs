@@ -369,6 +369,7 @@ impl Connection {
             settings: Arc::clone(&shared.settings),
             cluster: Arc::clone(&shared.cluster),
             tls: is_needed.then(|| tls.config()).transpose()?,
+            reporter: self.reporter().clone(),
         })
     }
 }

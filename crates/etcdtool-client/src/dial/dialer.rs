@@ -13,6 +13,7 @@ use tokio_rustls::rustls::pki_types::ServerName;
 use super::socket;
 use super::stream::Stream;
 use super::trace::{ConnectionStep, TlsSession, Trace};
+use crate::base::Reporter;
 use crate::base::error::Stage;
 use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;
@@ -38,6 +39,7 @@ pub(crate) struct Dialer {
     pub(crate) settings: Arc<ConnectionSettings>,
     pub(crate) cluster: Arc<ExpectedCluster>,
     pub(crate) tls: Option<Arc<ClientConfig>>,
+    pub(crate) reporter: Reporter,
 }
 
 impl Dialer {
@@ -166,7 +168,8 @@ impl Dialer {
         if endpoint.is_plain_by_advertisement() && self.settings.requires_tls() {
             return Err(plain_address(endpoint));
         }
-        let socket = socket::connect_to_member(endpoint, &self.settings, limit, trace).await;
+        let socket =
+            socket::connect_to_member(endpoint, &self.settings, limit, trace, &self.reporter).await;
         socket.map_err(|error| {
             if endpoint.is_advertised() && self.settings.tunnel.is_none() {
                 error.hint(&advertised_hint(endpoint))

@@ -9,7 +9,7 @@ use tokio::task::JoinHandle;
 use tokio::time::{self, Instant};
 
 use super::hex_id;
-use super::renewals::{Renewals, renew, too_late};
+use super::renewals::{Renewals, renew, require_full_ttl, too_late};
 use crate::base::error::Kind;
 use crate::{Connection, Error, Result};
 
@@ -65,11 +65,12 @@ impl Keeper {
         requested_at: Instant,
     ) -> Self {
         let id = renewed.id;
+        let granted_ttl = renewed.ttl;
         let clock = Clock::new(requested_at, ttl(&renewed));
         let (sender, mut state) = watch::channel(State::Kept(renewed));
         // Mark the initial state as new, so that `next` also returns the first renewal.
         state.mark_changed();
-        let task = Task { id, clock, sender, connection };
+        let task = Task { id, granted_ttl, clock, sender, connection };
         Self { id, state, task: tokio::spawn(task.run()) }
     }
 
@@ -138,6 +139,7 @@ fn far() -> Instant {
 
 struct Task {
     id: i64,
+    granted_ttl: i64,
     connection: Connection,
     clock: Clock,
     sender: watch::Sender<State>,
@@ -174,7 +176,7 @@ impl Task {
         let requested_at = Instant::now();
         let opened = self.in_time(Renewals::open(connection, self.id)).await?;
         let (mut renewals, renewed) = opened;
-        self.renewed(renewed, requested_at);
+        self.renewed(connection, renewed, requested_at)?;
         loop {
             tokio::select! {
                 () = time::sleep_until(self.clock.due) => {}
@@ -182,19 +184,26 @@ impl Task {
             }
             let requested_at = Instant::now();
             let renewed = self.in_time(renewals.renew()).await?;
-            self.renewed(renewed, requested_at);
+            self.renewed(connection, renewed, requested_at)?;
         }
     }
 
     async fn in_time<T>(&self, answer: impl Future<Output = Result<T>>) -> Result<T> {
         let allowed = self.clock.timeout();
         let answer = time::timeout(allowed, answer).await;
-        answer.unwrap_or_else(|_| Err(too_late(self.id, allowed)))
+        answer.unwrap_or_else(|_| Err(too_late(&self.connection, self.id, allowed)))
     }
 
-    fn renewed(&mut self, renewed: PbLeaseKeepAliveResponse, requested_at: Instant) {
+    fn renewed(
+        &mut self,
+        connection: &Connection,
+        renewed: PbLeaseKeepAliveResponse,
+        requested_at: Instant,
+    ) -> Result<()> {
+        require_full_ttl(connection, &renewed, self.granted_ttl)?;
         self.clock = Clock::new(requested_at, ttl(&renewed));
         self.sender.send_replace(State::Kept(renewed));
+        Ok(())
     }
 
     fn out_of_time(&self, problem: &Error) -> Error {

@@ -7,18 +7,52 @@ use tokio::sync::mpsc;
 use tokio::time;
 use tonic::Streaming;
 
-use super::hex_id;
+use super::{hex_id, time_to_live};
 use crate::base::error::{Kind, Stage};
 use crate::base::no_response_within;
 use crate::{Connection, Error, Result};
+
+const PROXY_LIMIT: &str = "with authentication, `etcd grpc-proxy` does not renew leases: if the endpoint is such a proxy, connect to the members instead";
 
 /// Renews the lease once, within the command timeout; [`Kind::NotFound`] if there is none.
 pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
     connection.with_command_timeout().connect().await?;
     let allowed = connection.command_timeout();
     let opened = time::timeout(allowed, Renewals::open(connection, id)).await;
-    let (_, renewed) = opened.unwrap_or_else(|_| Err(too_late(id, allowed)))?;
+    let (_, renewed) = opened.unwrap_or_else(|_| Err(too_late(connection, id, allowed)))?;
+
+    if can_be_ignored(connection) {
+        // Give up before the next renewal is due, because the granted TTL is only for a check.
+        let limit = allowed.min(Duration::from_secs(renewed.ttl.unsigned_abs()) / 3);
+        if let Ok(Ok(lease)) = time::timeout(limit, time_to_live(connection, id, false)).await {
+            require_full_ttl(connection, &renewed, lease.granted_ttl)?;
+        }
+    }
     Ok(renewed)
+}
+
+/// Whether to suspect that a proxy ignores a renewal. The drop-in trusts each response, as etcdctl
+/// does.
+fn can_be_ignored(connection: &Connection) -> bool {
+    connection.is_native() && connection.has_identity()
+}
+
+/// Fails if the response has only the remaining time of a lease that was not renewed.
+pub(super) fn require_full_ttl(
+    connection: &Connection,
+    renewed: &PbLeaseKeepAliveResponse,
+    granted_ttl: i64,
+) -> Result<()> {
+    if renewed.ttl >= granted_ttl || !can_be_ignored(connection) {
+        return Ok(());
+    }
+
+    let message = format!(
+        "the lease {} was not renewed: {} of its {granted_ttl} seconds are left",
+        hex_id(renewed.id),
+        renewed.ttl
+    );
+    Err(Error::failed(message).cause(Stage::ServerRefusal, connection.endpoint(), PROXY_LIMIT))
 }
 
 pub struct Renewals {
@@ -76,10 +110,14 @@ fn lost(id: i64) -> Error {
     Error::new(Kind::NotFound, message).etcdctl_message("etcdserver: requested lease not found")
 }
 
-pub(super) fn too_late(id: i64, allowed: Duration) -> Error {
+pub(super) fn too_late(connection: &Connection, id: i64, allowed: Duration) -> Error {
     let message = format!("renewing the lease {} failed", hex_id(id));
-    let error = Error::new(Kind::Unreachable, message);
-    error.cause(Stage::Timeout, None, no_response_within(allowed))
+    let mut reason = no_response_within(allowed);
+    // The proxy tries for several seconds before it responds, so a timeout is its usual symptom.
+    if can_be_ignored(connection) {
+        reason = format!("{reason}; {PROXY_LIMIT}");
+    }
+    Error::new(Kind::Unreachable, message).cause(Stage::Timeout, None, reason)
 }
 
 fn ended(id: i64) -> Error {

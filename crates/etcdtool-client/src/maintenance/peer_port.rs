@@ -89,8 +89,14 @@ impl Connection {
 
     async fn socket(&self, trace: &mut Trace) -> Result<(Box<dyn Stream>, ServerName<'static>)> {
         let endpoint = self.first_endpoint()?;
-        let socket =
-            socket::connect_to_member(endpoint, &self.shared.settings, self.deadline, trace).await;
+        let socket = socket::connect_to_member(
+            endpoint,
+            &self.shared.settings,
+            self.deadline,
+            trace,
+            self.reporter(),
+        )
+        .await;
         let socket = socket.map_err(|error| Error::new(Kind::Unreachable, error.message))?;
         // Fall back to an IP address, so that the handshake sends no server name.
         let none = ServerName::from(std::net::Ipv4Addr::UNSPECIFIED);

@@ -1,5 +1,6 @@
 //! `make-mirror`: copies keys like etcdctl does.
 
+use std::cell::Cell;
 use std::convert::Infallible;
 use std::time::Duration;
 
@@ -41,6 +42,16 @@ pub struct MakeMirror<'a> {
     pub options: &'a MakeMirrorOptions,
     pub stats: &'a SharedStats,
     pub reporter: &'a Reporter,
+    pub confirmed: ConfirmedWrites,
+}
+
+/// What the destination's responses show about its data.
+#[derive(Debug, Default)]
+pub struct ConfirmedWrites {
+    /// The highest revision of any response.
+    revision: Cell<i64>,
+    /// Whether the revision has gone back, so that earlier writes are lost.
+    are_lost: Cell<bool>,
 }
 
 impl MakeMirror<'_> {
@@ -90,9 +101,13 @@ impl MakeMirror<'_> {
 
     /// Adds how to continue, because a new copy of all keys would miss the deletions.
     fn with_next_revision(&self, error: Error) -> Error {
+        if self.confirmed.are_lost.get() {
+            return error;
+        }
+
         let next = (self.stats.get().revision + 1).max(self.options.from_revision.unwrap_or(0));
         error.add_hint(format!(
-            "to continue, unless the source has been restored or recreated, run the same command with --rev {next}"
+            "to continue, unless the source has been restored or recreated or the destination has lost data, run the same command with --rev {next}"
         ))
     }
 
@@ -189,16 +204,43 @@ impl MakeMirror<'_> {
     /// Sends a transaction, and repeats it while the destination restarts.
     async fn send(&self, request: &TxnRequest) -> Result<()> {
         let start = Instant::now();
+        // Take the revision before sending, because concurrent writes respond in any order.
+        let before = self.confirmed.revision.get();
         loop {
             let sent = async { Ok(self.destination.kv().await?.txn(request.into()).await?) };
             match sent.await {
-                Ok(_) => return Ok(()),
+                Ok(response) => {
+                    return match response.header() {
+                        Some(header) => self.check_revision(request, before, header.revision()),
+                        None => Ok(()),
+                    };
+                }
                 Err(error) if self.should_retry(&error, start.elapsed()) => {
                     report_and_wait(self.destination, &error).await;
                 }
                 Err(error) => return Err(error),
             }
         }
+    }
+
+    /// Fails if a write's `revision` shows that the destination has lost the revision `before`.
+    fn check_revision(&self, request: &TxnRequest, before: i64, revision: i64) -> Result<()> {
+        self.confirmed.revision.set(self.confirmed.revision.get().max(revision));
+
+        // Deleting a missing key creates no revision, but a put always does.
+        let has_put = request.success.iter().any(|it| matches!(it, Operation::Put(_)));
+        let is_continued = if has_put { revision > before } else { revision >= before };
+        if is_continued || self.options.retry_policy == RetryPolicy::Etcdctl {
+            return Ok(());
+        }
+
+        self.confirmed.are_lost.set(true);
+        let message = format!(
+            "it has lost data: a write got revision {revision}, although revision {before} was confirmed earlier"
+        );
+        Err(Error::failed(message).hint(
+            "the destination was probably emptied or restored: start again without --rev, which copies all keys; keys that were deleted meanwhile stay",
+        ))
     }
 
     fn should_retry(&self, error: &Error, elapsed: Duration) -> bool {

@@ -95,12 +95,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
         Format::Ours(OutputChoice::Json | OutputChoice::Jsonl | OutputChoice::Yaml)
     );
     if !is_document {
-        match printer.print(&output) {
-            // Ignore a closed pipe, because the command would otherwise exit successfully without
-            // making the changes.
-            Err(error) if error.kind() == Kind::ClosedPipe => {}
-            printed => printed?,
-        }
+        printer.print(&output)?;
     }
 
     let count = counted(changes.len(), "change", "changes");

@@ -100,6 +100,12 @@ impl From<Quorum> for QuorumView {
 
 pub(super) struct PlanOutput<'a>(pub(super) &'a MembershipPlan);
 
+impl PlanOutput<'_> {
+    fn refusal_line(&self) -> Option<String> {
+        Some(format!("refused without --force: {}", self.0.refusal()?))
+    }
+}
+
 impl View for PlanOutput<'_> {
     fn view(&self) -> PlanDocument<'_> {
         let Self(plan) = self;
@@ -140,10 +146,14 @@ impl Output for PlanOutput<'_> {
         for line in plan.summary() {
             out.sentence(&line)?;
         }
-        match plan.refusal() {
-            Some(refusal) => out.sentence(&format!("refused without --force: {refusal}")),
+        match self.refusal_line() {
+            Some(line) => out.sentence(&line),
             None => Ok(()),
         }
+    }
+
+    fn reasons_beside_table(&self) -> Vec<String> {
+        self.refusal_line().into_iter().collect()
     }
 
     fn table(&self) -> Table {

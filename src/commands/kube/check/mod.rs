@@ -88,12 +88,12 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     printer.check::<KubeCheckOutput>()?;
     let output = find_problems(args, cx).await?;
-    let shown = printer.print(&output);
+    printer.print(&output)?;
     if output.problems.is_empty() && output.unchecked.is_empty() && output.encrypted == 0 {
         let subject = "values, deletions, namespaces, owners, definitions, webhooks and APIs";
         checked::report(subject, cx, printer);
     }
-    Outcome::of_verdict(shown, output.failure())
+    Outcome::unless(output.failure())
 }
 
 async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOutput> {

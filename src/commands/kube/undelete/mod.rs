@@ -113,7 +113,7 @@ pub(super) async fn run(
 
     let output =
         KubeUndeleteOutput::new(&plan, args.guard.dry_run, saved.as_deref(), cx.connection_flags());
-    let shown = printer.print(&output);
+    printer.print(&output)?;
     if let Some(after) = &after {
         mention_effects(&plan, after, cx);
     }
@@ -125,7 +125,7 @@ pub(super) async fn run(
     if plan.entries.values().any(has_advice) || cx.reporter().warnings().len() > earlier_warnings {
         kubectl_context::warn(cx);
     }
-    Outcome::of_verdict(shown, output.failure())
+    Outcome::unless(output.failure())
 }
 
 async fn open(args: &KubeUndeleteArgs, cx: &Context) -> Result<ObjectReader> {

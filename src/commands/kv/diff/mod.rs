@@ -140,9 +140,10 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     let mut diff = started.map_err(|error| mention_format(args, error))?;
     while let Some(difference) = diff.next().await? {
         if let Some(show) = &mut show {
-            let shown = show.add(&DiffOutput { difference, with_values: args.values });
-            if shown.is_err() {
-                return Outcome::of_verdict(shown, Some(Kind::ConditionNotMet));
+            show.add(&DiffOutput { difference, with_values: args.values })?;
+            // One difference decides the verdict, so the others are of no use without a reader.
+            if show.require_written().is_err() {
+                return Err(Error::already_reported(Kind::ConditionNotMet));
             }
         }
         if Some(diff.stats().different()) == args.limit {
@@ -164,10 +165,10 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         [false, true] => stats.removed,
         _ => 0,
     };
-    let shown = match show {
-        Some(show) => show.end(),
-        None => printer.print(&DiffSummaryOutput { stats, old_revision, new_revision }),
-    };
+    match show {
+        Some(show) => show.end()?,
+        None => printer.print(&DiffSummaryOutput { stats, old_revision, new_revision })?,
+    }
 
     if only_in_store > 0 && args.prefix.is_empty() && args.new_prefix.is_none() {
         cx.reporter()
@@ -183,7 +184,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     }
 
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
-    Outcome::of_verdict(shown, failure)
+    Outcome::unless(failure)
 }
 
 /// Warns if the prefix selects no key at all, or none in a text file. `text_files` marks the

@@ -159,8 +159,7 @@ async fn write(
             // Even a clean merge can be wrong, so without a prompt it is confirmed in the editor.
             Attempt::Merged(merged) if !args.asks(cx) => {
                 cx.reporter().status(&format!("{other_change}: check the merge in the editor"));
-                edit.mark_unconfirmed(&merged)?;
-                edit.change(&mut signals).await?
+                confirm_merge(args, edit, merged, &mut signals, cx).await?
             }
             Attempt::Merged(merged) => {
                 cx.reporter().line(&format!("{other_change}:"));
@@ -183,6 +182,30 @@ async fn write(
 
     cx.reporter().status(SAME);
     Ok(())
+}
+
+/// Lets the editor confirm a clean merge, and returns the value to write. Only with `--yes` may the
+/// editor change the value again.
+async fn confirm_merge(
+    args: &EditArgs,
+    edit: &mut Edit,
+    merged: String,
+    signals: &mut Signals,
+    cx: &Context,
+) -> Result<Option<String>> {
+    edit.mark_unconfirmed(&merged)?;
+    if !args.guard.yes {
+        edit.require_confirmed(&merged, signals).await?;
+        return Ok(Some(merged));
+    }
+
+    let changed = edit.change(signals).await?;
+    if changed.as_ref() != Some(&merged) {
+        cx.reporter().warn_always(
+            "the editor has changed the merged text again: if it is a script, its change may be applied twice",
+        );
+    }
+    Ok(changed)
 }
 
 /// Shows the change and asks on a terminal. Warns of a `mistake` in the document. Returns false

@@ -104,12 +104,18 @@ impl Edit {
         self.file.path()
     }
 
-    /// Runs the editor. Returns none if the value stays the same.
-    pub(crate) async fn change(&mut self, signals: &mut Signals) -> Result<Option<String>> {
+    /// Runs the editor, and returns the saved value.
+    async fn run_editor(&self, signals: &mut Signals) -> Result<String> {
         let before = text_of(&self.current)?;
         let saved = self.editor.edit(self.file.path(), signals).await?;
         let edited = without_additions(&saved, &self.layout.shown(before, before));
-        let value = self.layout.value(edited, before);
+        Ok(self.layout.value(edited, before))
+    }
+
+    /// Runs the editor. Returns none if the value stays the same.
+    pub(crate) async fn change(&mut self, signals: &mut Signals) -> Result<Option<String>> {
+        let value = self.run_editor(signals).await?;
+        let before = text_of(&self.current)?;
 
         if value == before {
             self.file.discard();
@@ -183,6 +189,22 @@ impl Edit {
     /// Makes the user confirm the merge in the editor.
     pub(super) fn mark_unconfirmed(&self, merged: &str) -> Result<()> {
         self.save(&with_marker(merged, self.current.mod_revision))
+    }
+
+    /// Runs the editor on a marked merge, and fails unless it only removes the marker. A script's
+    /// editor would otherwise make its change twice.
+    pub(super) async fn require_confirmed(
+        &self,
+        merged: &str,
+        signals: &mut Signals,
+    ) -> Result<()> {
+        let value = self.run_editor(signals).await?;
+        if value == merged || value == without_additions(merged, text_of(&self.current)?) {
+            return Ok(());
+        }
+
+        let message = "not written: to confirm a merge, the editor must remove the marker line and change nothing else";
+        Err(Error::new(Kind::ConditionNotMet, message))
     }
 
     fn save(&self, merged: &str) -> Result<()> {

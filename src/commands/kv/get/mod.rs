@@ -97,6 +97,12 @@ pub struct GetArgs {
 }
 
 impl GetArgs {
+    /// Whether the command fails if any key of `--each` is missing. That includes printing only
+    /// values, because a script could mistake another key's value for the missing one.
+    pub fn requires_each(&self) -> bool {
+        !self.keys.each().is_empty() && (self.exit_code || self.print_value_only || self.raw)
+    }
+
     pub fn source(&self) -> &SourceOptions {
         &self.source
     }
@@ -288,9 +294,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let count = usize::try_from(found(&request, &scan)).unwrap_or(usize::MAX);
     if count < each.len() {
         let message = format!("found only {count} of {}", counted(each.len(), "key", "keys"));
-        // Fail if only values are printed, because a script could mistake another key's value for
-        // the missing one.
-        if args.exit_code || args.print_value_only || args.raw {
+        if args.requires_each() {
             return Err(Error::new(Kind::NotFound, message));
         }
         cx.reporter().status(&message);

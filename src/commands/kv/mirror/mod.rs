@@ -71,7 +71,7 @@ pub struct MirrorArgs {
     ///
     /// Exit code 3 if TLS fails for 20 seconds. In a cron job, add --give-up-after.
     #[arg(long)]
-    once: bool,
+    pub(crate) once: bool,
     /// Delete keys that only the destination has; compares all keys at each start
     #[arg(long)]
     prune: bool,

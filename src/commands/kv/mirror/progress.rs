@@ -69,7 +69,7 @@ pub(crate) async fn show_until_end<T>(
     drop(live);
 
     if ended.is_ok() {
-        show.next(&mirrored())?;
+        show.add(&mirrored())?;
     }
     show.end()?;
 

@@ -85,6 +85,7 @@ impl Registration<'_> {
         // or the write was refused.
         if args.command.is_empty() || !put.written {
             show(args, &put, printer)?;
+            printer.require_written()?;
         }
         let [program, arguments @ ..] = args.command.as_slice() else {
             return tokio::select! {

@@ -5,7 +5,7 @@ pub mod output;
 
 use std::ffi::OsString;
 use std::fs::File;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcd_client::TxnOp;
@@ -57,7 +57,7 @@ pub struct PutArgs {
     /// Value
     #[arg(conflicts_with_all = ["file", "ignore_value"])]
     pub value: Option<OsString>,
-    /// Read the value from PATH, byte for byte
+    /// Read the value from PATH, byte for byte; - is standard input
     #[arg(long, value_name = "PATH", conflicts_with = "ignore_value")]
     pub file: Option<PathBuf>,
     /// Attach the lease ID (hex)
@@ -102,8 +102,8 @@ impl PutArgs {
         let value = match (&self.value, &self.file) {
             _ if self.ignore_value => Vec::new(),
             (Some(value), _) => bytes_of(value),
-            (None, Some(file)) => read(file, limit)?,
-            (None, None) => not_empty(stdin()?)?,
+            (None, Some(file)) if !means_stdin(file) => read(file, limit)?,
+            (None, _) => not_empty(stdin()?)?,
         };
         Ok(PutRequest {
             key: bytes_of(&self.key),
@@ -124,6 +124,11 @@ impl PutArgs {
         conditions.extend(self.conditions.compares(&key));
         conditions
     }
+}
+
+/// Whether `--file` names standard input. A file with the name `-` takes precedence.
+pub(super) fn means_stdin(file: &Path) -> bool {
+    file == Path::new("-") && file.symlink_metadata().is_err()
 }
 
 fn read(file: &PathBuf, limit: u64) -> Result<Vec<u8>> {

@@ -62,7 +62,7 @@ impl RestoreOptions {
     /// Opens the earlier state of the keys.
     pub(crate) async fn open(&self, when: &When, cx: &Context) -> Result<State> {
         if self.when.from == Some(Address::Stdin) {
-            cx.expect_input();
+            cx.expect_snapshot();
         }
         when.open(&self.range(), Purpose::Restore, &cx.access()).await
     }

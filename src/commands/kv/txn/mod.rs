@@ -7,6 +7,7 @@ use std::ffi::OsString;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 
+use clap::error::ErrorKind;
 use clap::{Args, Parser, Subcommand};
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{LARGE, SavedFile};
@@ -14,13 +15,13 @@ use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{Outcome, exit, printable};
 use etcdtool_client::kv::{Operation, TxnRequest};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::txn::script::{self, Line, Reader, Script, ScriptInput, ScriptSection};
+use etcdtool_keys::txn::script::{Line, Reader, Script, ScriptInput, ScriptSection};
 use etcdtool_keys::txn::{SyntaxError, duplicate_key, exact_reads, json};
 
 use self::output::TxnOutput;
 use super::del::DelArgs;
 use super::get::GetArgs;
-use super::put::PutArgs;
+use super::put::{PutArgs, means_stdin};
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
 use crate::commands::shared::line;
@@ -57,7 +58,7 @@ pub struct TxnArgs {
     /// Prompt for each part while reading standard input
     #[arg(short, long)]
     pub(crate) interactive: bool,
-    /// Read the transaction from PATH, as lines or JSON
+    /// Read the transaction from PATH, as lines or JSON; - is standard input
     #[arg(long, value_name = "PATH", conflicts_with = "interactive")]
     file: Option<PathBuf>,
     /// Allow deleting every key in the store
@@ -91,7 +92,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     printer.check::<TxnOutput>()?;
     args.fence.check()?;
     let request = match &args.file {
-        Some(file) => read_file(file, cx.request_limit())?,
+        Some(file) => read_file(file, cx)?,
         None => read_stdin(args, cx)?,
     };
 
@@ -146,16 +147,29 @@ fn deletes_everything(request: &TxnRequest) -> bool {
     })
 }
 
-fn read_file(file: &Path, limit: u64) -> Result<TxnRequest> {
+fn read_file(file: &Path, cx: &Context) -> Result<TxnRequest> {
+    let limit = cx.request_limit();
+    if means_stdin(file) {
+        cx.announce_stdin("the transaction");
+        return parse_file(&SavedFile::new("standard input", cx.read_stdin(limit)?).text()?, limit);
+    }
+
     let name = file.display().to_string();
     let text = SavedFile::read(&name, File::open(file), limit)?.text()?;
-    let parsed = if text.trim_start().starts_with('{') {
-        json::parse(&text).map_err(|error| syntax_error(&error))
-    } else {
-        let script = script::parse(&text, ScriptInput::File).map_err(|error| syntax_error(&error));
-        script.and_then(|script| requests(&script, limit))
-    };
-    parsed.map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
+    parse_file(&text, limit)
+        .map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
+}
+
+fn parse_file(text: &str, limit: u64) -> Result<TxnRequest> {
+    if text.trim_start().starts_with('{') {
+        return json::parse(text).map_err(|error| syntax_error(&error));
+    }
+
+    let mut reader = Reader::new(ScriptInput::File);
+    for line in text.split_inclusive('\n') {
+        push(&mut reader, line.as_bytes())?;
+    }
+    requests(&reader.finish().map_err(|error| syntax_error(&error))?, limit)
 }
 
 /// Reads the transaction from standard input. On a terminal or with `-i`, prompts for each part.
@@ -164,7 +178,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
     let mut prompted = None;
     let typed = cx.is_interactive();
     let mut is_wrong = false;
-    let mut read_line = cx.line_reader(cx.request_limit());
+    let mut input = cx.line_reader(cx.request_limit());
 
     while reader.step() != ScriptSection::Done {
         let section = reader.step();
@@ -176,7 +190,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
         }
         prompted = Some(section);
 
-        let line = read_line()?;
+        let line = input.line()?;
         if !line.ends_with(b"\n") {
             break;
         }
@@ -188,7 +202,7 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
             continue;
         }
 
-        match push(&mut reader, line) {
+        match push(&mut reader, &line) {
             // On a terminal, only report the error, because the line can be typed again.
             Err(error) if typed => {
                 is_wrong = true;
@@ -205,36 +219,69 @@ fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
         syntax_error(&error)
             .hint("end each of the three parts with a blank line, even if the part is empty")
     })?;
+    if input.has_buffered_text() {
+        cx.reporter().warn_always(
+            "the text after the third blank line is ignored: each blank line ends a part, so an extra one moves the following requests into the wrong part",
+        );
+    }
     requests(&script, cx.request_limit())
 }
 
-fn push(reader: &mut Reader, line: Vec<u8>) -> Result<()> {
-    let line = String::from_utf8(line).map_err(|_| {
+fn push(reader: &mut Reader, line: &[u8]) -> Result<()> {
+    let line = str::from_utf8(line).map_err(|_| {
         invalid("the transaction is not UTF-8").hint(r#"write other bytes as "\xff""#)
     })?;
-    let pushed = reader.push(&line);
-    pushed.map(drop).map_err(|error| syntax_error(&error))
+    let section = reader.step();
+    let Err(error) = reader.push(line) else {
+        return Ok(());
+    };
+
+    // A quoted key in parentheses shows that the line was meant as a condition.
+    let is_misplaced = match section {
+        ScriptSection::Compares => !line.contains("(\""),
+        ScriptSection::Success | ScriptSection::Failure => line.contains("(\""),
+        ScriptSection::Done => true,
+    };
+    let error = syntax_error(&error);
+    Err(if is_misplaced { error.hint(layout_hint(section)) } else { error })
+}
+
+/// The hint for a line that does not fit its part.
+fn layout_hint(section: ScriptSection) -> String {
+    let place = match section {
+        ScriptSection::Compares => "in the first part",
+        ScriptSection::Success => "in the second part",
+        ScriptSection::Failure => "in the third part",
+        ScriptSection::Done => "after the third part",
+    };
+    format!(
+        "this line is {place}: write the conditions, the requests for success and the requests for failure without labels, and end each of these parts with one blank line, even if the part is empty"
+    )
 }
 
 /// Parses the script's requests. `limit` is the maximum size of a file that a request names.
 fn requests(script: &Script, limit: u64) -> Result<TxnRequest> {
-    let operations =
-        |lines: &[Line]| lines.iter().map(|line| operation(line, limit)).collect::<Result<_>>();
     Ok(TxnRequest {
         compares: script.compares.clone(),
-        success: operations(&script.success)?,
-        failure: operations(&script.failure)?,
+        success: operations(&script.success, ScriptSection::Success, limit)?,
+        failure: operations(&script.failure, ScriptSection::Failure, limit)?,
     })
 }
 
-fn operation(line: &Line, limit: u64) -> Result<Operation> {
-    let request = Request::parse(line, Mode::Native);
-    let request = request.map_err(|(_, error)| {
-        let reason = line::reason(&error);
-        invalid(&format!("line {}: {reason}", line.number))
-    })?;
-    request.check(line)?;
-    request.operation(line, limit)
+fn operations(lines: &[Line], section: ScriptSection, limit: u64) -> Result<Vec<Operation>> {
+    let mut operations = Vec::new();
+    for line in lines {
+        let request = Request::parse(line, Mode::Native).map_err(|(_, error)| {
+            let refusal = invalid(&format!("line {}: {}", line.number, line::reason(&error)));
+            match error.kind() {
+                ErrorKind::InvalidSubcommand => refusal.hint(layout_hint(section)),
+                _ => refusal,
+            }
+        })?;
+        request.check(line)?;
+        operations.push(request.operation(line, limit)?);
+    }
+    Ok(operations)
 }
 
 /// Parses all requests.

@@ -162,6 +162,7 @@ impl Claim<'_> {
                 return Err(self.lost(&Error::new(Kind::NotFound, "its key was deleted")));
             }
             printer.print(&GetOutput::from(response))?;
+            printer.require_written()?;
             let lost = async { Err(self.lost(&wait_until_lost(place, session).await)) };
             return signals.until_signal(lost).await;
         }

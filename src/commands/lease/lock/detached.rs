@@ -39,6 +39,10 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
             revision: Some(place.revision),
             lease: LeaseId(session.id()),
             ttl: renewed.ttl,
+        })?;
+        printer.require_written().map_err(|error| {
+            Error::failed("the lock was released, because its token could not be printed")
+                .because(&error)
         })
     });
     if let Err(error) = printed {

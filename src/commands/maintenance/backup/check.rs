@@ -82,7 +82,8 @@ async fn check_location(
                 // No backup's JSON record describes this file, so check it as a plain snapshot.
                 let snapshot = Snapshot::new(address, &cx.storage());
                 let checked = check_file(&snapshot, None, None, &args.boot, cx).await?;
-                return Outcome::of_verdict(printer.print(&checked), checked.failure()).map(Some);
+                printer.print(&checked)?;
+                return Outcome::unless(checked.failure()).map(Some);
             };
             (location, vec![backup])
         }
@@ -172,7 +173,8 @@ async fn check_location(
         return Err(error);
     }
     let failure = (!is_good).then_some(Kind::Unhealthy);
-    Outcome::of_verdict(printer.print(&BackupListOutput::from(backups)), failure).map(Some)
+    printer.print(&BackupListOutput::from(backups))?;
+    Outcome::unless(failure).map(Some)
 }
 
 /// Keeps each cluster's newest good backup and all newer ones, because a backup with a problem may

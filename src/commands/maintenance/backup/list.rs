@@ -31,10 +31,9 @@ pub(super) fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Resul
     if !catalog.backups().is_empty() {
         mention_foreign(&catalog, cx);
     }
-    let shown = printer.print(&BackupListOutput::from(catalog.backups().to_vec()));
+    printer.print(&BackupListOutput::from(catalog.backups().to_vec()))?;
     // Fail if a store error other than a refusal kept a backup from being read, because its details
     // in the list are incomplete.
     catalog.check_answered()?;
-    shown?;
     Ok(Outcome::DONE)
 }

@@ -134,8 +134,8 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         reporter.status(&format!("{action} {files} of changes"));
     }
     let judged = plan.check_judged();
-    let shown = printer.print(&BackupPruneOutput::new(args.guard.dry_run, plan.backups, changes));
-    judged.and(shown)?;
+    printer.print(&BackupPruneOutput::new(args.guard.dry_run, plan.backups, changes))?;
+    judged?;
     Ok(Outcome::DONE)
 }
 

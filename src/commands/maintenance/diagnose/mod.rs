@@ -83,7 +83,7 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     }
 
     let output = DiagnoseOutput::new(diagnosis, cx.connection_flags());
-    let shown = printer.print(&output);
+    printer.print(&output)?;
     for finding in &output.findings {
         // Print these on stderr, because scripts compare stdout with `nothing found`.
         cx.reporter().status(&format!("health: {}", finding.line()));
@@ -92,7 +92,7 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     if output.failure().is_none() {
         checked::report(&files.with(seen.as_ref()).describe(), cx, printer);
     }
-    Outcome::of_verdict(shown, output.failure())
+    Outcome::unless(output.failure())
 }
 
 /// Prints the notes about the logs on stderr. Repeated messages are limited to the most frequent

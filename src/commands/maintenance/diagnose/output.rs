@@ -239,6 +239,17 @@ impl Output for DiagnoseOutput {
         .if_empty("no cause was found")
     }
 
+    fn reasons_beside_table(&self) -> Vec<String> {
+        let mut reasons = Vec::new();
+        if self.result == Conclusion::Unknown {
+            for gap in &self.not_checked {
+                let reason = format!("not checked: {}; {}", gap.subject, gap.needs);
+                reasons.push(printable(reason.as_bytes()).into_owned());
+            }
+        }
+        reasons
+    }
+
     fn failure(&self) -> Option<Kind> {
         (self.result != Conclusion::NothingFound).then_some(Kind::Unhealthy)
     }

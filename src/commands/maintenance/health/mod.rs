@@ -220,8 +220,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut health = HealthOutput::new(&seen, &findings, cx.connection_flags());
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
     let code = args.nagios_code(&findings);
-    let failure = (code != nagios::OK).then_some(Kind::Unhealthy);
-    let outcome = Outcome::of_verdict(printer.print(&health), failure);
+    printer.print(&health)?;
 
     if health.verdict == Verdict::Healthy {
         let checks = health::describe_checks(&seen, &args.exclude);
@@ -238,12 +237,10 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     args.suggest_excluding_versions(&seen, &findings, cx);
 
-    match (args.exit_codes, outcome) {
-        (ExitCodes::Nagios, Err(error)) if error.kind() == Kind::Unhealthy => {
-            Ok(Outcome::exit_code(code))
-        }
-        (_, outcome) => outcome,
+    if args.exit_codes == ExitCodes::Nagios {
+        return Ok(Outcome::exit_code(code));
     }
+    Outcome::unless((code != nagios::OK).then_some(Kind::Unhealthy))
 }
 
 async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {

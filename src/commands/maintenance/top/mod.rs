@@ -53,7 +53,7 @@ pub struct TopArgs {
     interval: Duration,
     /// Exit after N updates
     #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
-    count: Option<u32>,
+    pub(crate) count: Option<u32>,
     /// Do not count writes by key prefix
     #[arg(long)]
     no_writes: bool,
@@ -114,9 +114,9 @@ async fn print(
             for warning in warnings.iter().filter(|it| !earlier.contains(*it)) {
                 reporter.warn(warning);
             }
+            show.next(&load)?;
             reporter.set_silent(true);
             earlier = warnings;
-            show.next(&load)?;
             count = count.map(|left| left - 1);
         }
         Ok(Outcome::DONE)

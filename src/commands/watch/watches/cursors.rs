@@ -49,6 +49,8 @@ impl Watches<'_> {
     /// events.
     pub(super) fn save(&mut self) -> Result<()> {
         self.flush()?;
+        self.show.require_written()?;
+
         for tracker in &mut self.trackers {
             tracker.note_timeline(&self.watcher);
             tracker.save()?;

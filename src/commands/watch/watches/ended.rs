@@ -61,7 +61,8 @@ impl Watches<'_> {
             self.missing.push_back((message.watch, missing));
             return Ok(None);
         }
-        self.flush()?;
+        // Ignore a failed write here, so that a closed pipe does not hide why the watch has ended.
+        let _ = self.flush();
         let reason = match message.failure.as_deref() {
             Some(failure) => failure,
             None if oldest > 0 => "etcdserver: mvcc: required revision has been compacted",

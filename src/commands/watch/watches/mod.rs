@@ -196,7 +196,10 @@ impl<'a> Watches<'a> {
     /// collected events first, because the hint skips them. If a command has not succeeded yet, the
     /// hint names its first event instead.
     async fn fail(&mut self, error: Error) -> Result<Option<End>> {
-        self.flush()?;
+        // Name no revision to continue at if earlier events could not be printed.
+        if self.flush().is_err() {
+            return Err(error);
+        }
         if self.has_burst() {
             self.end_burst()?;
             if let Some(finished) = self.commands.next().await {

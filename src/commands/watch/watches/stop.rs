@@ -6,6 +6,7 @@ use std::thread;
 use std::time::Duration;
 
 use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::{Signal, Signals};
 use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::watch::ProxyHandling;
@@ -36,7 +37,11 @@ impl Watches<'_> {
         self.stop_commands(Signal::Terminate).await;
         let saved = self.save();
         let outcome = ended?;
-        saved?;
+        if let Err(error) = saved
+            && error.kind() != Kind::ClosedPipe
+        {
+            return Err(error);
+        }
         self.end()?;
         outcome
     }

@@ -44,7 +44,12 @@ fn browse_asks_before_it_writes_a_merge() {
 
 #[test]
 fn merge_without_a_prompt_is_confirmed_in_the_editor() {
-    for (second_run, code, after) in [("true", 5, "a\n-\nB"), ("sed -i 1d $1", 0, "A\n-\nB")] {
+    for (second_run, code, after) in [
+        ("true", 5, "a\n-\nB"),
+        ("sed -i 1s/.*/A/ $1", 5, "a\n-\nB"),
+        ("sed -i '1d;s/A/a/' $1", 5, "a\n-\nB"),
+        ("sed -i 1d $1", 0, "A\n-\nB"),
+    ] {
         put(SERVERS.newest(), "merging/script", "a\n-\nb");
         let script = format!(
             r#"if grep -q B $1; then {second_run}; else sed -i s/a/A/ $1; "$TOOL" put merging/script "$THEIRS"; fi"#

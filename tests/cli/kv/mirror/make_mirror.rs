@@ -301,3 +301,19 @@ fn revision_of_a_recreated_source_is_not_suggested() {
         assert!(stderr.contains("newer values") && !stderr.contains("with --rev"), "{stderr}");
     }
 }
+
+#[test]
+fn make_mirror_fails_if_its_destination_restarts_empty() {
+    let source = SOURCES.newest();
+    let mut destination = Member::start(&newest(), &[]);
+    put(source, "emptied/a", "1");
+    let line = ["make-mirror", "--prefix", "emptied/", "-v", &destination.url];
+    let mut running = Running::start(tool(source, line));
+    running.wait_for_stderr("are copied");
+
+    destination.restart_empty();
+    put(source, "emptied/b", "1");
+    let (code, _, stderr) = running.end();
+    assert!(code == 1 && stderr.contains("start again without --rev"), "{stderr}");
+    assert!(!stderr.contains("with --rev"), "{stderr}");
+}

@@ -78,7 +78,7 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let clusters = clusters.into_iter().map(newest).collect();
     let status = BackupStatusOutput::new(args.max_age, clusters);
     let failure = (!status.ok).then_some(Kind::Unhealthy);
-    let shown = printer.print(&status);
+    printer.print(&status)?;
     // Print the notes on stderr, because scripts compare the lines on stdout.
     for line in status.notes().chain(status.checks(catalog.location())) {
         cx.reporter().status(&line);
@@ -86,5 +86,5 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     if let Some(problems) = catalog.problems() {
         cx.reporter().warn(&problems);
     }
-    Outcome::of_verdict(shown, failure)
+    Outcome::unless(failure)
 }

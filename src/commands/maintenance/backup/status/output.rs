@@ -191,6 +191,10 @@ impl Output for BackupStatusOutput {
         out.write_all(text.finish().as_bytes())
     }
 
+    fn reasons_beside_table(&self) -> Vec<String> {
+        if self.clusters.is_empty() { vec!["no backup".to_owned()] } else { Vec::new() }
+    }
+
     fn table(&self) -> Table {
         let lines: Vec<_> = self.clusters.iter().flat_map(NewestBackup::lines).collect();
         table!(&lines, |it| {

@@ -91,7 +91,7 @@ pub(super) async fn check(
     let snapshot = Snapshot::new(&args.file.file, &cx.storage());
     let data_dir = args.file.file.file().filter(|it| it.is_dir());
     let checked = check_file(&snapshot, data_dir, wal_dir, &args.boot, cx).await?;
-    let shown = printer.print(&checked);
+    printer.print(&checked)?;
     if checked.failure().is_none() {
         shared::checked::report(&checked.parts(), cx, printer);
     }
@@ -99,7 +99,7 @@ pub(super) async fn check(
         let hint = "hint: specify the write-ahead log with --wal-dir, or check only the `db` file";
         cx.reporter().status(hint);
     }
-    Outcome::of_verdict(shown, checked.failure())
+    Outcome::unless(checked.failure())
 }
 
 /// Checks a snapshot, or the database in a data directory together with its log.

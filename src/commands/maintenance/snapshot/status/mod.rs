@@ -53,11 +53,11 @@ pub fn status(snapshot: &Snapshot, printer: &mut Printer) -> Result<Outcome> {
     let is_sound = inspected.is_sound();
     let file = inspected.path;
     let contents = inspected.content.map_err(|damage| damaged(&file, &damage.to_string()))?;
-    let shown = printer.print(&SnapshotStatusOutput {
+    printer.print(&SnapshotStatusOutput {
         file,
         checksum: inspected.checksum,
         is_in_use: inspected.file.is_in_use(),
         contents,
-    });
-    Outcome::of_verdict(shown, (!is_sound).then_some(Kind::Unhealthy))
+    })?;
+    Outcome::unless((!is_sound).then_some(Kind::Unhealthy))
 }

@@ -140,3 +140,16 @@ fn dash_is_standard_input_and_no_undo_file() {
     let piped = import("", &std::fs::read(folder.path().join("-")).unwrap()).expect(1);
     assert!(piped.stderr_text().contains("not a pipe"), "{piped}");
 }
+
+#[test]
+fn no_key_is_written_that_the_undo_file_lacks() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    tool(server, ["put", "unsaved/a", &"x".repeat(20_000)]).run().expect(0);
+    let before = state(server, "unsaved/");
+
+    let import = tool(server, words("import - --undo undo")).in_folder(folder.path());
+    let limited = import.started_by(&["sh", "-c", "trap '' XFSZ; ulimit -f 8; exec \"$@\"", "sh"]);
+    limited.stdin(r#"{"key":"unsaved/a","value":"new"}"#).run().expect(1);
+    assert_eq!(state(server, "unsaved/"), before);
+}

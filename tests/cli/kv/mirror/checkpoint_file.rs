@@ -154,3 +154,25 @@ fn mirror_with_a_checkpoint_file_needs_permission_only_for_the_copies() {
         assert_eq!(held("read/"), "read/b\n0\n", "etcd {version}");
     }
 }
+
+#[test]
+fn checkpoint_stays_before_a_write_that_has_failed() {
+    let folder = tempfile::tempdir().unwrap();
+    let in_file = format!("--checkpoint-file={}/mark", folder.path().display());
+    let source = Member::start(&newest(), &[]);
+    let destination = Member::start(&newest(), &["--max-request-bytes=10000"]);
+
+    for (prefix, flag) in [("file/", in_file.as_str()), ("key/", "--quiet")] {
+        let mirror =
+            || Running::start(source.tool(["mirror", "--prefix", prefix, flag, &destination.url]));
+        let key = format!("{prefix}a");
+        source.tool(["put", &key, "small"]).run().expect(0);
+        let first = mirror();
+        destination.tool(["wait", &key]).run().expect(0);
+
+        source.tool(["put", &key, &"x".repeat(20_000)]).run().expect(0);
+        assert_eq!(first.end().0, 1);
+        // A mirror that had recorded the refused write would now keep running.
+        assert_eq!(mirror().end().0, 1);
+    }
+}

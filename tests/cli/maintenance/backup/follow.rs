@@ -221,3 +221,20 @@ fn first_format_is_restored() {
     let keys = Vec::from_iter(compacted.records().map(|it| it.unwrap().key));
     assert_eq!((keys, compacted.compact_revision().unwrap()), (vec![&b"l"[..], b"e"], 6));
 }
+
+#[test]
+#[ignore = "slow: the follower pauses after a failure"]
+fn changes_that_could_not_be_stored_are_stored_later() {
+    let followed = Followed::start();
+    let mut follower = followed.follow("");
+    let [location, away] = ["b", "away"].map(|name| followed.folder.path(name));
+    std::fs::rename(&location, &away).unwrap();
+    std::fs::write(&location, "").unwrap();
+    let revision = followed.write("put a unsaved");
+    follower.wait_for_stderr("warning");
+
+    std::fs::remove_file(&location).unwrap();
+    std::fs::rename(&away, &location).unwrap();
+    followed.wait_until_saved(followed.write("put a later"));
+    assert_eq!(followed.restored("a", &format!("--rev {revision}")), "unsaved");
+}

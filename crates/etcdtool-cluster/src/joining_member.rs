@@ -167,8 +167,21 @@ impl JoiningMember {
             (LISTEN_CLIENT_URLS, client),
             (CLUSTER_ID, format!("{cluster_id:x}")),
         ];
-        variables.iter().map(|(name, value)| format!("{name}={}\n", unix_word(value))).collect()
+        variables
+            .iter()
+            .map(|(name, value)| format!("{name}={}\n", assigned_value(value)))
+            .collect()
     }
+}
+
+/// The value as it follows `NAME=` in a file of variables. A shell expands no brackets there, and
+/// `docker run --env-file` would take quotes around an IPv6 URL literally.
+pub(crate) fn assigned_value(value: &str) -> String {
+    let without_brackets = value.replace(['[', ']'], "");
+    if unix_word(&without_brackets) == without_brackets {
+        return value.to_owned();
+    }
+    unix_word(value).into_owned()
 }
 
 #[cfg(test)]
@@ -190,9 +203,9 @@ mod tests {
             "ETCD_NAME='m 3'\n\
              ETCD_INITIAL_CLUSTER='m1=https://10.0.0.1:2380,m 3=https://m3.example:2380,m 3=https://[::1]:2380'\n\
              ETCD_INITIAL_CLUSTER_STATE=existing\n\
-             ETCD_INITIAL_ADVERTISE_PEER_URLS='https://m3.example:2380,https://[::1]:2380'\n\
+             ETCD_INITIAL_ADVERTISE_PEER_URLS=https://m3.example:2380,https://[::1]:2380\n\
              ETCD_LISTEN_PEER_URLS=https://0.0.0.0:2380\n\
-             ETCD_ADVERTISE_CLIENT_URLS='https://m3.example:4001,https://[::1]:4001'\n\
+             ETCD_ADVERTISE_CLIENT_URLS=https://m3.example:4001,https://[::1]:4001\n\
              ETCD_LISTEN_CLIENT_URLS=https://0.0.0.0:4001\n\
              MEMBER_REPLACE_CLUSTER_ID=c1\n"
         );

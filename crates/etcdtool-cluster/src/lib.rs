@@ -27,6 +27,7 @@ pub mod health;
 pub mod in_place;
 pub mod join;
 pub mod joining_member;
+pub mod links;
 pub mod load;
 pub mod logs;
 pub mod member_files;

@@ -40,12 +40,18 @@ pub struct Quorum {
 
 impl Quorum {
     pub fn of(peers: &[Peer]) -> Self {
-        let voters = peers.iter().filter(|peer| peer.votes);
-        Self {
-            members: peers.len(),
-            voters: voters.clone().count(),
-            healthy: voters.filter(|peer| peer.healthy).count(),
+        Self::count(peers.iter().map(|peer| (peer.votes, peer.healthy)))
+    }
+
+    /// Counts members, each given as whether it votes and whether it is healthy.
+    pub(crate) fn count(members: impl Iterator<Item = (bool, bool)>) -> Self {
+        let mut quorum = Self { members: 0, voters: 0, healthy: 0 };
+        for (votes, is_healthy) in members {
+            quorum.members += 1;
+            quorum.voters += usize::from(votes);
+            quorum.healthy += usize::from(votes && is_healthy);
         }
+        quorum
     }
 
     pub fn learners(&self) -> usize {
@@ -149,8 +155,8 @@ pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> 
 
 fn applied(peers: &[Peer], change: PlannedChange) -> Vec<Peer> {
     let mut after = peers.to_vec();
-    // A single member does not need its peer URLs, so updating them leaves it healthy.
-    let alone = peers.len() == 1;
+    // A single voter is a quorum at any peer URL, so an update leaves it healthy.
+    let alone = Quorum::of(peers).voters == 1;
     if let PlannedChange::Remove(id) | PlannedChange::Replace(id) = change {
         after.retain(|peer| peer.id != id);
     }
@@ -191,9 +197,7 @@ fn warnings(peers: &[Peer], change: PlannedChange, before: Quorum, after: Quorum
         {
             warnings.push(Warning::LeaderGoes);
         }
-        PlannedChange::Update(id)
-            if before.members > 1 && of(id).is_some_and(|peer| peer.votes) =>
-        {
+        PlannedChange::Update(id) if before.voters > 1 && of(id).is_some_and(|peer| peer.votes) => {
             warnings.push(Warning::DownUntilReached);
         }
         PlannedChange::Promote(id) if of(id).is_some_and(|peer| !peer.healthy) => {

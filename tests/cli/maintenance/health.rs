@@ -6,6 +6,7 @@ mod bundle;
 mod certificates;
 mod data;
 mod exclude;
+mod links;
 mod metrics;
 mod probes;
 mod slowness;
@@ -246,4 +247,20 @@ fn wait_reports_a_wrong_password_at_once_and_keeps_waiting() {
     let passwd = tool(&cluster, ["user", "passwd", "root", "--new-password-stdin"]);
     passwd.stdin("wrong").run().expect(0);
     terminal.wait_for("\"verdict\"");
+}
+
+#[test]
+fn wrong_password_is_called_a_refused_login() {
+    let cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    for line in ["health --sample 0", "diagnose"] {
+        let refused = run(&cluster, &format!("{line} --user root:wrong")).expect(6);
+        let text = refused.stdout_text();
+        assert!(text.contains("login was refused") && !text.contains("log in with"), "{refused}");
+    }
+}
+
+#[test]
+fn short_help_has_the_line_for_ci() {
+    let help = offline_line("health -h").run().expect(0);
+    assert!(help.stdout_text().contains("health --members 3 --wait 5m"), "{help}");
 }

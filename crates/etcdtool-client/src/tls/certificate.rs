@@ -50,6 +50,24 @@ pub struct CertificateFields {
     pub(super) uncheckable_constraints: Vec<&'static str>,
 }
 
+impl CertificateFields {
+    /// Whether one of the names is this host or address, or a wildcard for it.
+    pub fn lists_host(&self, host: &str) -> bool {
+        let without_zone = host.split('%').next().unwrap_or(host);
+        if let Ok(address) = without_zone.parse::<IpAddr>() {
+            let mut listed = self.names.iter().flat_map(|name| name.parse::<IpAddr>());
+            return listed.any(|it| it.to_canonical() == address.to_canonical());
+        }
+
+        let host = host.trim_end_matches('.');
+        let wildcard =
+            host.split_once('.').map_or(host.to_owned(), |(_, domain)| format!("*.{domain}"));
+        self.names
+            .iter()
+            .any(|it| it.eq_ignore_ascii_case(host) || it.eq_ignore_ascii_case(&wildcard))
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timestamp {
     /// As in `2027-01-31T12:00:00Z`.

@@ -2,10 +2,10 @@
 
 use etcdtool_client::base::{Suggestion, counted, message};
 
-use super::findings::{Finding, LEADER, LOG_IN, Level, MEMBERS, QUORUM, notable, readable};
-use super::observation::{Member, Observation, Problem, ProblemKind, has_quorum};
+use super::findings::{Finding, LEADER, Level, MEMBERS, QUORUM, login_advice, notable, readable};
+use super::observation::{Member, Observation, Problem, ProblemKind, count_quorum, has_quorum};
+use super::peers::unlinked_voters;
 use crate::Presence;
-use crate::quorum::majority;
 use crate::survey::describe_copy;
 use crate::thresholds::{ELECTIONS, READ};
 
@@ -95,7 +95,7 @@ fn unlisted(problem: &Problem) -> Finding {
 /// Adds the remedy if the cluster has refused the user.
 fn with_log_in(finding: Finding, problem: &Problem) -> Finding {
     match problem.kind {
-        ProblemKind::Refused => finding.advice(LOG_IN.into()),
+        ProblemKind::Refused => finding.advice(login_advice(&problem.reason).into()),
         _ => finding,
     }
 }
@@ -121,9 +121,10 @@ fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
 
 fn quorum(members: &[Member]) -> Finding {
     let voters = || members.iter().filter(|member| !member.is_learner);
-    let all = voters().count();
+    let quorum = count_quorum(members);
+    let all = quorum.voters;
     let up = voters().filter(|it| it.is_up()).count();
-    let needed = majority(all);
+    let needed = quorum.needed();
     let respond = format!(
         "{up} of {} respond{}",
         counted(all, "voter", "voters"),
@@ -141,18 +142,22 @@ fn quorum(members: &[Member]) -> Finding {
             _ => format!("{respond} here, {} up", counted(seen, "other is", "others are")),
         };
 
+        let respond = match voters().filter(|it| it.is_up() && !it.is_healthy()).count() {
+            0 => respond,
+            count => format!("{respond}, {} no leader", counted(count, "has", "have")),
+        };
+
         let message = if untried > 0 {
             format!("{respond}, and {untried} could not be asked")
         } else if all == 2 {
             format!("{respond}, 0 more may fail: add a third member")
-        } else if unknown == 0
-            && let Some(left) = (up + seen).checked_sub(needed)
-        {
-            format!("{respond}, {left} more may fail")
+        } else if unknown == 0 && quorum.holds() && unlinked_voters(members).is_empty() {
+            format!("{respond}, {} more may fail", quorum.fault_tolerance())
         } else {
             format!("{respond}, and the cluster has a quorum")
         };
-        let level = if up + seen + unknown < all || all == 2 { Level::Warn } else { Level::Ok };
+        let lacks_voter = quorum.healthy + unknown < all || untried > 0;
+        let level = if lacks_voter || all == 2 { Level::Warn } else { Level::Ok };
         return Finding::new(level, QUORUM, message);
     }
 

@@ -1,4 +1,4 @@
-//! Checks how soon client and member certificates expire.
+//! Checks how soon client and member certificates expire, and whether peer certificates fit.
 
 use etcdtool_client::base::{counted, time};
 
@@ -35,6 +35,16 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let all = of_servers.chain(of_client).chain(others);
     let mut findings = notable(all.map(|(end, finding)| (-end as f64, finding)));
     findings.extend(unchecked);
+
+    // This is only a note, because settings such as --peer-client-cert-file can make up for a flaw.
+    for certificate in seen.certificates.iter().filter(|it| !it.flaws.is_empty()) {
+        let message = format!(
+            "{} {}: a member that restarts may be unable to rejoin",
+            certificate.name,
+            certificate.flaws.join(", and ")
+        );
+        findings.push(Finding::new(Level::Note, CERTIFICATES, message));
+    }
     findings
 }
 

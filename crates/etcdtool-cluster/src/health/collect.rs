@@ -193,15 +193,15 @@ impl HealthTarget<'_> {
 
         let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
         let leads = self.0.status().is_some_and(|it| it.leader == self.0.member.id);
-        // Use a fixed timeout, because a read normally waits longer for a busy member, which is
-        // exactly the case to diagnose.
+        // Use a fixed timeout, because a read normally waits for as long as its member catches up.
+        // Only `health` waits for a busy leader, whose read can be the only proof of a quorum.
         let bounded = connection.with_fixed_timeout(connection.command_timeout());
         let probes = Probes {
             reads: !self.0.member.is_learner && self.0.is_healthy(),
             writes: scope.causes && leads,
         };
         (measured.read_seconds, measured.timing, measured.certificates) = tokio::join!(
-            self.time_of_read(if scope.causes { &bounded } else { &connection }),
+            self.time_of_read(if scope.causes || !leads { &bounded } else { &connection }),
             Timing::measure(&connection, scope.sample, probes),
             expiry::of_peer(&self.0.member, connector),
         );

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::printable;
-use etcdtool_client::{Certificate, Connector, Deadline};
+use etcdtool_client::{Certificate, Connector, Deadline, Endpoint};
 
 use super::observation::{CertificateEnd, Problem};
 use crate::naming;
@@ -26,6 +26,7 @@ pub(super) fn of_authorities(authorities: &[Certificate]) -> impl Iterator<Item 
         Some(CertificateEnd {
             name: format!("the certificate of the authority {subject}"),
             end: Ok(end_of(certificate)?),
+            flaws: Vec::new(),
         })
     })
 }
@@ -51,9 +52,29 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
         Ok(None) => (unchecked("no certificate is presented"), [].as_slice()),
         Err(error) => (unchecked(&error.reason()), [].as_slice()),
     };
-    let mut ends = vec![CertificateEnd { name, end }];
+    let own = presented.as_ref().ok().and_then(|chain| chain.first());
+    let flaws = own.map_or(Vec::new(), |own| flaws(own, member));
+    let mut ends = vec![CertificateEnd { name, end, flaws }];
     ends.extend(of_authorities(authorities));
     ends
+}
+
+/// Why the other members would refuse the member's peer certificate with the usual settings.
+fn flaws(certificate: &Certificate, member: &PbMember) -> Vec<String> {
+    let mut flaws = Vec::new();
+    let Ok(contents) = &certificate.contents else {
+        return flaws;
+    };
+
+    if !contents.is_for_clients {
+        flaws.push("lacks the usage clientAuth".to_owned());
+    }
+    for url in member.peer_ur_ls.iter().filter(|url| url.starts_with("https://")) {
+        if Endpoint::parse(url, true).is_ok_and(|it| !contents.lists_host(it.server_name())) {
+            flaws.push(format!("lacks the host of its peer URL {}", printable(url.as_bytes())));
+        }
+    }
+    flaws
 }
 
 fn is_automatic(certificate: &Certificate) -> bool {

@@ -25,8 +25,15 @@ pub const CHECKS: &[&str] = &[
     "requests", "certificates", "clock", VERSIONS, "backups", DATA,
 ];
 
-/// The remedy for a check that the cluster has refused.
-pub const LOG_IN: &str = "log in with --user, best as a user with the role root";
+/// The remedy for a check that the cluster has refused for this reason.
+pub(crate) fn login_advice(reason: &str) -> &'static str {
+    // Look at the text, because a saved report has nothing else.
+    if reason.contains("authentication failed") {
+        "the login was refused: check the user name and the password"
+    } else {
+        "log in with --user, best as a user with the role root"
+    }
+}
 
 /// How bad a finding is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]

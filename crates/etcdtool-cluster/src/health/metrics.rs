@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::work::Work;
 use crate::activity::Activity;
+use crate::links::Links;
 use crate::metrics::Sample;
 
 const LEADER_CHANGES: &str = "etcd_server_leader_changes_seen_total";
@@ -28,6 +29,8 @@ pub struct Metrics {
     pub activity: Activity,
     #[serde(default)]
     pub work: Option<Work>,
+    #[serde(default)]
+    pub links: Option<Links>,
 }
 
 impl Metrics {
@@ -44,6 +47,7 @@ impl Metrics {
             clock_difference: last.clock_difference(),
             activity: Activity::new(last, first),
             work: first.and_then(|first| Work::new(first, last)),
+            links: Links::new(first, last),
         }
     }
 }

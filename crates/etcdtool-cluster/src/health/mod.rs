@@ -15,6 +15,7 @@ mod findings;
 mod kine;
 mod metrics;
 mod observation;
+pub(crate) mod peers;
 mod performance;
 mod replication;
 mod scrape;
@@ -29,13 +30,14 @@ pub(crate) use backups::BACKUPS;
 pub use bundle::{load, save};
 pub(crate) use clock::MAX_CLOCK_DIFFERENCE;
 pub use collect::{HealthTarget, Scope, collect};
-pub(crate) use findings::readable;
 pub use findings::{
-    CHECKS, Finding, LOG_IN, Level, MEMBERS, QUORUM, VERSIONS, Verdict, is_working, not_excluded,
-    verdict,
+    CHECKS, Finding, Level, MEMBERS, QUORUM, VERSIONS, Verdict, is_working, not_excluded, verdict,
 };
+pub(crate) use findings::{login_advice, readable};
 pub use metrics::Metrics;
-pub use observation::{Member, Observation, Problem, ProblemKind, Reading, Status, has_quorum};
+pub use observation::{
+    Member, Observation, Problem, ProblemKind, Reading, Status, count_quorum, has_quorum,
+};
 pub use performance::failure_level;
 pub use replication::leader;
 pub(crate) use slowness::{Compared, has_backlog};
@@ -52,6 +54,7 @@ pub fn judge(seen: &Observation) -> Vec<Finding> {
     }
     let checks = [
         availability::check,
+        peers::check,
         space::check,
         replication::check,
         performance::check,

@@ -12,6 +12,7 @@ use super::metrics::Metrics;
 use super::timing::Latency;
 use super::work::Work;
 use crate::alarms::Alarm;
+use crate::quorum::Quorum;
 use crate::{Presence, Survey};
 
 /// A measured value, or the reason why it could not be measured.
@@ -112,6 +113,9 @@ pub struct CertificateEnd {
     /// Unix time.
     #[serde(with = "ReadingForm")]
     pub end: Reading<i64>,
+    /// Why the other members may refuse a peer certificate.
+    #[serde(default)]
+    pub flaws: Vec<String>,
 }
 
 impl Observation {
@@ -162,7 +166,19 @@ pub fn has_quorum(members: &[Member]) -> bool {
     members.iter().any(|member| member.read_seconds.is_ok())
 }
 
+/// Counts the voters that the quorum can rely on.
+pub fn count_quorum(members: &[Member]) -> Quorum {
+    Quorum::count(members.iter().map(|it| (!it.is_learner, it.is_healthy())))
+}
+
 impl Member {
+    /// Whether the member responds and is not known to lack a leader, or another member shows that
+    /// it is up.
+    pub fn is_healthy(&self) -> bool {
+        let lacks_leader = self.status.as_ref().is_ok_and(|status| status.leader.is_none());
+        self.presence == Presence::Up || (self.is_up() && !lacks_leader)
+    }
+
     /// The name, or the ID of a member without a name.
     pub fn shown_name(&self) -> &str {
         if self.name.is_empty() { &self.id } else { &self.name }

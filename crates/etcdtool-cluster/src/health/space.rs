@@ -9,6 +9,7 @@ use super::observation::{Member, Observation, Status, StrayAlarm};
 use crate::thresholds::QUOTA_USED_PERCENT;
 
 const ALARMS: &str = "alarms";
+const COMPARE_DATA: &str = "endpoint hashkv --compare --cluster";
 const SPACE: &str = "space";
 const FRAGMENTATION: &str = "fragmentation";
 
@@ -65,7 +66,7 @@ fn alarms<'a>(member: &'a Member, all: &'a [Member]) -> impl Iterator<Item = Fin
             ),
             AlarmKind::Corrupt => (
                 ": its data differs from that of the other members",
-                "endpoint hashkv --compare --cluster",
+                COMPARE_DATA,
             ),
             AlarmKind::Other(_) => ("", "alarm list"),
         };
@@ -89,6 +90,9 @@ fn has_room(member: &Member) -> bool {
 /// Otherwise the alarm still blocks writes, but its cause is gone, because a member that is really
 /// full raises its own alarm.
 fn stray_alarm(StrayAlarm { member, kind }: &StrayAlarm, seen: &Observation) -> Finding {
+    if *kind == AlarmKind::Corrupt {
+        return stray_corruption(member, seen);
+    }
     if seen.proxy.is_some() {
         let message =
             format!("{member} has raised the alarm {kind}: the cluster accepts no more writes");
@@ -101,6 +105,21 @@ fn stray_alarm(StrayAlarm { member, kind }: &StrayAlarm, seen: &Observation) -> 
     let command = Suggestion::on_cluster("alarm disarm --member").arg(member);
     let command = command.words("--type").arg(kind.name().to_lowercase());
     Finding::new(Level::Critical, ALARMS, message).command(command)
+}
+
+/// Reports a CORRUPT alarm that names no listed member. etcd uses the ID 0 if it cannot tell which
+/// member is wrong. Disarming the alarm lets a damaged member serve wrong values, so the advice
+/// always begins with a comparison.
+fn stray_corruption(member: &str, seen: &Observation) -> Finding {
+    let subject = match member {
+        "0" => "the whole cluster".to_owned(),
+        _ if seen.proxy.is_some() => member.to_owned(),
+        _ => format!("{member}, which is not a member"),
+    };
+    let message = format!(
+        "the alarm CORRUPT is raised for {subject}: compare the members' data, and disarm the alarm only if all members agree"
+    );
+    Finding::new(Level::Critical, ALARMS, message).command(Suggestion::on_cluster(COMPARE_DATA))
 }
 
 fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, Finding)> {

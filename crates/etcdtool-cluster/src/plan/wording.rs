@@ -7,6 +7,7 @@ use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
 use etcdtool_client::majority_hint;
 
 use super::MembershipPlan;
+use crate::member_url::is_loopback;
 use crate::quorum::{PlannedChange, Quorum, Refusal, Warning};
 use crate::{Presence, naming, peer_urls};
 
@@ -41,6 +42,27 @@ impl MembershipPlan {
         let owner = naming::name(owner);
         Some(format!(
             "{url} is a client URL of member {owner}: --peer-urls needs the address of the new member, usually with port 2380"
+        ))
+    }
+
+    /// The warning for a new member on another machine, which cannot reach a loopback peer URL.
+    pub fn loopback_conflict(&self) -> Option<String> {
+        let urls = match self.change {
+            PlannedChange::AddVoter | PlannedChange::AddLearner => &self.member.peer_ur_ls,
+            PlannedChange::Replace(_) => self.new_urls.as_ref()?,
+            _ => return None,
+        };
+        if urls.iter().any(|url| is_loopback(url) || url.starts_with("unix")) {
+            return None;
+        }
+
+        let mut others =
+            self.survey.members.iter().map(|it| &it.member).filter(|it| it.id != self.member.id);
+        let local = others.find(|it| it.peer_ur_ls.iter().all(|url| is_loopback(url)))?;
+        let url = printable(local.peer_ur_ls.first()?.as_bytes());
+        let name = naming::name(local);
+        Some(format!(
+            "member {name} has the loopback peer URL {url}, which another machine cannot reach: give it a reachable URL with 'member update' and --listen-peer-urls, and use that URL in the new member's --initial-cluster"
         ))
     }
 

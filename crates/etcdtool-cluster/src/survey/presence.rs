@@ -9,14 +9,13 @@ use etcdtool_client::{Connection, Connector, Deadline, Error, Result};
 use tokio::time::sleep;
 
 use super::{MemberStatus, Presence, client_urls};
+use crate::links::CONNECTED;
 use crate::metrics::Sample;
 use crate::quorum::majority;
 
 /// The metric that shows heartbeats, which the leader exchanges with every other member ten times
 /// per second by default.
 const RECEIVED: &str = "etcd_network_peer_received_bytes_total";
-/// This metric can only show that a connection is closed, because it stays 1 for a frozen member.
-const CONNECTED: &str = "etcd_network_active_peers";
 /// etcd's default election timeout.
 const MAX_SILENCE: Duration = Duration::from_secs(1);
 const PAUSE: Duration = Duration::from_millis(120);

@@ -98,7 +98,9 @@ impl ChangeOptions {
     ) -> Result<Option<Deadline>> {
         let refusal = plan.refusal();
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
-        for warning in plan.name_conflict().into_iter().chain(plan.client_url_conflict()) {
+        let conflicts =
+            [plan.name_conflict(), plan.client_url_conflict(), plan.loopback_conflict()];
+        for warning in conflicts.into_iter().flatten() {
             if asks {
                 cx.reporter().warn_always(&warning);
             } else {

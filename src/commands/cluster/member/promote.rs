@@ -8,6 +8,7 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::{Connection, Error, Result};
+use etcdtool_cluster::links::is_closed_to_peers;
 use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::{Presence, Survey, naming};
 use tokio::time::Instant;
@@ -84,6 +85,7 @@ pub(super) async fn run_after(
         .is_ok_and(|learner| learner.is_healthy() || learner.presence == Presence::Unknown);
     if may_be_running {
         check().await?;
+        warn_if_closed_to_peers(&member, &survey, cx).await;
     }
 
     let is_awaited = args.is_added && args.change.is_dry_run();
@@ -96,6 +98,17 @@ pub(super) async fn run_after(
     let is_voter =
         |members: &[PbMember]| members.iter().any(|member| member.id == id && !member.is_learner);
     finish(MemberChange::Promoted, id, answer, is_voter, &connection, cx, printer).await
+}
+
+async fn warn_if_closed_to_peers(learner: &PbMember, survey: &Survey, cx: &Context) {
+    if is_closed_to_peers(learner.id, &survey.others(learner.id), cx.connector()).await {
+        let warning = format!(
+            "the other members cannot connect to {} at its peer URL {}, so the cluster may tolerate fewer failures: check its --listen-peer-urls, its firewall and its peer certificate",
+            naming::short_name(learner),
+            learner.peer_ur_ls.join(",")
+        );
+        cx.reporter().warn_always(&printable(warning.as_bytes()));
+    }
 }
 
 fn already_voter(

@@ -32,10 +32,10 @@ use crate::settings::options::{MetricsOptions, location, not_negative};
 
 const EXAMPLES: &str = "\
 Examples:
+  etcdtool health --members 3 --wait 5m --exclude versions   # in CI
   etcdtool health
   etcdtool health --fail-on critical -o json
   etcdtool health -o table             # all checks with their values
-  etcdtool health --members 3 --wait 5m --exclude versions   # in CI
   etcdtool health --sample 0           # faster, without rates and percentiles
   etcdtool health -o metrics > etcd.prom
   etcdtool health --exit-codes nagios

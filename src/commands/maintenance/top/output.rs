@@ -7,9 +7,9 @@ use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::{printable, time};
 use etcdtool_cluster::Presence;
 use etcdtool_cluster::health::{
-    Finding, Level, Member, Observation, Status, failure_level, has_quorum, judge, leader,
+    Finding, Level, Member, Observation, Status, count_quorum, failure_level, has_quorum, judge,
+    leader,
 };
-use etcdtool_cluster::quorum::majority;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
@@ -138,9 +138,7 @@ fn as_key<S: Serializer>(prefix: &Vec<u8>, serializer: S) -> Result<S::Ok, S::Er
 impl TopOutput {
     pub fn new(seen: &Observation, elections: usize, writes: Option<Writes>) -> Self {
         let members = seen.members.as_deref().unwrap_or_default();
-        let voters = || members.iter().filter(|member| !member.is_learner);
-        let all = voters().count();
-        let healthy = voters().filter(|it| has_leader(it)).count();
+        let quorum = count_quorum(members);
         let alarms: BTreeSet<_> = members
             .iter()
             .flat_map(|member| &member.alarms)
@@ -150,10 +148,10 @@ impl TopOutput {
             time: time::date_and_time(seen.taken),
             cluster_id: seen.cluster_id.clone(),
             alarms: alarms.into_iter().map(ToString::to_string).collect(),
-            voters: all,
-            healthy_voters: healthy,
+            voters: quorum.voters,
+            healthy_voters: quorum.healthy,
             has_quorum: has_quorum(members),
-            fault_tolerance: healthy.saturating_sub(majority(all)),
+            fault_tolerance: quorum.fault_tolerance(),
             elections,
             members: members.iter().map(|it| MemberLoad::new(it, seen)).collect(),
             findings: judge(seen),
@@ -174,13 +172,6 @@ impl TopOutput {
         let values = self.members.iter().filter_map(value);
         values.reduce(|sum, value| sum + value)
     }
-}
-
-/// Whether the member responds and has a leader, as far as the user may know.
-fn has_leader(member: &Member) -> bool {
-    let status = member.status.as_ref();
-    member.presence == Presence::Up
-        || member.is_up() && status.map_or(true, |status| status.leader.is_some())
 }
 
 impl MemberLoad {

@@ -13,8 +13,12 @@ use crate::support::{
 const GONE: u64 = 0x77;
 
 fn raise(cluster: &Cluster, alarm: AlarmType) {
+    raise_for(GONE, cluster, alarm);
+}
+
+fn raise_for(member: u64, cluster: &Cluster, alarm: AlarmType) {
     let mut options = AlarmOptions::new();
-    options.with_member(GONE);
+    options.with_member(member);
     block_on(async {
         let mut client = Client::connect([&cluster.endpoints[0]], None).await.unwrap();
         let raised = client.alarm(AlarmAction::Activate, alarm, Some(options));
@@ -85,5 +89,42 @@ fn alarm_is_only_disarmed_once_the_quota_was_raised() {
             assert!(verdict.stdout_text().contains("alarm disarm"), "{verdict}");
             assert!(!verdict.stdout_text().contains("reclaim"), "{verdict}");
         }
+    }
+}
+
+#[test]
+fn advice_on_corruption_begins_with_a_comparison() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    raise_for(0, &cluster, AlarmType::Corrupt);
+    raise(&cluster, AlarmType::Corrupt);
+    for line in ["health --sample 0", "diagnose"] {
+        let found = run(&cluster, line).expect(6);
+        let text = found.stdout_text();
+        assert!(text.contains("the whole cluster") && text.contains("hashkv --compare"), "{found}");
+        assert!(!text.contains("alarm disarm"), "{found}");
+    }
+}
+
+#[test]
+fn snapshot_comes_from_a_corrupt_member_only_if_there_is_no_other() {
+    let cluster = Cluster::start(&newest(), 2, &[]);
+    run(&cluster, "move-leader m1").expect(0);
+    let [leader, follower] = [&cluster.endpoints[0], &cluster.endpoints[1]];
+    let status = run(&cluster, &format!("get k -w json --endpoints {follower}")).expect(0).json();
+    raise_for(status["header"]["member_id"].as_u64().unwrap(), &cluster, AlarmType::Corrupt);
+    run(&cluster, &format!("alarm list --endpoints {follower}")).expect(0);
+
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path().display();
+    for (line, source) in [
+        (format!("snapshot save {folder}/a.db"), leader),
+        (format!("backup create {folder}"), leader),
+        (format!("snapshot save {folder}/b.db --endpoints {follower}"), follower),
+    ] {
+        let saved = run(&cluster, &format!("{line} --quiet")).expect(0);
+        assert!(
+            saved.stderr_text().contains(&format!("{source} may have wrong values")),
+            "{saved}"
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! Certificates that have expired although the connections of this command work.
 
-use rcgen::date_time_ymd;
+use rcgen::{ExtendedKeyUsagePurpose, date_time_ymd};
 
 use super::{expect, findings};
 use crate::support::{
@@ -65,5 +65,31 @@ fn peer_certificate_is_checked_or_named_as_unchecked() {
             format!("health --sample 0 -o json --endpoint-map {}={closed}", members.peer_urls[0]);
         let health = members.tool(words(&line)).run();
         expect(&health, "certificates", "unknown", "the peer certificate of m1 was not checked");
+    }
+}
+
+#[test]
+fn renewed_peer_certificate_that_members_would_refuse_is_noted() {
+    let mut members = Members::planned(1);
+    with_tls(&mut members.peer_urls[0]);
+    let authority = Authority::new(members.folder(), "ca");
+    let pair = authority.sign("peer", &certificate(NAMES, "peer"));
+    let flags =
+        format!("--peer-cert-file {} --peer-key-file {}", pair.cert.display(), pair.key.display());
+    let members = member(members, &newest(), &flags, "");
+
+    let mut for_servers = certificate(NAMES, "peer");
+    for_servers.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
+    for (renewed, flaw) in [
+        (for_servers, "m1 lacks the usage clientAuth:"),
+        (certificate(&["other.test"], "peer"), "m1 lacks the host of its peer URL"),
+    ] {
+        authority.sign("peer", &renewed);
+        wait_for(flaw, || {
+            let health = members.tool(words("health --sample 0 -o json")).run();
+            findings(&health, "certificates")
+                .iter()
+                .any(|(level, text)| level == "note" && text.contains(flaw))
+        });
     }
 }

@@ -5,7 +5,7 @@ use etcdtool_client::base::{Message, Suggestion, message};
 use super::disk::stalls;
 use super::subject::is_stalled;
 use crate::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
-use crate::health::{Finding, LOG_IN, Level, Member, Observation, ProblemKind, readable};
+use crate::health::{Finding, Level, Member, Observation, ProblemKind, login_advice, readable};
 
 /// The `health` checks whose warnings mean that the cluster is slow or broken now. The other checks
 /// warn of future problems.
@@ -34,7 +34,7 @@ pub(in crate::causes) fn find(
         Ok(members) => members,
         Err(problem) => {
             let needs = match problem.kind {
-                ProblemKind::Refused => LOG_IN,
+                ProblemKind::Refused => login_advice(&problem.reason),
                 _ => "set --endpoints to a member that runs, or use --log FILE and --data-dir DIR",
             };
             return vec![essential(format!("the cluster: {}", problem.reason), needs)];
@@ -83,7 +83,7 @@ fn unknown(finding: &Finding) -> Option<Gap> {
     let needs = match finding.check {
         "metrics" => "name the values of --listen-metrics-urls with --metrics-url",
         "members" => "run the command where it reaches each member",
-        "quorum" | "status" => LOG_IN,
+        "quorum" | "status" => login_advice(&finding.message),
         "leader" => LOGS,
         _ => return None,
     };

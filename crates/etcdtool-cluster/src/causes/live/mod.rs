@@ -49,6 +49,7 @@ const RULES: &[Rule] = &[
     ("slow-watcher",      load::slow_watcher,       Own),
     ("disk-stalled",      disk::stalled,            Own),
     ("clock-drift",       process::clock,           Nothing),
+    ("peer-link-missing", network::link_missing,    Nothing),
 ];
 
 #[cfg(test)]

@@ -1,7 +1,10 @@
 //! Links between members that are cut, slow or lossy.
 
+use etcdtool_client::base::{Suggestion, message};
+
 use super::subject::{Subject, is_stalled, move_leader, receives, sends};
 use crate::causes::{Cause, RemedyAction};
+use crate::health::peers::{has_lasted, is_closed_to_peers, unlinked_voters};
 use crate::health::{Member, has_backlog, readable};
 
 /// In seconds: etcd's default heartbeat interval.
@@ -59,6 +62,36 @@ pub(super) fn port_blocked(subject: &Subject<'_>) -> Option<Cause> {
         .evidence("it serves no reads")
         .now(RemedyAction::advice(format!("allow connections from the other members to {urls}")));
     Some(cause)
+}
+
+/// Detects a member that still serves clients, although peers cannot connect to it.
+pub(super) fn link_missing(subject: &Subject<'_>) -> Option<Cause> {
+    let member = subject.member;
+    if is_stalled(member) || !has_lasted(member) {
+        return None;
+    }
+
+    let urls = member.peer_urls.join(",");
+    if is_closed_to_peers(member, subject.members) {
+        let advice = message!(
+            "make {} listen at {urls} with --listen-peer-urls, and check its firewall and its peer certificate; if the member has moved, correct its URL with `{}`",
+            subject.name(),
+            Suggestion::on_cluster("member update")
+        );
+        let cause = subject
+            .cause("the other members cannot connect to", &format!("at its peer URL {urls}"))
+            .evidence("their metrics show no connection to it; it works only over the connections that it opens");
+        return Some(cause.now(RemedyAction::advice(advice)));
+    }
+
+    let [_, other] = unlinked_voters(subject.members).into_iter().find(|[one, other]| {
+        one.id == member.id && !is_stalled(other) && !is_closed_to_peers(other, subject.members)
+    })?;
+    let advice = format!("allow connections between {urls} and {}", other.peer_urls.join(","));
+    let cause = subject
+        .cause("", &format!("and {} cannot connect to each other", other.shown_name()))
+        .evidence("their metrics show no connection in either direction");
+    Some(cause.now(RemedyAction::advice(advice)))
 }
 
 /// The members whose CPU or disk can delay a read through this member.

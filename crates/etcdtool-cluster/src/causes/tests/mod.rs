@@ -36,6 +36,7 @@ const LIVE: &[(&str, &[&str], &str)] = &[
     ("cpu-follower",              &["cpu-shortage m3"],      "send clients to the other members"),
     ("link-cut",                  &["link-cut m3"],          "move-leader m2"),
     ("peer-port-blocked",         &["peer-port-blocked m3"], "allow connections"),
+    ("peer-link-missing",         &["peer-link-missing m3"], "make m3 listen"),
     ("peer-delay-leader",         &["peer-delay m1"],        "move-leader"),
     ("peer-delay-follower",       &["peer-delay m3"],        "send clients to the other members"),
     ("peer-loss-leader",          &["peer-loss m1"],         "move-leader"),

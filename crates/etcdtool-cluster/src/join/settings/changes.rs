@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::unix_word;
-
 use super::syntax::{assignment, variable};
 use super::{CONFLICTING_FLAGS, MEMBERS, NAME, PEER_URLS, STATE, Settings};
+use crate::joining_member::assigned_value;
 use crate::settings::{Setting, Syntax};
 
 /// Text that can precede a variable in a script, a systemd unit or `docker run`.
@@ -148,7 +147,7 @@ impl Settings {
                 }
                 continue;
             };
-            let new = format!("{export}{name}={}{line_ending}", unix_word(value));
+            let new = format!("{export}{name}={}{line_ending}", assigned_value(value));
             match lines.iter_mut().rfind(assigns_variable) {
                 Some(line) => *line = new,
                 None => lines.push(new),

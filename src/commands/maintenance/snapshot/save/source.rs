@@ -3,8 +3,11 @@
 
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::save;
+use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::cluster::Position;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Endpoint, Error, MemberId, Result, maintenance};
+use etcdtool_cluster::alarms::alarms;
 
 use crate::settings::context::Context;
 
@@ -18,8 +21,8 @@ pub(in crate::commands) struct Source {
 }
 
 impl Source {
-    /// Chooses the member to take the snapshot from. Fails if no endpoint responds, or if the
-    /// endpoints belong to different clusters.
+    /// Chooses the member to take the snapshot from; one that the alarm CORRUPT names comes last.
+    /// Fails if no endpoint responds, or if the endpoints belong to different clusters.
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
         let connector = cx.connector();
         let endpoints = &cx.settings().connection.endpoints;
@@ -27,21 +30,33 @@ impl Source {
         let answers = connector.ask_each_within(connector.fresh_deadline(), endpoints, ask).await;
         etcdtool_client::check_one_cluster(etcdtool_client::headers(&answers))?;
 
-        let mut statuses = answers
+        let statuses = answers
             .iter()
             .zip(endpoints)
             .filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
-        let Some((endpoint, status)) = save::choose(statuses.clone().map(|it| (it, it.1))) else {
+        let corrupt: Vec<u64> = alarms(statuses.clone().flat_map(|(_, status)| &status.errors))
+            .into_iter()
+            .filter(|alarm| alarm.kind == AlarmKind::Corrupt)
+            .map(|alarm| alarm.member)
+            .collect();
+        let mut trusted = statuses.clone().filter(|(_, status)| !is_among(status, &corrupt));
+
+        let chosen = save::choose(trusted.clone().map(|it| (it, it.1)))
+            .or_else(|| save::choose(statuses.map(|it| (it, it.1))));
+        let Some((endpoint, status)) = chosen else {
             let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
             let error = errors.reduce(|error, other| error.because(&other));
             return Err(error.unwrap_or_else(|| Error::usage("there is no endpoint")));
         };
 
+        if !corrupt.is_empty() {
+            warn_of_corruption(endpoint, is_among(status, &corrupt), cx);
+        }
         let member = MemberId::of(status);
         if status.leader == 0 && member.is_some() {
             cx.reporter().warn(&format!("{endpoint} has no leader: its data may be old"));
         }
-        let leader = statuses.find(|(_, other)| {
+        let leader = trusted.find(|(_, other)| {
             MemberId::of(other) != member
                 && other.header.is_some_and(|header| header.member_id == status.leader)
         });
@@ -92,4 +107,16 @@ impl Source {
             ));
         }
     }
+}
+
+fn is_among(status: &PbStatusResponse, members: &[u64]) -> bool {
+    status.header.is_some_and(|header| members.contains(&header.member_id))
+}
+
+fn warn_of_corruption(endpoint: &Endpoint, is_named: bool, cx: &Context) {
+    let subject = if is_named { " for this member" } else { "" };
+    cx.reporter().warn_always(&message!(
+        "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised{subject}: copy your earlier backups to a safe place, and compare the members with `{}`",
+        Suggestion::on_cluster("endpoint hashkv --compare --cluster")
+    ));
 }

@@ -211,3 +211,17 @@ fn metrics_at_another_port_are_used_with_tls() {
     let found = diagnose("disk-slow-with-tls", &flags, run);
     expect_first(&found, "disk-slow m2", "a sync of its log takes");
 }
+
+#[test]
+#[ignore = "full, timed: incident"]
+fn health_does_not_wait_for_a_follower_that_catches_up() {
+    let lab = Lab::start(&newest(), 3, &[]);
+    lab.set_network(|from, to| if from == 2 || to == 2 { DELAY } else { Link::Good });
+    let put = format!("put large --endpoints {}", lab.members.client_urls[0]);
+    for _ in 0..100 {
+        lab.tool(&put).stdin(vec![b'x'; 200_000]).run().expect(0);
+    }
+    lab.tool("health --wait 1s --command-timeout 2s")
+        .run_with_timeout(Duration::from_secs(15))
+        .expect(6);
+}

@@ -1,0 +1,83 @@
+//! Running members that other members cannot connect to. Only the members' own reports count,
+//! because a peer port is often closed to clients.
+
+use etcdtool_client::base::Suggestion;
+
+use super::findings::{Finding, Level};
+use super::observation::{Member, Observation};
+use crate::links::Links;
+
+const NETWORK: &str = "network";
+
+pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+    let members = seen.members.as_deref().unwrap_or_default();
+    let mut findings = Vec::new();
+    for [one, other] in unlinked_voters(members) {
+        let level = if has_lasted(one) && has_lasted(other) { Level::Warn } else { Level::Note };
+        let message = format!(
+            "and {} cannot connect to each other, so the cluster may not survive the failure of another member",
+            other.shown_name()
+        );
+        findings.push(
+            Finding::of(one, level, NETWORK, message).command(Suggestion::on_cluster("diagnose")),
+        );
+    }
+
+    for member in members {
+        if is_closed_to_peers(member, members) {
+            let message = format!(
+                "cannot be reached by the other members at its peer URL {}",
+                member.peer_urls.join(",")
+            );
+            findings.push(
+                Finding::of(member, Level::Note, NETWORK, message)
+                    .command(Suggestion::on_cluster("diagnose")),
+            );
+        }
+    }
+    findings
+}
+
+/// The links of a member that works. A member that is down or has no leader has its own finding.
+fn links(member: &Member) -> Option<&Links> {
+    if member.is_healthy() { member.metrics.as_ref().ok()?.links.as_ref() } else { None }
+}
+
+/// Whether the member's missing links have lasted throughout the sample.
+pub(crate) fn has_lasted(member: &Member) -> bool {
+    links(member).is_some_and(|it| it.has_two_samples)
+}
+
+/// Whether `from` has a connection to `to`; `None` if that is unknown.
+fn connects(from: &Member, to: &Member) -> Option<bool> {
+    Some(links(from)?.connected.contains(&to.id))
+}
+
+/// The pairs of voters that have no connection in either direction.
+pub(crate) fn unlinked_voters(members: &[Member]) -> Vec<[&Member; 2]> {
+    let mut voters: Vec<_> = members.iter().filter(|it| !it.is_learner).collect();
+    voters.sort_by_key(|it| it.shown_name());
+
+    let mut pairs = Vec::new();
+    for (index, &one) in voters.iter().enumerate() {
+        for &other in voters.iter().skip(index + 1) {
+            if connects(one, other) == Some(false) && connects(other, one) == Some(false) {
+                pairs.push([one, other]);
+            }
+        }
+    }
+    pairs
+}
+
+/// Whether the member connects to a peer that cannot connect back, and no other peer can either.
+pub(crate) fn is_closed_to_peers(member: &Member, members: &[Member]) -> bool {
+    let mut has_one_way_link = false;
+    for peer in members.iter().filter(|it| it.id != member.id) {
+        match connects(peer, member) {
+            Some(true) => return false,
+            Some(false) => has_one_way_link |= connects(member, peer) == Some(true),
+            None => {}
+        }
+    }
+    has_one_way_link
+}

@@ -130,8 +130,10 @@ fn endless_json_in_a_pipe_names_jsonl_once() {
 #[test]
 fn table_of_a_failure_is_followed_by_the_reason() {
     let folder = tempfile::tempdir().unwrap();
+    let report = folder.path().join("report.json");
+    run(SERVERS.newest(), &format!("health --sample 0 --save {}", report.display()));
     for (line, code, reason) in [
-        ("diagnose --endpoints 127.0.0.1:1", 6, "not checked: the cluster"),
+        (format!("diagnose --from {}", report.display()).as_str(), 6, "not checked: the load"),
         ("member remove m1 --dry-run", 5, "it is the last voter"),
         (&format!("backup status {}", folder.path().display()), 6, "no backup"),
     ] {

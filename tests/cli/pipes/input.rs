@@ -1,7 +1,7 @@
 //! What a command takes from standard input, and what it leaves.
 
 use super::SERVERS;
-use crate::support::{Running, stderr_of, stdout_of, tool, tool_as, txn_from_stdin, words};
+use crate::support::{Running, stdout_of, tool, tool_as, txn_from_stdin, words};
 
 #[test]
 fn password_consumes_one_line() {
@@ -43,7 +43,9 @@ fn misplaced_line_of_a_txn_names_its_part() {
         ("mod(\"a\") > \"0\"\n\n\nelse:\nput a b\n\n", "third part"),
     ] {
         for line in ["txn", "txn --file -"] {
-            let stderr = stderr_of(tool(SERVERS.newest(), words(line)).stdin(text), 2);
+            let refused = tool(SERVERS.newest(), words(line)).stdin(text).run();
+            assert_eq!(refused.code, 2, "{refused}");
+            let stderr = refused.stderr_text();
             assert!(stderr.contains(part) && stderr.contains("blank line"), "{line}: {stderr}");
         }
     }

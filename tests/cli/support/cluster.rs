@@ -283,6 +283,8 @@ pub(crate) fn start_grpc_proxy(
             .stderr(Stdio::null());
     });
     let ready = ["get", "ready", "--wait-for-server", "60s", "--endpoints", &url];
-    super::offline(ready).run().expect(0);
+    let read = super::offline(ready).run();
+    // With authentication, a refusal shows that the proxy is ready.
+    assert!([0, 7].contains(&read.code), "{read}");
     (url, proxy)
 }

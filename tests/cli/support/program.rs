@@ -56,6 +56,9 @@ pub(crate) fn drop_in<I: IntoIterator<Item: AsRef<OsStr>>>(
 
 /// Our program with this name, without a cluster's environment variables.
 pub(crate) fn tool_as<I: IntoIterator<Item: AsRef<OsStr>>>(name: &str, arguments: I) -> Program {
+    if name == "etcdtool" {
+        return offline(arguments);
+    }
     Program::new(links().join(name), arguments)
 }
 

@@ -47,7 +47,7 @@ fn merge_without_a_prompt_is_confirmed_in_the_editor() {
     for (second_run, code, after) in [
         ("true", 5, "a\n-\nB"),
         ("sed -i 1s/.*/A/ $1", 5, "a\n-\nB"),
-        ("sed -i '1d;s/A/a/' $1", 5, "a\n-\nB"),
+        ("sed -i -e 1d -e s/A/a/ $1", 5, "a\n-\nB"),
         ("sed -i 1d $1", 0, "A\n-\nB"),
     ] {
         put(SERVERS.newest(), "merging/script", "a\n-\nb");

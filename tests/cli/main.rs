@@ -18,6 +18,7 @@ mod auth;
 mod client;
 mod cluster;
 mod deployments;
+mod effects;
 mod error_table;
 mod errors;
 mod exit_codes;

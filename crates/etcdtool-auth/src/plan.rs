@@ -32,6 +32,17 @@ pub enum Caller {
     Token,
 }
 
+impl Caller {
+    /// Why the caller may lock itself out if `user` loses the root role; `None` if it cannot.
+    pub fn lockout_reason(&self, user: &str) -> Option<&'static str> {
+        match self {
+            Self::User(name) if name == user => Some("this command runs as that user"),
+            Self::Token => Some("the token of this command may belong to that user"),
+            Self::User(_) | Self::Anonymous => None,
+        }
+    }
+}
+
 #[derive(Debug)]
 pub struct AuthPlan {
     /// In the order in which they must be made.
@@ -280,19 +291,15 @@ impl Planner<'_> {
 
     /// Fails if a change may revoke the caller's root role.
     fn check_own_access(&self, changes: &[Change]) -> Result<()> {
-        let has_token = self.caller == Caller::Token;
         let mut demoted = changes.iter().filter_map(|change| match change {
             Change::DeleteUser(user) if self.current.has_role(user, ROOT) => Some(user),
             Change::RevokeRole { user, role } if role == ROOT => Some(user),
             _ => None,
         });
-        let Some(user) = demoted.find(|user| has_token || self.is_caller(user)) else {
+        let Some((user, reason)) =
+            demoted.find_map(|user| Some((user, self.caller.lockout_reason(user)?)))
+        else {
             return Ok(());
-        };
-        let reason = if has_token {
-            "the token of this command may belong to that user"
-        } else {
-            "this command runs as that user"
         };
         let user = printable(user.as_bytes());
         let message = format!("the file revokes the root role from {user}, and {reason}");

@@ -27,5 +27,5 @@ mod storage;
 pub mod store;
 
 pub use address::{Address, database_path};
-pub use newest::snapshot_or_newest_backup;
+pub use newest::{Origin, find_origin, newest_backup, snapshot_or_newest_backup};
 pub use storage::{Storage, StorageSettings};

@@ -4,14 +4,47 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, shell_word};
 use etcdtool_client::{Error, Result};
 
-use crate::catalog::{Catalog, Location};
+use crate::catalog::{BackupName, Catalog, Location};
 use crate::changes::{ChangeListing, Changes, ChosenBackup};
 use crate::snapshot::Snapshot;
 use crate::{Address, Storage};
 
-/// The snapshot at the address, or the newest backup if the address is a location of backups. As
-/// with [`Snapshot::new`], an error is returned by the first read.
-pub fn snapshot_or_newest_backup(address: &Address, storage: &Storage) -> Snapshot {
+/// What the address of `--from` leads to.
+pub enum Origin {
+    Snapshot(Snapshot),
+    Location(Location),
+}
+
+/// The snapshot at the address, or the newest backup if the address is a location of backups.
+/// `cluster` selects among a location's clusters. As with [`Snapshot::new`], an error is returned
+/// by the first read.
+pub fn snapshot_or_newest_backup(
+    address: &Address,
+    cluster: Option<u64>,
+    storage: &Storage,
+) -> Snapshot {
+    let location = match find_origin(address, cluster, storage) {
+        Origin::Snapshot(snapshot) => return snapshot,
+        Origin::Location(location) => location,
+    };
+
+    let newest = Catalog::read(&location).and_then(|catalog| {
+        if let Some(id) = cluster
+            && catalog.backups().iter().all(|it| it.name.cluster != id)
+        {
+            return Err(Error::usage(format!("{location} has no backup of cluster {id:x}")));
+        }
+        let listing = ChangeListing::of(&catalog)?;
+        newest_backup(&catalog.with_restores_in(&listing).of_cluster(cluster), &listing, storage)
+    });
+    match newest {
+        Ok((_, snapshot)) => snapshot,
+        Err(error) => Snapshot::new(address, storage).failed(error),
+    }
+}
+
+/// Finds out what is at the address. Warns if `cluster` is given for a single snapshot.
+pub fn find_origin(address: &Address, cluster: Option<u64>, storage: &Storage) -> Origin {
     let snapshot = Snapshot::new(address, storage);
     let may_be_location = match address {
         Address::Stdin => false,
@@ -26,7 +59,7 @@ pub fn snapshot_or_newest_backup(address: &Address, storage: &Storage) -> Snapsh
         && let Ok(location) = Location::new(address, storage)
         && location.has_backups()
     {
-        return newest_backup(&location, storage).unwrap_or_else(|error| snapshot.failed(error));
+        return Origin::Location(location);
     }
 
     if may_be_location
@@ -38,16 +71,24 @@ pub fn snapshot_or_newest_backup(address: &Address, storage: &Storage) -> Snapsh
         if let Some(hint) = missing.hint_message() {
             error = error.hint(hint);
         }
-        return snapshot.failed(error);
+        return Origin::Snapshot(snapshot.failed(error));
     }
-    snapshot
+
+    if cluster.is_some() {
+        storage.reporter().warn_always(&format!(
+            "--cluster-id is not checked, because {address} is a single snapshot"
+        ));
+    }
+    Origin::Snapshot(snapshot)
 }
 
 /// Chooses the backup as `backup restore` does, and names it.
-fn newest_backup(location: &Location, storage: &Storage) -> Result<Snapshot> {
-    let catalog = Catalog::read(location)?;
-    let listing = ChangeListing::of(&catalog)?;
-    let catalog = catalog.with_restores_in(&listing);
+pub fn newest_backup(
+    catalog: &Catalog,
+    listing: &ChangeListing,
+    storage: &Storage,
+) -> Result<(BackupName, Snapshot)> {
+    let location = catalog.location();
 
     // Replace the hints, because they name flags of `backup restore`.
     let hint = message!(
@@ -55,7 +96,7 @@ fn newest_backup(location: &Location, storage: &Storage) -> Result<Snapshot> {
         Suggestion::local("backup list").operand(location.to_string()),
         location.address_of("NAME").to_string()
     );
-    let Some(chosen) = ChosenBackup::of(&catalog, None).map_err(|error| error.hint(&hint))? else {
+    let Some(chosen) = ChosenBackup::of(catalog, None).map_err(|error| error.hint(&hint))? else {
         // This is a usage error, because exit code 4 would mean that the backup lacks the key.
         return Err(Error::usage(format!("{location} has no good backup")).hint(hint));
     };
@@ -74,7 +115,7 @@ fn newest_backup(location: &Location, storage: &Storage) -> Result<Snapshot> {
             location.address_of(&before.to_string())
         ));
     }
-    let changes = Changes::new(&listing, catalog.backups(), backup.name.cluster);
+    let changes = Changes::new(listing, catalog.backups(), backup.name.cluster);
     if let Some(file) = changes.last_file_after(backup.name)
         && Some(file.last) > backup.revision
     {
@@ -84,5 +125,5 @@ fn newest_backup(location: &Location, storage: &Storage) -> Result<Snapshot> {
             shell_word(&location.to_string())
         ));
     }
-    Ok(snapshot)
+    Ok((backup.name, snapshot))
 }

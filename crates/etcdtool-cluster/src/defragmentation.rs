@@ -21,6 +21,10 @@ const PAUSE: Duration = Duration::from_millis(500);
 /// treating it as down.
 const MAX_ABSENCE: Duration = Duration::from_secs(15);
 
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
+/// A compaction counts as complete after this many consecutive polls in which no page was freed.
+const QUIET_POLLS: u32 = 4;
+
 /// The kind of read that checks a member.
 #[derive(Clone, Copy)]
 enum Read {
@@ -203,7 +207,7 @@ impl DefragTarget {
     ///
     /// # Errors
     /// If the member is unhealthy before or after, or refuses; with code 8 if the response was lost
-    /// and nothing was freed.
+    /// and no smaller size was seen.
     pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
         self.read(connector, Read::Linearizable).await?;
 
@@ -218,17 +222,18 @@ impl DefragTarget {
                 "{}: no response, waiting until it serves reads again",
                 self.label()
             ));
-            self.wait_until_readable(connector).await?;
         }
 
-        self.read(connector, Read::Linearizable).await.map_err(|error| {
-            let message = "the member was defragmented, but is unhealthy now";
-            Error::new(Kind::Unhealthy, message).because(&error)
+        let after = self.status_afterwards(lost.is_some(), connector).await.map_err(|error| {
+            let (kind, message) = match lost {
+                Some(_) => (
+                    Kind::OutcomeUnknown,
+                    "the member may have been defragmented, and is unhealthy now",
+                ),
+                None => (Kind::Unhealthy, "the member was defragmented, but is unhealthy now"),
+            };
+            Error::new(kind, message).because(&error)
         })?;
-
-        let connection =
-            connector.connection_to([self.endpoint.clone()], connector.fresh_deadline());
-        let after = maintenance::status(&connection).await?;
         let unused = after.db_size.saturating_sub(after.db_size_in_use);
         // Without a response, only the size shows success: the file has shrunk, or at most a tenth
         // of it is unused.
@@ -237,6 +242,41 @@ impl DefragTarget {
         match lost {
             Some(error) if !looks_defragmented => Err(error),
             _ => Ok(after),
+        }
+    }
+
+    async fn status_afterwards(
+        &self,
+        may_be_busy: bool,
+        connector: &Connector,
+    ) -> Result<PbStatusResponse> {
+        if may_be_busy {
+            self.wait_until_readable(connector).await?;
+        }
+        self.read(connector, Read::Linearizable).await?;
+        self.current_status(connector).await
+    }
+
+    async fn current_status(&self, connector: &Connector) -> Result<PbStatusResponse> {
+        maintenance::status(
+            &connector.connection_to([self.endpoint.clone()], connector.fresh_deadline()),
+        )
+        .await
+    }
+
+    /// The status once the member's background compaction has stopped freeing pages. Pages that are
+    /// freed after a defragmentation stay in the file.
+    pub async fn settled_status(&self, connector: &Connector) -> Result<PbStatusResponse> {
+        let mut in_use = i64::MAX;
+        let mut quiet = 0;
+        loop {
+            let status = self.current_status(connector).await?;
+            quiet = if status.db_size_in_use < in_use { 0 } else { quiet + 1 };
+            if quiet == QUIET_POLLS {
+                return Ok(status);
+            }
+            in_use = in_use.min(status.db_size_in_use);
+            sleep(POLL_INTERVAL).await;
         }
     }
 

@@ -1,15 +1,12 @@
 //! Finds the revision before a deletion. `kube log` shows the revision of the deletion itself, at
 //! which the object is already gone.
 
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
-
 use etcdtool_client::Result;
-use kube_objects::{LeftOut, ObjectName, changes};
+use kube_objects::ObjectName;
 use serde_json::Value;
 
 use crate::fields::{list, text};
-use crate::history::{ObjectWrite, each_change};
+use crate::history::each_change;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject};
 
 /// A part of the selection, and the revision at which its objects are read.
@@ -109,134 +106,6 @@ pub(super) async fn before_termination(
         }
     }
     Ok(reader.revision())
-}
-
-/// An object that was deleted before the revision at which its part is read.
-pub(super) struct EarlierDeletion {
-    pub(super) name: ObjectName,
-    /// The last revision with the object; none if that is compacted.
-    pub(super) last_revision: Option<i64>,
-    /// The revision that created the object; 0 if that is compacted.
-    created: i64,
-}
-
-#[derive(Default)]
-pub(super) struct EarlierDeletions {
-    /// The deleted objects, by key.
-    pub(super) objects: BTreeMap<String, EarlierDeletion>,
-    /// The revision that created the newest restored object; 0 if that is compacted.
-    last_creation: i64,
-    /// The revision before the last `helm uninstall` marked its release.
-    before_uninstall: Option<i64>,
-    /// The revision of the last change to each object's manifest, by key.
-    updates: BTreeMap<String, i64>,
-}
-
-impl EarlierDeletions {
-    pub(super) fn latest_first(&self) -> Vec<&EarlierDeletion> {
-        let mut deletions: Vec<_> = self.objects.values().collect();
-        deletions.sort_by_key(|deletion| Reverse(deletion.last_revision));
-        deletions
-    }
-
-    /// The restored and deleted objects of which `revision` has an outdated version.
-    pub(super) fn changed_after(&self, revision: i64) -> impl Iterator<Item = ObjectName> {
-        let later = self.updates.iter().filter(move |(_, update)| **update > revision);
-        later.map(|(key, _)| ObjectName::of_key(key))
-    }
-
-    /// The earliest revision to go back to without losing a newer object, and the number of deleted
-    /// objects that it has.
-    pub(super) fn best_revision(&self) -> Option<(i64, usize)> {
-        let mut earliest = self.last_creation;
-        let mut best = None;
-        for (index, deletion) in self.latest_first().into_iter().enumerate() {
-            match deletion.last_revision {
-                Some(revision) if revision >= earliest => best = Some((revision, index + 1)),
-                _ => break,
-            }
-            earliest = earliest.max(deletion.created);
-        }
-
-        let (revision, count) = best?;
-        let before_uninstall = self.before_uninstall.filter(|it| (earliest..revision).contains(it));
-        Some((before_uninstall.unwrap_or(revision), count))
-    }
-}
-
-/// The objects of these parts that were deleted since the last compaction, need a manifest, and are
-/// not restored. One command of kubectl or Helm deletes its objects in several revisions, and etcd
-/// does not record which deletions belong together.
-pub(super) async fn earlier_deletions(
-    reader: &ObjectReader,
-    parts: &[Part],
-    is_restored: impl Fn(&str) -> bool,
-) -> Result<EarlierDeletions> {
-    let mut deleted = EarlierDeletions::default();
-    let range = match parts {
-        [] => return Ok(deleted),
-        // Read without the labels, because the removal of a label would look like a deletion.
-        [part] => ObjectRange { labels: None, ..part.selected.range.clone() },
-        _ => ObjectRange::all(),
-    };
-
-    let mut creations = BTreeMap::new();
-    let read = each_change(reader, &range, |change| {
-        if !parts.iter().any(|part| part.includes(&change)) {
-            return Ok(());
-        }
-        if let Some(new) = &change.new {
-            deleted.objects.remove(&change.key);
-            if new.writes == 1 {
-                creations.insert(change.key, change.revision);
-            } else if is_uninstalling(new) {
-                deleted.before_uninstall = Some(change.revision - 1);
-            } else if changes_manifest(change.old.as_ref(), new) {
-                deleted.updates.insert(change.key, change.revision);
-            }
-            return Ok(());
-        }
-
-        let created = creations.remove(&change.key).unwrap_or(0);
-        let content = change.old.as_ref().and_then(|it| it.content.as_ref().ok());
-        let name = match content {
-            Some(content) => ObjectName::of(content),
-            None => ObjectName::of_key(&change.key),
-        };
-        if name.kind != "event" && content.and_then(LeftOut::of).is_none() {
-            let last_revision = change.old.map(|_| change.revision - 1);
-            deleted.objects.insert(change.key, EarlierDeletion { name, last_revision, created });
-        }
-        Ok(())
-    });
-    read.await?;
-
-    deleted.objects.retain(|key, _| !is_restored(key));
-    deleted.updates.retain(|key, _| is_restored(key) || deleted.objects.contains_key(key));
-    creations.retain(|key, _| is_restored(key));
-    deleted.last_creation = creations.into_values().max().unwrap_or(0);
-    Ok(deleted)
-}
-
-/// Whether an update may have changed more than the status, and is not a step of a deletion.
-fn changes_manifest(old: Option<&StoredObject>, new: &StoredObject) -> bool {
-    match (old.map(|it| &it.content), &new.content) {
-        _ if is_terminating(new) => false,
-        (Some(Ok(old)), Ok(new)) => !changes(old, new, false).is_empty(),
-        _ => true,
-    }
-}
-
-impl Part {
-    /// Whether the change affects one of this part's objects and is not after the part's revision.
-    fn includes(&self, change: &ObjectWrite) -> bool {
-        let range = &self.selected.range;
-        let object = change.new.as_ref().or(change.old.as_ref());
-        change.revision <= self.revision
-            && change.key.starts_with(&range.key)
-            && range.may_contain(change.key.as_bytes())
-            && object.is_none_or(|it| range.contains(it))
-    }
 }
 
 /// Whether the object is a terminating namespace or definition, whose contents are deleted before

@@ -1,9 +1,9 @@
 //! The objects in the write-ahead log of a member.
 
 use std::cmp::Reverse;
-use std::collections::HashMap;
+use std::collections::HashSet;
 
-use etcd_files::model::Change;
+use etcd_files::model::{Candidate, Change};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, Reporter, Suggestion, message, time};
 use etcdtool_client::kv::{KeyRange, Pair};
@@ -13,6 +13,8 @@ use kube_objects::{LeftOut, ObjectName};
 use serde_json::{Value, json};
 
 use crate::deletion::is_terminating;
+use crate::earlier_deletions::{EarlierDeletions, deletion_warnings};
+use crate::history::ObjectWrite;
 use crate::reader::PREFIXES;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject};
 
@@ -218,31 +220,64 @@ impl LoggedObjects {
         self.ranges.iter().all(|(range, _)| range.is_single)
     }
 
-    /// The selected objects that were deleted before their entry, each with the index of its
-    /// deletion, the latest first. One command of kubectl deletes its objects in several entries.
-    pub fn earlier_deletions(&self, log: &LoggedHistory) -> Result<Vec<(u64, ObjectName)>> {
-        let mut deleted = HashMap::new();
+    /// The warnings about selected objects that were deleted before their entry, with the advice on
+    /// an earlier entry.
+    pub fn deletion_warnings(&self, log: &LoggedHistory) -> Result<Vec<String>> {
+        let mut deleted = EarlierDeletions::default();
+        let mut restored = HashSet::new();
         let last = self.ranges.iter().map(|(_, index)| *index).max();
         log.each_write(&KeyRange::prefix("/"), last.unwrap_or(0), |write| {
             let is_early = |key: &&&[u8]| write.is_likely() && Some(write.index) <= self.index(key);
             for key in write.keys.iter().filter(is_early) {
-                let old = write.before.get(key);
-                if matches!(write.change, Change::Put { .. }) {
-                    deleted.remove(*key);
-                } else if let Some(old) = old.first()
-                    && old.exists
-                    && self.is_selected(key, old.value.as_deref())
-                    && let Some(name) = self.name_of(key, old.value.as_deref())
-                    && (old.value.is_some() || !is_usually_derived(&name))
-                {
-                    deleted.insert(key.to_vec(), (write.index, name));
+                let before = write.before.get(key);
+                let old = before.first().filter(|it| it.exists);
+                let Some(change) = self.object_write(key, old, &write.change, write.index) else {
+                    continue;
+                };
+
+                if change.new.is_some() {
+                    restored.insert(change.key.clone());
+                } else {
+                    restored.remove(&change.key);
                 }
+                deleted.record(change);
             }
             Ok(())
         })?;
-        let mut deleted: Vec<_> = deleted.into_values().collect();
-        deleted.sort_by_cached_key(|(index, name)| (Reverse(*index), name.to_string()));
-        Ok(deleted)
+
+        deleted.finish(|key| restored.contains(key));
+        Ok(deletion_warnings(&deleted, "--until-index"))
+    }
+
+    /// A logged change as the history would show it; `None` unless its object belongs in the
+    /// manifest.
+    fn object_write(
+        &self,
+        key: &[u8],
+        old: Option<&Candidate>,
+        change: &Change<'_>,
+        index: u64,
+    ) -> Option<ObjectWrite> {
+        let old_value = old.and_then(|it| it.value.as_deref());
+        let new_value = match change {
+            Change::Put { value, .. } => Some((*value)?),
+            _ if old.is_none() => return None,
+            _ => None,
+        };
+        let value = new_value.or(old_value);
+        let name = self.name_of(key, value)?;
+        if !self.is_selected(key, value) || (value.is_none() && is_usually_derived(&name)) {
+            return None;
+        }
+
+        // The log has no versions, but it only matters whether a write is the object's first.
+        let writes = if old.is_some() { 2 } else { 1 };
+        Some(ObjectWrite {
+            key: decode(&self.reader, key, &[]).key,
+            old: old_value.map(|value| decode(&self.reader, key, value)),
+            new: new_value.map(|value| StoredObject { writes, ..decode(&self.reader, key, value) }),
+            revision: i64::try_from(index).ok()?,
+        })
     }
 
     /// Whether an object matches the selection, including its labels if the value is known.

@@ -7,6 +7,7 @@ pub mod disable;
 mod enable;
 pub mod export;
 pub mod forget;
+mod own_access;
 pub mod role;
 pub mod status;
 pub mod user;

@@ -27,6 +27,14 @@ pub struct OverwriteOptions {
     yes: bool,
 }
 
+/// What a command writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Content {
+    Snapshot,
+    /// Keys, users or a report, which must never replace a backup.
+    Export,
+}
+
 impl OverwriteOptions {
     /// Asks on a terminal before files are replaced, and otherwise prints what they contained.
     /// `source` is the file that the command reads. Call this before handling signals, so that
@@ -34,6 +42,7 @@ impl OverwriteOptions {
     pub fn confirm<P: AsRef<Path>>(
         self,
         files: impl IntoIterator<Item = P>,
+        content: Content,
         source: Option<&Path>,
         cx: &Context,
     ) -> Result<()> {
@@ -44,30 +53,13 @@ impl OverwriteOptions {
             if self.no_overwrite && file.exists() {
                 return Err(exists(file));
             }
-            check_replaceable(file, source)?;
+            check_replaceable(file, content, source, cx)?;
             cx.storage().warn_if_mistyped(&Address::new(file));
-            if let Some(content) = describe_file(file) {
-                replaced.push(format!("{}: {content}", file.display()));
+            if let Some(old) = describe_file(file) {
+                replaced.push(format!("{}: {old}", file.display()));
             }
         }
         self.confirm_replacing(&replaced, cx)
-    }
-
-    /// Like [`Self::confirm`], for content that is no snapshot, and so must not replace a backup.
-    pub fn confirm_export<P: AsRef<Path>>(
-        self,
-        files: impl IntoIterator<Item = P>,
-        source: Option<&Path>,
-        cx: &Context,
-    ) -> Result<()> {
-        let files: Vec<P> = files.into_iter().collect();
-        if !self.no_overwrite
-            && let Some(file) = files.iter().map(P::as_ref).find(|file| is_part_of_backup(file))
-        {
-            let message = format!("{} cannot be replaced: it belongs to a backup", file.display());
-            return Err(Error::usage(message).hint("specify another output file"));
-        }
-        self.confirm(files, source, cx)
     }
 
     /// Like [`Self::confirm`], for an object in an object store.
@@ -92,6 +84,9 @@ impl OverwriteOptions {
             None => Ok(()),
             Some(_) if self.no_overwrite => Err(exists(Path::new(&object.url()))),
             Some(size) => {
+                if object.url().rsplit('/').next().and_then(BackupName::of_file).is_some() {
+                    warn_of_replaced_backup(&object.url(), cx);
+                }
                 let replaced = format!("{}: {}", object.url(), readable_size(size));
                 self.confirm_replacing(&[replaced], cx)
             }
@@ -150,8 +145,13 @@ pub(crate) fn is_part_of_backup(file: &Path) -> bool {
 }
 
 /// Refuses to replace the command's own source, or a member's database, without which etcd does not
-/// start.
-fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
+/// start. Only a snapshot may replace a backup's file, with a warning.
+fn check_replaceable(
+    file: &Path,
+    content: Content,
+    source: Option<&Path>,
+    cx: &Context,
+) -> Result<()> {
     if Address::new(file).is_object() && !file.parent().is_some_and(Path::exists) {
         let message =
             format!("{} is in an object store, and this command writes only files", file.display());
@@ -164,13 +164,26 @@ fn check_replaceable(file: &Path, source: Option<&Path>) -> Result<()> {
         return Ok(());
     };
     let source = source.and_then(|source| database_path(source).canonicalize().ok());
-    let reason = if source.as_ref() == Some(&canonical) {
+    let is_of_backup = is_part_of_backup(file);
+    let reason = if is_of_backup && content == Content::Export {
+        "it belongs to a backup"
+    } else if source.as_ref() == Some(&canonical) {
         "the command reads it"
     } else if canonical.ends_with("member/snap/db") {
         "it is the database of a member"
     } else {
+        if is_of_backup {
+            warn_of_replaced_backup(&file.display().to_string(), cx);
+        }
         return Ok(());
     };
     let message = format!("{} cannot be replaced: {reason}", file.display());
     Err(Error::usage(message).hint("specify another file"))
+}
+
+fn warn_of_replaced_backup(file: &str, cx: &Context) {
+    cx.reporter().warn_always(&message!(
+        "{file} belongs to a backup, which is unusable once this file is replaced; `{}` adds a new backup",
+        Suggestion::on_cluster("backup create")
+    ));
 }

@@ -51,7 +51,7 @@ fn last_file(text: &str) -> std::result::Result<LastFile, String> {
 pub struct TimelineOptions {
     /// Read the backups of the cluster with this ID
     #[arg(long, value_name = "ID", value_parser = cluster_id, requires = "backups")]
-    cluster_id: Option<u64>,
+    pub cluster_id: Option<u64>,
     /// Read the timeline that ends with this file
     #[arg(long, value_name = "ID", value_parser = last_file, requires = "backups")]
     last_file: Option<LastFile>,
@@ -75,6 +75,8 @@ impl TimelineOptions {
 }
 
 #[derive(Args, Clone, Debug)]
+#[command(group(ArgGroup::new("locations").args(["backups", "from"]).multiple(true)))]
+#[command(mut_arg("cluster_id", |id| id.requires(Resettable::Reset).requires("locations")))]
 pub struct WhenOptions {
     /// Read the keys as of REVISION
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "at")]
@@ -93,7 +95,8 @@ impl WhenOptions {
         let revision = self.rev.map(|revision| revision.max(0));
         self.time.given().or(match (self.from.clone(), revision) {
             (Some(address), revision) => {
-                Some(When::Snapshot { address, revision: revision.unwrap_or(0) })
+                let cluster = self.time.timeline.cluster_id;
+                Some(When::Snapshot { address, cluster, revision: revision.unwrap_or(0) })
             }
             (None, revision) => revision.map(|revision| self.time.revision(revision)),
         })

@@ -325,3 +325,26 @@ fn advised_revision_is_before_helm_began_to_uninstall() {
     assert_lacks(&late, "later changes to");
     assert_lacks(&restore(deployed), "warning");
 }
+
+#[test]
+fn object_of_a_helm_release_names_what_its_selection_can_lack() {
+    let kubernetes = Kubernetes::start();
+    let annotations =
+        json!({"meta.helm.sh/release-name": "web", "meta.helm.sh/release-namespace": "chart"});
+    let labels = json!({"owner": "helm", "name": "web"});
+    kubernetes.store("namespaces/chart", "v1 Namespace", json!({}));
+    kubernetes.store("secrets/chart/record", "v1 Secret", json!({"metadata": {"labels": labels}}));
+    let owned = json!({"metadata": {"annotations": annotations}});
+    let revision = kubernetes.store("configmaps/chart/web", "v1 ConfigMap", owned);
+    let restore = |selection| kubernetes.kube(&format!("restore {selection} --rev {revision}"));
+    assert_lacks(&restore("cm/web -n chart").expect(0), "Helm");
+
+    kubernetes.delete("configmaps/chart/web");
+    let record = "secret -n chart -l owner=helm,name=web";
+    let namespace = restore("ns/chart").expect(0);
+    assert_says(&namespace, &["cluster-wide objects"]);
+    assert_lacks(&namespace, record);
+    assert_says(&restore("cm -n chart").expect(0), &[record]);
+    assert!(restore(record).expect(0).stdout_text().contains("name: record"));
+    assert_says(&restore("all -n chart").expect(4), &["name the kinds"]);
+}

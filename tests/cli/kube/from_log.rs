@@ -48,7 +48,7 @@ fn a_compacted_namespace_comes_back_from_the_log() {
     let restored = assert_ends(
         restore("ns/shop --from m1 --wal"),
         0,
-        &["before the deletion", "configmap/settings -n shop is left out: entry"],
+        &["before the deletion", "configmap/settings -n shop is missing"],
     );
     assert!(restored.stdout_text().contains("kind: Deployment"), "{restored}");
     assert_eq!(restored.stdout_text(), restore("ns/shop --from before.db").expect(0).stdout_text());
@@ -240,4 +240,37 @@ fn selection_by_label_names_its_earlier_deletions() {
     let restored =
         assert_ends(logged.tool(&line).run(), 0, &["configmap/early -n shop is left out"]);
     assert!(!restored.stderr_text().contains("configmap/other"), "{restored}");
+}
+
+#[test]
+fn history_and_log_advise_the_same_objects_after_helm_uninstall() {
+    let logged = Logged::start(&newest());
+    let keys = ["configmaps/shop/a", "configmaps/shop/b", "secrets/shop/release"]
+        .map(|key| format!("/registry/{key}"));
+    let record = |status| {
+        let mut record = object("Secret", "release", "r", "");
+        record["metadata"]["labels"] = json!({"owner": "helm", "status": status});
+        update(&logged, &keys[2], Some(&record));
+    };
+    update(&logged, &keys[0], Some(&object("ConfigMap", "a", "1", "")));
+    update(&logged, &keys[1], Some(&object("ConfigMap", "b", "2", "")));
+    record("deployed");
+    record("uninstalling");
+    update(&logged, &keys[0], None);
+    update(&logged, &keys[1], None);
+    let index = logged.mark();
+    let revision = logged.run("get a -o json").json()["header"]["revision"].clone();
+    logged.flush();
+
+    let sources =
+        [("--rev", revision.to_string()), ("--from m1 --wal --until-index", index.to_string())];
+    let [from_history, from_log] = sources.map(|(flags, late)| {
+        let restore =
+            |moment: &str| logged.run(&format!("kube restore cm,secret -n shop {flags} {moment}"));
+        let first = restore(&late);
+        let advice = first.stderr_text().lines().find(|line| line.contains("again with")).unwrap();
+        restore(advice.rsplit(' ').next().unwrap()).stdout_text().to_owned()
+    });
+    assert!(from_log.contains("name: a\n") && from_log.contains("deployed"), "{from_log}");
+    assert_eq!(from_history, from_log);
 }

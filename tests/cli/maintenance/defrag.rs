@@ -1,6 +1,7 @@
 //! `defrag`: one member after the other, the leader last.
 
 use std::cell::OnceCell;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use rustix::process::Signal;
@@ -228,4 +229,16 @@ fn member_that_the_quorum_needs_is_defragmented_without_a_warning() {
     let defrag = members.tool(["defrag"]).env("ETCDTOOL_ENDPOINTS", &members.client_urls[0]);
     let defragmented = defrag.run().expect(0);
     assert!(!defragmented.stderr_text().contains("quorum"), "{defragmented}");
+}
+
+#[test]
+#[ignore = "full: waits 15 seconds for a member that may restart"]
+fn member_that_dies_after_the_request_has_an_unknown_outcome() {
+    static IS_GONE: AtomicBool = AtomicBool::new(false);
+    let server = Cluster::start(&newest(), 1, &[]);
+    let proxy = Proxy::filtering(&server.endpoints[0], |chunk, _| {
+        IS_GONE.fetch_or(is_done(chunk), Ordering::Relaxed);
+        if IS_GONE.load(Ordering::Relaxed) { Action::Disconnect } else { Action::Forward }
+    });
+    run(&server, &format!("defrag --endpoints {}", proxy.endpoint())).expect(8);
 }

@@ -3,7 +3,6 @@
 use etcd_client::CompactionOptions;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::{message, no_response_within};
-use etcdtool_client::maintenance;
 use etcdtool_client::{Connector, Error, Result};
 
 use super::Load;
@@ -22,6 +21,8 @@ pub struct Cleaned {
     pub compacted: Option<i64>,
     /// The endpoints of the members that were defragmented.
     pub defragmented: Vec<String>,
+    /// Why the compaction or the defragmentation has failed.
+    pub shrink_failure: Option<Error>,
 }
 
 impl Load<'_> {
@@ -46,9 +47,9 @@ impl Load<'_> {
 }
 
 impl Cleaned {
-    /// An error if something is left.
+    /// An error if something is left, or the space was not freed as requested.
     pub fn check(&self) -> Result<()> {
-        self.problem.clone().map_or(Ok(()), Err)
+        self.shrink_failure.clone().or(self.problem.clone()).map_or(Ok(()), Err)
     }
 
     /// Prints the remaining keys and leases, for a command that ends with another error.
@@ -62,24 +63,13 @@ impl Cleaned {
         }
     }
 
-    /// Compacts the history if the keys are gone, and defragments the members, as requested.
-    pub async fn compact(
-        &mut self,
-        connector: &Connector,
-        compact: bool,
-        defrag: bool,
-    ) -> Result<()> {
-        if compact && self.problem.is_none() {
+    /// Compacts the history if the keys are gone.
+    pub async fn compact(&mut self, connector: &Connector) -> Result<()> {
+        if self.problem.is_none() {
             let mut kv = connector.endless_connection().kv().await?;
             let physical = CompactionOptions::new().with_physical();
             kv.compact(self.revision, Some(physical)).await?;
             self.compacted = Some(self.revision);
-        }
-        if defrag {
-            for endpoint in &connector.settings().endpoints {
-                maintenance::defragment(&connector.endless_connection_to(endpoint.clone())).await?;
-                self.defragmented.push(endpoint.as_str().to_owned());
-            }
         }
         Ok(())
     }

@@ -49,7 +49,7 @@ impl Backups {
 pub struct AllBackups {
     location: Address,
     pub catalog: Catalog,
-    listing: ChangeListing,
+    pub(super) listing: ChangeListing,
     /// The catalog and the listing before they were cut off at `--last-file`.
     whole: Option<(Catalog, ChangeListing)>,
     /// The cluster that the flags select.

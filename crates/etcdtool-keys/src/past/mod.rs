@@ -28,6 +28,7 @@ pub mod earlier;
 #[cfg(test)]
 mod fixtures;
 pub mod history;
+mod newest;
 pub mod restoration;
 pub mod revert;
 mod revision;
@@ -58,6 +59,8 @@ pub enum When {
     },
     Snapshot {
         address: Address,
+        /// The cluster to read, if the address is a location of backups.
+        cluster: Option<u64>,
         revision: i64,
     },
     Time {
@@ -116,7 +119,7 @@ impl When {
 
     /// The latest state in a snapshot.
     pub fn snapshot(address: Address) -> Self {
-        Self::Snapshot { address, revision: 0 }
+        Self::Snapshot { address, cluster: None, revision: 0 }
     }
 
     /// The state after an entry of a log.
@@ -136,8 +139,12 @@ impl When {
             Self::Cluster { revision } => {
                 (access.connector.endless_connection().into(), *revision, None)
             }
-            Self::Snapshot { address, revision } => {
-                (access.file_or_newest_backup(address, purpose), *revision, None)
+            Self::Snapshot { address, cluster, revision } if purpose == Purpose::Restore => {
+                let snapshot = Box::pin(newest::to_restore(address, *cluster, access)).await?;
+                (KeyFile::new(snapshot, purpose).into(), *revision, None)
+            }
+            Self::Snapshot { address, cluster, revision } => {
+                (access.file_or_newest_backup(address, *cluster, purpose), *revision, None)
             }
             Self::Time { at, backups } => {
                 if let Some(warning) = &at.warning {
@@ -180,14 +187,20 @@ impl Access<'_> {
         KeyFile::new(Snapshot::new(address, &self.storage), purpose).into()
     }
 
-    fn file_or_newest_backup(&self, address: &Address, purpose: Purpose) -> KeySource {
-        KeyFile::new(snapshot_or_newest_backup(address, &self.storage), purpose).into()
+    /// The keys of a snapshot, or of a location's newest backup, without asking the live cluster.
+    pub fn file_or_newest_backup(
+        &self,
+        address: &Address,
+        cluster: Option<u64>,
+        purpose: Purpose,
+    ) -> KeySource {
+        KeyFile::new(snapshot_or_newest_backup(address, cluster, &self.storage), purpose).into()
     }
 
     /// The snapshot at `address` if one is given, otherwise the cluster.
     pub fn file_or_cluster(&self, address: Option<&Address>) -> KeySource {
         match address {
-            Some(address) => self.file_or_newest_backup(address, Purpose::Show),
+            Some(address) => self.file_or_newest_backup(address, None, Purpose::Show),
             None => self.connector.endless_connection().into(),
         }
     }

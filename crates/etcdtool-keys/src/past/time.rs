@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcdtool_backups::catalog::cluster_at;
+use etcdtool_backups::catalog::{KnownTime, cluster_at};
 use etcdtool_backups::changes::{RouteTarget, Selection};
 use etcdtool_client::{Connection, Result};
 
-use super::backups::{AllBackups, Backups, CurrentCluster};
+use super::backups::{AllBackups, Backups, CurrentCluster, OwnBackups};
 use super::{Access, When};
 use crate::Purpose;
 
@@ -17,7 +17,7 @@ pub(super) const BRIEFLY: Duration = Duration::from_secs(1);
 /// Chooses the cluster whose backups to read for the time `at`. If the location has several
 /// clusters and no flag selects one, a command that writes keys accepts only the connected
 /// cluster's backups.
-async fn choose_cluster(
+pub(super) async fn choose_cluster(
     all: &AllBackups,
     at: i64,
     purpose: Purpose,
@@ -75,7 +75,6 @@ pub(super) async fn resolve(
     };
     let own = all.of(choose_cluster(&all, at, purpose, access).await?);
 
-    let connector = access.connector;
     let reporter = access.storage.reporter();
     let route = own.changes.route(target)?;
     let known = if let Some(route) = &route
@@ -98,8 +97,19 @@ pub(super) async fn resolve(
         return Ok(When::Cluster { revision: known.revision });
     };
 
-    // Only warn about a different timeline, because the snapshot is correct for its time and may be
-    // all that is left of a cluster.
+    warn_of_other_timeline(&own, known, purpose, access).await;
+    Ok(when)
+}
+
+/// Warns if the backup is from another cluster, or from before a restore. That is no error, because
+/// the snapshot is correct for its time and may be all that is left of a cluster.
+pub(super) async fn warn_of_other_timeline(
+    own: &OwnBackups,
+    known: &KnownTime,
+    purpose: Purpose,
+    access: &Access<'_>,
+) {
+    let connector = access.connector;
     let connection = match purpose {
         Purpose::Restore => connector.endless_connection().with_command_timeout(),
         Purpose::Show | Purpose::History => {
@@ -111,5 +121,4 @@ pub(super) async fn resolve(
     {
         access.warn(other.message(), purpose);
     }
-    Ok(when)
 }

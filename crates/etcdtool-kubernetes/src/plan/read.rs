@@ -9,16 +9,12 @@ use kube_objects::{LeftOut, ObjectName};
 
 use super::{KubeRestorePlan, Owners, contents, in_order};
 use crate::conflicts::{Planned, arguments};
-use crate::deletion::{
-    EarlierDeletions, Part, earlier_deletions, is_losing_objects, is_uninstalling,
-};
+use crate::deletion::{Part, is_losing_objects, is_uninstalling};
+use crate::earlier_deletions::{deletion_warnings, earlier_deletions};
 use crate::fields::text;
 use crate::volumes::UsedClaims;
 use crate::wording::naming;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
-
-/// The maximum number of objects that one warning lists.
-const MAX_LISTED: usize = 20;
 
 impl KubeRestorePlan {
     /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The
@@ -112,7 +108,7 @@ impl KubeRestorePlan {
     ) {
         let is_restored = |key: &str| objects.contains_key(key);
         match earlier_deletions(earlier, parts, is_restored).await {
-            Ok(deleted) => self.warnings.extend(deletion_warnings(&deleted)),
+            Ok(deleted) => self.warnings.extend(deletion_warnings(&deleted, "--rev")),
             Err(error) => {
                 let reason = error.reason();
                 let warning = format!("objects that were deleted earlier are unknown: {reason}");
@@ -201,43 +197,6 @@ impl KubeRestorePlan {
     }
 }
 
-/// Names the objects that an earlier revision would add, and what else that revision changes. Older
-/// deletions are rarely related, so they share one warning.
-fn deletion_warnings(deleted: &EarlierDeletions) -> Vec<String> {
-    let (revision, count) = deleted.best_revision().unwrap_or_default();
-    let mut warnings = Vec::new();
-    let mut older = Vec::new();
-    for (index, deletion) in deleted.latest_first().into_iter().enumerate() {
-        let name = arguments(&deletion.name);
-        let source = match deletion.last_revision {
-            Some(revision) => format!("--rev {revision} has it"),
-            None => "use an earlier snapshot".to_owned(),
-        };
-        if index < count {
-            warnings.push(format!("{name} is missing: it was deleted before the others; {source}"));
-        } else {
-            older.push(format!("{name} ({source})"));
-        }
-    }
-
-    if count > 1 {
-        warnings.push(format!(
-            "to add these {count} objects, run the command again with --rev {revision}"
-        ));
-    }
-    let outdated: Vec<_> = deleted.changed_after(revision).map(|name| arguments(&name)).collect();
-    if count > 0 && !outdated.is_empty() {
-        warnings.push(format!(
-            "--rev {revision} lacks later changes to {}: to keep them, restore each missing object by name with its own --rev",
-            listed(&outdated)
-        ));
-    }
-    if !older.is_empty() {
-        warnings.push(format!("deleted earlier, and not in the manifest: {}", listed(&older)));
-    }
-    warnings
-}
-
 /// The warning for a Helm release that is read at `revision`, in the middle of its uninstall.
 fn uninstall_warning(release: &StoredObject, revision: i64) -> String {
     let name = arguments(&release.name);
@@ -248,14 +207,6 @@ fn uninstall_warning(release: &StoredObject, revision: i64) -> String {
     format!(
         "{name} has the status uninstalling, so Helm could not upgrade the release: use {source}"
     )
-}
-
-fn listed(items: &[String]) -> String {
-    let first = items.get(..MAX_LISTED).unwrap_or(items).join(", ");
-    match items.len().saturating_sub(MAX_LISTED) {
-        0 => first,
-        more => format!("{first} and {more} more"),
-    }
 }
 
 /// The hint for a named object that the earlier state lacks.

@@ -8,19 +8,19 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use etcdtool_auth::change::Change;
-use etcdtool_auth::plan::{AuthPlan, Caller, Options, plan};
+use etcdtool_auth::plan::{AuthPlan, Options, plan};
 use etcdtool_auth::{AuthFile, Definitions};
-use etcdtool_client::auth;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::{SMALL, SavedFile};
 use etcdtool_client::base::{Outcome, Unit, counted, message};
-use etcdtool_client::{Connection, Error, Identity, Result};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::records::STDIN;
 
 use self::output::AuthApplyOutput;
 use self::passwords::Passwords;
 use self::send::make_change;
 use super::definitions::read_definitions;
+use super::own_access::caller;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -156,14 +156,9 @@ async fn plan_for_cluster(
         connection: &connection,
         cx,
     };
-    let settings = cx.connector().settings();
-    let caller = match settings.identity {
-        Some(Identity::Token(_)) => Caller::Token,
-        _ => auth::user_name(settings).map_or(Caller::Anonymous, Caller::User),
-    };
     let options = Options {
         prunes: args.prune,
-        caller,
+        caller: caller(cx),
         passwords: passwords.to_set(wanted, &current).await?,
     };
     plan(&current, wanted, options)

@@ -15,7 +15,7 @@ use etcdtool_client::{Error, Result};
 use self::output::AuthExportOutput;
 use super::connect;
 use super::definitions::read_definitions;
-use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -78,9 +78,9 @@ pub(super) async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) 
     args.check()?;
     printer.check::<AuthExportOutput>()?;
     let source = args.from.as_ref().and_then(Address::file);
-    args.overwrite.confirm_export(args.file(), source, cx)?;
+    args.overwrite.confirm(args.file(), Content::Export, source, cx)?;
     let definitions = match &args.from {
-        Some(address) => snapshot_or_newest_backup(address, &cx.storage())
+        Some(address) => snapshot_or_newest_backup(address, None, &cx.storage())
             .read(Verify::Checksum, |backend| Ok(Definitions::of_backup(backend)?))?,
         None => read_definitions(&mut connect(cx).await?).await?,
     };

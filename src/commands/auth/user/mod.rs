@@ -7,12 +7,14 @@ pub mod output;
 
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
+use etcdtool_auth::ROOT;
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::{Connection, Result};
 use secrecy::{ExposeSecret, SecretString};
 
 use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput};
+use super::own_access::warn_of_lockout;
 use super::role::output::RoleView;
 use super::role::read_roles;
 use super::{connect, if_quick, with_roles};
@@ -143,12 +145,14 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
         printer.check::<UserGetOutput>()?;
         let user = read(name, &mut connect(cx).await?).await?;
         super::enable::check_deletion(name, cx).await?;
+        warn_of_lockout(name, cx).await;
         cx.reporter().status("this user would be deleted");
         printer.print(&user)?;
         return Ok(Outcome::DONE);
     }
     printer.check::<DoneOutput>()?;
     let mut auth = connect(cx).await?;
+    warn_of_lockout(name, cx).await;
     if cx.must_ask(args.guard) {
         let roles = read(name, &mut auth).await?.roles;
         let roles = match roles.as_slice() {
@@ -252,7 +256,12 @@ async fn revoke_role(
     printer.check::<DoneOutput>()?;
     let user = args.name.as_str();
     let role = args.role.as_str();
-    let response = connect(cx).await?.user_revoke_role(user, role).await?;
+    let mut auth = connect(cx).await?;
+    if role == ROOT {
+        warn_of_lockout(user, cx).await;
+    }
+
+    let response = auth.user_revoke_role(user, role).await?;
     let message = format!("Role {role} is revoked from user {user}");
     printer.print(&DoneOutput::new(response.0.header, message))?;
     Ok(Outcome::DONE)

@@ -109,7 +109,14 @@ pub(super) async fn run(
         None => {
             let source = match saved {
                 Some(saved) => saved.latest(cx)?,
-                None => cx.access().file_or_cluster(args.source.file()),
+                None => match args.source.file() {
+                    Some(address) => cx.access().file_or_newest_backup(
+                        address,
+                        args.timeline.cluster_id,
+                        Purpose::Show,
+                    ),
+                    None => cx.endless_connection().into(),
+                },
             };
             let reader = args.open(source, cx).await?;
             let selected = selection.resolve(&reader).await;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Suggestion, counted, message, printable};
+use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::Purpose;
@@ -13,7 +13,6 @@ use etcdtool_kubernetes::conflicts::arguments;
 use etcdtool_kubernetes::deletion::is_losing_objects;
 use etcdtool_kubernetes::wal::{self, LoggedObjects, before_deletion};
 use etcdtool_kubernetes::{ObjectRange, ObjectReader, Selected, Selection};
-use kube_objects::ObjectName;
 
 use super::{Earlier, KubeRestoreArgs};
 use crate::commands::kube::empty;
@@ -124,7 +123,9 @@ pub(super) async fn earlier(
     let is_index_chosen = is_chosen && args.when.time.at.is_none();
     let follows_deletion = is_index_chosen || parts.iter().any(|(_, index)| *index != end);
     if follows_deletion && !objects.are_all_named() {
-        warn_of_earlier_deletions(&objects.earlier_deletions(log)?, cx);
+        for warning in objects.deletion_warnings(log)? {
+            reporter.warn_always(&printable(warning.as_bytes()));
+        }
     }
     if doubts.may_lack && !objects.are_all_named() {
         reporter.warn_always(&format!(
@@ -183,27 +184,6 @@ fn remedy(args: &KubeRestoreArgs) -> &'static str {
         "without --certain, the manifest has the most likely versions"
     } else {
         "a snapshot from another time, or another member's write-ahead log, may have more objects"
-    }
-}
-
-/// Warns about objects that are left out because they were deleted earlier. A WAL can span many
-/// hours, so the list is capped.
-fn warn_of_earlier_deletions(deleted: &[(u64, ObjectName)], cx: &Context) {
-    const MAX_NAMED: usize = 100;
-    let warn = |message: String| cx.reporter().warn_always(&printable(message.as_bytes()));
-    for (index, name) in deleted.iter().take(MAX_NAMED) {
-        let name = arguments(name);
-        let before = index.saturating_sub(1);
-        warn(format!(
-            "{name} is left out: entry {index} deleted it earlier; --until-index {before} includes it"
-        ));
-    }
-    if let more @ 1.. = deleted.len().saturating_sub(MAX_NAMED) {
-        let objects = counted(more, "further object was", "further objects were");
-        cx.reporter().warn_always(&message!(
-            "{objects} deleted before these: `{}` with --wal lists them",
-            Suggestion::local("kube log")
-        ));
     }
 }
 

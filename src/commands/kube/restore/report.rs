@@ -8,6 +8,7 @@ use etcdtool_client::base::{Reporter, Suggestion, counted, message, printable, s
 use etcdtool_kubernetes::conflicts::{Conflicts, Planned, arguments};
 use etcdtool_kubernetes::deletion::Part;
 use etcdtool_kubernetes::handover::Handover;
+use etcdtool_kubernetes::helm::release_warning;
 use etcdtool_kubernetes::kubectl::{KubectlPlan, Verb};
 use etcdtool_kubernetes::plan::{KubeRestorePlan, is_definition};
 use etcdtool_kubernetes::wording::{APPLY, naming, shown};
@@ -52,6 +53,9 @@ impl Report<'_> {
         let warn = |message: &str| self.reporter.warn_always(&printable(message.as_bytes()));
         for warning in self.plan.warnings.iter().chain(&self.conflicts.warnings) {
             warn(warning);
+        }
+        if let Some(warning) = release_warning(&self.plan.objects) {
+            warn(&warning);
         }
         for object in &self.conflicts.cancellable {
             let name = shown(&arguments(object));

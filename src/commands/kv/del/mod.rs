@@ -1,5 +1,6 @@
 //! `del`: deletes keys, after checks and prompts that prevent accidents.
 
+pub(super) mod danger;
 mod matching;
 pub mod output;
 
@@ -12,6 +13,7 @@ use etcdtool_client::kv::{Compare, CompareTarget, DeleteRequest, GetRequest, Key
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::{Scan, ScanOptions};
 
+use self::danger::{Danger, Intent, find_danger};
 use self::output::DelOutput;
 use super::get::output::{GetOutput, GetStyle};
 use super::get::show_list;
@@ -68,6 +70,15 @@ impl DelArgs {
         DeleteRequest { range: self.keys.range(), prev_kv: self.prev_kv }
     }
 
+    /// Why this deletion probably removes more than was meant.
+    pub(super) fn danger(&self) -> Option<Danger> {
+        let intent = Intent {
+            has_bare_end: self.keys.range_end.is_some() && !self.range,
+            allows_all: self.all || !self.filter.accepts_all(),
+        };
+        find_danger(&self.request(), intent)
+    }
+
     /// The first given flag that has no effect inside a transaction.
     pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
         let flags = [
@@ -103,12 +114,13 @@ impl DelArgs {
             return Err(Error::usage(message));
         }
 
-        if self.keys.range_end.is_some() && !self.range {
+        let danger = self.danger();
+        if danger == Some(Danger::RangeWithoutFlag) {
             return Err(Error::usage("two keys are a range, which needs --range").hint(
                 "to remove two keys, call del twice; to remove all keys in between, add --range",
             ));
         }
-        if request.range.is_whole_keyspace() && !self.all && self.filter.accepts_all() {
+        if danger == Some(Danger::WholeStore) {
             let message = "deleting every key in the store needs --all";
             if !self.guard.dry_run {
                 return Err(Error::usage(message));

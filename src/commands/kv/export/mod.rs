@@ -23,7 +23,7 @@ use etcdtool_keys::{Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions};
 use self::format::ExportFormat;
 use self::output::ExportOutput;
 use super::shared::reading;
-use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{ExportedRangeOptions, FilterOptions, SourceOptions};
@@ -135,7 +135,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         format::mention_tree(args.format, file, cx);
         let files = jobs::names(file, args.jobs);
         let source = state.keys.address().and_then(Address::file);
-        args.overwrite.confirm_export(files, source, cx)?;
+        args.overwrite.confirm(files, Content::Export, source, cx)?;
     }
     // A signal drops the export future, which removes the incomplete file.
     let work = export(args, state, tree, cx, printer);

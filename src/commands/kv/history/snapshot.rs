@@ -19,7 +19,7 @@ pub(super) fn show(
     cx: &Context,
     mut show: ShowList<'_, HistoryOutput>,
 ) -> Result<Outcome> {
-    let snapshot = snapshot_or_newest_backup(address, &cx.storage());
+    let snapshot = snapshot_or_newest_backup(address, args.timeline.cluster_id, &cx.storage());
     let (saved, revisions) = SavedHistory::of_snapshot(&snapshot, range.clone())?;
     let (compacted, revision) = revisions.into_inner();
 

@@ -22,6 +22,7 @@ use etcdtool_keys::mirror::{
     CHECKPOINT_PREFIX, CheckpointFile, CheckpointLocation, ContinuousMirror, Differences,
     MirrorOptions, SharedStats,
 };
+use etcdtool_keys::pruning::reach_warning;
 use etcdtool_keys::{PrefixRewrite, retry_unreachable};
 use tokio::time::{Instant, sleep};
 
@@ -148,6 +149,9 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     check(&source, &destination, &plan, args.guard.dry_run, cx).await?;
     if plan.prune {
         warn_of_missing_slash(&plan.rewrite, cx);
+        if let Some(warning) = reach_warning(plan.rewrite.from(), plan.rewrite.to()) {
+            cx.reporter().warn_always(&warning);
+        }
     }
 
     let mirror = ContinuousMirror {

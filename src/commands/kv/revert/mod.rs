@@ -8,6 +8,7 @@ use clap::Args;
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::kv::GetRequest;
+use etcdtool_keys::past::restoration::Restoration;
 use etcdtool_keys::past::{When, revert};
 use etcdtool_keys::{Revisions, WriteChecksum};
 
@@ -76,6 +77,7 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     let state = options.open(&when, cx).await?;
     let changes = options.changes(&state, cx).await?;
     revert::check_changes(&range, &changes, last)?;
+    let risk = revert::emptying_warning(&range, &changes, state.keys.address().is_some());
     let differences = changes.differences;
     if differences.is_empty() {
         cx.reporter().status("no key differs from that state");
@@ -88,5 +90,5 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     if is_change_of_lease {
         revert::check_restores_lease(&restoration)?;
     }
-    restore(options, restoration, None, cx, printer).await
+    restore(options, Restoration { risk, ..restoration }, None, cx, printer).await
 }

@@ -143,6 +143,8 @@ pub(crate) async fn restore(
 ) -> Result<Outcome> {
     let Restoration { differences, conflicts, .. } = &restoration;
     report_notices(&restoration.notice, cx);
+    let has_warned = !cx.reporter().warnings().is_empty();
+    report_notices(&restoration.risk, cx);
 
     if options.guard.dry_run {
         if !conflicts.is_empty() {
@@ -159,8 +161,8 @@ pub(crate) async fn restore(
     let doubtful = options.when.time.at.as_ref().filter(|at| at.warning.is_some());
     // With --backups, also confirm a single key after any warning, because only a warning shows
     // that the backups come from another cluster or timeline.
-    let confirms_single_key = doubtful.is_some()
-        || (options.when.time.backups().is_some() && !cx.reporter().warnings().is_empty());
+    let confirms_single_key =
+        doubtful.is_some() || (options.when.time.backups().is_some() && has_warned);
     let min_keys = if confirms_single_key { 1 } else { 2 };
     if cx.must_ask(options.guard) && differences.len() >= min_keys {
         // Use the signs of `diff`, going from the current state to the earlier one.

@@ -1,27 +1,28 @@
 //! `txn`: runs several requests as one transaction, under conditions.
 
+mod input;
 pub mod output;
 mod terminal;
 
 use std::ffi::OsString;
-use std::fs::File;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use clap::error::ErrorKind;
 use clap::{Args, Parser, Subcommand};
-use etcdtool_client::base::error::{Kind, Stage};
-use etcdtool_client::base::files::{LARGE, SavedFile};
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::{Outcome, exit, printable};
 use etcdtool_client::kv::{Operation, TxnRequest};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::txn::script::{Line, Reader, Script, ScriptInput, ScriptSection};
-use etcdtool_keys::txn::{SyntaxError, duplicate_key, exact_reads, json};
+use etcdtool_keys::txn::script::Line;
+use etcdtool_keys::txn::{duplicate_key, exact_reads};
 
+pub use self::input::check;
+use self::input::{read_file, read_stdin};
 use self::output::TxnOutput;
 use super::del::DelArgs;
+use super::del::danger::{Danger, Intent, find_danger};
 use super::get::GetArgs;
-use super::put::{PutArgs, means_stdin};
+use super::put::PutArgs;
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
 use crate::commands::shared::line;
@@ -96,7 +97,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         None => read_stdin(args, cx)?,
     };
 
-    if !args.all && deletes_everything(&request) {
+    if lacks_all_flag(&request, args.all) {
         return Err(Error::usage("a request deletes every key in the store: this needs --all"));
     }
     if let Some(key) = duplicate_key(&request) {
@@ -140,153 +141,12 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     Ok(Outcome::DONE)
 }
 
-fn deletes_everything(request: &TxnRequest) -> bool {
+fn lacks_all_flag(request: &TxnRequest, allows_all: bool) -> bool {
+    let intent = Intent { has_bare_end: false, allows_all };
     request.success.iter().chain(&request.failure).any(|operation| match operation {
-        Operation::Delete(delete) => delete.range.is_whole_keyspace(),
+        Operation::Delete(delete) => find_danger(delete, intent) == Some(Danger::WholeStore),
         _ => false,
     })
-}
-
-fn read_file(file: &Path, cx: &Context) -> Result<TxnRequest> {
-    let limit = cx.request_limit();
-    if means_stdin(file) {
-        cx.announce_stdin("the transaction");
-        return parse_file(&SavedFile::new("standard input", cx.read_stdin(limit)?).text()?, limit);
-    }
-
-    let name = file.display().to_string();
-    let text = SavedFile::read(&name, File::open(file), limit)?.text()?;
-    parse_file(&text, limit)
-        .map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
-}
-
-fn parse_file(text: &str, limit: u64) -> Result<TxnRequest> {
-    if text.trim_start().starts_with('{') {
-        return json::parse(text).map_err(|error| syntax_error(&error));
-    }
-
-    let mut reader = Reader::new(ScriptInput::File);
-    for line in text.split_inclusive('\n') {
-        push(&mut reader, line.as_bytes())?;
-    }
-    requests(&reader.finish().map_err(|error| syntax_error(&error))?, limit)
-}
-
-/// Reads the transaction from standard input. On a terminal or with `-i`, prompts for each part.
-fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
-    let mut reader = Reader::new(ScriptInput::Stdin);
-    let mut prompted = None;
-    let typed = cx.is_interactive();
-    let mut is_wrong = false;
-    let mut input = cx.line_reader(cx.request_limit());
-
-    while reader.step() != ScriptSection::Done {
-        let section = reader.step();
-        if prompted != Some(section)
-            && (typed || args.interactive)
-            && let Some(prompt) = section.prompt()
-        {
-            cx.reporter().line(prompt);
-        }
-        prompted = Some(section);
-
-        let line = input.line()?;
-        if !line.ends_with(b"\n") {
-            break;
-        }
-        if is_wrong && line.trim_ascii().is_empty() {
-            // Do not end the part after a rejected line, because that line may have been the
-            // transaction's only condition.
-            cx.reporter()
-                .line("the last line was invalid: type it again, or press Ctrl-C to cancel");
-            continue;
-        }
-
-        match push(&mut reader, &line) {
-            // On a terminal, only report the error, because the line can be typed again.
-            Err(error) if typed => {
-                is_wrong = true;
-                cx.reporter().line(error.message());
-            }
-            pushed => {
-                is_wrong = false;
-                pushed?;
-            }
-        }
-    }
-
-    let script = reader.finish().map_err(|error| {
-        syntax_error(&error)
-            .hint("end each of the three parts with a blank line, even if the part is empty")
-    })?;
-    if input.has_buffered_text() {
-        cx.reporter().warn_always(
-            "the text after the third blank line is ignored: each blank line ends a part, so an extra one moves the following requests into the wrong part",
-        );
-    }
-    requests(&script, cx.request_limit())
-}
-
-fn push(reader: &mut Reader, line: &[u8]) -> Result<()> {
-    let line = str::from_utf8(line).map_err(|_| {
-        invalid("the transaction is not UTF-8").hint(r#"write other bytes as "\xff""#)
-    })?;
-    let section = reader.step();
-    let Err(error) = reader.push(line) else {
-        return Ok(());
-    };
-
-    // A quoted key in parentheses shows that the line was meant as a condition.
-    let is_misplaced = match section {
-        ScriptSection::Compares => !line.contains("(\""),
-        ScriptSection::Success | ScriptSection::Failure => line.contains("(\""),
-        ScriptSection::Done => true,
-    };
-    let error = syntax_error(&error);
-    Err(if is_misplaced { error.hint(layout_hint(section)) } else { error })
-}
-
-/// The hint for a line that does not fit its part.
-fn layout_hint(section: ScriptSection) -> String {
-    let place = match section {
-        ScriptSection::Compares => "in the first part",
-        ScriptSection::Success => "in the second part",
-        ScriptSection::Failure => "in the third part",
-        ScriptSection::Done => "after the third part",
-    };
-    format!(
-        "this line is {place}: write the conditions, the requests for success and the requests for failure without labels, and end each of these parts with one blank line, even if the part is empty"
-    )
-}
-
-/// Parses the script's requests. `limit` is the maximum size of a file that a request names.
-fn requests(script: &Script, limit: u64) -> Result<TxnRequest> {
-    Ok(TxnRequest {
-        compares: script.compares.clone(),
-        success: operations(&script.success, ScriptSection::Success, limit)?,
-        failure: operations(&script.failure, ScriptSection::Failure, limit)?,
-    })
-}
-
-fn operations(lines: &[Line], section: ScriptSection, limit: u64) -> Result<Vec<Operation>> {
-    let mut operations = Vec::new();
-    for line in lines {
-        let request = Request::parse(line, Mode::Native).map_err(|(_, error)| {
-            let refusal = invalid(&format!("line {}: {}", line.number, line::reason(&error)));
-            match error.kind() {
-                ErrorKind::InvalidSubcommand => refusal.hint(layout_hint(section)),
-                _ => refusal,
-            }
-        })?;
-        request.check(line)?;
-        operations.push(request.operation(line, limit)?);
-    }
-    Ok(operations)
-}
-
-/// Parses all requests.
-pub fn check(script: &Script) -> Result<()> {
-    requests(script, LARGE).map(drop)
 }
 
 impl Request {
@@ -338,10 +198,6 @@ impl Request {
             Self::Del(del) => Operation::Delete(del.request()),
         })
     }
-}
-
-fn syntax_error(error: &SyntaxError) -> Error {
-    invalid(&error.to_string())
 }
 
 fn invalid(message: &str) -> Error {

@@ -5,13 +5,14 @@ pub mod disk;
 pub mod perf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::process::Signal;
-use etcdtool_cluster::defragmentation::DefragTargets;
+use etcdtool_client::{Result, maintenance};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
 use etcdtool_cluster::load::{Cleaned, Client, Keys, Load, LoadPlan, Measured, Stop};
 
-use crate::commands::maintenance::defrag::warn_of_faults;
+use crate::commands::maintenance::defrag::sequence::{Sequence, after_change, require_permission};
+use crate::commands::maintenance::defrag::{mention_learners, warn_of_faults};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -94,20 +95,69 @@ impl LoadOptions {
             client.kv.put(keys.next_key(), keys.value(), None).await?;
             Ok(())
         };
+        let is_native = cx.settings().mode.is_native();
+        if self.auto_defrag && is_native {
+            require_permission(cx).await?;
+        }
         if self.auto_defrag && cx.reporter().shows_status() {
             warn_of_faults(&DefragTargets::of_endpoints(cx.connector()).await.members, cx);
         }
+
         let written = load.run(plan, write).await;
         let then = then.await;
         let delete = keys.delete(cx.connector());
         let mut cleaned = load.clean_up(delete, |error| keys.left(error)).await;
         let (measured, signal) = written.inspect_err(|_| cleaned.report(cx.connector()))?;
-        let compact = cleaned.compact(cx.connector(), self.auto_compact, self.auto_defrag);
-        let signal = match load.prepare(compact).await {
+
+        let signal = match load.prepare(Box::pin(self.shrink(&mut cleaned, cx))).await {
             Ok(()) => signal,
             Err(Stop::Signal(later)) => signal.or(Some(later)),
+            // Fail only after the report, so that the measurement is not lost.
+            Err(Stop::Failed(error)) if is_native && !error.is_signal() => {
+                cleaned.shrink_failure = Some(after_change(error));
+                signal
+            }
             Err(Stop::Failed(error)) => return Err(error),
         };
         Ok((measured, cleaned, signal, then))
+    }
+
+    /// Compacts and defragments, as requested.
+    async fn shrink(&self, cleaned: &mut Cleaned, cx: &Context) -> Result<()> {
+        if self.auto_compact {
+            cleaned.compact(cx.connector()).await?;
+        }
+        if !self.auto_defrag {
+            return Ok(());
+        }
+
+        let endpoints = &cx.settings().connection.endpoints;
+        if cx.settings().mode.is_drop_in() {
+            // etcdctl takes the endpoints as they are given, and checks nothing.
+            for endpoint in endpoints {
+                maintenance::defragment(&cx.connector().endless_connection_to(endpoint.clone()))
+                    .await?;
+                cleaned.defragmented.push(endpoint.as_str().to_owned());
+            }
+            return Ok(());
+        }
+
+        let targets = DefragTargets::of_endpoints(cx.connector()).await;
+        mention_learners(&targets, cx);
+        for (name, _) in &targets.failed {
+            cx.reporter().warn(&format!("{name} does not respond, and is not defragmented"));
+        }
+        let report = |target: DefragTarget, done: Result<_>, _| {
+            if done.is_ok() {
+                cleaned.defragmented.push(target.endpoint.as_str().to_owned());
+            }
+            Ok(())
+        };
+        let result = Sequence::AFTER_CHANGE.run(targets, async |_| Ok(()), report, cx).await;
+        // Scripts expect the report in the order of --endpoints.
+        cleaned
+            .defragmented
+            .sort_by_key(|done| endpoints.iter().position(|it| it.as_str() == done));
+        result
     }
 }

@@ -2,22 +2,24 @@
 
 pub mod data_dir;
 pub mod output;
+pub(super) mod sequence;
 
 use std::path::PathBuf;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::{duration, humanize};
-use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, counted, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree};
 use etcdtool_cluster::health::risks_of_defragmenting;
+use futures_util::future::join_all;
 
 use self::output::DefragOutput;
-use crate::output::{Printer, Show, readable_duration};
+use self::sequence::{ProgressLine, Sequence};
+use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
 
@@ -69,15 +71,6 @@ impl DefragArgs {
     }
 }
 
-/// What happens to a member's progress line on a terminal when the member is done.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::commands) enum ProgressLine {
-    /// The line is erased, and the caller prints the result in its place.
-    Temporary,
-    /// The line stays.
-    Permanent,
-}
-
 pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if let Some(data_dir) = &args.data_dir {
         return data_dir::run(data_dir, printer).await;
@@ -102,10 +95,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     } else {
         DefragTargets::of_endpoints(cx.connector()).await
     };
-    for learner in &targets.learners {
-        let reporter = cx.reporter();
-        reporter.status(&format!("skipping {learner}: a learner can't be defragmented"));
-    }
+    mention_learners(&targets, cx);
     if targets.members.is_empty() && targets.failed.is_empty() {
         let error = Error::failed("all endpoints are learners: none was defragmented");
         return Err(error.hint("promote the learner, or stop it and use --data-dir on its machine"));
@@ -120,15 +110,8 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     let has_response = !targets.members.is_empty();
 
     if let Some(limit) = args.if_free {
-        targets.members.retain(|member| {
-            let is_worth_it = limit.is_reached(&member.status);
-            if !is_worth_it {
-                let name = member.label();
-                let space = space(&member.status);
-                cx.reporter().status(&format!("skipping {name}: {space}"));
-            }
-            is_worth_it
-        });
+        let checks = targets.members.into_iter().map(|member| if_free(member, limit, cx));
+        targets.members = join_all(checks).await.into_iter().flatten().collect();
     }
     warn_of_faults(&targets.members, cx);
 
@@ -157,7 +140,41 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     if !targets.members.is_empty() {
         cx.connection().confirm("defragmenting").await?;
     }
-    defragment(args, targets, cx, show, progress).await
+    let sequence = Sequence {
+        keeps_going: args.keep_going,
+        timeout: args.timeout,
+        progress,
+        has_changed: false,
+    };
+    let report = |target, done, took| show.next(&DefragOutput::done(target, done, took));
+    let result = sequence.run(targets, async |_| Ok(()), report, cx).await;
+    show.end()?;
+    result.map(|()| Outcome::DONE)
+}
+
+/// Returns the member unless it has too little free space, even once its size has settled.
+async fn if_free(mut member: DefragTarget, limit: MinFree, cx: &Context) -> Option<DefragTarget> {
+    // After an error, decide by the status that the member has just returned.
+    if !limit.is_reached(&member.status)
+        && let Ok(settled) = member.settled_status(cx.connector()).await
+    {
+        member.status = settled;
+    }
+    if limit.is_reached(&member.status) {
+        return Some(member);
+    }
+
+    let name = member.label();
+    let space = space(&member.status);
+    cx.reporter()
+        .status(&format!("skipping {name}: {space}; a recent compaction may not be counted yet"));
+    None
+}
+
+pub(in crate::commands) fn mention_learners(targets: &DefragTargets, cx: &Context) {
+    for learner in &targets.learners {
+        cx.reporter().status(&format!("skipping {learner}: a learner can't be defragmented"));
+    }
 }
 
 /// Warns if a member runs an etcd version that is known to lose data when it defragments.
@@ -192,108 +209,8 @@ fn add(error: Error, (name, other): &(String, Error)) -> Error {
     }
 }
 
-async fn defragment(
-    args: &DefragArgs,
-    targets: DefragTargets,
-    cx: &Context,
-    mut show: Show<'_, DefragOutput>,
-    progress: ProgressLine,
-) -> Result<Outcome> {
-    let mut signals = Signals::for_command()?;
-    let count = targets.members.len();
-    let mut has_changed = false;
-    let mut failures = targets.failed;
-    let mut members = targets.members.into_iter().zip(1..);
-
-    for (target, number) in members.by_ref() {
-        let name = target.label().to_owned();
-        let start = Instant::now();
-        let position = (number, count);
-        let done = match defragment_one(&target, position, progress, &mut signals, cx).await {
-            Err(error) if error.is_signal() => return Err(error),
-            done => done,
-        };
-        let took = start.elapsed();
-        has_changed |= done.is_ok();
-
-        let failure = match (&done, args.timeout) {
-            (Err(error), _) => Some(error.clone()),
-            (Ok(_), Some(limit)) if took > limit => Some(too_slow(&name, took, limit)),
-            _ => None,
-        };
-        show.next(&DefragOutput::done(target, done, took))?;
-        if let Some(failure) = failure {
-            failures.push((name, failure));
-            if !args.keep_going {
-                break;
-            }
-        }
-    }
-    show.end()?;
-
-    let Some((_, first)) = failures.first() else {
-        return Ok(Outcome::DONE);
-    };
-    let kind = match first.kind() {
-        // Exit code 3 would mean that nothing was changed, so use 6 once a member has been
-        // defragmented.
-        Kind::Unreachable if has_changed => Kind::Unhealthy,
-        kind => kind,
-    };
-    let names: Vec<_> = failures.iter().map(|(name, _)| name.as_str()).collect();
-    let message = format!("defragmenting failed at {}", names.join(", "));
-    let error = failures.iter().fold(Error::new(kind, message), add);
-    let left: Vec<_> = members.map(|(target, _)| target.label().to_owned()).collect();
-    Err(if left.is_empty() {
-        error
-    } else {
-        error.hint(format!("not started: {}", left.join(", ")))
-    })
-}
-
-/// Defragments member `number` of `count`, and returns its new status. A signal ends the command,
-/// but the member carries on.
-pub(in crate::commands) async fn defragment_one(
-    target: &DefragTarget,
-    (number, count): (usize, usize),
-    progress: ProgressLine,
-    signals: &mut Signals,
-    cx: &Context,
-) -> Result<PbStatusResponse> {
-    let name = target.label();
-    let space = space(&target.status);
-    let line = format!("{name} ({number} of {count}): defragmenting {space}");
-    let reporter = cx.reporter();
-    let is_temporary =
-        progress == ProgressLine::Temporary && reporter.is_terminal() && reporter.shows_status();
-    let live = is_temporary.then(|| reporter.live());
-    match &live {
-        Some(live) => live.say(printable(line.as_bytes())),
-        None => reporter.status(&line),
-    }
-
-    let done = signals.until_signal(target.defragment(cx.connector())).await;
-    drop(live);
-    if done.as_ref().is_err_and(Error::is_signal) {
-        reporter.status(&format!("{name} continues in the background: it cannot be stopped"));
-        if number < count {
-            let others = counted(count - number, "member was", "members were");
-            reporter.problem(&format!(
-                "interrupted: {others} not defragmented; run the same command again when {name} responds"
-            ));
-        }
-    }
-    done
-}
-
 fn space(status: &PbStatusResponse) -> String {
     let size = humanize::bytes(status.db_size);
     let used = humanize::bytes(status.db_size_in_use);
     format!("{size}, of which {used} are in use")
-}
-
-fn too_slow(name: &str, took: Duration, limit: Duration) -> Error {
-    let message = format!("it took {}, longer than {limit:?}", readable_duration(took));
-    let name = Some(name.to_owned());
-    Error::new(Kind::ConditionNotMet, "too slow").cause(Stage::Timeout, name, message)
 }

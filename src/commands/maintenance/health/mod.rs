@@ -24,7 +24,7 @@ use tokio::time::{Instant, sleep};
 use self::output::HealthOutput;
 use self::probe::Probe;
 use crate::commands::shared::checked;
-use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::{Printer, go_duration};
 use crate::settings::context::Context;
 use crate::settings::options::OutputChoice::{Auto, Plain, Table};
@@ -257,7 +257,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     if args.save.as_deref() == Some(Path::new("-")) {
         return Err(Error::usage("--save needs a file name"));
     }
-    args.overwrite.confirm_export(&args.save, None, cx)?;
+    args.overwrite.confirm(&args.save, Content::Export, None, cx)?;
     let draft = args.save.as_deref().map(Draft::beside).transpose()?;
     let draft = draft.map(|draft| args.overwrite.protect(draft));
 

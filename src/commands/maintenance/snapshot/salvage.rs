@@ -19,7 +19,7 @@ use serde::Serialize;
 use super::status::output::ChecksumView;
 use crate::commands::kv::export::output::ExportOutput;
 use crate::commands::kv::export::{self, Work};
-use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::{FilePath, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
@@ -60,7 +60,7 @@ pub(super) async fn run(
         ));
     }
     export::check_name(&args.keys)?;
-    args.overwrite.confirm_export([&args.keys], args.damaged.file(), cx)?;
+    args.overwrite.confirm([&args.keys], Content::Export, args.damaged.file(), cx)?;
     printer.check::<SnapshotSalvageOutput>()?;
 
     let (file, mut loss) = KeyFile::salvage(&args.damaged, &cx.storage())?;

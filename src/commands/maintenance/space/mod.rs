@@ -111,7 +111,7 @@ fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Databas
 }
 
 fn of_file(file: &Address, cx: &Context) -> Result<SpaceOutput> {
-    let snapshot = snapshot_or_newest_backup(file, &cx.storage());
+    let snapshot = snapshot_or_newest_backup(file, None, &cx.storage());
     let (size, in_use, keys) = snapshot.read(Verify::Checksum, |backend: &Backend<'_>| {
         let summary = summarize(backend, cx.reporter())?;
         let keys = KeySpace::of_file(backend, &summary)?;

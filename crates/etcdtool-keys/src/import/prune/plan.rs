@@ -7,6 +7,7 @@ use etcdtool_client::{Error, Result};
 use super::{StaleKeys, mistakes};
 use crate::diff::KeyDifference;
 use crate::import::Inspected;
+use crate::pruning::{Reach, empties_target};
 use crate::{Notice, PrefixRewrite};
 
 #[derive(Debug)]
@@ -22,7 +23,7 @@ pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> 
     // prefix.
     let rest = prefix.strip_prefix(rewrite.from()).unwrap_or_default();
     let pruned = [rewrite.to(), rest].concat();
-    if pruned.is_empty() {
+    if Reach::of(prefix, &pruned) != Reach::Prefix {
         let error =
             Error::usage("--prune needs a prefix: it would delete all other keys in the store");
         return Err(error.hint(
@@ -34,7 +35,7 @@ pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> 
 
 /// Fails if the files have no key below the pruned prefix.
 pub fn check_has_keys(prefix: &[u8], files: &[Inspected]) -> Result<()> {
-    if files.iter().all(|file| file.keys == 0) {
+    if empties_target(files.iter().map(|file| file.keys).sum(), None) {
         let prefix = printable(prefix);
         let message = format!("there is no key to import: --prune would delete all of '{prefix}'");
         return Err(Error::failed(message).hint("check the file and the prefix"));

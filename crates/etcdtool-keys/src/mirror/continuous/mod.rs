@@ -20,6 +20,7 @@ use super::comparison::{Comparison, Delete, Differences};
 use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
 use crate::bulk::{BulkOptions, BulkWriter};
+use crate::pruning::empties_target;
 use crate::retry::{RETRY_DELAY, can_retry, retry_unreachable};
 
 #[derive(Clone, Debug)]
@@ -294,13 +295,14 @@ impl ContinuousMirror {
     /// source is probably the wrong cluster.
     async fn refuse_empty_source(&self) -> Result<()> {
         let keys = KeyRange::prefix(self.options.rewrite.from());
-        if self.count_source(keys).await?.count > 0 {
+        let source_keys = self.count_source(keys).await?.count.unsigned_abs();
+        if !empties_target(source_keys, None) {
             return Ok(());
         }
         let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
             self.compare(Delete::None).await
         });
-        if compared.await?.extra == 0 {
+        if !empties_target(source_keys, Some(compared.await?.extra)) {
             return Ok(());
         }
         let message = "the source has no keys to mirror, and --prune would delete all of them at the destination";

@@ -31,6 +31,8 @@ pub struct Restoration {
     /// The TTL of each ended lease that is replaced by a new one.
     pub renewals: HashMap<i64, i64>,
     pub notice: Option<Notice>,
+    /// A warning that never causes a prompt.
+    pub risk: Option<Notice>,
 }
 
 /// Handles keys whose old lease is in `ended`. A key that differs only by that lease is dropped. A
@@ -108,5 +110,5 @@ pub fn plan(
 
     differences.extend(unleased);
     differences.sort_by(|one, other| one.key().cmp(other.key()));
-    Restoration { differences, conflicts: Vec::new(), renewals, notice }
+    Restoration { differences, conflicts: Vec::new(), renewals, notice, risk: None }
 }

@@ -7,7 +7,7 @@ mod tests;
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Kind, ServerError};
-use etcdtool_client::base::{Message, Suggestion, counted, message};
+use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 
@@ -15,6 +15,7 @@ use super::earlier::Changes;
 use super::restoration::Restoration;
 use crate::Notice;
 use crate::diff::KeyDifference;
+use crate::pruning::empties_target;
 
 const SNAPSHOT_HINT: &str = "use --from FILE to take the earlier state from a snapshot";
 
@@ -130,10 +131,9 @@ pub fn check_has_last_change(range: &KeyRange) -> Result<()> {
 /// Fails if the earlier state must not be written. `last` is the change to undo, or `None` if the
 /// user chose a state.
 pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChange>) -> Result<()> {
-    let (keys_then, keys_now) = changes.keys;
     // Refuse to delete the whole store, because the earlier state may be empty only due to a wrong
     // revision or prefix.
-    if range.is_whole_keyspace() && keys_then == 0 && keys_now > 0 {
+    if range.is_whole_keyspace() && empties_range(changes) {
         let error =
             Error::usage("no keys existed at that point: this would delete every key in the store");
         let del = Suggestion::on_cluster("del").arg("").words("--prefix --all");
@@ -152,6 +152,24 @@ pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChang
         return Err(refusal("another client has just changed the key"));
     }
     Ok(())
+}
+
+fn empties_range(changes: &Changes) -> bool {
+    let (keys_then, keys_now) = changes.keys;
+    empties_target(keys_then as u64, Some(keys_now as u64))
+}
+
+/// The warning for an earlier state without any of the keys. Undoing the creation of a single key
+/// from the cluster's own history is ordinary, so it gets none.
+pub fn emptying_warning(range: &KeyRange, changes: &Changes, is_from_file: bool) -> Option<Notice> {
+    if !empties_range(changes) || (range.is_single() && !is_from_file) {
+        return None;
+    }
+    let key = printable(range.key());
+    let keys = counted(changes.keys.1, "key", "keys");
+    Some(Notice::Risk(format!(
+        "the earlier state has nothing at '{key}', so reverting only deletes {keys}: check that the state is not too old"
+    )))
 }
 
 /// Whether the keys differ only by their leases.

@@ -29,7 +29,7 @@ use ring::digest::{SHA256, digest};
 use self::etcd::{Etcd, Replayed, Replayer};
 use self::output::SnapshotReplayOutput;
 use super::check::boot::{START_TIMEOUT, check_version};
-use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::{FilePath, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::revision;
@@ -84,7 +84,7 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
         ));
     }
     printer.check::<SnapshotReplayOutput>()?;
-    args.overwrite.confirm([&args.new], args.backup.file(), cx)?;
+    args.overwrite.confirm([&args.new], Content::Snapshot, args.backup.file(), cx)?;
 
     let reporter = cx.reporter();
     let (backup, position) =

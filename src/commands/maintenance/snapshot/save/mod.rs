@@ -24,7 +24,7 @@ use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Connection, Deadline, Endpoint, Error, Result};
 use etcdtool_keys::kubernetes::is_of_kubernetes;
 
-use crate::commands::shared::overwrite::OverwriteOptions;
+use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -68,7 +68,7 @@ pub(crate) async fn run_save(
         check_object_name(&args.file.to_string(), &encoding)?;
         args.overwrite.confirm_object(object, cx)?;
     } else {
-        args.overwrite.confirm(args.file.file(), None, cx)?;
+        args.overwrite.confirm(args.file.file(), Content::Snapshot, None, cx)?;
         if has_wrong_suffix(&args.file.to_string(), &encoding) {
             cx.reporter().warn_always("the name ends with .age, but the snapshot is not encrypted: that needs --encrypt-to");
         }

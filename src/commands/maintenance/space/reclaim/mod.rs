@@ -3,26 +3,21 @@
 mod advice;
 pub mod output;
 
-use std::time::Duration;
-
 use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, ServerError};
-use etcdtool_client::base::process::Signals;
 use etcdtool_client::kv::CompactRequest;
 use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Endpoint, Error, Result, cluster, maintenance};
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
 use etcdtool_cluster::quota::{Quota, Quotas};
 use etcdtool_cluster::{Survey, naming};
-use tokio::time::sleep;
 
 use super::output::{ReclaimedMember, SpaceReclaimOutput};
 use super::read_keys;
 use crate::commands::kv::compaction::{compact, has_history_before, revision_to_keep};
-use crate::commands::maintenance::defrag::{
-    ProgressLine, defragment_one, no_answer, warn_of_faults,
-};
+use crate::commands::maintenance::defrag::sequence::{Sequence, after_change, require_permission};
+use crate::commands::maintenance::defrag::{mention_learners, no_answer, warn_of_faults};
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, MetricsOptions};
@@ -42,9 +37,6 @@ are still full, or if a member does not respond; the hint then shows how to free
 
 /// The alarm stays raised if a member is known to use at least this fraction of its quota.
 const MAX_USED: f64 = 0.9;
-const PAUSE: Duration = Duration::from_millis(300);
-/// A compaction counts as complete after this many consecutive polls in which no page was freed.
-const QUIET_PAUSES: u32 = 3;
 
 /// Compact and defragment all members, and disarm the NOSPACE alarm
 #[derive(Args, Clone, Debug)]
@@ -83,18 +75,14 @@ pub(super) async fn run(
     }
     let connection = cx.connection_after_prompt();
     connection.confirm("reclaiming space").await?;
-    let done = free_space(&mut reclaim, args.keep, cx).await;
-    done.map_err(|error| match error.kind() {
-        // Exit code 3 would mean that nothing was changed, so use 6.
-        Kind::Unreachable => Error::new(Kind::Unhealthy, error.message())
-            .because(&error)
-            .hint("run the command again to complete the work"),
-        _ => error,
+    let done = reclaim_and_disarm(&mut reclaim, args.keep, &metrics, cx).await;
+    let Databases { full, has_full_voter, unknown } = done.map_err(|error| {
+        let error = after_change(error);
+        if error.kind() == Kind::Unhealthy && error.hint_message().is_none() {
+            return error.hint("run the command again to complete the work");
+        }
+        error
     })?;
-    let Databases { full, has_full_voter, unknown } = compare_with_quotas(&metrics, cx).await?;
-    if full.is_empty() {
-        reclaim.disarmed = disarm(&cx.connection_after_prompt()).await?;
-    }
     if !reclaim.disarmed.is_empty() && !unknown.is_empty() {
         let names = unknown.join(", ");
         cx.reporter().status(&format!(
@@ -115,6 +103,21 @@ pub(super) async fn run(
     Err(Error::new(Kind::Unhealthy, message).hint(hint))
 }
 
+/// Makes all changes, and returns how full the databases are afterwards.
+async fn reclaim_and_disarm(
+    reclaim: &mut SpaceReclaimOutput,
+    keep: i64,
+    metrics: &[Endpoint],
+    cx: &Context,
+) -> Result<Databases> {
+    free_space(reclaim, keep, cx).await?;
+    let databases = compare_with_quotas(metrics, cx).await?;
+    if databases.full.is_empty() {
+        reclaim.disarmed = disarm(&cx.connection_after_prompt()).await?;
+    }
+    Ok(databases)
+}
+
 /// Compacts, then defragments the members one at a time. A signal ends the command, but not a
 /// running defragmentation.
 async fn free_space(reclaim: &mut SpaceReclaimOutput, keep: i64, cx: &Context) -> Result<()> {
@@ -126,19 +129,28 @@ async fn free_space(reclaim: &mut SpaceReclaimOutput, keep: i64, cx: &Context) -
             compacted => compacted?,
         }
     }
-    let mut signals = Signals::for_command()?;
-    let count = reclaim.members.len();
-    for (member, number) in reclaim.members.iter_mut().zip(1..) {
+
+    let members = reclaim.members.iter().map(|it| it.target.clone()).collect();
+    let prepare = async |target: &DefragTarget| {
         check_members(keep, cx, "not all members respond: the next one is not defragmented")
             .await?;
-        wait_for_compaction(&member.target, cx).await?;
-        let position = (number, count);
-        let status =
-            defragment_one(&member.target, position, ProgressLine::Permanent, &mut signals, cx)
-                .await?;
-        member.after = Some(status);
-    }
-    Ok(())
+        target.settled_status(cx.connector()).await.map(drop)
+    };
+    let mut reported = reclaim.members.iter_mut();
+    let report = |_, done: Result<_>, _| {
+        if let Some(member) = reported.next() {
+            member.after = done.ok();
+        }
+        Ok(())
+    };
+    let targets = DefragTargets { members, ..DefragTargets::default() };
+    Sequence::AFTER_CHANGE.run(targets, prepare, report, cx).await
+}
+
+/// Fails if a step after the compaction is certain to be refused.
+async fn check_later_steps(cx: &Context) -> Result<()> {
+    Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
+    require_permission(cx).await
 }
 
 async fn plan(
@@ -148,9 +160,13 @@ async fn plan(
 ) -> Result<SpaceReclaimOutput> {
     let targets =
         check_members(args.keep, cx, "not all members respond: nothing was changed").await?;
-    for learner in &targets.learners {
-        cx.reporter().status(&format!("skipping {learner}: a learner can't be defragmented"));
+    match check_later_steps(cx).await {
+        Err(error) if args.guard.dry_run => {
+            cx.reporter().warn(&format!("the command would fail: {}", error.message()))
+        }
+        checked => checked?,
     }
+    mention_learners(&targets, cx);
     warn_of_faults(&targets.members, cx);
 
     let keys = if args.skip_keys {
@@ -193,23 +209,6 @@ async fn check_members(keep: i64, cx: &Context, message: &str) -> Result<DefragT
         Some(error) => Err(error.hint(advice::for_missing_members(&targets, keep, cx).await)),
         None => Ok(targets),
     }
-}
-
-/// Waits until the member's background compaction stops freeing pages, because pages freed after a
-/// defragmentation stay in the file.
-async fn wait_for_compaction(target: &DefragTarget, cx: &Context) -> Result<()> {
-    let mut in_use = i64::MAX;
-    let mut quiet = 0;
-    while quiet < QUIET_PAUSES {
-        let connection = cx
-            .connector()
-            .connection_to([target.endpoint.clone()], cx.connector().fresh_deadline());
-        let status = maintenance::status(&connection).await?;
-        quiet = if status.db_size_in_use < in_use { 0 } else { quiet + 1 };
-        in_use = in_use.min(status.db_size_in_use);
-        sleep(PAUSE).await;
-    }
-    Ok(())
 }
 
 /// The members for which the alarm may have to stay.

@@ -1,0 +1,40 @@
+//! Who runs the command, and whether a change takes the root role from that caller.
+
+use etcdtool_auth::ROOT;
+use etcdtool_auth::plan::Caller;
+use etcdtool_client::base::printable;
+use etcdtool_client::{Identity, Result, auth};
+
+use crate::settings::context::Context;
+
+pub(super) fn caller(cx: &Context) -> Caller {
+    let settings = cx.connector().settings();
+    match settings.identity {
+        Some(Identity::Token(_)) => Caller::Token,
+        _ => auth::user_name(settings).map_or(Caller::Anonymous, Caller::User),
+    }
+}
+
+/// Warns before `user` is deleted or loses the root role, if the caller may be that administrator.
+pub(super) async fn warn_of_lockout(user: &str, cx: &Context) {
+    // etcd itself protects the user root.
+    if cx.settings().mode.is_drop_in() || user == ROOT {
+        return;
+    }
+
+    // Ignore an error, because the change will fail in the same way and report it.
+    if let Some(reason) = caller(cx).lockout_reason(user)
+        && is_administrator(user, cx).await.unwrap_or(false)
+    {
+        let user = printable(user.as_bytes());
+        cx.reporter().warn_always(&format!(
+            "{user} loses the root role, and {reason}: only another user with that role can give it back"
+        ));
+    }
+}
+
+async fn is_administrator(user: &str, cx: &Context) -> Result<bool> {
+    let connection = cx.connection();
+    let roles = connection.auth().await?.user_get(user).await?.0.roles;
+    Ok(roles.iter().any(|role| role == ROOT) && auth::has_authentication(&connection).await?)
+}

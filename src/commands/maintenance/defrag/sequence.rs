@@ -1,0 +1,177 @@
+//! The one loop that defragments members, for `defrag`, `space reclaim` and `--auto-defrag`.
+
+use std::time::{Duration, Instant};
+
+use etcd_client::proto::PbStatusResponse;
+use etcdtool_client::base::error::{Kind, Stage};
+use etcdtool_client::base::process::Signals;
+use etcdtool_client::base::{counted, printable};
+use etcdtool_client::{Error, Result};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
+
+use super::{add, space};
+use crate::output::readable_duration;
+use crate::settings::context::Context;
+
+/// What happens to a member's progress line on a terminal when the member is done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::commands) enum ProgressLine {
+    /// The line is erased, and the caller prints the result in its place.
+    Temporary,
+    /// The line stays.
+    Permanent,
+}
+
+/// How to defragment members, one at a time.
+pub(in crate::commands) struct Sequence {
+    pub(super) keeps_going: bool,
+    /// A member that takes longer counts as a failure.
+    pub(super) timeout: Option<Duration>,
+    pub(super) progress: ProgressLine,
+    /// Whether the command has changed anything so far.
+    pub(super) has_changed: bool,
+}
+
+impl Sequence {
+    /// For a command that has already written or compacted.
+    pub(in crate::commands) const AFTER_CHANGE: Self = Self {
+        keeps_going: false,
+        timeout: None,
+        progress: ProgressLine::Permanent,
+        has_changed: true,
+    };
+
+    /// Defragments the members. `prepare` runs before each one, and `report` gets each result with
+    /// its duration. The members in `targets.failed` fail the command at the end.
+    pub(in crate::commands) async fn run(
+        mut self,
+        targets: DefragTargets,
+        prepare: impl AsyncFn(&DefragTarget) -> Result<()>,
+        mut report: impl FnMut(DefragTarget, Result<PbStatusResponse>, Duration) -> Result<()>,
+        cx: &Context,
+    ) -> Result<()> {
+        let mut signals = Signals::for_command()?;
+        let count = targets.members.len();
+        let mut failures = targets.failed;
+        let mut members = targets.members.into_iter().zip(1..);
+
+        for (target, number) in members.by_ref() {
+            prepare(&target).await.map_err(|error| self.with_exit_code(error))?;
+            let name = target.label().to_owned();
+            let start = Instant::now();
+            let done =
+                match defragment_one(&target, (number, count), self.progress, &mut signals, cx)
+                    .await
+                {
+                    Err(error) if error.is_signal() => return Err(error),
+                    done => done,
+                };
+            let took = start.elapsed();
+            // A member is called unhealthy only after its defragmentation.
+            self.has_changed |= done.as_ref().err().is_none_or(|it| it.kind() == Kind::Unhealthy);
+
+            let failure = match (&done, self.timeout) {
+                (Err(error), _) => Some(error.clone()),
+                (Ok(_), Some(limit)) if took > limit => Some(too_slow(&name, took, limit)),
+                _ => None,
+            };
+            report(target, done, took)?;
+            if let Some(failure) = failure {
+                failures.push((name, failure));
+                if !self.keeps_going {
+                    break;
+                }
+            }
+        }
+
+        let left: Vec<_> = members.map(|(target, _)| target.label().to_owned()).collect();
+        check_failures(&failures, &left).map_err(|error| self.with_exit_code(error))
+    }
+
+    fn with_exit_code(&self, error: Error) -> Error {
+        if self.has_changed { after_change(error) } else { error }
+    }
+}
+
+/// Fails if any member has failed. `left` names the members that were not started.
+fn check_failures(failures: &[(String, Error)], left: &[String]) -> Result<()> {
+    let unknown = failures.iter().find(|(_, error)| error.kind() == Kind::OutcomeUnknown);
+    let Some((_, decisive)) = unknown.or(failures.first()) else {
+        return Ok(());
+    };
+
+    let names: Vec<_> = failures.iter().map(|(name, _)| name.as_str()).collect();
+    let message = format!("defragmenting failed at {}", names.join(", "));
+    let error = failures.iter().fold(Error::new(decisive.kind(), message), add);
+    Err(if left.is_empty() {
+        error
+    } else {
+        error.hint(format!("not started: {}", left.join(", ")))
+    })
+}
+
+/// Replaces exit code 3 with 6, because 3 promises that nothing was changed.
+pub(in crate::commands) fn after_change(error: Error) -> Error {
+    if error.kind() != Kind::Unreachable {
+        return error;
+    }
+    let changed = Error::new(Kind::Unhealthy, error.message()).because(&error);
+    match error.hint_message() {
+        Some(hint) => changed.hint(hint),
+        None => changed,
+    }
+}
+
+/// Fails if etcd will refuse to defragment for this user. Call it before dropping any history.
+pub(in crate::commands) async fn require_permission(cx: &Context) -> Result<()> {
+    // Listing the users is a cheap read that needs the same role.
+    let listed = cx.connection_after_prompt().auth().await?.user_list().await;
+    match listed.map_err(Error::from) {
+        Err(error) if error.kind() == Kind::Refused => {
+            let message = "only a user with the role root may defragment: nothing was changed";
+            Err(Error::new(Kind::Refused, message).because(&error))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Defragments member `number` of `count`, and returns its new status. A signal ends the command,
+/// but the member carries on.
+async fn defragment_one(
+    target: &DefragTarget,
+    (number, count): (usize, usize),
+    progress: ProgressLine,
+    signals: &mut Signals,
+    cx: &Context,
+) -> Result<PbStatusResponse> {
+    let name = target.label();
+    let space = space(&target.status);
+    let line = format!("{name} ({number} of {count}): defragmenting {space}");
+    let reporter = cx.reporter();
+    let is_temporary =
+        progress == ProgressLine::Temporary && reporter.is_terminal() && reporter.shows_status();
+    let live = is_temporary.then(|| reporter.live());
+    match &live {
+        Some(live) => live.say(printable(line.as_bytes())),
+        None => reporter.status(&line),
+    }
+
+    let done = signals.until_signal(target.defragment(cx.connector())).await;
+    drop(live);
+    if done.as_ref().is_err_and(Error::is_signal) {
+        reporter.status(&format!("{name} continues in the background: it cannot be stopped"));
+        if number < count {
+            let others = counted(count - number, "member was", "members were");
+            reporter.problem(&format!(
+                "interrupted: {others} not defragmented; run the same command again when {name} responds"
+            ));
+        }
+    }
+    done
+}
+
+fn too_slow(name: &str, took: Duration, limit: Duration) -> Error {
+    let message = format!("it took {}, longer than {limit:?}", readable_duration(took));
+    let name = Some(name.to_owned());
+    Error::new(Kind::ConditionNotMet, "too slow").cause(Stage::Timeout, name, message)
+}

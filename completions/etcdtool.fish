@@ -2,6 +2,8 @@
 function __etcdtool_complete
     set -l before (commandline --current-process --tokenize --cut-at-cursor)
     set -l current (commandline --current-token --cut-at-cursor | string trim --left --chars '"\'' | string unescape)
-    etcdtool __complete fish (count $before) $before "$current" 2>/dev/null
+    set -g __etcdtool_candidates (etcdtool __complete --leave-paths fish (count $before) $before "$current" 2>/dev/null)
+    # Fail for a path, so that fish completes the word itself.
+    test $status -ne 10
 end
-complete --command etcdtool --no-files --keep-order --arguments '(__etcdtool_complete)'
+complete --command etcdtool --condition __etcdtool_complete --no-files --keep-order --arguments '$__etcdtool_candidates'

@@ -2,8 +2,9 @@
 
 use std::ffi::{OsStr, OsString};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
-use clap::{Arg, Command as Grammar};
+use clap::{Arg, Command as Grammar, ValueHint};
 use clap_complete::engine::{ArgValueCompleter, CompletionCandidate, complete as complete_word};
 use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::mode::Mode;
@@ -15,12 +16,14 @@ use crate::cli::placement::{command_first, subcommand};
 use crate::commands::local::help::topics::PAGES;
 use crate::settings::options::Candidates;
 
-/// The candidates for the last word. The first word is the program.
+/// The candidates for the last word. The first word is the program. With `leaves_paths`, returns
+/// `None` for a path.
 pub(super) fn complete(
     mut words: Vec<OsString>,
+    leaves_paths: bool,
     environment: Environment,
     mode: Mode,
-) -> Vec<CompletionCandidate> {
+) -> Option<Vec<CompletionCandidate>> {
     let current = words.pop().unwrap_or_default();
     let is_help = words.get(1).is_some_and(|word| word == "help");
     if is_help {
@@ -41,6 +44,10 @@ pub(super) fn complete(
         mode,
     });
     let mut grammar = grammar.mut_args(|argument| with_candidates(argument, &source));
+    let is_path = Arc::new(AtomicBool::new(false));
+    if leaves_paths {
+        grammar = grammar.mut_args(|argument| noting_path(argument, &is_path));
+    }
 
     let index = words.len();
     // After one dash, the engine would offer short flags instead of long ones.
@@ -56,7 +63,30 @@ pub(super) fn complete(
         let is_needless = current.is_empty() || candidate.is_hide_set();
         !(is_flag && is_needless) && is_one_line(value)
     });
-    found
+    if found.is_empty() && is_path.load(Ordering::Relaxed) { None } else { Some(found) }
+}
+
+/// Lets an argument that takes a path set `is_path`, instead of offering files.
+fn noting_path(argument: Arg, is_path: &Arc<AtomicBool>) -> Arg {
+    if !takes_path(&argument) {
+        return argument;
+    }
+    let is_path = Arc::clone(is_path);
+    argument.add(ArgValueCompleter::new(move |typed: &OsStr| {
+        is_path.fetch_or(!typed.as_encoded_bytes().starts_with(b"-"), Ordering::Relaxed);
+        Vec::new()
+    }))
+}
+
+/// Whether the value is a path, or the words of a command, which often are paths.
+fn takes_path(argument: &Arg) -> bool {
+    use ValueHint::{AnyPath, DirPath, FilePath};
+
+    let names = argument.get_value_names().unwrap_or_default();
+    matches!(argument.get_value_hint(), AnyPath | DirPath | FilePath)
+        || names
+            .iter()
+            .any(|name| ["FILE", "DIR", "PATH", "COMMAND", "FILTER"].contains(&name.as_str()))
 }
 
 /// Whether a shell can insert the value. Keys can be any bytes.

@@ -18,6 +18,11 @@ use etcdtool_client::base::mode::Mode;
 use super::process::{Process, show_text};
 
 const REQUEST: &str = "__complete";
+/// Precedes the name of a shell whose script lets the shell complete paths. Other scripts get paths
+/// as candidates.
+const LEAVE_PATHS: &str = "--leave-paths";
+/// The exit code that tells such a script that the word is a path.
+const IS_PATH: u8 = 10;
 
 pub(super) fn is_requested(words: &[OsString]) -> bool {
     words.get(1).is_some_and(|word| word == REQUEST)
@@ -25,15 +30,24 @@ pub(super) fn is_requested(words: &[OsString]) -> bool {
 
 /// Prints one candidate per line. On an error, prints nothing at all.
 pub(super) fn run(process: Process, mode: Mode) -> u8 {
-    let mut arguments = process.words.into_iter().skip(2);
+    let mut arguments = process.words.into_iter().skip(2).peekable();
+    let leaves_paths = arguments.next_if(|word| word == LEAVE_PATHS).is_some();
     let shell = arguments.next().unwrap_or_default();
-    let complete = |words| line::complete(words, process.environment, mode);
+
+    let mut is_path = false;
+    let complete = |words| {
+        let found = line::complete(words, leaves_paths, process.environment, mode);
+        is_path = found.is_none();
+        found.unwrap_or_default()
+    };
     let lines = if shell == "bash" {
         bash::answer(arguments, complete)
     } else {
-        words(arguments).map(|words| with_help(&complete(words)))
+        words(arguments).map(complete).map(|found| with_help(&found))
     };
+
     match lines {
+        _ if is_path => IS_PATH,
         Some(lines) => show_text(process.stdout, &lines),
         None => exit::USAGE,
     }

@@ -87,6 +87,19 @@ fn tab_completes_names(command: &str, load: &str) {
         &format!("etcdtool --cacert {}/c\t", home.display()),
         &["etcdtool", "--cacert", &path],
     );
+
+    std::fs::create_dir(home.join("my files")).unwrap();
+    std::fs::write(home.join("my files/old.db"), "").unwrap();
+    let spaced = format!("{}/my files/old.db", home.display());
+    complete("etcdtool ping --cacert ~/ca\t", &["ping", "--cacert", &path]);
+    complete("etcdtool import $HOME/ca\t", &["import", &path]);
+    complete("etcdtool snapshot restore ~/my\to\t", &["restore", &spaced]);
+    complete("etcdtool lock job -- cat ~/ca\t", &["cat", &path]);
+    complete(&format!("etcdtool --key={}/ca\t", home.display()), &[&format!("--key={path}")]);
+    // The shell would refuse to run the line if the file's name were incomplete.
+    complete("etcdtool put redirected < ~/ca\t", &["put", "redirected"]);
+    complete("etcdtool put joined <~/ca\t", &["put", "joined"]);
+
     // An interactive shell ignores the signal that would end it otherwise.
     terminal.0.type_line("exit");
     terminal.0.end();

@@ -15,6 +15,7 @@ mod lock_command;
 mod other_members;
 mod own_flags;
 mod parse;
+mod pasted_dash;
 mod placement;
 pub mod process;
 mod respell;

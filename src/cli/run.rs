@@ -15,7 +15,7 @@ use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
 use crate::cli::{
-    self, Cli, Command, Parsed, complete, from_glob, lock_command, other_members,
+    self, Cli, Command, Parsed, complete, from_glob, lock_command, other_members, pasted_dash,
     snapshot_of_etcdctl,
 };
 use crate::etcdctl::{self, Failure};
@@ -66,6 +66,7 @@ pub fn run(process: Process) -> u8 {
                 .on_terminal(process.terminals.stderr);
             warn_of_name(resembled, style, &reporter);
             warn_of_glob(&process.words, called_as, style, &reporter);
+            let error = pasted_dash::correct_hint(error, &process.words, called_as);
             finish(Err(error), called_as, style, &reporter)
         }
         Parsed::Run(cli) => resolve_and_run(&cli, called_as, resembled, style, process),
@@ -117,6 +118,9 @@ fn resolve_and_run(
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
         warn_of_glob(&process.words, cli.behaviour, style, reporter);
+        if let Some(warning) = pasted_dash::warning(&process.words, cli.behaviour) {
+            reporter.clone().structured(style.structured).warn_always(&warning);
+        }
         // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
         if let Some(warning) = lock_command::warning(&cli.command, &process.words, called_as) {
             reporter.clone().structured(style.structured).warn_always(&warning);
@@ -186,7 +190,9 @@ fn resolve_and_run(
     if cli.behaviour.is_drop_in() {
         return etcdctl::finish(run_as_etcdctl(cli, called_as, &context, &mut printer), &reporter);
     }
-    finish(run_command(cli, called_as, &context, &mut printer), called_as, style, &reporter)
+    let outcome = run_command(cli, called_as, &context, &mut printer)
+        .map_err(|error| pasted_dash::correct_hint(error, &process.words, cli.behaviour));
+    finish(outcome, called_as, style, &reporter)
 }
 
 fn run_command(

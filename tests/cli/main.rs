@@ -37,6 +37,7 @@ mod manual;
 mod nohup;
 mod oversized;
 mod own_flags;
+mod pasted;
 mod piped_questions;
 mod pipes;
 mod program_name;

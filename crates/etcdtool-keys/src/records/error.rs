@@ -155,7 +155,9 @@ impl fmt::Display for RecordError {
 impl std::error::Error for RecordError {}
 
 pub(super) fn not_utf_8(subject: &str) -> String {
-    format!("{subject} is not UTF-8 text: name its encoding, for example --encoding windows-1252")
+    format!(
+        "{subject} is not UTF-8 text: name its encoding, for example --encoding windows-1252 for Western languages, gbk for Chinese or shift_jis for Japanese"
+    )
 }
 
 /// serde_json's message without the line, which is always 1.

@@ -147,7 +147,20 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         cx.reporter()
             .problem(&format!("interrupted: {file} was not written; run the same command again"));
     }
-    exported.map(|()| Outcome::DONE)
+    exported?;
+
+    // Mention the scope, because the file's name may have been meant as a prefix.
+    if let Some(file) = args.file()
+        && range.is_whole_keyspace()
+        && args.filter.is_empty()
+        && !args.skip_leased
+    {
+        let file = file.display();
+        cx.reporter().status(&format!(
+            "note: these are all keys, and {file} is the file's name; --prefix selects keys"
+        ));
+    }
+    Ok(Outcome::DONE)
 }
 
 async fn export(

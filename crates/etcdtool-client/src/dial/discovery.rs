@@ -3,9 +3,10 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use simple_dns::Name;
 
-use super::dns::{self, Resolver};
+use super::dns::{self, Records, Resolver};
 use crate::base::error::{Kind, Stage};
 use crate::base::{Reporter, exit, no_response_within};
 use crate::dial::endpoint::Endpoint;
@@ -33,26 +34,28 @@ impl Discovery {
         }
 
         let resolver = self.dns_server.map_or_else(Resolver::of_system, Resolver::of_server);
-        let names = SERVICES.map(|(service, _)| self.name(service));
-        let [with_tls, without] = &names;
-        let with_tls = self.query_name(with_tls)?;
-        let without = self.query_name(without)?;
+        self.endpoints_from(&resolver, allowed, reporter).await
+    }
 
-        let answers = tokio::time::timeout(allowed, async {
-            tokio::join!(resolver.srv_records(&with_tls), resolver.srv_records(&without))
-        });
-        let silence = || Err(no_response_within(allowed));
-        let (with_tls, without) = answers.await.unwrap_or_else(|_| (silence(), silence()));
-        let answers = [with_tls, without];
+    pub(super) async fn endpoints_from(
+        &self,
+        resolver: &Resolver,
+        allowed: Duration,
+        reporter: &Reporter,
+    ) -> Result<Vec<Endpoint>> {
+        let mut answers = self.records(&self.domain, resolver, allowed).await?;
         if let [Err(one), Err(other)] = &answers {
-            return Err(undiscovered(names.iter().zip([one, other])));
+            let Some(found) = self.search(resolver, allowed).await else {
+                return Err(undiscovered(self.names(&self.domain).iter().zip([one, other])));
+            };
+            answers = found;
         }
 
         let mut endpoints = Vec::new();
         for ((_, scheme), records) in SERVICES.iter().zip(answers) {
             for (host, port) in records.unwrap_or_default() {
                 let text = format!("{scheme}://{host}:{port}");
-                let endpoint = Endpoint::parse(&text, false)?;
+                let endpoint = Endpoint::parse(&text, false)?.fully_qualified();
                 let endpoint = if self.is_lenient {
                     endpoint.with_text(format!("{scheme}://{host}.:{port}"))
                 } else {
@@ -82,6 +85,36 @@ impl Discovery {
         Ok(endpoints)
     }
 
+    /// The records of each service in the domain.
+    async fn records(
+        &self,
+        domain: &str,
+        resolver: &Resolver,
+        allowed: Duration,
+    ) -> Result<[Records; 2]> {
+        let [with_tls, without] = &self.names(domain);
+        let with_tls = self.query_name(with_tls)?;
+        let without = self.query_name(without)?;
+
+        let answers = tokio::time::timeout(allowed, async {
+            tokio::join!(resolver.srv_records(&with_tls), resolver.srv_records(&without))
+        });
+        let silence = || Err(no_response_within(allowed));
+        Ok(answers.await.unwrap_or_else(|_| (silence(), silence())).into())
+    }
+
+    /// The records in the first search domain that has any. A final dot turns the search off.
+    async fn search(&self, resolver: &Resolver, allowed: Duration) -> Option<[Records; 2]> {
+        if self.domain.ends_with('.') {
+            return None;
+        }
+
+        let domains: Vec<_> =
+            resolver.search.iter().map(|it| format!("{}.{it}", self.domain)).collect();
+        let answers = join_all(domains.iter().map(|it| self.records(it, resolver, allowed))).await;
+        answers.into_iter().flatten().find(|records| records.iter().any(|it| it.is_ok()))
+    }
+
     fn query_name<'a>(&self, name: &'a str) -> Result<Name<'a>> {
         dns::parse_name(name).map_err(|error| {
             let domain = &self.domain;
@@ -91,12 +124,13 @@ impl Discovery {
         })
     }
 
-    fn name(&self, service: &str) -> String {
-        let domain = self.domain.trim_end_matches('.');
-        match &self.service_name {
+    /// The name of each service in the domain.
+    fn names(&self, domain: &str) -> [String; 2] {
+        let domain = domain.trim_end_matches('.');
+        SERVICES.map(|(service, _)| match &self.service_name {
             Some(name) => format!("{service}-{name}._tcp.{domain}"),
             None => format!("{service}._tcp.{domain}"),
-        }
+        })
     }
 }
 

@@ -23,18 +23,20 @@ const RESEND_AFTER: Duration = Duration::from_millis(700);
 const UDP_SIZE: u16 = 1232;
 
 /// Host and port of each record by preference, or the reason why there is none.
-type Records = Result<Vec<(String, u16)>, String>;
+pub(super) type Records = Result<Vec<(String, u16)>, String>;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Resolver {
     /// The name servers; never empty.
     servers: Vec<SocketAddr>,
     is_tcp_only: bool,
+    /// The domains that complete a relative name.
+    pub(super) search: Vec<String>,
 }
 
 impl Resolver {
     pub(crate) fn of_server(server: SocketAddr) -> Self {
-        Self { servers: vec![server], is_tcp_only: false }
+        Self { servers: vec![server], is_tcp_only: false, search: Vec::new() }
     }
 
     pub(crate) fn of_system() -> Self {
@@ -52,6 +54,7 @@ impl Resolver {
                 .map(|ip| SocketAddr::new(ip.into(), PORT))
                 .collect(),
             is_tcp_only: config.use_vc,
+            search: config.get_last_search_or_domain().cloned().collect(),
         }
     }
 

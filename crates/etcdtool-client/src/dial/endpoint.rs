@@ -44,6 +44,8 @@ pub struct Endpoint {
     has_advertised_scheme: bool,
     /// The member that must answer; `None` for any.
     member: Option<MemberId>,
+    /// Whether the host is the target of an SRV record, to which no search domain should be added.
+    is_fully_qualified: bool,
 }
 
 impl Endpoint {
@@ -74,6 +76,7 @@ impl Endpoint {
             stands_for: None,
             has_advertised_scheme: false,
             member: None,
+            is_fully_qualified: false,
         })
     }
 
@@ -107,6 +110,20 @@ impl Endpoint {
     #[must_use]
     pub(crate) fn advertised(self) -> Self {
         Self { has_advertised_scheme: true, ..self }
+    }
+
+    #[must_use]
+    pub(crate) fn fully_qualified(self) -> Self {
+        Self { is_fully_qualified: true, ..self }
+    }
+
+    /// The name to look up before the host itself, which may only be in `/etc/hosts`.
+    pub(crate) fn absolute_name(&self) -> Option<String> {
+        let Address::Tcp(host, _) = &self.address else {
+            return None;
+        };
+        let is_domain = host.contains('.') && host.parse::<IpAddr>().is_err();
+        (self.is_fully_qualified && is_domain).then(|| format!("{host}."))
     }
 
     /// This endpoint, restricted so that only `member` may answer.

@@ -94,8 +94,7 @@ async fn connect_either_way(
         Some((stream, Some(trace)))
     });
 
-    let head_start = Deadline::after(limit.left().unwrap_or(limit.allowed()) / 2);
-    let result = match head_start.limit(&mut proxied).await {
+    let result = match first_half(limit).limit(&mut proxied).await {
         Some(result) => result,
         None => tokio::select! {
             result = &mut proxied => result,
@@ -122,7 +121,9 @@ async fn connect_by_route(
         Address::Tcp(host, port) => {
             let route = proxy.map(|proxy| proxy.route(host, *port)).transpose()?;
             match route.flatten() {
-                None => Ok(buffered(tcp(host, *port, limit, trace).await?)),
+                None => {
+                    Ok(buffered(tcp(host, endpoint.absolute_name(), *port, limit, trace).await?))
+                }
                 Some(route) => {
                     let stream = tunnel(route, (host, *port), limit, trace).await?;
                     Ok(buffered(stream))
@@ -134,6 +135,11 @@ async fn connect_by_route(
             wait(limit, Stage::Connect, unix(path)).await
         }
     }
+}
+
+/// The deadline for the first of two attempts.
+fn first_half(limit: Deadline) -> Deadline {
+    Deadline::after(limit.left().unwrap_or(limit.allowed()) / 2)
 }
 
 fn buffered(stream: impl Stream + 'static) -> Box<dyn Stream> {
@@ -148,7 +154,7 @@ async fn tunnel(
     trace: &mut Trace,
 ) -> Result<impl Stream + 'static, DialError> {
     let (proxy, proxy_port) = route.address();
-    let stream = tcp(proxy, proxy_port, limit, trace).await;
+    let stream = tcp(proxy, None, proxy_port, limit, trace).await;
     let stream = stream.map_err(|error| route.unreachable(error))?;
     let tunnel = limit.limit(route.tunnel(stream, host, port)).await;
     tunnel.unwrap_or_else(|| {
@@ -161,12 +167,19 @@ pub(crate) const REFUSED: &str = "connection refused, nothing listens there";
 
 async fn tcp(
     host: &str,
+    absolute_name: Option<String>,
     port: u16,
     limit: Deadline,
     trace: &mut Trace,
 ) -> Result<TcpStream, DialError> {
     trace.begin(ConnectionStep::Dns);
     let lookup = async {
+        if let Some(name) = absolute_name
+            && let Some(Ok(found)) =
+                first_half(limit).limit(tokio::net::lookup_host((name, port))).await
+        {
+            return Ok(found.collect());
+        }
         let found = tokio::net::lookup_host((without_needless_zone(host), port)).await;
         let found = found.map_err(|error| unknown_host(host, &error))?;
         Ok(found.collect::<Vec<SocketAddr>>())

@@ -3,6 +3,8 @@ use simple_dns::rdata::SRV;
 use tokio::net::TcpListener;
 
 use super::*;
+use crate::Discovery;
+use crate::base::Reporter;
 
 const NAME: &str = "_etcd-client._tcp.example.test";
 
@@ -54,7 +56,7 @@ async fn server(respond: fn(&[u8], usize) -> Vec<Vec<u8>>) -> SocketAddr {
 }
 
 async fn port_from(servers: &[SocketAddr]) -> Result<u16, String> {
-    let resolver = Resolver { servers: servers.to_vec(), is_tcp_only: false };
+    let resolver = Resolver { servers: servers.to_vec(), is_tcp_only: false, search: Vec::new() };
     let name = parse_name(NAME).unwrap();
     let records = timeout(Duration::from_secs(60), resolver.srv_records(&name));
     Ok(records.await.unwrap()?[0].1)
@@ -113,9 +115,43 @@ async fn missing_name_waits_for_no_other_server() {
 
 #[test]
 fn config_has_servers_also_with_unknown_lines() {
-    let text = b"# comment\nunknown line\nnameserver 127.0.0.53\nnameserver ::1\noptions use-vc\n";
+    let text = b"# comment\nunknown line\nnameserver 127.0.0.53\nnameserver ::1\noptions use-vc\nsearch a.test b.test\n";
     let servers = ["127.0.0.53:53", "[::1]:53"].map(|it| it.parse().unwrap());
-    let expected = Resolver { servers: servers.into(), is_tcp_only: true };
+    let expected = Resolver {
+        servers: servers.into(),
+        is_tcp_only: true,
+        search: vec!["a.test".into(), "b.test".into()],
+    };
     assert_eq!(Resolver::of_config(text), expected);
     assert!(Resolver::of_config(b"").servers[0].ip().is_loopback());
+}
+
+#[tokio::test]
+async fn search_domains_complete_a_name_without_records() {
+    let answer = |query: &Packet<'_>, _| {
+        let port = match query.questions[0].qname.to_string().strip_prefix("_etcd-client._tcp.") {
+            Some("own") => 1,
+            Some("own.b.test" | "etcd.b.test") => 2,
+            Some("etcd.c.test") => 3,
+            _ => return vec![response(query, 0, |packet| packet.answers.clear())],
+        };
+        vec![response(query, port, |_| ())]
+    };
+    let search = ["a.test", ".", "b.test.", "c.test"].map(str::to_owned).into();
+    let resolver = Resolver { search, ..Resolver::of_server(server(answer).await) };
+
+    for (domain, port) in
+        [("own", Some('1')), ("etcd", Some('2')), ("etcd.", None), ("other", None)]
+    {
+        let discovery = Discovery {
+            domain: domain.to_owned(),
+            service_name: None,
+            insecure: true,
+            dns_server: None,
+            is_lenient: false,
+        };
+        let found =
+            discovery.endpoints_from(&resolver, Duration::from_secs(60), &Reporter::silent()).await;
+        assert_eq!(found.ok().and_then(|it| it[0].as_str().chars().last()), port, "{domain}");
+    }
 }

@@ -26,7 +26,14 @@ use crate::settings::options::{ColorChoice, GlobalOptions, OutputChoice};
 use crate::settings::{Rank, Settings};
 
 /// Runs the command line of the process and returns the exit code.
+///
+/// On Unix, this installs a SIGBUS handler for the whole process, so that a snapshot that shrinks
+/// while it is read causes an error instead of a crash. The handler replaces an earlier one, stays
+/// installed, and puts zeros over an unreadable page in any memory mapping.
 pub fn run(process: Process) -> u8 {
+    #[cfg(unix)]
+    etcd_files::install_fault_handler();
+
     let called_as = mode(&process.words);
     if called_as == Mode::Etcdutl {
         return run_etcdutl(process);

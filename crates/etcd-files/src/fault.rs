@@ -15,9 +15,12 @@ use libc::{c_int, c_void, siginfo_t};
 static FAULT: AtomicUsize = AtomicUsize::new(0);
 static PAGE_SIZE: AtomicUsize = AtomicUsize::new(0);
 
-/// Installs a SIGBUS handler, so that an unreadable page reads as zeros instead of killing the
-/// process. See [`has_fault`].
-pub(crate) fn tolerate(map: Range<*const u8>) {
+/// Installs a SIGBUS handler, so that an unreadable page of a [`MappedFile`](crate::MappedFile)
+/// reads as zeros instead of killing the process.
+///
+/// The handler replaces an earlier one, and puts zeros over a fault in any mapping of the process.
+/// So only a program should call this, not a library.
+pub fn install_fault_handler() {
     static INSTALLED: Once = Once::new();
     INSTALLED.call_once(|| {
         // SAFETY: `sysconf` has no preconditions. The handler calls only signal-safe functions, and
@@ -31,7 +34,10 @@ pub(crate) fn tolerate(map: Range<*const u8>) {
             libc::sigaction(libc::SIGBUS, &raw const action, null_mut());
         }
     });
-    // Clear a stale fault, because an earlier map may have used the same addresses.
+}
+
+/// Clears a stale fault, because an earlier map may have used the same addresses.
+pub(crate) fn forget_fault(map: Range<*const u8>) {
     if has_fault(map) {
         FAULT.store(0, Ordering::Relaxed);
     }

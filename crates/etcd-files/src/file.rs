@@ -14,9 +14,9 @@ use crate::meta::Meta;
 /// A memory-mapped file.
 ///
 /// It holds the same shared lock as etcd's own tools, so etcd can't start on the file. If another
-/// program truncates the file, the missing part reads as zeros, so call
-/// [`check_complete`](Self::check_complete) after reading. On Unix, opening a file installs a
-/// SIGBUS handler for this purpose.
+/// program truncates the file, reading the missing part raises SIGBUS on Unix. After
+/// `install_fault_handler`, that part reads as zeros instead, so call
+/// [`check_complete`](Self::check_complete) after reading.
 #[derive(Debug)]
 pub struct MappedFile {
     map: Mmap,
@@ -80,7 +80,7 @@ impl MappedFile {
         #[cfg(unix)]
         map.advise(memmap2::Advice::Sequential)?;
         #[cfg(unix)]
-        crate::fault::tolerate(map.as_ptr_range());
+        crate::fault::forget_fault(map.as_ptr_range());
         Ok(Self { len: map.len(), map, file, is_in_use })
     }
 

@@ -55,6 +55,8 @@ pub use defragment::defragment;
 pub use edit::Edit;
 pub use error::{Error, FileError};
 pub use extension::Extension;
+#[cfg(unix)]
+pub use fault::install_fault_handler;
 pub use file::MappedFile;
 pub use index::Index;
 pub use latest::Latest;

@@ -26,6 +26,8 @@ fn file_that_becomes_shorter_is_detected() {
     std::fs::write(file.path(), [7; 100_000]).unwrap();
     let mapped = MappedFile::open(file.path()).unwrap();
     mapped.check_complete().unwrap();
+    #[cfg(unix)]
+    etcd_files::install_fault_handler();
     file.as_file().set_len(10_000).unwrap();
     assert_eq!((mapped[0], mapped[90_000]), (7, 0));
     mapped.check_complete().unwrap_err();

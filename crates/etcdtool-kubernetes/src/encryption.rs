@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
+use anyhow::Context as _;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{Reporter, yaml};
@@ -122,7 +123,9 @@ fn read(file: &Path) -> Result<EncryptionKeys> {
 fn read_on_host(tunnel: &Tunnel, path: &str) -> Result<EncryptionKeys> {
     let read = || {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-        runtime.map_err(anyhow::Error::from)?.block_on(tunnel.read_on_host(path, &[path]))
+        runtime
+            .context("preparing to read a file through the tunnel failed")?
+            .block_on(tunnel.read_on_host(path, &[path]))
     };
     let content = std::thread::scope(|scope| scope.spawn(read).join());
     let content = content.map_err(|_| Error::failed(format!("reading {path} failed")))??;

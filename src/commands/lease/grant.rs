@@ -37,8 +37,10 @@ pub async fn run(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
     // lost.
     let is_random = args.id == 0;
     let id = if is_random { new_id()? } else { args.id };
+
     let connection = cx.connection();
     let granted = lease::grant_lease(&connection, ttl, id).await;
+
     let find_applied = async |reading: &Connection| {
         let lease = lease::time_to_live(reading, id, false).await?;
         // Trust only a random ID, because a lease with a user-chosen ID may belong to another
@@ -54,6 +56,7 @@ pub async fn run(args: &GrantArgs, cx: &Context) -> Result<LeaseGrantOutput> {
         }))
     };
     let lease = lost_response::recover(cx, &connection, granted, find_applied).await?;
+
     if lease.ttl != ttl {
         let least = lease.ttl;
         cx.reporter().status(&format!("the cluster set the TTL to its minimum of {least}s"));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::Context as _;
 use bytes::Bytes;
 use etcdtool_client::Result;
 use etcdtool_client::base::files::{Encoder, Encoding, Form};
@@ -175,9 +176,10 @@ impl Batch {
         let head = Content { ttls, listed, ..Content::head(file) };
         let head = [FORMAT, VERSION, &head.encode_to_vec()].concat();
         let mut encoder = Encoder::new(encoding)?;
-        let mut bytes = encoder.add(head).map_err(anyhow::Error::from)?;
-        bytes.extend(encoder.add(self.0).map_err(anyhow::Error::from)?);
-        bytes.extend(encoder.finish().map_err(anyhow::Error::from)?);
+        let mut bytes =
+            encoder.add(head).context("compressing or encrypting the changes failed")?;
+        bytes.extend(encoder.add(self.0).context("compressing or encrypting the changes failed")?);
+        bytes.extend(encoder.finish().context("compressing or encrypting the changes failed")?);
         file.id = id_of(&bytes);
         file.form = encoding.form();
         Ok(bytes)

@@ -6,6 +6,7 @@ use std::io::{self, ErrorKind, Read};
 use std::ops::ControlFlow;
 use std::thread;
 
+use anyhow::Context as _;
 use etcdtool_client::base::Unit;
 use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::files::Compression;
@@ -191,7 +192,7 @@ impl ChangeFolder {
                 let mut download = bucket.join(&file.to_string()).download()?;
                 let bytes = read_all(&mut download);
                 download.check()?;
-                bytes.map_err(anyhow::Error::from)?
+                bytes.context("downloading a change file failed")?
             }
         };
         if id_of(&bytes) != file.id {

@@ -2,6 +2,7 @@
 
 use std::io;
 
+use anyhow::Context as _;
 use bytes::Bytes;
 use etcd_files::{Damage, StreamCheck};
 use etcdtool_client::base::error::Kind;
@@ -128,7 +129,7 @@ pub async fn encode(
         batch = next_batch(&mut stream).await?;
         let bytes;
         (bytes, stages) = job.await.map_err(anyhow::Error::from)?;
-        let bytes = bytes.map_err(anyhow::Error::from)?;
+        let bytes = bytes.context("compressing or encrypting the snapshot failed")?;
         stored.add(&bytes);
         write(&bytes).await?;
     }
@@ -143,7 +144,7 @@ pub async fn encode(
         _ => None,
     };
 
-    let end = encoder.finish().map_err(anyhow::Error::from)?;
+    let end = encoder.finish().context("compressing or encrypting the snapshot failed")?;
     stored.add(&end);
     if let Some(mut of_file) = of_file {
         of_file.add(&end);

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::Context as _;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::to_hex;
 use etcdtool_client::{Error, Result};
@@ -60,7 +61,7 @@ impl Upload {
     pub async fn start_with_label(bucket: &Bucket, may_replace: bool, label: &str) -> Result<Self> {
         bucket.check_is_object()?;
         let mut random = [0; 16];
-        getrandom::fill(&mut random).map_err(anyhow::Error::from)?;
+        getrandom::fill(&mut random).context("generating an upload ID failed")?;
         let mark = format!("{label}{LABEL_END}{}", to_hex(&random));
         let client = Arc::clone(&bucket.client);
         let key = bucket.key.clone();

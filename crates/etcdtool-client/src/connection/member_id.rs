@@ -16,11 +16,7 @@ use tokio::time::timeout;
 
 use crate::rpc::FRAME_HEAD;
 
-/// How many attempts start together in each round. The groups grow so that concurrent searches do
-/// not keep alternating at a round-robin balancer. With seven members picked at random, one search
-/// in 19,000 misses its member.
-const GROUPS: [usize; 4] = [1, 3, 12, 48];
-/// How long to wait for an attempt before starting the next group, because it may have reached a
+/// How long to wait for an attempt before starting the next round, because it may have reached a
 /// frozen member.
 const SLOW: Duration = Duration::from_millis(500);
 
@@ -91,6 +87,42 @@ impl WrongMember {
     }
 }
 
+/// A group of attempts that start together.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Round {
+    First,
+    /// The first attempt hangs, or has reached a wrong member.
+    Retry,
+    /// A wrong member has responded, so find out whether the address leads to any other.
+    FindBalancer,
+    /// The address leads to several members.
+    SearchBalancer,
+}
+
+impl Round {
+    /// The groups grow so that concurrent searches do not keep alternating at a round-robin
+    /// balancer. With seven members picked at random, one search in 19,000 misses its member.
+    fn attempts(self) -> usize {
+        match self {
+            Self::First => 1,
+            Self::Retry => 3,
+            Self::FindBalancer => 12,
+            Self::SearchBalancer => 48,
+        }
+    }
+
+    /// Whether the results so far call for this round. An attempt that hangs may have reached one
+    /// more member.
+    fn is_useful(self, wrong_members: usize, has_hanging_attempt: bool) -> bool {
+        match self {
+            Self::First => true,
+            Self::Retry => wrong_members > 0 || has_hanging_attempt,
+            Self::FindBalancer => wrong_members > 0,
+            Self::SearchBalancer => wrong_members + usize::from(has_hanging_attempt) > 1,
+        }
+    }
+}
+
 /// Repeats `attempt` while the wrong members answer, or once if it hangs. `other` returns the wrong
 /// member's ID for an error. Gives up early if the same member always answers, because then there
 /// is no load balancer.
@@ -100,26 +132,20 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
 ) -> Result<T, E> {
     let mut running = FuturesUnordered::new();
     let mut others = BTreeSet::new();
-    let mut groups = GROUPS.into_iter().enumerate();
+    let mut rounds =
+        [Round::First, Round::Retry, Round::FindBalancer, Round::SearchBalancer].into_iter();
     let mut failure = None;
 
     loop {
-        let is_useful = |(round, _): &(usize, usize)| {
-            let silent = usize::from(!running.is_empty());
-            match round {
-                0 => true,
-                1 => others.len() + silent > 0,
-                2 => !others.is_empty(),
-                _ => !others.is_empty() && others.len() + silent > 1,
-            }
-        };
-        match (groups.next().filter(is_useful), failure.take()) {
-            (None, Some(error)) if running.is_empty() => return Err(error),
-            (group, error) => {
-                let (round, size) = group.unwrap_or_default();
-                running.extend((0..size).map(|_| attempt().map(move |result| (round, result))));
-                failure = error;
-            }
+        let next = rounds.next().filter(|round| round.is_useful(others.len(), !running.is_empty()));
+        if let Some(round) = next {
+            running.extend(
+                (0..round.attempts()).map(|_| attempt().map(move |result| (round, result))),
+            );
+        } else if running.is_empty()
+            && let Some(error) = failure.take()
+        {
+            return Err(error);
         }
 
         while let Ok(Some((round, result))) = timeout(SLOW, running.next()).await {
@@ -130,7 +156,7 @@ pub(crate) async fn search<T, E, F: Future<Output = Result<T, E>>>(
             let member = other(&error);
             // The first attempt failed, and no attempt has reached a wrong member. Give up without
             // waiting for the later attempts, which have already had time to succeed.
-            if round == 0 && member.is_none() && others.is_empty() {
+            if round == Round::First && member.is_none() && others.is_empty() {
                 return Err(error);
             }
             // Prefer a wrong member's answer as the error, because it explains more than a plain

@@ -1,8 +1,9 @@
 //! etcd's KV module: reading, writing and deleting keys, transactions and compaction.
 //!
-//! A single request goes through [`Connection::kv`]. Two types bypass etcd-client, for work on many
-//! keys: [`RangeCall`] decodes a response while it arrives, so that its size does not matter, and
-//! [`Batch`] encodes writes once, so that a transaction that is too large can be split.
+//! A single write or transaction goes through etcd-client, from [`Connection::kv`]. Two types
+//! bypass it. [`RangeCall`] decodes a response while it arrives, so that its size does not matter;
+//! the command `get` uses it even for one key. [`Batch`] encodes writes once, so that a transaction
+//! that is too large can be split.
 
 mod batch;
 mod key_range;

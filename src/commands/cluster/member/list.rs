@@ -5,9 +5,9 @@ use std::time::Instant;
 use clap::Args;
 use etcd_client::proto::PbMemberListResponse;
 use etcdtool_client::base::{Outcome, Suggestion, message};
-use etcdtool_client::cluster;
 use etcdtool_client::kv;
 use etcdtool_client::{Connection, Result};
+use etcdtool_client::{Error, cluster};
 use etcdtool_cluster::Survey;
 
 use super::output::MemberListOutput;
@@ -39,14 +39,18 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
     let linearizable = !args.consistency.is_serializable();
     let connection = cx.connection();
     let start = Instant::now();
-    let error = match cluster::list_members(&connection, linearizable).await {
-        Ok(listed) => return show(listed, &connection, start, cx, printer).await,
-        Err(error) => error,
-    };
-    if !(linearizable && error.lacks_quorum()) {
-        return Err(error);
+
+    match cluster::list_members(&connection, linearizable).await {
+        Ok(listed) => show(listed, &connection, start, cx, printer).await,
+        Err(error) if linearizable && error.lacks_quorum() => {
+            fail_without_quorum(error, cx, printer).await
+        }
+        Err(error) => Err(error),
     }
-    // The command still fails: without a quorum, the list can be outdated.
+}
+
+/// Shows a person the list of a single member, and still fails, because that list can be outdated.
+async fn fail_without_quorum(error: Error, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if shows_states(printer) {
         let connection = cx.connection_after_prompt();
         let start = Instant::now();
@@ -57,6 +61,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
             );
         }
     }
+
     let list = Suggestion::on_cluster("member list --consistency s");
     Err(error.add_hint(message!("`{}` needs no quorum", list)))
 }

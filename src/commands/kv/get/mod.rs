@@ -10,7 +10,7 @@ use etcdtool_client::base::golang::{boolean, integer};
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::{Purpose, ReadMode, Scan, ScanOptions};
+use etcdtool_keys::{KeySource, Purpose, ReadMode, Scan, ScanOptions};
 
 use self::leases::LeaseLookup;
 use self::output::{GetOutput, GetStyle};
@@ -222,14 +222,7 @@ impl GetArgs {
 }
 
 pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let is_plain = args.print_value_only || args.decode || args.raw || args.null;
-    let format = if is_plain { printer.requested_format() } else { printer.format() };
-    args.check_format(format)?;
-    if (args.print_value_only || args.raw) && args.keys.has_duplicates() {
-        let message = "--each names a key twice, but its value would be printed only once";
-        return Err(Error::usage(message));
-    }
-
+    check_output(args, printer)?;
     let request = args.native_request(printer.shows_fields())?;
     args.filter.check_range(&request.range)?;
     let read_mode = args.read_mode(&request)?;
@@ -246,12 +239,45 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let when = args.source.when.get();
     let state = when.open(&request.range, Purpose::Show, &cx.access()).await?;
     let source = state.keys;
-    let revision = state.revision;
-    let request = GetRequest { revision, ..request };
+    let request = GetRequest { revision: state.revision, ..request };
+    let mut scan = start_scan(args, &request, &source, options, cx).await?;
+    // Show no progress bar with --raw or --null on a terminal, because it would erase a last line
+    // that has no line break.
+    if !(printer.is_terminal() && (args.raw || args.null)) {
+        scan = scan.with_progress(cx.reporter());
+    }
 
+    let printed = show(args, &request, &source, &mut scan, printer).await;
+    printed.map_err(|error| {
+        if error.is(ServerError::Compacted) { error.hint(COMPACTED_HINT) } else { error }
+    })?;
+
+    report_missing(args, &request, source, &scan, cx, printer).await
+}
+
+/// Refuses flags that do not fit the output format, or each other.
+fn check_output(args: &GetArgs, printer: &mut Printer) -> Result<()> {
+    let is_plain = args.print_value_only || args.decode || args.raw || args.null;
+    let format = if is_plain { printer.requested_format() } else { printer.format() };
+    args.check_format(format)?;
+    if (args.print_value_only || args.raw) && args.keys.has_duplicates() {
+        let message = "--each names a key twice, but its value would be printed only once";
+        return Err(Error::usage(message));
+    }
+    Ok(())
+}
+
+/// Starts to read the range, each key of `--each`, or each range that `--readable` finds.
+async fn start_scan(
+    args: &GetArgs,
+    request: &GetRequest,
+    source: &KeySource,
+    options: ScanOptions,
+    cx: &Context,
+) -> Result<Scan> {
     let each = args.keys.each();
     let mut parts = if args.keys.readable {
-        readable(&request, cx).await?
+        readable(request, cx).await?
     } else if each.is_empty() {
         vec![request.clone()]
     } else {
@@ -266,32 +292,45 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let first = parts.into_iter().next().unwrap_or_default();
     let scan = Scan::start(source.clone(), first, options).await?;
     let scan = scan.followed_by(source.clone(), rest, options);
-    let mut scan = scan.filtered(&args.filter.patterns(), args.limit);
-    // Show no progress bar with --raw or --null on a terminal, because it would erase a last line
-    // that has no line break.
-    if !(printer.is_terminal() && (args.raw || args.null)) {
-        scan = scan.with_progress(cx.reporter());
-    }
+    Ok(scan.filtered(&args.filter.patterns(), args.limit))
+}
 
+/// Prints the keys as entries or as a table for a person, and otherwise in the requested format.
+async fn show(
+    args: &GetArgs,
+    request: &GetRequest,
+    source: &KeySource,
+    scan: &mut Scan,
+    printer: &mut Printer,
+) -> Result<()> {
     if args.print_value_only {
         printer.keep_piped_bytes();
     }
-    let mut leases = LeaseLookup::new(&source, revision);
-    let printed = if args.lists_values()
+
+    let mut leases = LeaseLookup::new(source, request.revision);
+    if args.lists_values()
         && printer.audience().is_person_with(&[OutputChoice::Auto])
         && !printer.is_hex()
     {
-        Box::pin(terminal::show_entries(&mut scan, &mut leases, printer)).await
+        Box::pin(terminal::show_entries(scan, &mut leases, printer)).await
     } else if !args.count_only && printer.audience().is_person_with(&[OutputChoice::Table]) {
-        Box::pin(terminal::show_table(args.style(), &mut scan, &mut leases, printer)).await
+        Box::pin(terminal::show_table(args.style(), scan, &mut leases, printer)).await
     } else {
-        print(args, &request, &mut scan, printer).await
-    };
-    printed.map_err(|error| {
-        if error.is(ServerError::Compacted) { error.hint(COMPACTED_HINT) } else { error }
-    })?;
+        print(args, request, scan, printer).await
+    }
+}
 
-    let count = usize::try_from(found(&request, &scan)).unwrap_or(usize::MAX);
+/// Reports the keys that were not found or were left out, and decides the exit code.
+async fn report_missing(
+    args: &GetArgs,
+    request: &GetRequest,
+    source: KeySource,
+    scan: &Scan,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let each = args.keys.each();
+    let count = usize::try_from(found(request, scan)).unwrap_or(usize::MAX);
     if count < each.len() {
         let message = format!("found only {count} of {}", counted(each.len(), "key", "keys"));
         if args.requires_each() {
@@ -307,17 +346,17 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     if none && printer.audience().is_person() {
         cx.reporter().status(&missing::nothing_in(&request.range));
-        missing::mention_prefix(source.clone(), &request, cx).await;
+        missing::mention_prefix(source.clone(), request, cx).await;
     }
 
     // A script with a terminal sees stderr among its data, so the forms for scripts get no notes.
     let has_notes = printer.audience().is_person_with(&[OutputChoice::Table])
         || (printer.audience().is_person_with(&[OutputChoice::Auto]) && args.lists_values());
     if has_notes && args.keys.has_end() {
-        Box::pin(missing::mention_each(source, &request, cx)).await;
+        Box::pin(missing::mention_each(source, request, cx)).await;
     }
     if has_notes && scan.more() && !args.count_only {
-        printer.note(&limit_note(args, &request, &scan))?;
+        printer.note(&limit_note(args, request, scan))?;
     }
     Ok(Outcome::DONE)
 }

@@ -4,6 +4,7 @@ use std::io::{self, Write};
 use std::sync::mpsc::{Receiver, Sender, channel};
 
 use age::stream::StreamWriter;
+use anyhow::Context as _;
 
 use super::Recipients;
 use crate::base::error::Result;
@@ -72,8 +73,8 @@ impl Encoder {
             io::Result::Ok((encryptor.wrap_output(Chunks(sender))?, chunks))
         });
         Ok(Self {
-            compressor: compressor.transpose().map_err(anyhow::Error::from)?,
-            encryptor: encryptor.transpose().map_err(anyhow::Error::from)?,
+            compressor: compressor.transpose().context("starting the compression failed")?,
+            encryptor: encryptor.transpose().context("starting the encryption failed")?,
         })
     }
 

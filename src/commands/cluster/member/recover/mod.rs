@@ -6,6 +6,7 @@ mod write;
 
 use std::path::{Path, PathBuf, absolute};
 
+use anyhow::Context as _;
 use clap::Args;
 use etcd_files::{NewCluster, V2Data};
 use etcdtool_backups::snapshot::log_check::{LogCheck, LogVerdict};
@@ -119,8 +120,13 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
         ));
     }
 
-    let data_dir = &absolute(&args.survivor).map_err(anyhow::Error::from)?;
-    let wal_dir = args.wal_dir.as_deref().map(absolute).transpose().map_err(anyhow::Error::from)?;
+    let data_dir = &absolute(&args.survivor).context("cannot make the survivor's path absolute")?;
+    let wal_dir = args
+        .wal_dir
+        .as_deref()
+        .map(absolute)
+        .transpose()
+        .context("cannot make --wal-dir absolute")?;
     let old = Directories { data_dir, wal_dir: wal_dir.as_deref() };
     let in_place = if args.in_place && !is_dry_run {
         Some(InPlace::open(data_dir, old.wal_dir, reporter)?)
@@ -315,8 +321,8 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
 fn new_directory(args: &RecoverArgs, cluster: &NewCluster) -> Result<PathBuf> {
     let name = cluster.members().first().map_or("", |member| &member.name);
     let default = || format!("{}.etcd", name.replace(['/', '\\'], "_")).into();
-    let path =
-        absolute(args.data_dir.clone().unwrap_or_else(default)).map_err(anyhow::Error::from)?;
+    let path = absolute(args.data_dir.clone().unwrap_or_else(default))
+        .context("cannot make --data-dir absolute")?;
     check_empty(&path)?;
     Ok(path)
 }

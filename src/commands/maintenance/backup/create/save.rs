@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use anyhow::Context as _;
 use etcd_files::{Backend, MappedFile};
 use etcdtool_backups::catalog::{BackupName, BackupRecord, Catalog, LastWrites, Location, Samples};
 use etcdtool_backups::changes::Changes;
@@ -257,7 +258,7 @@ async fn save(
     let (summary, revision, filled) = inspected
         .await
         .map_err(anyhow::Error::from)?
-        .map_err(anyhow::Error::from)?
+        .context("reading the new snapshot failed")?
         .map_err(|damage| save::damaged_database(&source.endpoint, &damage))?;
     *samples = filled;
 

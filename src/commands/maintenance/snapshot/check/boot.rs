@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
+use anyhow::Context as _;
 use etcd_files::{Backend, MappedFile, NewCluster, Restore, Summary};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::{self, Signals};
@@ -40,7 +41,7 @@ pub(crate) async fn boot(
         .and_then(|it| it.parse().ok());
     check_version(etcd, needed).await?;
 
-    let folder = tempfile::tempdir().map_err(anyhow::Error::from)?;
+    let folder = tempfile::tempdir().context("cannot create a temporary directory for etcd")?;
     let copy = folder.path().join("data");
     let source = Arc::clone(file);
     let data_dir = copy.clone();
@@ -71,7 +72,7 @@ pub(crate) async fn boot(
 pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<Minor> {
     let name = etcd.display();
     let output = process::command(etcd.as_os_str(), &["--version".into()]).output();
-    let output = output.await.map_err(anyhow::Error::from)?;
+    let output = output.await.context("cannot run `etcd --version`")?;
     let output = String::from_utf8_lossy(&output.stdout);
     let version =
         output.lines().find_map(|line| line.strip_prefix("etcd Version: ")?.parse::<Minor>().ok());

@@ -101,12 +101,8 @@ fn record(server: &Cluster, folder: &Path, commands: &[(&str, &[&str])]) -> Stri
     recorded.collect()
 }
 
-#[test]
-#[ignore = "full: runs the load tests"]
-fn tables_have_one_style() {
-    let (server, folder) =
-        (Cluster::start(&newest_since(&[3, 7]), 1, &[]), tempfile::tempdir().unwrap());
-    let folder = folder.path();
+fn filled_server(folder: &Path) -> Cluster {
+    let server = Cluster::start(&newest_since(&[3, 7]), 1, &[]);
     std::fs::create_dir(folder.join("backups")).unwrap();
     let here = |line| tool(&server, words(line)).in_folder(folder).env("XDG_CONFIG_HOME", folder);
     for line in [
@@ -125,10 +121,66 @@ fn tables_have_one_style() {
     ] {
         here(line).run().expect(0);
     }
+    server
+}
+
+#[test]
+#[ignore = "full: runs the load tests"]
+fn tables_have_one_style() {
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    let server = filled_server(folder);
+    let here = |line| tool(&server, words(line)).in_folder(folder);
     let mut page = record(&server, folder, PAGE);
     let objects = include_bytes!("../kube/before.jsonl.zst");
     here("import -").stdin(*objects).run().expect(0);
     here("lock deploy --detach --ttl 1h").run().expect(0);
     page += &record(&server, folder, LATER);
     insta::assert_snapshot!(page);
+}
+
+const LONG_KEY: &str = "/registry/pods/kube-system/coredns-autoscaler-7d9f8c6b5d-x2x7k";
+/// The tables that show or change [`LONG_KEY`], which replaces `KEY`.
+const WITH_KEY: &[&str] = &[
+    "du / --top 3",
+    "du / --top 3 -o table",
+    "du /registry/pods/kube-system/",
+    "du /registry/pods/kube-system/ --since-rev 3 -o table",
+    "ls -l /registry/pods/kube-system/",
+    "ls -l /registry/pods/kube-system/ -o table",
+    "get KEY -o table",
+    "history KEY -o table",
+    "revert KEY --dry-run -o table",
+    "revert KEY -o table",
+    "del KEY -o table",
+    "undelete KEY -o table",
+];
+
+#[test]
+#[ignore = "slow: many cases"]
+fn tables_fit_80_columns_with_a_long_key() {
+    let folder = tempfile::tempdir().unwrap();
+    let server = filled_server(folder.path());
+    let here = |line: &str| {
+        tool(&server, words(line)).in_folder(folder.path()).env("XDG_CONFIG_HOME", folder.path())
+    };
+    here("import -").stdin(*include_bytes!("../kube/before.jsonl.zst")).run().expect(0);
+    for line in ["lock deploy --detach --ttl 1h", "put KEY a", "put KEY b"] {
+        here(&line.replace("KEY", LONG_KEY)).run().expect(0);
+    }
+
+    let mut too_wide = Vec::new();
+    let recorded = PAGE.iter().chain(LATER).map(|(line, _)| line);
+    // `check datascale` takes long, and shows no keys.
+    for line in recorded.chain(WITH_KEY).filter(|line| **line != "check datascale") {
+        let line = line.replace("KEY", LONG_KEY) + " --force-tty";
+        let shown = here(&line).env("COLUMNS", "80").run();
+        let text = shown.stdout_text();
+        assert!(!text.is_empty(), "{shown}");
+        assert_eq!(text.contains("/coredns-auto"), text.contains(LONG_KEY), "{shown}");
+        if text.lines().any(|row| row.chars().count() > 80) {
+            too_wide.push(shown.to_string());
+        }
+    }
+    assert!(too_wide.is_empty(), "{}", too_wide.join("\n"));
 }

@@ -91,5 +91,6 @@ impl Row for Growth {
             "REVISIONS" => format!("{:+}", growth.revisions),
         })
         .optional("")
+        .expendable(["REVISIONS", "KEYS"])
     }
 }

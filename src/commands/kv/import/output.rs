@@ -155,6 +155,7 @@ impl Output for ImportOutput {
             "FIRST REVISION" => self.tally.first_revision,
             "LAST REVISION" => self.tally.last_revision,
         )
+        .expendable(["FIRST REVISION", "LAST REVISION"])
     }
 }
 

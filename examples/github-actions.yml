@@ -49,7 +49,6 @@ jobs:
           echo "$CERT_PEM" > client.pem
           echo "$KEY_PEM" > client-key.pem
           export ETCDTOOL_CACERT=ca.pem ETCDTOOL_CERT=client.pem ETCDTOOL_KEY=client-key.pem
-          # Without --exclude, an old etcd version would fail the check until you upgrade.
           report=$(etcdtool health --members 3 --wait 5m --exclude versions) || {
             code=$?
             # diagnose exits with code 0 if it has found no cause to add.

@@ -23,7 +23,6 @@ etcd-health:
     - |
       # Without endpoints, etcdtool would check the runner's own machine.
       : "${ETCDTOOL_ENDPOINTS:?set this variable}"
-      # Without --exclude, an old etcd version would fail the check until you upgrade.
       report=$(etcdtool health --members 3 --wait 5m --exclude versions) || {
         code=$?
         # diagnose exits with code 0 if it has found no cause to add.

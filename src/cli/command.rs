@@ -188,6 +188,7 @@ impl Command {
     pub(super) fn work(&self) -> Work {
         match self {
             Self::Get(args) if !args.requires_each() => Work::LongRead,
+            Self::Kube(KubeCommand::Get(args)) if !args.has_names() => Work::LongRead,
             Self::Top(args) if args.count.is_some() => Work::LongRead,
             Self::Export(_)
             | Self::Ls(_)
@@ -196,7 +197,7 @@ impl Command {
             | Self::History(_)
             | Self::Lease(LeaseCommand::List(_))
             | Self::Snapshot(SnapshotCommand::Save(_))
-            | Self::Kube(KubeCommand::Get(_) | KubeCommand::Log(_)) => Work::LongRead,
+            | Self::Kube(KubeCommand::Log(_)) => Work::LongRead,
             Self::Mirror(args) if !args.once => Work::Endless,
             Self::Watch(_)
             | Self::Top(_)

@@ -60,6 +60,12 @@ pub(super) fn run<'a>(
         Command::User(UserCommand::Passwd(args)) => {
             Box::pin(auth::change_password(args, cx, printer))
         }
+        Command::User(UserCommand::Delete(args)) => {
+            Box::pin(printer.run(auth::delete_user(args, cx)))
+        }
+        Command::User(UserCommand::RevokeRole(args)) => {
+            Box::pin(printer.run(auth::revoke_role(args, cx)))
+        }
         Command::Role(RoleCommand::GrantPermission(args)) => {
             Box::pin(printer.run(auth::grant_permission(args, cx)))
         }

@@ -206,8 +206,7 @@ fn footer(path: &str) -> String {
         _ => "",
     };
     let global_flags = match path {
-        "get" | "put" | "del" => "Also -o json and --endpoints. ",
-        "watch" => "Also -o jsonl and --endpoints. ",
+        "get" | "put" | "del" | "watch" => "Also -o json and --endpoints. ",
         _ => "",
     };
     format!("{related}\n{global_flags}All options and details: etcdtool {path} --help")

@@ -1,34 +1,19 @@
-//! Detects a flag whose hyphens a web page has turned into a dash. `–prefix` is a valid argument,
-//! and as the end of a range it follows every ASCII key.
+//! Reports a typographic dash before a flag on the command line.
 
 use std::ffi::OsString;
 
-use clap::Command as Grammar;
 use etcdtool_client::Error;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::mode::Mode;
 
 use super::grammar::grammar_for;
+use crate::commands::shared::line::dash_warning;
 
-/// Names the first such word, without its value, and the real flag.
 pub(super) fn warning(words: &[OsString], mode: Mode) -> Option<String> {
     if !mode.is_native() {
         return None;
     }
-
-    let options = words.iter().skip(1).take_while(|word| *word != "--");
-    for word in options.filter_map(|word| word.to_str()?.split('=').next()) {
-        let name = word.trim_start_matches(|c| c == '-' || is_dash(c));
-        if name != word
-            && word.contains(is_dash)
-            && let Some(flag) = find_flag(&grammar_for(words, mode), name)
-        {
-            return Some(format!(
-                "'{word}' has a typographic dash, so it is not a flag: write {flag}"
-            ));
-        }
-    }
-    None
+    dash_warning(words, || grammar_for(words, mode))
 }
 
 /// Replaces the hint of a usage error, which would build on the misread line.
@@ -37,23 +22,4 @@ pub(super) fn correct_hint(error: Error, words: &[OsString], mode: Mode) -> Erro
         Some(hint) if error.kind() == Kind::Usage => error.hint(hint),
         _ => error,
     }
-}
-
-/// Whether this is one of Unicode's hyphens and dashes, its minus sign, or a wide hyphen.
-fn is_dash(character: char) -> bool {
-    matches!(character, '\u{2010}'..='\u{2015}' | '\u{2212}' | '\u{ff0d}')
-}
-
-/// The flag with this name, with its hyphens, in the command or one of its subcommands.
-fn find_flag(command: &Grammar, name: &str) -> Option<String> {
-    let name = name.replace(is_dash, "-");
-    for flag in command.get_arguments() {
-        if flag.get_long() == Some(&name) {
-            return Some(format!("--{name}"));
-        }
-        if flag.get_short().is_some_and(|short| short.to_string() == name) {
-            return Some(format!("-{name}"));
-        }
-    }
-    command.get_subcommands().find_map(|below| find_flag(below, &name))
 }

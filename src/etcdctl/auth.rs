@@ -10,7 +10,7 @@ use crate::commands::auth::role::permission::{
     self, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
 };
 use crate::commands::auth::user::add::{AddArgs, add};
-use crate::commands::auth::user::{self, PasswdArgs};
+use crate::commands::auth::user::{self, DeleteArgs, PasswdArgs, RevokeRoleArgs};
 use crate::output::{DoneOutput, DoneTextOutput, Printer};
 use crate::settings::context::Context;
 
@@ -105,4 +105,14 @@ fn checked(keys: &PermissionOptions) -> Result<PermissionOptions> {
     }
     let range_end = if has_end { keys.range_end.clone() } else { None };
     Ok(PermissionOptions { range_end, ..keys.clone() })
+}
+
+/// Deletes the user without a look at the caller's own access.
+pub async fn delete_user(args: &DeleteArgs, cx: &Context) -> Result<DoneOutput> {
+    Ok(args.send(cx.connection().auth().await?).await?)
+}
+
+/// Revokes the role without a look at the caller's own access.
+pub async fn revoke_role(args: &RevokeRoleArgs, cx: &Context) -> Result<DoneOutput> {
+    Ok(args.send(cx.connection().auth().await?).await?)
 }

@@ -8,6 +8,7 @@ use etcdtool_client::base::{Outcome, exit};
 use etcdtool_cluster::load::{Keys, Load};
 
 use super::{Failure, Result};
+use crate::commands::maintenance::check::Shrinking;
 use crate::commands::maintenance::check::datascale::{
     CheckDatascaleOutput, DatascaleArgs, KEY_SIZE, MEMORY, VALUE_SIZE, memory,
 };
@@ -21,7 +22,7 @@ pub async fn perf(args: &PerfArgs, cx: &Context, printer: &mut Printer) -> Resul
     let keys = args.keys();
     check_unused(&keys, &args.prefix, cx).await?;
     let mut load = Load::connect(cx.connector(), plan.clients).await?.without_limit();
-    let ended = args.load.run(&mut load, plan, &keys, async {}, cx).await?;
+    let ended = args.load.run(&mut load, plan, &keys, async {}, Shrinking::Unchecked, cx).await?;
     let (measured, cleaned, signal, ()) = ended;
     // Ctrl-C shows what was measured so far.
     if let Some(signal) = signal.filter(|signal| *signal != Signal::Interrupt) {
@@ -48,7 +49,7 @@ pub async fn datascale(args: &DatascaleArgs, cx: &Context, printer: &mut Printer
     let clients = plan.clients;
     printer.raw(format!("Start data scale check for work load [{count} key-value pairs, {bytes} bytes per key-value, {clients} concurrent clients].\n").as_bytes())?;
     let after = Box::pin(memory(&member));
-    let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, cx));
+    let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, Shrinking::Unchecked, cx));
     let (measured, cleaned, signal, after) = ended.await?;
     if let Some(signal) = signal {
         return Ok(Outcome::exit_code(signal.exit_code()));

@@ -118,7 +118,7 @@ fn only_one_file_decides_by_the_words_of_the_server() {
 const NAME_IS_NEEDED: &[(&str, &str)] = &[
     ("crates/etcdtool-client/src/", "etcdctl has its own variables, prints control characters, makes no further calls, and has other rules for watches"),
     ("crates/etcdtool-keys/src/scan/reader.rs", "etcdctl does not count the keys"),
-    ("src/commands/kv/txn/mod.rs", "requests are parsed as command lines"),
+    ("src/commands/kv/txn/input.rs", "requests are parsed as command lines"),
     ("src/commands/shared/line/", "one grammar with a parameter for both programs"),
     ("src/commands/local/playground.rs", "the settings of a member"),
     ("src/commands/watch/line.rs", "lines are parsed as command lines"),

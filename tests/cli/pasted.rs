@@ -1,6 +1,6 @@
 //! Words that were pasted from a web page, or guessed.
 
-use crate::support::{Servers, put, run, tool, words};
+use crate::support::{Servers, put, run, tool, txn_from_stdin, words};
 
 static SERVERS: Servers = Servers::new();
 
@@ -12,7 +12,8 @@ fn typographic_dash_before_a_flag_is_named() {
         ("get /app/ –prefix --quiet", 0, "--prefix"),
         ("role grant-permission pasted read /app/ —prefix", 0, "--prefix"),
         ("del /app/ –prefix", 2, "--prefix"),
-        ("get /app/ -–prefix", 2, "--prefix"),
+        ("get /app/ -–prefix", 0, "--prefix"),
+        ("get –help", 0, "--help"),
         ("get a –password=hidden", 0, "--password"),
         ("–endpoints=127.0.0.1:1 endpoint status", 2, "--endpoints"),
         ("member list –w table", 2, "-w"),
@@ -28,6 +29,13 @@ fn typographic_dash_before_a_flag_is_named() {
     for line in ["put dash –text", "put dash −5", "get -- a –prefix"] {
         assert_eq!(run(server, line).expect(0).stderr_text(), "");
     }
+}
+
+#[test]
+fn typographic_dash_in_a_transaction_is_named() {
+    let ended = txn_from_stdin(SERVERS.newest(), "\ndel zz/ –prefix\n\n\n").expect(0);
+    let stderr = ended.stderr_text();
+    assert!(stderr.contains("write --prefix") && !stderr.contains("add --range"), "{ended}");
 }
 
 #[test]

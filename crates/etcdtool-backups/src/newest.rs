@@ -11,7 +11,7 @@ use crate::{Address, Storage};
 
 /// What the address of `--from` leads to.
 pub enum Origin {
-    Snapshot(Snapshot),
+    Snapshot(Box<Snapshot>),
     Location(Location),
 }
 
@@ -24,7 +24,7 @@ pub fn snapshot_or_newest_backup(
     storage: &Storage,
 ) -> Snapshot {
     let location = match find_origin(address, cluster, storage) {
-        Origin::Snapshot(snapshot) => return snapshot,
+        Origin::Snapshot(snapshot) => return *snapshot,
         Origin::Location(location) => location,
     };
 
@@ -71,7 +71,7 @@ pub fn find_origin(address: &Address, cluster: Option<u64>, storage: &Storage) -
         if let Some(hint) = missing.hint_message() {
             error = error.hint(hint);
         }
-        return Origin::Snapshot(snapshot.failed(error));
+        return Origin::Snapshot(Box::new(snapshot.failed(error)));
     }
 
     if cluster.is_some() {
@@ -79,7 +79,7 @@ pub fn find_origin(address: &Address, cluster: Option<u64>, storage: &Storage) -
             "--cluster-id is not checked, because {address} is a single snapshot"
         ));
     }
-    Origin::Snapshot(snapshot)
+    Origin::Snapshot(Box::new(snapshot))
 }
 
 /// Chooses the backup as `backup restore` does, and names it.
@@ -104,7 +104,7 @@ pub fn newest_backup(
     let backup = chosen.backup;
     let snapshot = backup.snapshot(location, storage);
     let reporter = storage.reporter();
-    for warning in catalog.skipped(backup.name, None) {
+    for warning in catalog.choice_warnings(backup.name, None) {
         reporter.warn_always(&warning);
     }
     reporter.labelled("backup", &snapshot.address().to_string());

@@ -72,6 +72,13 @@ impl EarlierDeletions {
         self.creations.retain(|key, _| is_restored(key));
     }
 
+    /// The revision before a `helm uninstall` that has deleted no selected object yet.
+    pub(crate) fn before_bare_uninstall(&self) -> Option<i64> {
+        let revision = self.before_uninstall?;
+        let loses_nothing = self.creations.values().all(|created| *created <= revision);
+        (loses_nothing && self.best_revision().is_none()).then_some(revision)
+    }
+
     fn latest_first(&self) -> Vec<&EarlierDeletion> {
         let mut deletions: Vec<_> = self.objects.values().collect();
         deletions.sort_by_key(|deletion| Reverse(deletion.last_revision));

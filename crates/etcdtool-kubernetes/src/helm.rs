@@ -11,18 +11,19 @@ use crate::fields::text;
 const RELEASE: &str = "/metadata/annotations/meta.helm.sh~1release-name";
 const NAMESPACE: &str = "/metadata/annotations/meta.helm.sh~1release-namespace";
 
-/// The one warning for a manifest that brings back objects of Helm releases.
+/// The one warning for a manifest that brings back namespaced objects of Helm releases.
 pub fn release_warning(objects: &[Planned]) -> Option<String> {
     let mut releases = BTreeSet::new();
     let mut records = BTreeSet::new();
     let mut has_namespace = false;
     for object in objects {
         let json = object.manifest.json();
+        let is_in_namespace = !text(json, "/metadata/namespace").is_empty();
         has_namespace |= text(json, "/kind") == "Namespace";
         if text(json, "/metadata/labels/owner") == "helm" {
             records
                 .insert((text(json, "/metadata/namespace"), text(json, "/metadata/labels/name")));
-        } else if !object.exists && !text(json, RELEASE).is_empty() {
+        } else if !object.exists && is_in_namespace && !text(json, RELEASE).is_empty() {
             releases.insert((text(json, NAMESPACE), text(json, RELEASE)));
         }
     }
@@ -34,13 +35,13 @@ pub fn release_warning(objects: &[Planned]) -> Option<String> {
     let outside =
         if has_namespace { "in other namespaces" } else { "of other kinds, names or labels" };
     let mut warning = format!(
-        "these objects belong to a Helm release ({names}): after `helm uninstall`, this selection can lack cluster-wide objects, such as ClusterRoles, and objects {outside}; restore them by name, or let `helm upgrade` recreate them"
+        "after `helm uninstall` of {names}, this selection can lack the release's cluster-wide objects, and those {outside}: `helm get manifest` lists them, and you can restore them by name"
     );
-    if let Some((namespace, name)) = releases.difference(&records).next() {
+    for (namespace, name) in releases.difference(&records) {
         let namespace = shell_word(namespace);
         let labels = format!("owner=helm,name={name}");
         warning += &format!(
-            ". Helm needs each release's record for that: if it is gone, also restore `secret -n {namespace} -l {}` from the same source",
+            "; if Helm's record is gone, first restore `secret -n {namespace} -l {}`",
             shell_word(&labels)
         );
     }

@@ -120,7 +120,7 @@ impl Selection {
             let Some(resource) = resources.iter().find(|it| it.is_named(kind)) else {
                 let message = format!("there is no kind '{kind}' below {}", reader.prefix());
                 return Err(Error::new(Kind::NotFound, message).hint(if kind == "all" {
-                    "name the kinds instead, as in deploy,svc,cm,secret".into()
+                    "name the kinds, as in deploy,svc,cm; 'kube get' and 'kube log' select every kind by default".into()
                 } else {
                     message!(
                         "run `{}` to list custom kinds, or use --etcd-prefix to select another prefix",

@@ -246,7 +246,12 @@ impl LoggedObjects {
         })?;
 
         deleted.finish(|key| restored.contains(key));
-        Ok(deletion_warnings(&deleted, "--until-index"))
+        let mut warnings = deletion_warnings(&deleted, "--until-index");
+        if let Some(index) = deleted.before_bare_uninstall() {
+            warnings
+                .push(format!("--until-index {index} selects the state before `helm uninstall`"));
+        }
+        Ok(warnings)
     }
 
     /// A logged change as the history would show it; `None` unless its object belongs in the
@@ -270,8 +275,9 @@ impl LoggedObjects {
             return None;
         }
 
-        // The log has no versions, but it only matters whether a write is the object's first.
-        let writes = if old.is_some() { 2 } else { 1 };
+        // The log has no versions, but it only matters whether this is the first known value,
+        // because an earlier entry would lose the object.
+        let writes = if old_value.is_some() { 2 } else { 1 };
         Some(ObjectWrite {
             key: decode(&self.reader, key, &[]).key,
             old: old_value.map(|value| decode(&self.reader, key, value)),

@@ -37,6 +37,13 @@ pub(super) fn complete(
         grammar = with_pages(grammar);
     }
 
+    // clap's engine would give the words after `--` to an earlier argument.
+    let is_in_command = words.iter().any(|word| word == "--")
+        && grammar.get_arguments().any(|it| it.is_last_set() && takes_path(it));
+    if leaves_paths && is_in_command {
+        return None;
+    }
+
     let source = Arc::new(UnfinishedLine {
         grammar: grammar.clone(),
         words: words.clone(),
@@ -78,15 +85,15 @@ fn noting_path(argument: Arg, is_path: &Arc<AtomicBool>) -> Arg {
     }))
 }
 
-/// Whether the value is a path, or the words of a command, which often are paths.
+/// Whether the value is a path, or often has one, as do settings and the words of a command.
 fn takes_path(argument: &Arg) -> bool {
     use ValueHint::{AnyPath, DirPath, FilePath};
 
     let names = argument.get_value_names().unwrap_or_default();
     matches!(argument.get_value_hint(), AnyPath | DirPath | FilePath)
-        || names
-            .iter()
-            .any(|name| ["FILE", "DIR", "PATH", "COMMAND", "FILTER"].contains(&name.as_str()))
+        || names.iter().any(|name| {
+            ["FILE", "DIR", "PATH", "COMMAND", "FILTER", "KEY=VALUE"].contains(&name.as_str())
+        })
 }
 
 /// Whether a shell can insert the value. Keys can be any bytes.

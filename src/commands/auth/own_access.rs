@@ -18,7 +18,7 @@ pub(super) fn caller(cx: &Context) -> Caller {
 /// Warns before `user` is deleted or loses the root role, if the caller may be that administrator.
 pub(super) async fn warn_of_lockout(user: &str, cx: &Context) {
     // etcd itself protects the user root.
-    if cx.settings().mode.is_drop_in() || user == ROOT {
+    if user == ROOT {
         return;
     }
 

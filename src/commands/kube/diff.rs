@@ -34,10 +34,10 @@ is one.";
 #[command(after_help = EXAMPLES)]
 pub struct KubeDiffArgs {
     /// Old objects: FILE, @CONTEXT, HOST:PORT or rev=REVISION
-    #[arg(value_parser = source())]
+    #[arg(value_parser = source(), value_hint = clap::ValueHint::AnyPath)]
     old: Compared,
     /// New objects, in the same notation [default: the current cluster]
-    #[arg(value_parser = source())]
+    #[arg(value_parser = source(), value_hint = clap::ValueHint::AnyPath)]
     new: Option<Compared>,
     /// Compare only objects of this namespace
     #[arg(short, long, value_name = "NAMESPACE")]

@@ -3,6 +3,7 @@
 use clap::Args;
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_keys::Purpose;
 use etcdtool_kubernetes::StoredObject;
@@ -47,6 +48,11 @@ pub struct KubeGetArgs {
 }
 
 impl KubeGetArgs {
+    /// Whether objects are named, so that the command fails if one is missing.
+    pub fn has_names(&self) -> bool {
+        self.objects.len() > 1 || self.objects.iter().any(|word| word.contains('/'))
+    }
+
     pub fn source(&self) -> &SourceOptions {
         &self.source
     }
@@ -98,7 +104,13 @@ pub(super) async fn run(
                 revision: object.revision,
             })
         });
-        let objects = objects.await?;
+        let objects = match objects.await {
+            // Stop reading, but still fail for the objects that could not be decoded.
+            Err(error) if error.kind() == Kind::ClosedPipe => {
+                return problems.end().and(Err(error));
+            }
+            objects => objects?,
+        };
         found += objects;
         if objects == 0
             && let Some(named) = &part.named

@@ -257,6 +257,7 @@ impl Row for Listed {
             ];
             table.row(cells.into_iter().chain(name_cell(name_of(row), style.names)));
         }
-        table
+        let names = style.names.map(|_| "KUBERNETES");
+        table.expendable(names.into_iter().chain(["VERSION", "LEASE", "MODIFIED"]))
     }
 }

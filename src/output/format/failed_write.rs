@@ -1,23 +1,22 @@
 //! What a failed write to standard output does to a command, and to its exit code.
 //!
 //! The printer records the first failure and discards all later output. The command goes on, so
-//! that it finishes its work and reaches its verdict, and [`Printer::conclude`] decides at the end.
+//! that it finishes its work and reaches its verdict, and [`Writes::conclude`] decides at the end.
 //! Only the next part of a long read or of an endless stream stops its command.
 
 use std::io;
 
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::{Outcome, exit};
 use etcdtool_client::{Error, Result};
-
-use super::Printer;
 
 const INCOMPLETE: &str = "writing the output failed: it is incomplete";
 
 /// The kind of a command's work, which decides whether the command needs a reader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Work {
     /// A check, a dry run, a change with an end, or a short read. It is finished without a reader.
+    #[default]
     Finite,
     /// A read that can be long, and stops without a reader.
     LongRead,
@@ -34,7 +33,7 @@ pub(super) enum Written {
     LastPart,
 }
 
-pub(super) struct FailedWrite {
+struct FailedWrite {
     error: io::Error,
     written: Written,
     /// Whether the command has got this failure as an error.
@@ -55,23 +54,18 @@ impl FailedWrite {
     }
 }
 
-impl Printer {
-    #[must_use]
-    pub fn for_work(mut self, work: Work) -> Self {
-        self.work = work;
-        self
-    }
+/// The writes of one command.
+#[derive(Default)]
+pub(super) struct Writes {
+    pub(super) work: Work,
+    pub(super) stops_at_closed_pipe: bool,
+    failed_write: Option<FailedWrite>,
+}
 
-    /// Lets any write to a closed pipe end the command, as SIGPIPE ends a Go program.
-    pub fn stop_at_closed_pipe(&mut self) {
-        self.stops_at_closed_pipe = true;
-    }
-
+impl Writes {
     /// Records the result of a write. Fails only if the command must stop.
     pub(super) fn record(&mut self, written: Written, result: io::Result<()>) -> Result<()> {
         if let Err(error) = result {
-            // Write nothing more, because output with a gap could pass for complete.
-            self.out.discard();
             self.failed_write.get_or_insert(FailedWrite { error, written, is_returned: false });
         }
         let Some(failed) = &self.failed_write else {
@@ -85,9 +79,7 @@ impl Printer {
         Ok(())
     }
 
-    /// Fails if any write has failed. Call it before a step that relies on the output, such as
-    /// saving a position or holding a lock.
-    pub fn require_written(&mut self) -> Result<()> {
+    pub(super) fn require_written(&mut self) -> Result<()> {
         let Some(failed) = &mut self.failed_write else {
             return Ok(());
         };
@@ -96,7 +88,7 @@ impl Printer {
     }
 
     /// Combines the command's own result with a failed write. A failure stays a failure.
-    pub fn conclude(&self, result: Result<Outcome>) -> Result<Outcome> {
+    pub(super) fn conclude(&self, result: Result<Outcome>) -> Result<Outcome> {
         let Some(failed) = &self.failed_write else {
             return result;
         };
@@ -109,7 +101,9 @@ impl Printer {
             _ if failed.is_closed_pipe() => return result,
             Err(error) if !error.is_silent() && failed.is_returned => return Err(error),
             Err(error) if !error.is_silent() || error.kind() == Kind::OutcomeUnknown => {
-                return Err(error.add_hint(format!("{INCOMPLETE} ({})", failed.error)));
+                return Err(
+                    error.add_hint(format!("{INCOMPLETE} ({})", system_reason(&failed.error)))
+                );
             }
             Err(error) => error.code_of_etcdctl(),
             Ok(outcome) => outcome.code(),

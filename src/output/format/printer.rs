@@ -7,7 +7,7 @@ use clap::ValueEnum as _;
 use etcdtool_client::base::{Outcome, Reporter, exit};
 use etcdtool_client::{Error, Result};
 
-use super::failed_write::{FailedWrite, Work, Written};
+use super::failed_write::{Work, Writes, Written};
 use super::layout::TableStyle;
 use super::sink::Notes;
 use super::{Audience, Auto, Lines, Output, Sink, Table, Text, json, yaml};
@@ -30,9 +30,7 @@ pub struct Printer {
     fallback: Option<OutputChoice>,
     /// Whether an unsupported format is refused only after the command has run.
     checks_late: bool,
-    pub(super) work: Work,
-    pub(super) stops_at_closed_pipe: bool,
-    pub(super) failed_write: Option<FailedWrite>,
+    pub(super) writes: Writes,
 }
 
 impl Printer {
@@ -54,9 +52,7 @@ impl Printer {
             decodes: false,
             fallback: None,
             checks_late: false,
-            work: Work::Finite,
-            stops_at_closed_pipe: false,
-            failed_write: None,
+            writes: Writes::default(),
         }
     }
 
@@ -94,6 +90,36 @@ impl Printer {
     #[must_use]
     pub fn checking_late(self) -> Self {
         Self { checks_late: true, ..self }
+    }
+
+    #[must_use]
+    pub fn for_work(mut self, work: Work) -> Self {
+        self.writes.work = work;
+        self
+    }
+
+    /// Lets any write to a closed pipe end the command, as SIGPIPE ends a Go program.
+    pub fn stop_at_closed_pipe(&mut self) {
+        self.writes.stops_at_closed_pipe = true;
+    }
+
+    pub(super) fn record(&mut self, written: Written, result: io::Result<()>) -> Result<()> {
+        if result.is_err() {
+            // Write nothing more, because output with a gap could pass for complete.
+            self.out.discard();
+        }
+        self.writes.record(written, result)
+    }
+
+    /// Fails if any write has failed. Call it before a step that relies on the output, such as
+    /// saving a position or holding a lock.
+    pub fn require_written(&mut self) -> Result<()> {
+        self.writes.require_written()
+    }
+
+    /// The command's result, considering any failed write.
+    pub fn conclude(&self, result: Result<Outcome>) -> Result<Outcome> {
+        self.writes.conclude(result)
     }
 
     pub fn format(&self) -> Format {

@@ -69,7 +69,7 @@ impl<O: Output> Show<'_, O> {
     /// Warns that the reader of an endless JSON array, such as jq, probably waits for its end.
     fn suggest_jsonl(&self) {
         if self.needs_end()
-            && self.output.work == Work::Endless
+            && self.output.writes.work == Work::Endless
             && is_piped()
             && let Some(notes) = &self.output.out.notes
         {

@@ -130,6 +130,11 @@ impl LineReader<'_> {
         read_line(&mut self.stdin, self.is_drop_in).map_err(unreadable)
     }
 
+    /// Whether another line, even a blank one, has already been read ahead.
+    pub fn has_buffered_line(&self) -> bool {
+        self.stdin.buffer().contains(&b'\n')
+    }
+
     /// Whether further text has already been read ahead. Never waits for input.
     pub fn has_buffered_text(&self) -> bool {
         // Skip zeros too, because white space in UTF-16 contains them.

@@ -13,7 +13,9 @@ fn directory_of_backups_is_matched_with_the_connected_cluster() {
         site
     });
     let directory = staging.folder.path().display();
-    staging.run("backup create .").expect(0);
+    let created = staging.run("backup create . -o json").expect(0).json();
+    let file = format!("{directory}/{}", created["name"].as_str().unwrap());
+    production.expect(&format!("revert db --dry-run --from {file}"), 0, "are of cluster");
     let sources = [format!("--from {directory}"), format!("--backups {directory} --at now")];
     for source in &sources {
         for command in ["revert db --dry-run", "undelete db --dry-run", "kube restore ns/shop"] {
@@ -35,7 +37,9 @@ fn directory_of_backups_is_matched_with_the_connected_cluster() {
         let read = production.run(&format!("{command} --from {directory} {selected}")).expect(0);
         assert!(read.stdout_text().contains("staging"), "{read}");
     }
-    production.expect(&format!("revert db --from {directory} --cluster-id 1"), 2, &selected);
+    for message in [selected.as_str(), "no good backup of cluster 1"] {
+        production.expect(&format!("revert db --from {directory} --cluster-id 1"), 2, message);
+    }
 }
 
 #[test]

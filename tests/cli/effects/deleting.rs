@@ -41,7 +41,7 @@ fn empty_source_and_empty_prefix_are_refused_or_named() {
 
     for (line, code, message, left) in [
         ("import old.db --prefix app/ --prune", 1, "no key to import", 1),
-        (&format!("{mirror} --prefix app/"), 5, "no keys to mirror", 1),
+        (&format!("{mirror} --prefix app/"), 5, "that --prefix is right", 1),
         ("revert app/ --prefix --from old.db --dry-run", 0, "only deletes 1 key", 1),
         ("revert app/ --prefix --from old.db", 0, "only deletes 1 key", 0),
         ("revert app/a --from old.db", 0, "only deletes 1 key", 0),
@@ -50,7 +50,7 @@ fn empty_source_and_empty_prefix_are_refused_or_named() {
         ("revert other/ --prefix --from old.db", 0, "", 1),
         ("import old.db --prefix other/ --strip-prefix other/ --prune", 2, "needs a prefix", 1),
         (&format!("{mirror} --dry-run"), 0, "", 1),
-        (&format!("{mirror} --prefix other/ --no-dest-prefix"), 0, "every key in its store", 0),
+        (&format!("{mirror} --prefix other/ --dest-prefix="), 0, "every key in its store", 0),
     ] {
         put(&site.cluster, "app/a", "v");
         site.expect(line, code, message);

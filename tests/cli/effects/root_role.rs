@@ -6,7 +6,7 @@ use crate::support::{drop_in, words};
 #[test]
 fn own_root_role_is_never_lost_silently() {
     let site = Site::start(&["--auth"]);
-    site.write("auth.yaml", "users:\n  ann:\n    roles: []\n");
+    site.write("auth.yaml", "roles: {}\nusers:\n  ann:\n    roles: []\n");
     site.run("user add bob:secret --role root").expect(0);
 
     let warning = "this command runs as that user";

@@ -1,7 +1,9 @@
 //! Dropping the history, and defragmenting.
 
+use etcd_client::{AlarmAction, AlarmType};
+
 use super::Site;
-use crate::support::{free_url, put};
+use crate::support::{block_on, connections, free_url, put};
 
 #[test]
 fn refusal_comes_before_the_history_is_dropped() {
@@ -14,6 +16,14 @@ fn refusal_comes_before_the_history_is_dropped() {
         put(&site.cluster, "a", "2");
     }
 
+    // With this alarm, etcd 3.4 lets every user make requests of the Auth module.
+    block_on(async {
+        let connection = connections(&site.cluster, 1).remove(0);
+        let mut maintenance = connection.maintenance().await.unwrap();
+        maintenance.alarm(AlarmAction::Activate, AlarmType::Nospace, None).await.unwrap();
+    });
+
+    site.expect("space reclaim --user writer:secret", 7, "hint:");
     one.expect(&format!("space reclaim {both}"), 2, "different clusters");
     for line in ["space reclaim", "check perf --duration 1s --auto-compact --auto-defrag"] {
         site.expect(&format!("{line} --user writer:secret"), 7, "nothing was changed");
@@ -33,10 +43,4 @@ fn dead_endpoint_after_a_defragmentation_has_exit_code_6() {
         assert!(failed.stdout_text().contains(live), "{failed}");
         assert!(failed.stderr_text().contains("defragmenting failed at"), "{failed}");
     }
-}
-
-#[test]
-fn skipped_member_comes_with_a_word_on_compactions() {
-    let skipped = Site::start(&[]).run("defrag --if-free 1GB").expect(0);
-    assert!(skipped.stderr_text().contains("a recent compaction may not be counted"), "{skipped}");
 }

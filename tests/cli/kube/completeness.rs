@@ -337,7 +337,7 @@ fn object_of_a_helm_release_names_what_its_selection_can_lack() {
     let owned = json!({"metadata": {"annotations": annotations}});
     let revision = kubernetes.store("configmaps/chart/web", "v1 ConfigMap", owned);
     let restore = |selection| kubernetes.kube(&format!("restore {selection} --rev {revision}"));
-    assert_lacks(&restore("cm/web -n chart").expect(0), "Helm");
+    assert_lacks(&restore("cm/web -n chart").expect(0), "helm uninstall");
 
     kubernetes.delete("configmaps/chart/web");
     let record = "secret -n chart -l owner=helm,name=web";

@@ -238,7 +238,7 @@ fn selection_by_label_names_its_earlier_deletions() {
 
     let line = format!("kube restore cm -l app=web -n shop --from m1 --wal --until-index {index}");
     let restored =
-        assert_ends(logged.tool(&line).run(), 0, &["configmap/early -n shop is left out"]);
+        assert_ends(logged.tool(&line).run(), 0, &["configmap/early -n shop is missing"]);
     assert!(!restored.stderr_text().contains("configmap/other"), "{restored}");
 }
 
@@ -256,6 +256,7 @@ fn history_and_log_advise_the_same_objects_after_helm_uninstall() {
     update(&logged, &keys[1], Some(&object("ConfigMap", "b", "2", "")));
     record("deployed");
     record("uninstalling");
+    let marked = logged.mark();
     update(&logged, &keys[0], None);
     update(&logged, &keys[1], None);
     let index = logged.mark();
@@ -273,4 +274,33 @@ fn history_and_log_advise_the_same_objects_after_helm_uninstall() {
     });
     assert!(from_log.contains("name: a\n") && from_log.contains("deployed"), "{from_log}");
     assert_eq!(from_history, from_log);
+
+    let early =
+        logged.run(&format!("kube restore secret -n shop --from m1 --wal --until-index {marked}"));
+    assert_ends(early, 0, &["selects the state before `helm uninstall`"]);
+}
+
+#[test]
+fn advised_entry_loses_no_object_whose_earlier_value_is_older_than_the_log() {
+    let logged = Logged::start(&newest());
+    let key = |name| format!("/registry/configmaps/shop/{name}");
+    let store =
+        |name, text| update(&logged, &key(name), Some(&object("ConfigMap", name, name, text)));
+    store("c", "old");
+    let start = logged.mark();
+    store("a", "");
+    store("b", "");
+    update(&logged, &key("a"), None);
+    store("c", "new");
+    update(&logged, &key("b"), None);
+    let end = logged.mark();
+    logged.copy_log("cut", start);
+
+    let restored =
+        logged.run(&format!("kube restore cm -n shop --from cut --wal --until-index {end}"));
+    assert_ends(
+        restored,
+        0,
+        &["configmap/b -n shop is missing", "not in the manifest: configmap/a"],
+    );
 }

@@ -130,7 +130,8 @@ fn txn_file_has_lines_or_json() {
 #[test]
 fn txn_in_every_format() {
     let server = Cluster::start(&newest(), 1, &[]);
-    let text = "ver(\"a\") > 0\n\nput a 2 --prev-kv\nget a\ndel b c --prev-kv\n\nput a 1\nget b";
+    let text =
+        "ver(\"a\") > 0\n\nput a 2 --prev-kv\nget a\ndel b c --range --prev-kv\n\nput a 1\nget b";
     let path = file("formats.txn", text);
     let twice = |format: &str| {
         let mut transcript = Transcript::default();

@@ -44,7 +44,7 @@ fn interrupted_keep_alive_leaves_the_lease() {
     let server = SERVERS.newest();
     let lease = grant(server, "60");
     for (number, code) in [(Signal::INT, 130), (Signal::TERM, 143)] {
-        let line = format!("lease keep-alive {lease} -o json");
+        let line = format!("lease keep-alive {lease} -o json --quiet");
         let mut keeping = Running::start(tool(server, words(&line)));
         assert_eq!(keeping.line(), "[");
         keeping.byte();
@@ -112,6 +112,7 @@ fn renewal_that_the_proxy_ignores_is_a_failure() {
 
     for (line, code) in [
         ("lease keep-alive 7 --once --command-timeout 30s", 1),
+        ("lock detached --detach --ttl 600 --command-timeout 30s", 0),
         ("lock job --ttl 3 -- sleep 60", 8),
     ] {
         let failed = run(&cluster, &format!("--endpoints {proxy} {line}")).expect(code);

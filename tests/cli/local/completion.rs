@@ -96,6 +96,15 @@ fn tab_completes_names(command: &str, load: &str) {
     complete("etcdtool snapshot restore ~/my\to\t", &["restore", &spaced]);
     complete("etcdtool lock job -- cat ~/ca\t", &["cat", &path]);
     complete(&format!("etcdtool --key={}/ca\t", home.display()), &[&format!("--key={path}")]);
+    complete("etcdtool diff ~/ca\t", &["diff", &path]);
+    complete("etcdtool watch a -- tac ~/ca\t", &["tac", &path]);
+    complete(
+        &format!("etcdtool config set p cert={}/ca\t", home.display()),
+        &[&format!("cert={path}")],
+    );
+    if shell == "zsh" {
+        complete("etcdtool --cert=~/ca\t", &["--cert=~/ca"]);
+    }
     // The shell would refuse to run the line if the file's name were incomplete.
     complete("etcdtool put redirected < ~/ca\t", &["put", "redirected"]);
     complete("etcdtool put joined <~/ca\t", &["put", "joined"]);

@@ -73,7 +73,10 @@ fn defrag_frees_space_and_shows_sizes() {
             let skipped = run(server, &format!("defrag --cluster --if-free {free}")).expect(0);
             assert_eq!(skipped.stdout_text(), "");
             let reason = skipped.stderr_text();
-            assert!(reason.starts_with("skipping m1: ") && reason.ends_with(" are in use\n"));
+            assert!(
+                reason.starts_with("skipping m1: ")
+                    && reason.contains(" are in use; a recent compaction")
+            );
         }
         // A commit in between can change the reported space.
         let defragmented = OnceCell::new();
@@ -240,5 +243,6 @@ fn member_that_dies_after_the_request_has_an_unknown_outcome() {
         IS_GONE.fetch_or(is_done(chunk), Ordering::Relaxed);
         if IS_GONE.load(Ordering::Relaxed) { Action::Disconnect } else { Action::Forward }
     });
-    run(&server, &format!("defrag --endpoints {}", proxy.endpoint())).expect(8);
+    let failed = run(&server, &format!("defrag --endpoints {}", proxy.endpoint())).expect(8);
+    assert!(failed.stderr_text().contains("may have been defragmented"), "{failed}");
 }

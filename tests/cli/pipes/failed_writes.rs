@@ -28,6 +28,9 @@ fn run_into(stdout: Stdio, program: Program) -> (i32, String) {
 fn failing_commands_of_each_module_still_fail() {
     let server = Cluster::start(&newest(), 1, &["--auth"]);
     put(&server, "large", &"x".repeat(100_000));
+    let object = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"large"}}"#;
+    put(&server, "/registry/configmaps/default/large", object);
+    put(&server, "/registry/configmaps/default/damaged", "?");
     run(&server, "user add nobody:secret").expect(0);
     run(&server, "lease grant 600 --id 7").expect(0);
     run(&server, "put leased x --lease 7").expect(0);
@@ -42,6 +45,8 @@ fn failing_commands_of_each_module_still_fail() {
         ("put large new --if-absent", 5),
         ("get missing --exit-code -o json", 4),
         ("get --each large missing --print-value-only", 4),
+        ("kube get cm large missing -o yaml", 4),
+        ("kube get cm -o yaml", 1),
         ("diff rev=1 --values", 5),
         ("lease revoke 7 8", 5),
         ("wait large --absent --timeout 200ms", 5),

@@ -27,6 +27,8 @@ fn txn_warns_of_further_text_but_does_not_wait_for_it() {
     let server = SERVERS.newest();
     let shifted = txn_from_stdin(server, "\nput shifted/a 1\n\n\nput shifted/b 2\n").expect(0);
     assert!(shifted.stderr_text().contains("after the third blank line"), "{shifted}");
+    let shifted = txn_from_stdin(server, "ver(\"none\") > 0\n\n\nput shifted/a 1\n\n\n").expect(5);
+    assert!(shifted.stderr_text().contains("run if a condition fails"), "{shifted}");
 
     let (running, mut stdin) = Running::start_with_stdin(tool(server, ["txn"]));
     std::io::Write::write_all(&mut stdin, b"\nput shifted/a 2\n\n\n \r\n\n").unwrap();
@@ -37,6 +39,7 @@ fn txn_warns_of_further_text_but_does_not_wait_for_it() {
 #[test]
 fn misplaced_line_of_a_txn_names_its_part() {
     for (text, part) in [
+        ("if mod(\"a\") > \"0\"\n", "first part"),
         ("compares:\nmod(\"a\") > \"0\"\n\n\n\n", "first part"),
         ("mod(\"a\") > \"0\"\nput a b\n", "first part"),
         ("\nmod(\"a\") > \"0\"\n\n\n", "second part"),
@@ -62,6 +65,9 @@ fn dash_is_standard_input_unless_a_file_has_that_name() {
     assert_eq!(value_after("put dash --file -", "piped\n"), "piped\n");
     let json = r#"{"success": [{"put": {"key": "dash", "value": "json"}}]}"#;
     assert_eq!(value_after("txn --file -", json), "json");
+    for cut in ["", "\nput dash cu"] {
+        tool(server, words("txn --file -")).stdin(cut).run().expect(2);
+    }
 
     std::fs::write(folder.path().join("-"), "\nput dash file\n").unwrap();
     assert_eq!(value_after("txn --file -", json), "file");

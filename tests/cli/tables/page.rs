@@ -140,10 +140,11 @@ fn tables_have_one_style() {
 }
 
 const LONG_KEY: &str = "/registry/pods/kube-system/coredns-autoscaler-7d9f8c6b5d-x2x7k";
-/// The tables that show or change [`LONG_KEY`], which replaces `KEY`.
+/// The tables that show or change [`LONG_KEY`], which replaces `KEY`. They have no short keys,
+/// because one long key among those hides no column, and overflows in its own row.
 const WITH_KEY: &[&str] = &[
-    "du / --top 3",
-    "du / --top 3 -o table",
+    "du /registry/pods/kube-system/ --top 3",
+    "du /registry/pods/kube-system/ --top 3 -o table",
     "du /registry/pods/kube-system/",
     "du /registry/pods/kube-system/ --since-rev 3 -o table",
     "ls -l /registry/pods/kube-system/",

@@ -41,6 +41,8 @@ pub struct Backup {
     pub name: BackupName,
     /// Whether the snapshot was passed to a command, so that only its JSON file is here.
     pub is_piped: bool,
+    /// Whether the backup was taken during the alarm CORRUPT, and may have wrong values.
+    pub has_corrupt_alarm: bool,
     pub form: Form,
     /// Whether it has a JSON file that can be read.
     pub has_record: bool,
@@ -257,6 +259,7 @@ impl Backup {
             name,
             remnant,
             is_piped: record.piped,
+            has_corrupt_alarm: record.corrupt_alarm,
             form: record.form(),
             has_record: true,
             failure,

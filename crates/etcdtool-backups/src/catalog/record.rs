@@ -68,6 +68,10 @@ pub struct BackupRecord {
     /// The damage that a check or a restore has found; absent without any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub damage: Option<String>,
+    /// True if the alarm CORRUPT was raised, so that values may be wrong; absent otherwise, and
+    /// before version 1.4.0.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub corrupt_alarm: bool,
 }
 
 /// A compressed or encrypted snapshot.
@@ -168,6 +172,7 @@ impl BackupRecord {
             predecessor: None,
             checked: Some(time::date_and_time(time::now())),
             damage: None,
+            corrupt_alarm: false,
         }
     }
 

@@ -9,6 +9,8 @@ pub enum ServerError {
     NoUser,
     /// The user was created without a password, and so cannot log in with one.
     NoPassword,
+    /// The user name or the password is wrong.
+    WrongPassword,
     /// The token has expired, or its user has changed.
     InvalidToken,
     /// Users or roles changed after the member accepted the call.

@@ -67,7 +67,7 @@ const REFUSALS: &[Refusal] = {
     &[
         ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what the roles of a user allow", Suggestion::on_cluster("user get --detail")))))),
         ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
-        ("authentication failed", None, Some((Refused, Authentication, WithCommand(|| message!("etcd does not report whether the user or the password is wrong; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
+        ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("etcd does not report whether the user or the password is wrong; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
         ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
         ("invalid auth token", Some(InvalidToken), Some((Refused, Authentication, Text("the token has expired or belongs to another cluster: get a new one, or use --user")))),
         ("user name not found", Some(UserNotFound), Some((NotFound, ServerRefusal, Absent))),
@@ -152,6 +152,7 @@ mod tests {
             (RootLacksRole, "etcdserver: root user does not have root role"),
             (LeaseNotFound, "etcdserver: requested lease not found"),
             (NoPassword, "auth: authentication failed, password was given for no password user"),
+            (WrongPassword, "etcdserver: authentication failed, invalid user ID or password"),
             (LeaseExists, "etcdserver: lease already exists"),
             (EmptyKey, "etcdserver: key is not provided"),
             (DuplicateKey, "etcdserver: duplicate key given in txn request"),

@@ -3,7 +3,6 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use futures_util::future::join_all;
 use simple_dns::Name;
 
 use super::dns::{self, Records, Resolver};
@@ -45,7 +44,7 @@ impl Discovery {
     ) -> Result<Vec<Endpoint>> {
         let mut answers = self.records(&self.domain, resolver, allowed).await?;
         if let [Err(one), Err(other)] = &answers {
-            let Some(found) = self.search(resolver, allowed).await else {
+            let Some(found) = self.search(&answers, resolver, allowed).await else {
                 return Err(undiscovered(self.names(&self.domain).iter().zip([one, other])));
             };
             answers = found;
@@ -103,16 +102,28 @@ impl Discovery {
         Ok(answers.await.unwrap_or_else(|_| (silence(), silence())).into())
     }
 
-    /// The records in the first search domain that has any. A final dot turns the search off.
-    async fn search(&self, resolver: &Resolver, allowed: Duration) -> Option<[Records; 2]> {
-        if self.domain.ends_with('.') {
+    /// The records in the first search domain that has any. `typed` has the failures for the name
+    /// itself. A final dot turns the search off. A timeout ends it, because the name without a
+    /// response may be the right one, and a later one may belong to another cluster.
+    async fn search(
+        &self,
+        typed: &[Records; 2],
+        resolver: &Resolver,
+        allowed: Duration,
+    ) -> Option<[Records; 2]> {
+        let timeout = Err(no_response_within(allowed));
+        if self.domain.ends_with('.') || typed.contains(&timeout) {
             return None;
         }
 
-        let domains: Vec<_> =
-            resolver.search.iter().map(|it| format!("{}.{it}", self.domain)).collect();
-        let answers = join_all(domains.iter().map(|it| self.records(it, resolver, allowed))).await;
-        answers.into_iter().flatten().find(|records| records.iter().any(|it| it.is_ok()))
+        for suffix in &resolver.search {
+            match self.records(&format!("{}.{suffix}", self.domain), resolver, allowed).await {
+                Ok(records) if records.iter().any(|it| it.is_ok()) => return Some(records),
+                Ok(records) if records.contains(&timeout) => return None,
+                _ => {}
+            }
+        }
+        None
     }
 
     fn query_name<'a>(&self, name: &'a str) -> Result<Name<'a>> {

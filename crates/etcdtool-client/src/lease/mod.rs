@@ -7,7 +7,7 @@ mod renewals;
 pub use calls::{grant_lease, list_leases, revoke_lease, time_to_live};
 pub(crate) use calls::{grant_lease_repeatedly, keep_leases, revoke_lease_repeatedly};
 pub use keeper::Keeper;
-pub use renewals::{Renewals, renew};
+pub use renewals::{Renewals, renew, renew_unchecked};
 
 use crate::base::error::Kind;
 use crate::base::golang::integer;

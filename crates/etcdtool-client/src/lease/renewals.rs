@@ -15,15 +15,21 @@ use crate::{Connection, Error, Result};
 const PROXY_LIMIT: &str = "with authentication, `etcd grpc-proxy` does not renew leases: if the endpoint is such a proxy, connect to the members instead";
 
 /// Renews the lease once, within the command timeout; [`Kind::NotFound`] if there is none.
-pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
+pub async fn renew_unchecked(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
     connection.with_command_timeout().connect().await?;
     let allowed = connection.command_timeout();
     let opened = time::timeout(allowed, Renewals::open(connection, id)).await;
     let (_, renewed) = opened.unwrap_or_else(|_| Err(too_late(connection, id, allowed)))?;
+    Ok(renewed)
+}
 
+/// Like [`renew_unchecked`], but also fails if a proxy is found to have ignored the renewal.
+pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
+    let renewed = renew_unchecked(connection, id).await?;
     if can_be_ignored(connection) {
         // Give up before the next renewal is due, because the granted TTL is only for a check.
-        let limit = allowed.min(Duration::from_secs(renewed.ttl.unsigned_abs()) / 3);
+        let limit =
+            connection.command_timeout().min(Duration::from_secs(renewed.ttl.unsigned_abs()) / 3);
         if let Ok(Ok(lease)) = time::timeout(limit, time_to_live(connection, id, false)).await {
             require_full_ttl(connection, &renewed, lease.granted_ttl)?;
         }
@@ -34,7 +40,7 @@ pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveR
 /// Whether to suspect that a proxy ignores a renewal. The drop-in trusts each response, as etcdctl
 /// does.
 fn can_be_ignored(connection: &Connection) -> bool {
-    connection.is_native() && connection.has_identity()
+    connection.is_native() && (connection.has_user() || connection.has_fixed_token())
 }
 
 /// Fails if the response has only the remaining time of a lease that was not renewed.

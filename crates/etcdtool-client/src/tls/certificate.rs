@@ -35,6 +35,8 @@ pub struct CertificateFields {
     pub common_name: Option<String>,
     pub issuer: String,
     pub names: Vec<String>,
+    /// The names of the type IP. A DNS name that looks like an address matches no address.
+    addresses: Vec<IpAddr>,
     /// The serial number in hex.
     pub serial: String,
     pub not_before: Timestamp,
@@ -55,8 +57,7 @@ impl CertificateFields {
     pub fn lists_host(&self, host: &str) -> bool {
         let without_zone = host.split('%').next().unwrap_or(host);
         if let Ok(address) = without_zone.parse::<IpAddr>() {
-            let mut listed = self.names.iter().flat_map(|name| name.parse::<IpAddr>());
-            return listed.any(|it| it.to_canonical() == address.to_canonical());
+            return self.addresses.iter().any(|it| it.to_canonical() == address.to_canonical());
         }
 
         let host = host.trim_end_matches('.');
@@ -167,6 +168,7 @@ fn read(der: &[u8]) -> Result<CertificateFields, x509_cert::der::Error> {
         common_name: common_name.map(String::from),
         issuer: certificate.issuer().to_string(),
         names: names.iter().filter_map(name).collect(),
+        addresses: names.iter().filter_map(address).collect(),
         serial: to_hex(certificate.serial_number().as_bytes()),
         not_before: validity.not_before.into(),
         not_after: validity.not_after.into(),
@@ -197,14 +199,17 @@ fn uncheckable_type(name: &GeneralName) -> Option<&'static str> {
 fn name(name: &GeneralName) -> Option<String> {
     match name {
         GeneralName::DnsName(name) => Some(name.to_string()),
-        GeneralName::IpAddress(address) => {
-            let bytes = address.as_bytes();
-            let four = <[u8; 4]>::try_from(bytes).map(IpAddr::from);
-            let address = four.or_else(|_| <[u8; 16]>::try_from(bytes).map(IpAddr::from));
-            address.ok().map(|address| address.to_string())
-        }
-        _ => None,
+        _ => address(name).map(|address| address.to_string()),
     }
+}
+
+fn address(name: &GeneralName) -> Option<IpAddr> {
+    let GeneralName::IpAddress(address) = name else {
+        return None;
+    };
+    let bytes = address.as_bytes();
+    let four = <[u8; 4]>::try_from(bytes).map(IpAddr::from);
+    four.or_else(|_| <[u8; 16]>::try_from(bytes).map(IpAddr::from)).ok()
 }
 
 pub(super) fn distinguished_name(der: &[u8]) -> Option<String> {
@@ -235,6 +240,15 @@ mod tests {
         assert_eq!(read.not_before.day(), "2001-02-03");
         assert!(read.is_for_clients);
         assert!(read.not_before.days_left() < -8000 && read.not_after.days_left() > 300_000);
+    }
+
+    #[test]
+    fn address_is_listed_only_by_a_name_of_the_type_ip() {
+        let mut params = CertificateParams::new(["10.0.0.1".to_owned()]).unwrap();
+        params.subject_alt_names.push(rcgen::SanType::DnsName("10.0.0.2".try_into().unwrap()));
+        let made = params.self_signed(&KeyPair::generate().unwrap()).unwrap();
+        let read = Certificate::from(made.der()).contents.unwrap();
+        assert!(read.lists_host("10.0.0.1") && !read.lists_host("10.0.0.2"));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use etcdtool_client::base::{Suggestion, counted, message};
 
 use super::findings::{Finding, LEADER, Level, MEMBERS, QUORUM, login_advice, notable, readable};
 use super::observation::{Member, Observation, Problem, ProblemKind, count_quorum, has_quorum};
-use super::peers::unlinked_voters;
+use super::peers::fault_tolerance;
 use crate::Presence;
 use crate::survey::describe_copy;
 use crate::thresholds::{ELECTIONS, READ};
@@ -151,8 +151,8 @@ fn quorum(members: &[Member]) -> Finding {
             format!("{respond}, and {untried} could not be asked")
         } else if all == 2 {
             format!("{respond}, 0 more may fail: add a third member")
-        } else if unknown == 0 && quorum.holds() && unlinked_voters(members).is_empty() {
-            format!("{respond}, {} more may fail", quorum.fault_tolerance())
+        } else if unknown == 0 && quorum.holds() {
+            format!("{respond}, {} more may fail", fault_tolerance(members))
         } else {
             format!("{respond}, and the cluster has a quorum")
         };

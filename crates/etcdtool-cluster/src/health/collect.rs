@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::catalog::{Catalog, Location};
 use etcdtool_client::base::error::{Kind, ServerError};
-use etcdtool_client::kv;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
+use etcdtool_client::{Deadline, kv};
 use futures_util::future::join_all;
 
 use super::expiry::{self, end_of};
@@ -37,6 +37,8 @@ pub struct Scope {
     /// Whether to add the measurements that only `diagnose` needs: writes that change no key, and
     /// the metrics of members that accept connections but do not respond.
     pub causes: bool,
+    /// Whether the caller measures again until the cluster is healthy.
+    pub is_repeated: bool,
 }
 
 /// Measures all members concurrently. Fails only if the settings are invalid.
@@ -114,6 +116,8 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         });
     }
 
+    let has_lagging_voter = has_quorum(&members)
+        && members.iter().any(|it| !it.is_learner && it.is_up() && it.read_seconds.is_err());
     let mut seen = Observation::of(&survey, members, scope.sample);
     seen.backups = backups;
     seen.client_certificate_end = measured.iter().filter_map(|it| it.client_certificate_end).min();
@@ -124,7 +128,17 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
     }
 
     if scope.data {
-        seen.data = Some(data(&survey, connector).await);
+        // The comparison waits for a voter that catches up, which could outlast the caller's limit.
+        let limit = if scope.is_repeated && has_lagging_voter {
+            Deadline::after(connector.command_timeout())
+        } else {
+            Deadline::never()
+        };
+        let compared = limit.limit(data(&survey, connector)).await;
+        seen.data = Some(
+            compared
+                .unwrap_or_else(|| Data::Unknown("a member does not serve reads yet".to_owned())),
+        );
     } else {
         seen.undecided = undecided(&survey, connector);
     }

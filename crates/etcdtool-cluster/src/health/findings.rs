@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::base::{Message, Suggestion, message, readable_duration};
+use etcdtool_client::identify;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -27,8 +29,7 @@ pub const CHECKS: &[&str] = &[
 
 /// The remedy for a check that the cluster has refused for this reason.
 pub(crate) fn login_advice(reason: &str) -> &'static str {
-    // Look at the text, because a saved report has nothing else.
-    if reason.contains("authentication failed") {
+    if matches!(identify(reason), Some(ServerError::WrongPassword | ServerError::NoPassword)) {
         "the login was refused: check the user name and the password"
     } else {
         "log in with --user, best as a user with the role root"

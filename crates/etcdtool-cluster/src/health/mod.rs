@@ -38,6 +38,7 @@ pub use metrics::Metrics;
 pub use observation::{
     Member, Observation, Problem, ProblemKind, Reading, Status, count_quorum, has_quorum,
 };
+pub use peers::fault_tolerance;
 pub use performance::failure_level;
 pub use replication::leader;
 pub(crate) use slowness::{Compared, has_backlog};

@@ -4,7 +4,7 @@
 use etcdtool_client::base::Suggestion;
 
 use super::findings::{Finding, Level};
-use super::observation::{Member, Observation};
+use super::observation::{Member, Observation, count_quorum};
 use crate::links::Links;
 
 const NETWORK: &str = "network";
@@ -80,4 +80,9 @@ pub(crate) fn is_closed_to_peers(member: &Member, members: &[Member]) -> bool {
         }
     }
     has_one_way_link
+}
+
+/// How many more voters may fail. Each pair without a connection can cost the quorum one vote.
+pub fn fault_tolerance(members: &[Member]) -> usize {
+    count_quorum(members).fault_tolerance().saturating_sub(unlinked_voters(members).len())
 }

@@ -1,7 +1,7 @@
 //! Alarms, and the size of the database.
 
-use etcdtool_client::base::Suggestion;
 use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::maintenance::AlarmKind;
 
 use super::findings::{Finding, Level, notable, readable};
@@ -119,7 +119,9 @@ fn stray_corruption(member: &str, seen: &Observation) -> Finding {
     let message = format!(
         "the alarm CORRUPT is raised for {subject}: compare the members' data, and disarm the alarm only if all members agree"
     );
-    Finding::new(Level::Critical, ALARMS, message).command(Suggestion::on_cluster(COMPARE_DATA))
+    Finding::new(Level::Critical, ALARMS, message)
+        .advice(message!("`{}` has the steps", Suggestion::local("help troubleshooting")))
+        .command(Suggestion::on_cluster(COMPARE_DATA))
 }
 
 fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, Finding)> {

@@ -49,7 +49,7 @@ impl Load<'_> {
 impl Cleaned {
     /// An error if something is left, or the space was not freed as requested.
     pub fn check(&self) -> Result<()> {
-        self.shrink_failure.clone().or(self.problem.clone()).map_or(Ok(()), Err)
+        self.problem.clone().or(self.shrink_failure.clone()).map_or(Ok(()), Err)
     }
 
     /// Prints the remaining keys and leases, for a command that ends with another error.
@@ -88,4 +88,16 @@ pub(super) async fn step<T>(
 
 fn given_up(reason: String) -> Error {
     Error::failed("the clean-up was not completed").cause(Stage::Timeout, None, reason)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn failed_defragmentation_does_not_hide_the_keys_that_are_left() {
+        let [problem, shrink_failure] = ["keys", "space"].map(|left| Some(Error::failed(left)));
+        let cleaned = Cleaned { problem, shrink_failure, ..Cleaned::default() };
+        assert_eq!(cleaned.check().unwrap_err().message(), "keys");
+    }
 }

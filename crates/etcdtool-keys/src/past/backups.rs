@@ -176,7 +176,10 @@ impl AllBackups {
     /// The error for when no cluster can be chosen. `failure` is the error from contacting the live
     /// cluster, if any.
     pub fn undecided(&self, failure: Option<Error>) -> Error {
-        let error = failure.unwrap_or_else(|| self.lacks("good backup of this cluster"));
+        let error = failure.unwrap_or_else(|| match self.named {
+            Some(named) => self.lacks(&format!("good backup of cluster {named:x}")),
+            None => self.lacks("good backup of this cluster"),
+        });
         match self.choices(|_| true) {
             Some(choices) => error.hint(choices),
             None => error,
@@ -233,13 +236,7 @@ impl OwnBackups {
     /// Fails if the backups belong to another cluster, where the same revision numbers refer to
     /// different changes.
     pub fn check_cluster(&self, current: &CurrentCluster) -> Result<()> {
-        let own = self.cluster;
-        let current = current.id;
-        if own == current {
-            return Ok(());
-        }
-        let message = format!("the backups are of cluster {own:x}, and this is {current:x}");
-        Err(Error::usage(message))
+        current.check_is(self.cluster)
     }
 
     /// Fails if the backup is from another cluster or from before a restore, because its revision
@@ -269,7 +266,7 @@ impl OwnBackups {
             let message = format!("no backup of this cluster is from before {time}{oldest}");
             return Err(self.mention_last(Error::new(Kind::NotFound, message), at));
         };
-        for warning in own.skipped(choice.chosen.name, Some(at)) {
+        for warning in own.choice_warnings(choice.chosen.name, Some(at)) {
             reporter.warn_always(&warning);
         }
         let next = match choice.next {
@@ -329,6 +326,16 @@ impl Access<'_> {
 }
 
 impl CurrentCluster {
+    /// Fails unless this is the cluster `own`, to which backups belong.
+    pub(super) fn check_is(&self, own: u64) -> Result<()> {
+        let current = self.id;
+        if own == current {
+            return Ok(());
+        }
+        let message = format!("the backups are of cluster {own:x}, and this is {current:x}");
+        Err(Error::usage(message))
+    }
+
     pub async fn ask(connection: &Connection) -> Result<Self> {
         let (header, position) = match maintenance::status(connection).await {
             // Some etcd versions allow only root to read the status, so fall back to the member

@@ -152,7 +152,11 @@ impl When {
                 }
                 let backups = backups.clone().at(Some(at));
                 let known = Box::pin(time::resolve(at.seconds, &backups, purpose, access)).await?;
-                return Box::pin(known.open(range, purpose, access)).await;
+                match known {
+                    // `resolve` has already checked the cluster of this backup.
+                    Self::Snapshot { address, .. } => (access.file(&address, purpose), 0, None),
+                    known => return Box::pin(known.open(range, purpose, access)).await,
+                }
             }
             Self::Revision { revision, backups } => {
                 let request =

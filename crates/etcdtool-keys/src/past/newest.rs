@@ -1,7 +1,7 @@
 //! `--from DIRECTORY` for a command that restores keys, which chooses and checks the cluster as it
 //! does for `--backups`.
 
-use etcdtool_backups::catalog::Catalog;
+use etcdtool_backups::catalog::{BackupName, Catalog};
 use etcdtool_backups::changes::ChangeListing;
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_backups::{Address, Origin, find_origin, newest_backup};
@@ -20,7 +20,10 @@ pub(super) async fn to_restore(
     access: &Access<'_>,
 ) -> Result<Snapshot> {
     let catalog = match find_origin(address, cluster, &access.storage) {
-        Origin::Snapshot(snapshot) => return Ok(snapshot),
+        Origin::Snapshot(snapshot) => {
+            warn_of_cluster_in_name(address, access).await;
+            return Ok(*snapshot);
+        }
         Origin::Location(location) => Catalog::read(&location)?,
     };
     let backups =
@@ -43,4 +46,15 @@ pub(super) async fn to_restore(
         warn_of_other_timeline(&own, known, Purpose::Restore, access).await;
     }
     Ok(snapshot)
+}
+
+/// Warns if a single snapshot has the name of another cluster's backup.
+async fn warn_of_cluster_in_name(address: &Address, access: &Access<'_>) {
+    let file = address.as_written().file_name().and_then(|it| it.to_str());
+    if let Some(name) = file.and_then(BackupName::of_argument)
+        && let Ok(current) = access.current_cluster().await
+        && let Err(other) = current.check_is(name.cluster)
+    {
+        access.warn(other.message(), Purpose::Restore);
+    }
 }

@@ -163,10 +163,15 @@ async fn delete(args: &DeleteArgs, cx: &Context, printer: &mut Printer) -> Resul
         cx.agree(&printable(prompt.as_bytes()))?;
         auth = cx.connection_after_prompt().auth().await?;
     }
-    let response = auth.user_delete(name).await?;
-    let message = format!("User {name} deleted");
-    printer.print(&DoneOutput::new(response.0.header, message))?;
-    Ok(Outcome::DONE)
+    printer.run(args.send(auth)).await
+}
+
+impl DeleteArgs {
+    pub(crate) async fn send(&self, mut auth: AuthClient) -> Result<DoneOutput> {
+        let name = self.name.as_str();
+        let response = auth.user_delete(name).await?;
+        Ok(DoneOutput::new(response.0.header, format!("User {name} deleted")))
+    }
 }
 
 async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -254,15 +259,18 @@ async fn revoke_role(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<DoneOutput>()?;
-    let user = args.name.as_str();
-    let role = args.role.as_str();
-    let mut auth = connect(cx).await?;
-    if role == ROOT {
-        warn_of_lockout(user, cx).await;
+    let auth = connect(cx).await?;
+    if args.role == ROOT {
+        warn_of_lockout(&args.name, cx).await;
     }
+    printer.run(args.send(auth)).await
+}
 
-    let response = auth.user_revoke_role(user, role).await?;
-    let message = format!("Role {role} is revoked from user {user}");
-    printer.print(&DoneOutput::new(response.0.header, message))?;
-    Ok(Outcome::DONE)
+impl RevokeRoleArgs {
+    pub(crate) async fn send(&self, mut auth: AuthClient) -> Result<DoneOutput> {
+        let user = self.name.as_str();
+        let role = self.role.as_str();
+        let response = auth.user_revoke_role(user, role).await?;
+        Ok(DoneOutput::new(response.0.header, format!("Role {role} is revoked from user {user}")))
+    }
 }

@@ -59,10 +59,10 @@ difference, 5 if there is one.";
 #[command(after_help = EXAMPLES, alias = "di", mut_arg("at", instead_of_old))]
 pub struct DiffArgs {
     /// Old keys: FILE, @CONTEXT, HOST:PORT or rev=REVISION
-    #[arg(required_unless_present_any = ["new_prefix", "at"], value_parser = source())]
+    #[arg(required_unless_present_any = ["new_prefix", "at"], value_parser = source(), value_hint = clap::ValueHint::AnyPath)]
     old: Option<Compared>,
     /// New keys, in the same notation [default: the current cluster]
-    #[arg(value_parser = source())]
+    #[arg(value_parser = source(), value_hint = clap::ValueHint::AnyPath)]
     new: Option<Compared>,
     /// Compare only keys with PREFIX [default: all keys]
     #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true, add = Candidates::Keys)]

@@ -91,6 +91,6 @@ impl Row for Growth {
             "REVISIONS" => format!("{:+}", growth.revisions),
         })
         .optional("")
-        .expendable(["REVISIONS", "KEYS"])
+        .expendable(["REVISIONS", "KEYS", "SIZE"])
     }
 }

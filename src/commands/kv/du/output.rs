@@ -100,6 +100,6 @@ impl Row for Used {
             "REVISIONS" => used.revisions,
         })
         .optional("")
-        .expendable(["REVISIONS", "KEYS"])
+        .expendable(["REVISIONS", "KEYS", "SIZE"])
     }
 }

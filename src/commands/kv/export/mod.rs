@@ -150,15 +150,14 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
     exported?;
 
     // Mention the scope, because the file's name may have been meant as a prefix.
-    if let Some(file) = args.file()
+    if args.file().is_some()
         && range.is_whole_keyspace()
         && args.filter.is_empty()
         && !args.skip_leased
     {
-        let file = file.display();
-        cx.reporter().status(&format!(
-            "note: these are all keys, and {file} is the file's name; --prefix selects keys"
-        ));
+        cx.reporter().status(
+            "note: these are all keys; the argument names the file, and --prefix selects keys",
+        );
     }
     Ok(Outcome::DONE)
 }

@@ -193,6 +193,7 @@ impl List for HistoryOutput {
                 "VALUE" => value_cell(event),
             })
             .renamed("REVISION", "REV")
+            .expendable(["CHANGE", "TIME"])
             .if_empty("no changes");
         }
         table!(events, |event| {
@@ -202,6 +203,7 @@ impl List for HistoryOutput {
             "VALUE" => value_cell(event),
         })
         .renamed("REVISION", "REV")
+        .expendable(["CHANGE"])
         .if_empty("no changes")
     }
 }

@@ -3,6 +3,7 @@
 use std::fs::File;
 use std::path::Path;
 
+use clap::CommandFactory;
 use clap::error::ErrorKind;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{LARGE, SavedFile};
@@ -13,7 +14,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::txn::script::{Line, Reader, Script, ScriptInput, ScriptSection};
 use etcdtool_keys::txn::{SyntaxError, json};
 
-use super::{Request, TxnArgs, invalid};
+use super::{Request, RequestLine, TxnArgs, invalid, words_of};
 use crate::commands::kv::del::danger::Danger;
 use crate::commands::kv::put::means_stdin;
 use crate::commands::shared::line;
@@ -23,7 +24,13 @@ pub(super) fn read_file(file: &Path, cx: &Context) -> Result<TxnRequest> {
     let limit = cx.request_limit();
     if means_stdin(file) {
         cx.announce_stdin("the transaction");
-        return parse_file(&SavedFile::new("standard input", cx.read_stdin(limit)?).text()?, cx);
+        let text = SavedFile::new("standard input", cx.read_stdin(limit)?).text()?;
+        if !is_json(&text) && !text.ends_with('\n') {
+            return Err(invalid("standard input is empty, or ends in the middle of a line").hint(
+                "check the command that writes it, and end the last line with a line break",
+            ));
+        }
+        return parse_file(&text, cx);
     }
 
     let name = file.display().to_string();
@@ -32,8 +39,12 @@ pub(super) fn read_file(file: &Path, cx: &Context) -> Result<TxnRequest> {
         .map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
 }
 
+fn is_json(text: &str) -> bool {
+    text.trim_start().starts_with('{')
+}
+
 fn parse_file(text: &str, cx: &Context) -> Result<TxnRequest> {
-    if text.trim_start().starts_with('{') {
+    if is_json(text) {
         return json::parse(text).map_err(|error| syntax_error(&error));
     }
 
@@ -99,6 +110,10 @@ pub(super) fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
         cx.reporter().warn_always(
             "the text after the third blank line is ignored: each blank line ends a part, so an extra one moves the following requests into the wrong part",
         );
+    } else if input.has_buffered_line() && script.success.is_empty() && !script.failure.is_empty() {
+        cx.reporter().warn_always(
+            "there is an extra blank line, and all requests are in the third part, so they run if a condition fails",
+        );
     }
     requests(&script, cx.request_limit(), cx.reporter())
 }
@@ -112,10 +127,12 @@ fn push(reader: &mut Reader, line: &[u8]) -> Result<()> {
         return Ok(());
     };
 
-    // A quoted key in parentheses shows that the line was meant as a condition.
+    // One word before a parenthesis shows that the line was meant as a condition.
+    let is_condition =
+        line.split_once('(').is_some_and(|(target, _)| !target.trim().contains([' ', ':']));
     let is_misplaced = match section {
-        ScriptSection::Compares => !line.contains("(\""),
-        ScriptSection::Success | ScriptSection::Failure => line.contains("(\""),
+        ScriptSection::Compares => !is_condition,
+        ScriptSection::Success | ScriptSection::Failure => is_condition,
         ScriptSection::Done => true,
     };
     let error = syntax_error(&error);
@@ -152,6 +169,11 @@ fn operations(
 ) -> Result<Vec<Operation>> {
     let mut operations = Vec::new();
     for line in lines {
+        let dash = line::dash_warning(&words_of(line), RequestLine::command);
+        if let Some(warning) = &dash {
+            reporter.warn_always(&format!("line {}: {warning}", line.number));
+        }
+
         let request = Request::parse(line, Mode::Native).map_err(|(_, error)| {
             let refusal = invalid(&format!("line {}: {}", line.number, line::reason(&error)));
             match error.kind() {
@@ -163,7 +185,11 @@ fn operations(
         if let Request::Del(del) = &request
             && del.danger() == Some(Danger::RangeWithoutFlag)
         {
-            reporter.warn_always(&range_warning(line.number, &del.request().range));
+            let mut warning = range_warning(line.number, &del.request().range);
+            if dash.is_none() {
+                warning.push_str(": use one del for each key, or add --range");
+            }
+            reporter.warn_always(&warning);
         }
         operations.push(request.operation(line, limit)?);
     }
@@ -173,9 +199,7 @@ fn operations(
 fn range_warning(line: usize, range: &KeyRange) -> String {
     let key = printable(range.key());
     let end = printable(range.end().unwrap_or_default());
-    format!(
-        "line {line}: del with two keys deletes every key from '{key}' up to '{end}': use one del for each key, or add --range"
-    )
+    format!("line {line}: del with two keys deletes every key from '{key}' up to '{end}'")
 }
 
 /// Parses all requests.

@@ -59,7 +59,7 @@ pub struct TxnArgs {
     /// Prompt for each part while reading standard input
     #[arg(short, long)]
     pub(crate) interactive: bool,
-    /// Read the transaction from PATH, as lines or JSON; - is standard input
+    /// Read lines or JSON from PATH, or from stdin with -
     #[arg(long, value_name = "PATH", conflicts_with = "interactive")]
     file: Option<PathBuf>,
     /// Allow deleting every key in the store
@@ -155,8 +155,7 @@ impl Request {
         line: &Line,
         mode: Mode,
     ) -> std::result::Result<Self, (Vec<OsString>, clap::Error)> {
-        let mut words: Vec<_> =
-            line.words.iter().map(|word| os_string(word).unwrap_or_default()).collect();
+        let mut words = words_of(line);
         match line::read_line::<RequestLine>(&mut words, mode) {
             Ok(parsed) => Ok(parsed.request),
             Err(error) => Err((words, error)),
@@ -198,6 +197,10 @@ impl Request {
             Self::Del(del) => Operation::Delete(del.request()),
         })
     }
+}
+
+fn words_of(line: &Line) -> Vec<OsString> {
+    line.words.iter().map(|word| os_string(word).unwrap_or_default()).collect()
 }
 
 fn invalid(message: &str) -> Error {

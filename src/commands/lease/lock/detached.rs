@@ -32,8 +32,15 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
         Err(error) => return Err(claim.not_acquired(error, session.close().await)),
     };
     // Renew the lease, because waiting for the lock has used up part of the TTL.
-    let renewed = lease::renew(&session.connection().with_command_timeout(), session.id()).await;
+    let renewed =
+        lease::renew_unchecked(&session.connection().with_command_timeout(), session.id()).await;
     let printed = renewed.and_then(|renewed| {
+        if renewed.ttl < claim.ttl {
+            claim.cx.reporter().warn_always(&format!(
+                "the lock lasts only {} seconds, because its renewal was ignored, as `etcd grpc-proxy` does with authentication",
+                renewed.ttl
+            ));
+        }
         printer.print(&DetachedLockOutput {
             token: place.key.clone(),
             revision: Some(place.revision),

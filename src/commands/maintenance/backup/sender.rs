@@ -15,7 +15,15 @@ impl Source {
         fetched: &Fetched,
         revision: i64,
     ) -> BackupRecord {
-        BackupRecord::new(name, self.endpoint.as_str(), &self.status.version, revision, fetched)
+        let mut record = BackupRecord::new(
+            name,
+            self.endpoint.as_str(),
+            &self.status.version,
+            revision,
+            fetched,
+        );
+        record.corrupt_alarm = self.has_corrupt_alarm;
+        record
     }
 
     /// Streams a snapshot to `write`, checking its pages and filling the samples on the way.

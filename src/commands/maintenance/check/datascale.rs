@@ -11,7 +11,7 @@ use etcdtool_cluster::metrics::Sample;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::LoadOptions;
+use super::{LoadOptions, Shrinking};
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, write_clean_up, write_failures,
 };
@@ -109,7 +109,7 @@ pub(super) async fn run(
     let clients = plan.clients;
     cx.reporter().status(&format!("writing {count} keys of {bytes} bytes with {clients} clients"));
     let after = Box::pin(memory(&member));
-    let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, cx));
+    let ended = Box::pin(args.load.run(&mut load, plan, &keys, after, Shrinking::Checked, cx));
     let (measured, cleaned, signal, after) = ended.await?;
     if let Some(signal) = signal {
         cleaned.report(cx.connector());

@@ -52,6 +52,15 @@ enum Size {
     ExtraLarge,
 }
 
+/// How `--auto-compact` and `--auto-defrag` work.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Shrinking {
+    /// With the checks, the order and the exit codes of `defrag`.
+    Checked,
+    /// As in etcdctl: each endpoint in turn, until one fails.
+    Unchecked,
+}
+
 /// The flags of `perf` and `datascale`.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct LoadOptions {
@@ -89,14 +98,15 @@ impl LoadOptions {
         plan: LoadPlan,
         keys: &Keys,
         then: impl Future<Output = T>,
+        shrinking: Shrinking,
         cx: &Context,
     ) -> Result<(Measured, Cleaned, Option<Signal>, T)> {
         let write = async |mut client: Client<'_>| {
             client.kv.put(keys.next_key(), keys.value(), None).await?;
             Ok(())
         };
-        let is_native = cx.settings().mode.is_native();
-        if self.auto_defrag && is_native {
+        let is_checked = shrinking == Shrinking::Checked;
+        if self.auto_defrag && is_checked {
             require_permission(cx).await?;
         }
         if self.auto_defrag && cx.reporter().shows_status() {
@@ -109,11 +119,11 @@ impl LoadOptions {
         let mut cleaned = load.clean_up(delete, |error| keys.left(error)).await;
         let (measured, signal) = written.inspect_err(|_| cleaned.report(cx.connector()))?;
 
-        let signal = match load.prepare(Box::pin(self.shrink(&mut cleaned, cx))).await {
+        let signal = match load.prepare(Box::pin(self.shrink(&mut cleaned, shrinking, cx))).await {
             Ok(()) => signal,
             Err(Stop::Signal(later)) => signal.or(Some(later)),
             // Fail only after the report, so that the measurement is not lost.
-            Err(Stop::Failed(error)) if is_native && !error.is_signal() => {
+            Err(Stop::Failed(error)) if is_checked && !error.is_signal() => {
                 cleaned.shrink_failure = Some(after_change(error));
                 signal
             }
@@ -123,7 +133,12 @@ impl LoadOptions {
     }
 
     /// Compacts and defragments, as requested.
-    async fn shrink(&self, cleaned: &mut Cleaned, cx: &Context) -> Result<()> {
+    async fn shrink(
+        &self,
+        cleaned: &mut Cleaned,
+        shrinking: Shrinking,
+        cx: &Context,
+    ) -> Result<()> {
         if self.auto_compact {
             cleaned.compact(cx.connector()).await?;
         }
@@ -132,8 +147,7 @@ impl LoadOptions {
         }
 
         let endpoints = &cx.settings().connection.endpoints;
-        if cx.settings().mode.is_drop_in() {
-            // etcdctl takes the endpoints as they are given, and checks nothing.
+        if shrinking == Shrinking::Unchecked {
             for endpoint in endpoints {
                 maintenance::defragment(&cx.connector().endless_connection_to(endpoint.clone()))
                     .await?;

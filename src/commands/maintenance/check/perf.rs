@@ -12,7 +12,7 @@ use etcdtool_cluster::load::{self, Cleaned, Keys, Load, LoadPlan, Measured, Unti
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::LoadOptions;
+use super::{LoadOptions, Shrinking};
 use crate::commands::maintenance::shared::load::{
     CleanUp, Failures, Latency, failed, milliseconds, write_clean_up, write_failures,
 };
@@ -86,7 +86,7 @@ pub(super) async fn run(args: &PerfArgs, cx: &Context, printer: &mut Printer) ->
     keys.check_unused(cx.connector()).await?;
     load::count_all_keys(cx.connector()).await?;
     let mut load = Load::connect(cx.connector(), plan.clients).await?;
-    let ended = args.load.run(&mut load, plan, &keys, async {}, cx).await?;
+    let ended = args.load.run(&mut load, plan, &keys, async {}, Shrinking::Checked, cx).await?;
     let (measured, cleaned, signal, ()) = ended;
     if let Some(signal) = signal {
         cleaned.report(cx.connector());

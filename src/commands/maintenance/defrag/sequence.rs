@@ -7,6 +7,7 @@ use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::{Error, Result};
+use etcdtool_cluster::comparison;
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
 
 use super::{add, space};
@@ -101,7 +102,10 @@ fn check_failures(failures: &[(String, Error)], left: &[String]) -> Result<()> {
     };
 
     let names: Vec<_> = failures.iter().map(|(name, _)| name.as_str()).collect();
-    let message = format!("defragmenting failed at {}", names.join(", "));
+    let mut message = format!("defragmenting failed at {}", names.join(", "));
+    if matches!(decisive.kind(), Kind::OutcomeUnknown | Kind::Unhealthy) {
+        message = format!("{message}: {}", decisive.message());
+    }
     let error = failures.iter().fold(Error::new(decisive.kind(), message), add);
     Err(if left.is_empty() {
         error
@@ -115,21 +119,25 @@ pub(in crate::commands) fn after_change(error: Error) -> Error {
     if error.kind() != Kind::Unreachable {
         return error;
     }
-    let changed = Error::new(Kind::Unhealthy, error.message()).because(&error);
-    match error.hint_message() {
-        Some(hint) => changed.hint(hint),
-        None => changed,
+    with_cause_and_hint(Error::new(Kind::Unhealthy, error.message()), &error)
+}
+
+fn with_cause_and_hint(error: Error, original: &Error) -> Error {
+    let error = error.because(original);
+    match original.hint_message() {
+        Some(hint) => error.hint(hint),
+        None => error,
     }
 }
 
 /// Fails if etcd will refuse to defragment for this user. Call it before dropping any history.
 pub(in crate::commands) async fn require_permission(cx: &Context) -> Result<()> {
-    // Listing the users is a cheap read that needs the same role.
-    let listed = cx.connection_after_prompt().auth().await?.user_list().await;
-    match listed.map_err(Error::from) {
+    // A hash needs the same role, and costs nothing for a future revision. The Auth module would
+    // not do, because older versions skip its checks while the alarm NOSPACE is raised.
+    match comparison::hash(&cx.connection_after_prompt(), i64::MAX).await {
         Err(error) if error.kind() == Kind::Refused => {
             let message = "only a user with the role root may defragment: nothing was changed";
-            Err(Error::new(Kind::Refused, message).because(&error))
+            Err(with_cause_and_hint(Error::new(Kind::Refused, message), &error))
         }
         _ => Ok(()),
     }

@@ -251,6 +251,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         data: args.deep,
         backups: backups.transpose()?,
         causes: args.save.is_some(),
+        is_repeated: !args.wait_timeout().is_zero(),
     };
 
     // Check the --save path before sending any request, so that a mistake is noticed at once.

@@ -7,8 +7,8 @@ use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::{printable, time};
 use etcdtool_cluster::Presence;
 use etcdtool_cluster::health::{
-    Finding, Level, Member, Observation, Status, count_quorum, failure_level, has_quorum, judge,
-    leader,
+    Finding, Level, Member, Observation, Status, count_quorum, failure_level, fault_tolerance,
+    has_quorum, judge, leader,
 };
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
@@ -151,7 +151,7 @@ impl TopOutput {
             voters: quorum.voters,
             healthy_voters: quorum.healthy,
             has_quorum: has_quorum(members),
-            fault_tolerance: quorum.fault_tolerance(),
+            fault_tolerance: fault_tolerance(members),
             elections,
             members: members.iter().map(|it| MemberLoad::new(it, seen)).collect(),
             findings: judge(seen),

@@ -5,6 +5,7 @@
 mod cobra;
 mod etcdctl_errors;
 mod explain;
+mod pasted_dash;
 mod suggestions;
 mod values;
 
@@ -22,6 +23,7 @@ use crate::settings::options::superfluous_words;
 pub use self::cobra::like_cobra;
 pub use self::etcdctl_errors::text;
 pub use self::explain::{explain, is_short, may_be_secret, reason, switch_with_value};
+pub use self::pasted_dash::dash_warning;
 pub use self::suggestions::suggestion;
 pub use self::values::mark;
 

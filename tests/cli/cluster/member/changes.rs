@@ -228,6 +228,7 @@ fn member_dry_run_in_every_format() {
         │ add member m2 at http://127.0.0.1:[port] ┆        ┆ refused │
         └─────────────────────────────────────┴────────┴─────────┘
         --- stderr
+        refused without --force: the cluster would lose its quorum: 1 of 2 voters would be healthy, and 2 are needed
 
         $ etcdtool member add m2 --peer-urls http://127.0.0.1:1 --dry-run -o json
         code: 5

@@ -84,6 +84,7 @@ fn txn_mistakes_have_line_and_column() {
         --- stdout
         --- stderr
         error: line 2: unknown command 'watch'
+          hint: this line is in the second part: write the conditions, the requests for success and the requests for failure without labels, and end each of these parts with one blank line, even if the part is empty
 
         $ etcdtool txn <<< "\nput a b --if-absent\n\n\n"
         code: 2

@@ -109,13 +109,15 @@ fn advice_on_corruption_begins_with_a_comparison() {
 fn snapshot_comes_from_a_corrupt_member_only_if_there_is_no_other() {
     let cluster = Cluster::start(&newest(), 2, &[]);
     run(&cluster, "move-leader m1").expect(0);
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path().display();
+    run(&cluster, &format!("backup create {folder}")).expect(0);
+
     let [leader, follower] = [&cluster.endpoints[0], &cluster.endpoints[1]];
     let status = run(&cluster, &format!("get k -w json --endpoints {follower}")).expect(0).json();
     raise_for(status["header"]["member_id"].as_u64().unwrap(), &cluster, AlarmType::Corrupt);
     run(&cluster, &format!("alarm list --endpoints {follower}")).expect(0);
 
-    let folder = tempfile::tempdir().unwrap();
-    let folder = folder.path().display();
     for (line, source) in [
         (format!("snapshot save {folder}/a.db"), leader),
         (format!("backup create {folder}"), leader),
@@ -127,4 +129,9 @@ fn snapshot_comes_from_a_corrupt_member_only_if_there_is_no_other() {
             "{saved}"
         );
     }
+
+    let pruned = run(&cluster, &format!("backup prune {folder} --keep-last 1 --dry-run")).expect(0);
+    assert!(pruned.stdout_text().contains("have the alarm CORRUPT"), "{pruned}");
+    let restored = run(&cluster, &format!("backup restore {folder} --data-dir {folder}/new"));
+    assert!(restored.stderr_text().contains("taken during the alarm CORRUPT"), "{restored}");
 }

@@ -39,7 +39,9 @@ fn one_closed_peer_url_is_a_note_and_two_are_a_warning() {
         wait_for("the warning", || levels(&members, "1s", "m2 and m3 cannot") == ["warn"]);
         assert_eq!(levels(&members, "0", "m2 and m3 cannot"), ["note"]);
         let health = members.tool(words("health --sample 0 -o json")).run();
-        expect(&health, "quorum", "ok", "and the cluster has a quorum");
+        expect(&health, "quorum", "ok", "0 more may fail");
+        let top = members.tool(words("top -c 1 -i 200ms -o jsonl")).run().expect(0);
+        assert_eq!(top.json()["fault_tolerance"], 0, "{top}");
         let diagnosed = members.tool(["diagnose"]).run().expect(6);
         assert!(diagnosed.stdout_text().contains(&members.peer_urls[1]), "{diagnosed}");
     }

@@ -95,6 +95,7 @@ impl RetentionPolicy {
                 .map(|kept| &mut **kept)
                 .collect();
             self.keep_wanted(&mut good);
+            self.keep_displaced_by_corruption(&mut good);
             keep_before_unchecked(good);
             let kinds: BTreeSet<_> = series.iter().filter_map(|kept| kept.backup.remnant).collect();
             for kind in kinds {
@@ -104,6 +105,21 @@ impl RetentionPolicy {
         all.sort_by_key(|kept| kept.backup.name);
         keep_before_unread(&mut all);
         all
+    }
+
+    /// Also keeps what the policy selects without the backups from a CORRUPT alarm, because those
+    /// may have wrong values. `series` is sorted newest first.
+    fn keep_displaced_by_corruption(&self, series: &mut [&mut Kept]) {
+        let trusted: Vec<_> =
+            series.iter_mut().filter(|kept| !kept.backup.has_corrupt_alarm).collect();
+        let mut trial: Vec<_> = trusted.iter().map(|kept| Kept::clone(kept)).collect();
+        self.keep_wanted(&mut trial.iter_mut().collect::<Vec<_>>());
+
+        for (kept, tried) in trusted.into_iter().zip(trial) {
+            if kept.is_removable() && !tried.is_removable() {
+                kept.reasons.push("other backups have the alarm CORRUPT".to_owned());
+            }
+        }
     }
 
     /// Makes remnants of one kind removable if a checked backup follows them and the policy would

@@ -65,6 +65,32 @@ fn newest_backup_of_each_period_is_kept() {
     );
 }
 
+/// Tries every pattern of alarms in eight days, and prunes after each day's backup.
+#[test]
+fn backups_from_a_corrupt_alarm_displace_no_other() {
+    let policy = RetentionPolicy { last: 2, ..RetentionPolicy::default() };
+    for alarms in 0..=u8::MAX {
+        let mut stored = Vec::new();
+        let mut trusted = Vec::new();
+        for day in 0..8 {
+            let mut new = backup(&format!("2026011{day}T0100"), "a");
+            new.has_corrupt_alarm = alarms & (1 << day) != 0;
+            if !new.has_corrupt_alarm {
+                trusted.push(new.name);
+            }
+            stored.push(new);
+
+            let kept = policy.apply(stored).into_iter().filter(|it| !it.is_removable());
+            stored = kept.map(|it| it.backup).collect();
+
+            assert!(stored.len() <= 4, "{alarms:b}");
+            for name in trusted.iter().rev().take(2) {
+                assert!(stored.iter().any(|it| it.name == *name), "{alarms:b}: {name}");
+            }
+        }
+    }
+}
+
 #[test]
 fn oldest_backup_is_kept_until_all_periods_are_filled() {
     let backups = ["20260101T0100", "20260101T0200", "20260101T0300"];

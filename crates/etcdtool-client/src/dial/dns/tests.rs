@@ -128,11 +128,13 @@ fn config_has_servers_also_with_unknown_lines() {
 
 #[tokio::test]
 async fn search_domains_complete_a_name_without_records() {
-    let answer = |query: &Packet<'_>, _| {
-        let port = match query.questions[0].qname.to_string().strip_prefix("_etcd-client._tcp.") {
+    let answer = |query: &[u8], _| {
+        let name = Packet::parse(query).unwrap().questions[0].qname.to_string();
+        let port = match name.strip_prefix("_etcd-client._tcp.") {
             Some("own") => 1,
             Some("own.b.test" | "etcd.b.test") => 2,
-            Some("etcd.c.test") => 3,
+            Some("etcd.c.test" | "silent.a.test") => 3,
+            Some("silent") => return Vec::new(),
             _ => return vec![response(query, 0, |packet| packet.answers.clear())],
         };
         vec![response(query, port, |_| ())]
@@ -140,9 +142,14 @@ async fn search_domains_complete_a_name_without_records() {
     let search = ["a.test", ".", "b.test.", "c.test"].map(str::to_owned).into();
     let resolver = Resolver { search, ..Resolver::of_server(server(answer).await) };
 
-    for (domain, port) in
-        [("own", Some('1')), ("etcd", Some('2')), ("etcd.", None), ("other", None)]
-    {
+    for (domain, port) in [
+        ("own", Some('1')),
+        ("etcd", Some('2')),
+        ("etcd.", None),
+        ("other", None),
+        ("silent", None),
+    ] {
+        let allowed = Duration::from_millis(if domain == "silent" { 300 } else { 60_000 });
         let discovery = Discovery {
             domain: domain.to_owned(),
             service_name: None,
@@ -150,8 +157,7 @@ async fn search_domains_complete_a_name_without_records() {
             dns_server: None,
             is_lenient: false,
         };
-        let found =
-            discovery.endpoints_from(&resolver, Duration::from_secs(60), &Reporter::silent()).await;
+        let found = discovery.endpoints_from(&resolver, allowed, &Reporter::silent()).await;
         assert_eq!(found.ok().and_then(|it| it[0].as_str().chars().last()), port, "{domain}");
     }
 }

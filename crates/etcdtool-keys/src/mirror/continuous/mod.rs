@@ -307,7 +307,7 @@ impl ContinuousMirror {
         }
         let message = "the source has no keys to mirror, and --prune would delete all of them at the destination";
         Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-            "check that the source is the right cluster; if it is, delete the keys: `{}`",
+            "check that the source is the right cluster, and that --prefix is right; only then, delete the keys: `{}`",
             self.delete_at_destination(self.options.rewrite.to(), "--prefix")
         )))
     }

@@ -110,6 +110,19 @@ fn store_is_not_emptied() {
 }
 
 #[test]
+fn only_deleting_gets_a_warning_unless_it_undoes_the_creation_of_a_key() {
+    let warns = |range, lines, is_from_file| {
+        emptying_warning(range, &changes(lines), is_from_file).is_some()
+    };
+    let (prefix, key) = (KeyRange::prefix("a"), KeyRange::single("a"));
+
+    assert!(warns(&prefix, &["a - 1"], false));
+    assert!(warns(&key, &["a - 1"], true));
+    assert!(!warns(&key, &["a - 1"], false));
+    assert!(!warns(&prefix, &["a 0 1", "ab - 1"], true));
+}
+
+#[test]
 fn change_of_only_the_lease_needs_the_earlier_lease() {
     assert!(has_same_values(&differences(&["k a@1 a"])));
     for other in ["k a@1 b", "k a@1 -", "k - a"] {

@@ -14,6 +14,8 @@ use crate::settings::context::Context;
 pub(in crate::commands) struct Source {
     pub endpoint: Endpoint,
     pub status: PbStatusResponse,
+    /// Whether the alarm CORRUPT is raised for any member.
+    pub has_corrupt_alarm: bool,
     /// The leader, if it is a different member and is among the endpoints.
     leader: Option<(Endpoint, PbStatusResponse)>,
     /// Why the snapshot can lack confirmed writes.
@@ -63,6 +65,7 @@ impl Source {
         Ok(Self {
             endpoint: endpoint.for_member(member),
             status: status.clone(),
+            has_corrupt_alarm: !corrupt.is_empty(),
             leader: leader
                 .map(|(endpoint, it)| (endpoint.for_member(MemberId::of(it)), it.clone())),
             doubt: None,
@@ -116,7 +119,7 @@ fn is_among(status: &PbStatusResponse, members: &[u64]) -> bool {
 fn warn_of_corruption(endpoint: &Endpoint, is_named: bool, cx: &Context) {
     let subject = if is_named { " for this member" } else { "" };
     cx.reporter().warn_always(&message!(
-        "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised{subject}: copy your earlier backups to a safe place, and compare the members with `{}`",
+        "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised{subject}: copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
         Suggestion::on_cluster("endpoint hashkv --compare --cluster")
     ));
 }

@@ -78,8 +78,8 @@ pub(super) async fn run(
     let done = reclaim_and_disarm(&mut reclaim, args.keep, &metrics, cx).await;
     let Databases { full, has_full_voter, unknown } = done.map_err(|error| {
         let error = after_change(error);
-        if error.kind() == Kind::Unhealthy && error.hint_message().is_none() {
-            return error.hint("run the command again to complete the work");
+        if matches!(error.kind(), Kind::Unhealthy | Kind::OutcomeUnknown) {
+            return error.add_hint("run the command again to complete the work");
         }
         error
     })?;

@@ -221,7 +221,7 @@ fn health_does_not_wait_for_a_follower_that_catches_up() {
     for _ in 0..100 {
         lab.tool(&put).stdin(vec![b'x'; 200_000]).run().expect(0);
     }
-    lab.tool("health --wait 1s --command-timeout 2s")
+    lab.tool("health --deep --wait 1s --command-timeout 2s")
         .run_with_timeout(Duration::from_secs(15))
         .expect(6);
 }

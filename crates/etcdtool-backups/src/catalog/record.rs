@@ -68,9 +68,8 @@ pub struct BackupRecord {
     /// The damage that a check or a restore has found; absent without any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub damage: Option<String>,
-    /// True if the alarm CORRUPT was raised, so that values may be wrong; absent otherwise, and
-    /// before version 1.4.0.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    /// Whether the alarm CORRUPT was raised, so that values may be wrong. Earlier releases omit it.
+    #[serde(default)]
     pub corrupt_alarm: bool,
 }
 

@@ -43,7 +43,10 @@ fn lease_list_streams_thousands_of_leases() {
         let line = format!("lease list -o {format}");
         measure_memory(path, tool(&server, words(&line)))
     };
-    let none = list("plain", &file("no-leases", ""));
+    // The memory is sampled, so the baseline needs some leases: an empty list can end before a
+    // sample has seen the program's code loaded.
+    grant_leases(&server, 200, 1000);
+    let baseline = list("plain", &file("few-leases", ""));
     grant_leases(&server, leases, ttl);
     for format in ["plain", "jsonl", "json"] {
         let path = file(&format!("leases.{format}"), "");
@@ -52,7 +55,7 @@ fn lease_list_streams_thousands_of_leases() {
         let count = output.matches(&ttl.to_string()).count();
         assert_eq!(count, leases, "{format}");
         if format != "json" {
-            assert!(peak < none + MAX_MEMORY, "{format}: {peak} bytes, and {none} without leases");
+            assert!(peak < baseline + MAX_MEMORY, "{format}: {peak} bytes, against {baseline}");
         }
     }
 }

@@ -163,7 +163,7 @@ fn expired_certificate_is_renewed_without_a_restart() {
 fn certificates_and_their_ca_are_rotated_as_documented() {
     let (renew, replace) =
         (steps("security", "Renew the certificates"), steps("security", "Replace the CA"));
-    assert_eq!((renew.len(), replace.len()), (4, 3));
+    assert_eq!((renew.len(), replace.len()), (5, 3));
     let mut members = Members::planned(3);
     for url in members.client_urls.iter_mut().chain(&mut members.peer_urls) {
         *url = url.replace("http:", "https:");

@@ -33,6 +33,7 @@ pub struct Table {
     /// Each heading in a pipe, and its replacement on a terminal.
     renamed: Vec<(&'static str, &'static str)>,
     pub(super) lists_members: bool,
+    pub(super) wraps_after_key: bool,
     pub(super) if_empty: &'static str,
 }
 
@@ -53,6 +54,7 @@ impl Table {
             optional: Vec::new(),
             renamed: Vec::new(),
             lists_members: false,
+            wraps_after_key: false,
             if_empty: "no results",
         }
     }
@@ -105,6 +107,13 @@ impl Table {
     #[must_use]
     pub fn of_members(mut self) -> Self {
         self.lists_members = true;
+        self
+    }
+
+    /// Lets a terminal continue a row on the next line if the key in its first column is too long.
+    #[must_use]
+    pub fn wrapping_after_key(mut self) -> Self {
+        self.wraps_after_key = true;
         self
     }
 

@@ -140,9 +140,10 @@ fn tables_have_one_style() {
 }
 
 const LONG_KEY: &str = "/registry/pods/kube-system/coredns-autoscaler-7d9f8c6b5d-x2x7k";
-/// The tables that show or change [`LONG_KEY`], which replaces `KEY`. They have no short keys,
-/// because one long key among those hides no column, and overflows in its own row.
+/// The tables that show or change [`LONG_KEY`], which replaces `KEY`.
 const WITH_KEY: &[&str] = &[
+    "du /registry/pods/ --top 3",
+    "du /registry/pods/ --top 3 -o table",
     "du /registry/pods/kube-system/ --top 3",
     "du /registry/pods/kube-system/ --top 3 -o table",
     "du /registry/pods/kube-system/",

@@ -91,6 +91,7 @@ impl Row for Growth {
             "REVISIONS" => format!("{:+}", growth.revisions),
         })
         .optional("")
-        .expendable(["REVISIONS", "KEYS", "SIZE"])
+        .expendable(["REVISIONS", "KEYS"])
+        .wrapping_after_key()
     }
 }

@@ -100,6 +100,7 @@ impl Row for Used {
             "REVISIONS" => used.revisions,
         })
         .optional("")
-        .expendable(["REVISIONS", "KEYS", "SIZE"])
+        .expendable(["REVISIONS", "KEYS"])
+        .wrapping_after_key()
     }
 }

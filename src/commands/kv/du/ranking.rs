@@ -63,9 +63,9 @@ impl<R: Ranked> Ranking<R> {
 
     pub(super) fn write(&mut self, names: Option<KeyNames>, out: &mut Text<'_>) -> io::Result<()> {
         let directories = self.take();
-        let mut table = table_of_keys(&["PREFIX", "KEYS", "SIZE", "REVISIONS"], names).expendable(
-            names.map(|_| "KUBERNETES").into_iter().chain(["REVISIONS", "KEYS", "SIZE"]),
-        );
+        let mut table = table_of_keys(&["PREFIX", "KEYS", "SIZE", "REVISIONS"], names)
+            .expendable(names.map(|_| "KUBERNETES").into_iter().chain(["REVISIONS", "KEYS"]))
+            .wrapping_after_key();
         let line = |row: &R| (row.name().to_vec(), row.note(), row.numbers());
         let rest = self.rest(&directories).map(|rest| (Vec::new(), prefixes::OTHER_KEYS, rest));
         let lines = directories.iter().map(line).chain(rest).chain(self.last.iter().map(line));

@@ -17,6 +17,8 @@ pub(super) const PREFERRED_VALUE: usize = 32;
 const KEY_TOLERANCE: usize = 16;
 /// The maximum width of a column, so that one huge cell does not fill the other rows with spaces.
 const MAX_WIDTH: usize = 200;
+/// In a table that wraps after a key, no further column is hidden for keys above this width.
+const MAX_KEY_BEFORE_WRAP: usize = 50;
 /// The units that can follow a number.
 const UNITS: &[&str] =
     &["", "%", "B", "kB", "MB", "GB", "TB", "MiB", "ns", "µs", "ms", "s", "m", "h", "d"];
@@ -119,7 +121,8 @@ fn measure(table: &Table, index: usize, heading: &str, more: MoreRows) -> Column
             // Leave room for longer keys in later rows.
             usual = usual.max(Some(MIN_TEXT));
         }
-        column = column.at_least(usual.unwrap_or(0).min(MAX_WIDTH), 0);
+        let max = if table.wraps_after_key && index == 0 { MAX_KEY_BEFORE_WRAP } else { MAX_WIDTH };
+        column = column.at_least(usual.unwrap_or(0).min(max), 0);
     }
     column
 }

@@ -34,6 +34,7 @@ pub(super) struct TerminalTable {
     columns: Columns,
     /// The width of the terminal; `None` if nothing wraps or is cut.
     width: Option<usize>,
+    wraps_after_key: bool,
     style: TableStyle,
     /// The lines below the table.
     errors: Vec<String>,
@@ -72,6 +73,7 @@ impl TerminalTable {
             header: table.terminal_header(),
             columns: Columns::choose(table, more, width),
             width,
+            wraps_after_key: table.wraps_after_key && width.is_some(),
             style,
             errors: Vec::new(),
             losses: Losses::default(),
@@ -117,7 +119,7 @@ impl TerminalTable {
     /// The lines of a row, followed by the essential cells of hidden columns. Keeps the row's
     /// errors for the end.
     fn row(&mut self, row: &[Cell]) -> Vec<String> {
-        let mut lines = self.lines(row);
+        let mut lines = self.wrapped_lines(row);
         for &index in &self.columns.hidden {
             let Some(cell) = row.get(index).filter(|cell| !cell.shown().is_empty()) else {
                 continue;
@@ -151,6 +153,20 @@ impl TerminalTable {
             .map(Cell::shown)
             .find(|text| !text.is_empty())
             .unwrap_or_default()
+    }
+
+    /// Like [`Self::lines`], but a key that is wider than its column gets its own line if the table
+    /// allows that.
+    fn wrapped_lines(&mut self, row: &[Cell]) -> Vec<String> {
+        if self.wraps_after_key
+            && let Some((key, others)) = row.split_first()
+            && self.columns.shown.first().is_some_and(|column| key.shown().width() > column.width)
+        {
+            let mut lines = self.lines(std::slice::from_ref(key));
+            lines.extend(self.lines(&[&[Cell::blank()], others].concat()));
+            return lines;
+        }
+        self.lines(row)
     }
 
     /// The lines of a row's visible cells. A cell that is wider than its column moves the rest of

@@ -24,11 +24,7 @@ pub(crate) struct Logged {
 impl Logged {
     pub(crate) fn start(version: &Version) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        // The shortest lease then has one second.
-        let flags =
-            "--etcd-arg=--heartbeat-interval=20 --etcd-arg=--election-timeout=200 --data-dir";
-        let flags: Vec<_> = words(flags).chain(folder.path().to_str()).collect();
-        let server = Cluster::start(version, 1, &flags);
+        let server = Cluster::start(version, 1, &["--data-dir", folder.path().to_str().unwrap()]);
         Self { server, folder }
     }
 

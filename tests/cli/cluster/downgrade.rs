@@ -135,15 +135,6 @@ fn downgrade_needs_all_members() {
 fn downgrade_status_leads_through_a_downgrade() {
     let mut members = Members::start(&installed(&[3, 7]), 2, &[]);
     let status = |members: &Members| members.tool(words("downgrade status -o json")).run();
-    // The cluster's version is set a moment after its start.
-    wait_for("the version of the cluster", || {
-        members.tool(words("downgrade validate 3.6")).run().code == 0
-    });
-    // A new member reports 3.5 until it has recorded a version, which would count as converted.
-    wait_for("the storage versions", || {
-        let statuses = members.tool(words("endpoint status -o json")).run().expect(0).json();
-        (0..2).all(|place| statuses["endpoints"][place]["status"]["storage_version"] == "3.7.0")
-    });
     assert_eq!(status(&members).expect(0).json()["phase"], "none");
     members.tool(words("downgrade enable 3.6")).run().expect(0);
     let mut restarted = Vec::new();

@@ -9,7 +9,10 @@ use ring::digest::{SHA1_FOR_LEGACY_USE_ONLY, digest};
 use serde_json::Value;
 use toml_edit::DocumentMut;
 
-use crate::support::{EtcdLine, KilledOnDrop, Program, binary, free_url, installed, offline_line};
+use crate::support::{
+    EtcdLine, KilledOnDrop, Program, binary, free_url, installed, offline_line,
+    wait_for_storage_version,
+};
 
 /// A line of a script, and its released result.
 struct Line {
@@ -114,6 +117,7 @@ fn start_member(data: &Path) -> (KilledOnDrop, String) {
     let member = KilledOnDrop(line.spawn_by(&[], Stdio::null()));
 
     offline_line(&format!("get x --endpoints {url} --wait-for-server 60s")).run().expect(0);
+    wait_for_storage_version(&peer_url);
     (member, url.trim_start_matches("http://").to_owned())
 }
 

@@ -12,6 +12,7 @@ use serde_json::Value;
 use super::ports::{free_ports, free_url};
 use super::runner::IS_TEST;
 use super::spawn;
+use super::storage_version::wait_for_storage_version;
 use super::versions::{Deployment, Version, deployments, every_version, newest, versions};
 
 /// Makes members start an election only after 5 s without a leader.
@@ -22,7 +23,9 @@ pub(crate) const SLOW_ELECTIONS: &str = "--etcd-arg=--election-timeout=5000";
 pub(crate) const USUAL_ELECTIONS: &str = "--etcd-arg=--election-timeout=1000";
 
 /// For a single member in a test, whose start waits for half of an election timeout on average.
-pub(super) const FAST_ELECTIONS: [&str; 2] = ["--heartbeat-interval=50", "--election-timeout=250"];
+/// With a shorter heartbeat, [`wait_for_storage_version`] would often take 4 s. The shortest lease
+/// has one second.
+pub(super) const FAST_ELECTIONS: [&str; 2] = ["--heartbeat-interval=100", "--election-timeout=500"];
 
 /// Makes password hashes cheap. With etcd's default cost each takes 0.1 s of CPU time.
 pub(crate) const FAST_PASSWORDS: &str = "--bcrypt-cost=4";
@@ -41,7 +44,8 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    /// Starts `size` members with additional arguments of `playground`.
+    /// Starts `size` members with additional arguments of `playground`. Without TLS, it also waits
+    /// until they have recorded their storage version.
     pub(crate) fn start(version: &Version, size: usize, arguments: &[&str]) -> Self {
         // Two playgrounds that start at the same time could choose the same free ports.
         let base = if arguments.contains(&"--base-port") {
@@ -72,7 +76,7 @@ impl Cluster {
         });
         let members = started["members"].as_array().unwrap();
         let text = |value: &Value| value.as_str().unwrap().to_owned();
-        Self {
+        let cluster = Self {
             version: version.clone(),
             endpoints: started["endpoints"].as_array().unwrap().iter().map(text).collect(),
             pids: members.iter().map(|member| member["pid"].as_i64().unwrap() as i32).collect(),
@@ -83,7 +87,15 @@ impl Cluster {
                 .map(|(name, value)| (name.clone(), text(value)))
                 .collect(),
             processes: Mutex::new(vec![playground]),
+        };
+
+        for member in members {
+            let peer_url = text(&member["peer_url"]);
+            if peer_url.starts_with("http://") {
+                wait_for_storage_version(&peer_url);
+            }
         }
+        cluster
     }
 
     /// Starts one member. With a proxy, that is the only endpoint.

@@ -13,6 +13,7 @@ use super::ports::free_url;
 use super::process::{print_log_after_failure, signal, wait_while_running};
 use super::program::{Program, offline};
 use super::runner::IS_TEST;
+use super::storage_version::wait_for_storage_version;
 use super::versions::Version;
 
 /// A flag of etcd. The member then has an address with TLS.
@@ -43,6 +44,7 @@ impl Member {
         };
         member.restart();
         member.wait_until_ready();
+        wait_for_storage_version(&member.peer_url);
         member
     }
 

@@ -12,6 +12,7 @@ use super::metrics::http_get;
 use super::ports::free_url;
 use super::process::{print_log_after_failure, signal, wait_for, wait_while_running};
 use super::program::{Program, offline};
+use super::storage_version::wait_for_storage_version;
 use super::versions::Version;
 
 /// The members `m1`, `m2` and so on. They end when dropped, and with the test run at the latest.
@@ -37,6 +38,12 @@ impl Members {
         }
         if size > 1 {
             members.wait_for_cluster_version();
+        }
+        // A member that does not commit its database records no storage version.
+        if !flags.iter().any(|flag| flag.starts_with("--backend-batch-interval")) {
+            for url in &members.peer_urls {
+                wait_for_storage_version(url);
+            }
         }
         members
     }

@@ -33,6 +33,7 @@ mod slow_disk;
 mod slow_proxy;
 mod source_files;
 mod spawn;
+mod storage_version;
 mod store;
 mod terminal;
 mod tls_member;
@@ -81,6 +82,7 @@ pub(crate) use source_files::{
     SourceFile, cargo, entries, files_below, repository, source_file, source_files, source_roots,
 };
 pub(crate) use spawn::spawn;
+pub(crate) use storage_version::wait_for_storage_version;
 pub(crate) use store::Store;
 pub(crate) use terminal::Terminal;
 pub(crate) use tls_member::TlsMember;

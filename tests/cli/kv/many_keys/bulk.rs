@@ -10,7 +10,6 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::{
     Batch, Compare, CompareOperator, CompareTarget, GetRequest, KeyRange, Write,
 };
-use etcdtool_client::maintenance::status;
 use etcdtool_client::{Connection, Deadline};
 use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use etcdtool_keys::{Scan, ScanOptions};
@@ -115,12 +114,6 @@ fn server_version_is_requested_once_for_nested_transactions() {
         server.environment.insert(name.to_owned(), "10m".to_owned());
     }
     let connection = connections(&server, 1).remove(0);
-    // etcd sets the storage version shortly after its start. Until then, the client has to ask each
-    // member, too.
-    wait_for("the storage version", || {
-        let status = block_on(status(&connection)).unwrap();
-        !status.storage_version.is_empty() && status.storage_version[..3] == status.version[..3]
-    });
     let requests = || successful_calls(&server, "Status");
     let before = requests();
     let mut few = many_keys();

@@ -330,14 +330,8 @@ fn fake_etcd(path: &Path, version: &str, command: &str) {
 fn check_names_an_etcd_that_fails() {
     let folder = Folder::new();
     let file = folder.path("backup.db");
-    // Backups have the version since etcd 3.6, which sets it shortly after its start.
+    // Backups have the version since etcd 3.6.
     let has_version = newest().at_least(&[3, 6]);
-    if has_version {
-        wait_for("the storage version", || {
-            let status = run(SERVERS.newest(), "endpoint status -o json").expect(0);
-            status.json()["endpoints"][0]["status"]["storage_version"] != ""
-        });
-    }
     save(SERVERS.newest(), &file, "").run().expect(0);
     let check = |etcd: &Path| {
         let line = ["snapshot", "check", file.to_str().unwrap(), "--boot", "--etcd"];

@@ -130,11 +130,6 @@ fn migrated(folder: &Folder) -> PathBuf {
     let (file, data) = (folder.path("backup.db"), folder.path("data"));
     let server = &Cluster::start(&newest, 1, &[]);
     run(server, "put migrated yes").expect(0);
-    wait_for("the storage version", || {
-        let status = run(server, "endpoint status -o json").expect(0).json();
-        let storage = &status["endpoints"][0]["status"]["storage_version"];
-        storage.as_str().unwrap().starts_with("3.7")
-    });
     save(server, &file, "").run().expect(0);
     restore(&newest, &file, &data);
     let migrate = |target: &str| {

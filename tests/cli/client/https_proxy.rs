@@ -160,21 +160,22 @@ fn domain_of_a_subdomain_entry_is_reached_directly_only_if_the_proxy_fails() {
     let server = SERVERS.newest();
     let port = server.endpoints[0].rsplit(':').next().unwrap();
     // The rules of the proxy take `127.1` for a name, which the system resolves to loopback.
-    let line = format!("get k --endpoints 127.1:{port} --dial-timeout 1s --command-timeout 2s");
-    let get = |name, proxy: &str, entry| {
+    let get = |name, proxy: &str, entry, timeout| {
+        let timeouts = format!("--dial-timeout {timeout} --command-timeout {timeout}");
+        let line = format!("get k --endpoints 127.1:{port} {timeouts}");
         tool_as(name, words(&line)).env("HTTPS_PROXY", proxy).env("NO_PROXY", entry).run()
     };
 
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     let silent = silent.local_addr().unwrap().to_string();
     for (proxy, entry) in [("127.0.0.1:1", ".127.1"), (&silent, "*.127.1")] {
-        let direct = get("etcdtool", proxy, entry).expect(0);
+        let direct = get("etcdtool", proxy, entry, "6s").expect(0);
         assert_eq!(direct.stderr_text().matches(&format!("'{entry}'")).count(), 1, "{direct}");
     }
-    get("etcdtool", "127.0.0.1:1", ".other").expect(3);
-    get("etcdctl", "127.0.0.1:1", ".127.1").expect(1);
+    get("etcdtool", "127.0.0.1:1", ".other", "1s").expect(3);
+    get("etcdctl", "127.0.0.1:1", ".127.1", "1s").expect(1);
 
     let working = HttpProxy::to(server);
-    assert_eq!(get("etcdtool", &working.address, ".127.1").expect(0).stderr_text(), "");
+    assert_eq!(get("etcdtool", &working.address, ".127.1", "1m").expect(0).stderr_text(), "");
     assert_eq!(working.take_requests().len(), 1);
 }

@@ -6,7 +6,7 @@ use std::process::Stdio;
 use std::time::{Duration, SystemTime};
 
 use crate::support::{
-    Cluster, Program, Servers, SlowProxy, Terminal, file, folder, free_url, newest, offline, run,
+    Cluster, Program, Servers, SlowProxy, Terminal, folder, free_url, newest, offline, run,
     successful_calls, tool, tool_as, words, write_keys,
 };
 
@@ -27,7 +27,7 @@ impl Shell {
             .at(server)
             .env("PATH", format!("{}:{path}", binary.display()))
             .env("HOME", home)
-            .env("ETCDTOOL_CONFIG", config(server))
+            .env("ETCDTOOL_CONFIG", config(server, home))
             .env("XDG_RUNTIME_DIR", home)
             .env(TIMEOUT, "1m")
             .with_columns(200);
@@ -51,12 +51,14 @@ impl Shell {
 }
 
 /// A config file with the contexts `prod`, which is the server, and `staging`.
-fn config(server: &Cluster) -> PathBuf {
+fn config(server: &Cluster, home: &Path) -> PathBuf {
     let endpoint = &server.endpoints[0];
     let text = format!(
         "[contexts.prod]\nendpoints = ['{endpoint}']\n[contexts.staging]\nendpoints = ['127.0.0.1:1']\n"
     );
-    file(&format!("completion-{}.toml", server.version), &text)
+    let path = home.join("settings.toml");
+    std::fs::write(&path, text).unwrap();
+    path
 }
 
 fn tab_completes_names(command: &str, load: &str) {
@@ -225,7 +227,7 @@ fn options_of_the_line_select_the_cluster() {
     let complete = |line: &str| {
         // A timeout must not be remembered for the next line.
         let home = tempfile::tempdir().unwrap();
-        let program = offline(request(line)).env("ETCDTOOL_CONFIG", config(server));
+        let program = offline(request(line)).env("ETCDTOOL_CONFIG", config(server, home.path()));
         let program = program.env("XDG_RUNTIME_DIR", home.path());
         candidates(program.env("ETCDTOOL_ENDPOINTS", free_url()))
     };

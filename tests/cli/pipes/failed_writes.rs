@@ -3,9 +3,12 @@
 use std::fs::File;
 use std::process::Stdio;
 
+use rustix::process::Signal;
+
 use super::SERVERS;
 use crate::support::{
-    Cluster, Program, count_keys, drop_in, file, newest, put, run, stdout_of, tool, words,
+    Cluster, Program, Running, count_keys, drop_in, file, newest, put, run, stdout_of, tool,
+    wait_for, words,
 };
 
 fn closed_pipe() -> Stdio {
@@ -77,7 +80,11 @@ fn every_member_is_defragmented_without_a_reader() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     tool(&cluster, ["put", "large"]).stdin("x".repeat(1_000_000)).run().expect(0);
     put(&cluster, "large", "small");
-    run(&cluster, &format!("compaction {} --physical", put(&cluster, "a", "b"))).expect(0);
+    // `--physical` waits only for the member that gets the request.
+    for url in &cluster.endpoints {
+        let revision = put(&cluster, "a", "b");
+        run(&cluster, &format!("compaction {revision} --physical --endpoints {url}")).expect(0);
+    }
 
     assert_eq!(run_into(closed_pipe(), tool(&cluster, words("defrag --cluster"))).0, 0);
     let status = run(&cluster, "endpoint status --cluster -w json").expect(0).json();
@@ -105,30 +112,42 @@ fn lock_is_released_if_its_key_cannot_be_printed() {
 fn cursor_stays_before_the_events_that_were_not_written() {
     let server = SERVERS.newest();
     let folder = tempfile::tempdir().unwrap();
-    let line = format!("watch unwritten --timeout 1s --cursor {}/at", folder.path().display());
     let revision = put(server, "unwritten", "event");
+    let line = format!("watch unwritten --rev {revision} --cursor {}/at", folder.path().display());
 
-    let first = tool(server, words(&format!("{line} --rev {revision}")));
+    // The timeout only keeps a broken program from hanging the test.
+    let first = tool(server, words(&format!("{line} --timeout 2m")));
     assert_eq!(run_into(full_disk(), first).0, 1);
-    assert_eq!(stdout_of(server, &format!("{line} --rev {revision}")), "PUT\nunwritten\nevent\n");
+
+    put(server, "unwritten", "later");
+    let mut second = Running::start(tool(server, words(&line)));
+    assert_eq!([second.line(), second.line(), second.line()], ["PUT", "unwritten", "event"]);
 }
 
 #[test]
 fn endless_json_in_a_pipe_names_jsonl_once() {
     let server = SERVERS.newest();
-    let revision = put(server, "array", "1");
-    put(server, "array", "2");
-    let watch = |flags| {
-        tool(server, words(&format!("watch array --rev {revision} --timeout 500ms {flags}")))
-    };
+    let revision = put(server, "array", "first");
+    let watch =
+        |flags| tool(server, words(&format!("watch array --rev {revision} -o json {flags}")));
 
-    for (flags, stdout, count) in [
-        ("-o json", Stdio::piped(), 1),
-        ("-o json --quiet", Stdio::piped(), 0),
-        ("-o json", tempfile::tempfile().unwrap().into(), 0),
-    ] {
-        assert_eq!(run_into(stdout, watch(flags)).1.matches("-o jsonl").count(), count, "{flags}");
+    for (flags, count) in [("", 1), ("--quiet", 0)] {
+        let mut piped = Running::start(watch(flags));
+        assert_eq!(piped.line(), "[");
+        // Only a second response ends the line of the first one.
+        put(server, "array", "second");
+        assert!(piped.line().contains("first"));
+        let (_, _, stderr) = piped.signal(Signal::TERM);
+        assert_eq!(stderr.matches("-o jsonl").count(), count, "{flags}: {stderr}");
     }
+
+    let events = tempfile::NamedTempFile::new().unwrap();
+    let into_file = ["sh", "-c", r#"exec "$@" >"$0""#, events.path().to_str().unwrap()];
+    let redirected = Running::start(watch("").started_by(&into_file));
+    wait_for("the events", || std::fs::read_to_string(&events).unwrap().contains("second"));
+    let (_, _, stderr) = redirected.signal(Signal::TERM);
+    assert!(!stderr.contains("-o jsonl"), "{stderr}");
+
     assert!(stdout_of(server, "watch -h").contains("jsonl"));
 }
 

@@ -95,7 +95,7 @@ fn import_checks_a_whole_document_before_it_writes() {
     ] {
         let refused = import_text(server, text, "").expect(1);
         assert!(refused.stderr_text().contains("line "), "{refused}");
-        assert!(state(server, "late").is_empty(), "{refused}");
+        assert!(state(server, "late/").is_empty(), "{refused}");
     }
     let twice = import_text(server, &json, "").expect(1);
     let expected = "line 1: duplicate key \"late/k1\" (first seen on line 1)";

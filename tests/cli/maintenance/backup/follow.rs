@@ -38,8 +38,7 @@ struct Followed {
 
 impl Followed {
     fn start() -> Self {
-        let member =
-            Member::start(&newest(), &["--heartbeat-interval=20", "--election-timeout=200"]);
+        let member = Member::start(&newest(), &[]);
         let folder = Folder::new();
         std::fs::create_dir(folder.path("b")).unwrap();
         Self { member, folder }
@@ -227,11 +226,13 @@ fn first_format_is_restored() {
 fn changes_that_could_not_be_stored_are_stored_later() {
     let followed = Followed::start();
     let mut follower = followed.follow("");
+    // A failure before the first successful store can end the follower.
+    followed.wait_until_saved(followed.write("put a first"));
     let [location, away] = ["b", "away"].map(|name| followed.folder.path(name));
     std::fs::rename(&location, &away).unwrap();
     std::fs::write(&location, "").unwrap();
     let revision = followed.write("put a unsaved");
-    follower.wait_for_stderr("warning");
+    follower.wait_for_stderr("will be retried");
 
     std::fs::remove_file(&location).unwrap();
     std::fs::rename(&away, &location).unwrap();

@@ -35,6 +35,29 @@ fn file_that_becomes_shorter_is_detected() {
     mapped.check_complete().unwrap_err();
 }
 
+/// Runs itself in a new process, because another test installs the handler in this one.
+#[test]
+#[cfg(unix)]
+fn fault_handler_is_not_installed_without_a_request() {
+    use std::os::unix::process::ExitStatusExt;
+
+    if let Some(path) = std::env::var_os("FILE_TO_SHORTEN") {
+        std::fs::write(&path, [7; 100_000]).unwrap();
+        let mapped = MappedFile::open(&path).unwrap();
+        std::fs::write(&path, []).unwrap();
+        std::hint::black_box(mapped[90_000]);
+        return;
+    }
+
+    let folder = tempfile::tempdir().unwrap();
+    let child = std::process::Command::new(std::env::current_exe().unwrap())
+        .arg("fault_handler_is_not_installed_without_a_request")
+        .env("FILE_TO_SHORTEN", "db")
+        .current_dir(&folder)
+        .output();
+    assert_eq!(child.unwrap().status.signal(), Some(libc::SIGBUS));
+}
+
 #[test]
 fn entries_of_any_tree_are_read_in_order() {
     let mut random = Rng::with_seed(1);

@@ -7,7 +7,7 @@ use super::{SyntaxError, compare, words};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ScriptInput {
     /// Standard input: every section must end with a blank line, and the third blank line ends the
-    /// transaction. A last line without a line break is ignored.
+    /// transaction.
     Stdin,
     /// The end of the file ends the transaction, and lines that begin with `#` are comments.
     File,
@@ -132,18 +132,6 @@ impl Reader {
 
 fn mistake(message: &str) -> SyntaxError {
     SyntaxError { line: None, column: 1, message: message.to_owned() }
-}
-
-pub fn parse(text: &str, source: ScriptInput) -> Result<Script, SyntaxError> {
-    let mut reader = Reader::new(source);
-    for line in text.split_inclusive('\n') {
-        let unread = reader.step == ScriptSection::Done || !line.ends_with('\n');
-        if source == ScriptInput::Stdin && unread {
-            break;
-        }
-        reader.push(line)?;
-    }
-    reader.finish()
 }
 
 #[cfg(test)]

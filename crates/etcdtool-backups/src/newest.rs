@@ -104,7 +104,7 @@ pub fn newest_backup(
     let backup = chosen.backup;
     let snapshot = backup.snapshot(location, storage);
     let reporter = storage.reporter();
-    for warning in catalog.choice_warnings(backup.name, None) {
+    for warning in catalog.skipped(backup.name, None) {
         reporter.warn_always(&warning);
     }
     reporter.labelled("backup", &snapshot.address().to_string());

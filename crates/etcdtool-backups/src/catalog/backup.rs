@@ -7,7 +7,6 @@ use std::time::Duration;
 use etcd_files::{Backend, MappedFile};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::Form;
-use etcdtool_client::base::time;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::{Error, Result};
 
@@ -41,8 +40,9 @@ pub struct Backup {
     pub name: BackupName,
     /// Whether the snapshot was passed to a command, so that only its JSON file is here.
     pub is_piped: bool,
-    /// Whether the backup was taken during the alarm CORRUPT, and may have wrong values.
-    pub has_corrupt_alarm: bool,
+    /// Whether the backup was taken during the alarm CORRUPT, and may have wrong values. `None` if
+    /// its JSON file does not say.
+    pub has_corrupt_alarm: Option<bool>,
     pub form: Form,
     /// Whether it has a JSON file that can be read.
     pub has_record: bool,
@@ -83,6 +83,12 @@ pub struct Backup {
 }
 
 impl Backup {
+    /// The warning for a backup whose JSON file records the alarm CORRUPT.
+    pub fn alarm_warning(&self) -> Option<String> {
+        let has_alarm = self.has_corrupt_alarm?;
+        has_alarm.then(|| format!("{} was taken during the alarm CORRUPT", self.name))
+    }
+
     /// The name of its snapshot.
     pub fn file(&self) -> String {
         self.name.snapshot(self.form)
@@ -343,16 +349,16 @@ impl Location {
         self.write(&name.record(), record.to_json()?)
     }
 
-    /// Writes the result of a check into the JSON file, if there is one. With damage, the backup
-    /// does not count as a good one.
-    pub(super) fn record_check(&self, name: BackupName, damage: Option<&str>) -> Result<()> {
+    /// Changes the JSON file of a backup, if there is one.
+    pub(super) fn update_record(
+        &self,
+        name: BackupName,
+        change: impl FnOnce(&mut BackupRecord),
+    ) -> Result<()> {
         let Ok(mut record) = self.read_record(name)? else {
             return Ok(());
         };
-        record.damage = damage.map(ToOwned::to_owned);
-        if damage.is_none() {
-            record.checked = Some(time::date_and_time(time::now()));
-        }
+        change(&mut record);
         self.write_record(name, &record)
     }
 

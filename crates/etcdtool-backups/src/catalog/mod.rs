@@ -242,8 +242,8 @@ impl Catalog {
     }
 
     /// A warning for each backup up to a time that is newer than the chosen one, and cannot be
-    /// used, and one if the chosen backup may have wrong values.
-    pub fn choice_warnings(&self, chosen: BackupName, until: Option<i64>) -> Vec<String> {
+    /// used.
+    pub fn skipped(&self, chosen: BackupName, until: Option<i64>) -> Vec<String> {
         let mut unused = Vec::new();
         for backup in &self.backups {
             if let Some(reason) = backup.unusable_reason() {
@@ -257,18 +257,11 @@ impl Catalog {
         for name in self.unlisted().into_iter().filter_map(BackupName::of_file) {
             unused.push((name, NO_RECORD));
         }
-        let mut warnings: Vec<_> = unused
+        unused
             .into_iter()
             .filter(|(name, _)| *name > chosen && name.is_until(until))
             .map(|(name, reason)| format!("skipping the newer {name}: {reason}"))
-            .collect();
-
-        if self.backups.iter().any(|backup| backup.name == chosen && backup.has_corrupt_alarm) {
-            warnings.push(format!(
-                "{chosen} may have wrong values, because it was taken during the alarm CORRUPT: consider an earlier backup"
-            ));
-        }
-        warnings
+            .collect()
     }
 
     /// The files that belong to no backup and may be snapshots, such as other programs' files.

@@ -68,9 +68,10 @@ pub struct BackupRecord {
     /// The damage that a check or a restore has found; absent without any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub damage: Option<String>,
-    /// Whether the alarm CORRUPT was raised, so that values may be wrong. Earlier releases omit it.
+    /// Whether the alarm CORRUPT was raised, so that values may be wrong; null or absent if a
+    /// release before 1.4.0 has written the file.
     #[serde(default)]
-    pub corrupt_alarm: bool,
+    pub corrupt_alarm: Option<bool>,
 }
 
 /// A compressed or encrypted snapshot.
@@ -171,7 +172,7 @@ impl BackupRecord {
             predecessor: None,
             checked: Some(time::date_and_time(time::now())),
             damage: None,
-            corrupt_alarm: false,
+            corrupt_alarm: None,
         }
     }
 

@@ -63,7 +63,7 @@ fn restore_needs_a_snapshot_and_one_cluster() {
     let known_times = catalog.restorable(hour(3)).unwrap();
     let chosen = known_times.last_before(None).unwrap().chosen;
     assert_eq!(chosen.revision, 10);
-    let skipped = catalog.choice_warnings(chosen.name, hour(3));
+    let skipped = catalog.skipped(chosen.name, hour(3));
     assert!(matches!(&*skipped, [a, b] if a.ends_with("a command") && b.ends_with("damaged")));
     let known_times = catalog.of_cluster(Some(0xb)).restorable(None).unwrap();
     assert_eq!(known_times.times().len(), 1);
@@ -151,12 +151,12 @@ fn later_name_with_a_lower_revision_is_skipped_and_named() {
     let known_times = catalog.known_times(0xa);
     let chosen = known_times.last_before(None).unwrap().chosen;
     assert_eq!(chosen.revision, 10);
-    assert_eq!(catalog.choice_warnings(chosen.name, None).len(), 1);
+    assert_eq!(catalog.skipped(chosen.name, None).len(), 1);
 }
 
 #[test]
 fn newer_snapshot_without_a_json_file_is_named() {
     let mut catalog = catalog("01:a:10:0");
     catalog.files.insert("etcd-19700101T020000Z-a.db.zst".to_owned(), None);
-    assert_eq!(catalog.choice_warnings(catalog.backups()[0].name, None).len(), 1);
+    assert_eq!(catalog.skipped(catalog.backups()[0].name, None).len(), 1);
 }

@@ -18,7 +18,9 @@ const WRONG_CHECKSUM: &str = "the checksum is wrong";
 #[derive(Debug)]
 pub enum Verdict {
     /// All pages are intact.
-    Good,
+    Good {
+        has_corrupt_alarm: bool,
+    },
     /// The file is unchanged, but its pages were not read.
     Unchanged,
     Damaged(String),
@@ -32,7 +34,9 @@ impl Backup {
             let snapshot = self.snapshot(location, storage);
             let read = |backend: &Backend<'_>| summarize(backend, storage.reporter());
             match snapshot.read(Verify::Checksum, read) {
-                Ok(_) => return Ok(Verdict::Good),
+                Ok(_) => {
+                    return Ok(Verdict::Good { has_corrupt_alarm: snapshot.has_corrupt_alarm() });
+                }
                 Err(error) if error.kind() == Kind::Unhealthy => {
                     return Ok(Verdict::Damaged(error.reason()));
                 }
@@ -83,7 +87,10 @@ impl Backup {
     /// Updates this backup in memory with the verdict.
     pub fn apply(&mut self, verdict: &Verdict) {
         match verdict {
-            Verdict::Good => {
+            Verdict::Good { has_corrupt_alarm } => {
+                if *has_corrupt_alarm {
+                    self.has_corrupt_alarm = Some(true);
+                }
                 let damage = self.damage.take();
                 self.problem.take_if(|problem| Some(&*problem) == damage.as_ref());
                 self.checked = Some(time::now());
@@ -97,9 +104,17 @@ impl Backup {
     /// only prints a message.
     pub fn record(&self, verdict: &Verdict, location: &Location, reporter: &Reporter) {
         let recorded = match verdict {
-            Verdict::Good => location.record_check(self.name, None),
+            Verdict::Good { has_corrupt_alarm } => location.update_record(self.name, |record| {
+                record.damage = None;
+                record.checked = Some(time::date_and_time(time::now()));
+                if *has_corrupt_alarm {
+                    record.corrupt_alarm = Some(true);
+                }
+            }),
             Verdict::Unchanged => Ok(()),
-            Verdict::Damaged(damage) => location.record_check(self.name, Some(damage)),
+            Verdict::Damaged(damage) => {
+                location.update_record(self.name, |record| record.damage = Some(damage.clone()))
+            }
         };
         if let Err(error) = recorded {
             // Some stores remove the old object when a write fails, so check that the JSON file

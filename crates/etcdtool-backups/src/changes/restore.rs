@@ -48,7 +48,7 @@ impl<'a> ChosenBackup<'a> {
         let name = self.backup.name;
         let route = changes.route(target)?;
 
-        let mut warnings = self.catalog.choice_warnings(name, target.at);
+        let mut warnings = self.catalog.skipped(name, target.at);
         if let Some(named) = target.backup {
             warnings.extend(self.catalog.unusable(named));
         }

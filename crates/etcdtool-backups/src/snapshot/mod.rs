@@ -23,6 +23,7 @@ use self::open::Opened;
 pub use self::transfer::Transfer;
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::{Reporter, Suggestion, Unit, message};
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
 
 use crate::{Address, Storage};
@@ -33,8 +34,8 @@ const ATTEMPTS: usize = 5;
 /// A snapshot, or a member's database. It is opened lazily and only once, because a pipe can be
 /// read only once and unpacking is slow.
 ///
-/// The first read warns of foreign bytes in the file, and of writes that are only in the member's
-/// write-ahead log.
+/// The first read warns of foreign bytes in the file, of writes that are only in the member's
+/// write-ahead log, and of the alarm CORRUPT.
 pub struct Snapshot {
     address: Address,
     /// The size that an object is known to have.
@@ -141,12 +142,12 @@ impl Snapshot {
         Self::new(&address, &Storage::files_only(reporter)).without_log()
     }
 
-    /// A database that is open already. `name` is for messages.
+    /// A database that was built from other files. `name` is for messages. It prints no warnings,
+    /// because reading those files has printed them.
     pub fn of_file(name: &Path, file: MappedFile, reporter: &Reporter) -> Self {
-        Self {
-            opened: OnceLock::from(Ok(Opened::unchanged(file))),
-            ..Self::of_member(name, reporter)
-        }
+        let snapshot = Self::of_member(name, reporter);
+        snapshot.warned.call_once(|| ());
+        Self { opened: OnceLock::from(Ok(Opened::unchanged(file))), ..snapshot }
     }
 
     pub fn address(&self) -> &Address {
@@ -179,7 +180,8 @@ impl Snapshot {
         self.missing_writes.get_or_init(find).as_ref()
     }
 
-    /// Warns of foreign bytes, a hidden checksum and missing writes, unless it has done so already.
+    /// Warns of foreign bytes, a hidden checksum, missing writes and the alarm CORRUPT, unless it
+    /// has done so already.
     pub fn warn(&self, transfer: &Transfer) {
         self.warned.call_once(|| {
             if let Some(foreign) = transfer.foreign_bytes() {
@@ -193,7 +195,26 @@ impl Snapshot {
             for warning in self.missing_writes().iter().flat_map(|it| &it.warnings) {
                 self.reporter().warn_always(warning);
             }
+            self.warn_of_corrupt_alarm();
         });
+    }
+
+    /// Whether the database has the alarm CORRUPT. An unreadable file has none, and is left to the
+    /// caller's read.
+    pub fn has_corrupt_alarm(&self) -> bool {
+        let Ok(file) = self.file() else { return false };
+        let alarms = Backend::parse(&file).and_then(|backend| backend.alarms()).unwrap_or_default();
+        alarms.iter().any(|alarm| AlarmKind::of_number(alarm.kind) == AlarmKind::Corrupt)
+    }
+
+    /// Warns of the alarm CORRUPT, because no checksum shows the wrong values of a damaged member.
+    pub fn warn_of_corrupt_alarm(&self) {
+        if self.has_corrupt_alarm() {
+            self.reporter().warn_always_once(&format!(
+                "{} may have wrong values, because its cluster had the alarm CORRUPT: compare it with a backup from before the alarm",
+                self.address
+            ));
+        }
     }
 
     fn opened(&self) -> Result<Opened> {

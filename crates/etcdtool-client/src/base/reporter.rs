@@ -143,7 +143,7 @@ impl Reporter {
 
     /// Like [`Reporter::warn`], unless the same warning was given before.
     pub(crate) fn warn_once(&self, message: &str) {
-        if !self.warnings().iter().any(|it| it == message) {
+        if !self.has_warned(message) {
             self.warn(message);
         }
     }
@@ -162,6 +162,13 @@ impl Reporter {
             self.write_labelled("warning", message);
         } else {
             self.line(&format!("warning: {message}"));
+        }
+    }
+
+    /// Like [`Reporter::warn_always`], unless the same warning was given before.
+    pub fn warn_always_once(&self, message: &str) {
+        if !self.has_warned(message) {
+            self.warn_always(message);
         }
     }
 
@@ -186,6 +193,10 @@ impl Reporter {
         if warnings.len() < MAX_WARNINGS {
             warnings.push(warning.to_owned());
         }
+    }
+
+    fn has_warned(&self, message: &str) -> bool {
+        self.warnings().iter().any(|warning| warning == message)
     }
 
     /// The warnings so far, also those that `--quiet` has suppressed.

@@ -266,7 +266,7 @@ impl OwnBackups {
             let message = format!("no backup of this cluster is from before {time}{oldest}");
             return Err(self.mention_last(Error::new(Kind::NotFound, message), at));
         };
-        for warning in own.choice_warnings(choice.chosen.name, Some(at)) {
+        for warning in own.skipped(choice.chosen.name, Some(at)) {
             reporter.warn_always(&warning);
         }
         let next = match choice.next {

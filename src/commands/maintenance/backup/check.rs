@@ -232,7 +232,7 @@ async fn check(
         Ok(checked) if checked.failure().is_none() => {
             let message = format!("{}: {}", backup.name, checked.verdict());
             cx.reporter().status(&message);
-            Verdict::Good
+            Verdict::Good { has_corrupt_alarm: snapshot.has_corrupt_alarm() }
         }
         Ok(checked) => Verdict::Damaged(checked.verdict()),
         Err(error) if error.kind() == Kind::Unhealthy => Verdict::Damaged(error.to_string()),
@@ -241,7 +241,7 @@ async fn check(
 
     // Don't record a failure with --boot, because the installed etcd may be at fault rather than
     // the backup.
-    if matches!(verdict, Verdict::Good) || !args.boot.is_given() {
+    if matches!(verdict, Verdict::Good { .. }) || !args.boot.is_given() {
         backup.record(&verdict, location, cx.reporter());
     }
     backup.apply(&verdict);

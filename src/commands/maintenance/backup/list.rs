@@ -1,6 +1,7 @@
 //! `backup list`
 
 use clap::Args;
+use etcdtool_backups::catalog::Backup;
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 
@@ -32,6 +33,10 @@ pub(super) fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Resul
         mention_foreign(&catalog, cx);
     }
     printer.print(&BackupListOutput::from(catalog.backups().to_vec()))?;
+    for warning in catalog.backups().iter().filter_map(Backup::alarm_warning) {
+        cx.reporter().warn(&warning);
+    }
+
     // Fail if a store error other than a refusal kept a backup from being read, because its details
     // in the list are incomplete.
     catalog.check_answered()?;

@@ -22,7 +22,7 @@ impl Source {
             revision,
             fetched,
         );
-        record.corrupt_alarm = self.has_corrupt_alarm;
+        record.corrupt_alarm = Some(self.has_corrupt_alarm);
         record
     }
 

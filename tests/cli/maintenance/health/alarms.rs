@@ -6,7 +6,7 @@ use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 use super::expect;
 use crate::schema::check;
 use crate::support::{
-    Cluster, Members, block_on, in_parallel, newest, run, versions, wait_for, words,
+    Cluster, Members, block_on, in_parallel, newest, run, tool, versions, wait_for, words,
 };
 
 /// The ID of no member.
@@ -132,6 +132,56 @@ fn snapshot_comes_from_a_corrupt_member_only_if_there_is_no_other() {
 
     let pruned = run(&cluster, &format!("backup prune {folder} --keep-last 1 --dry-run")).expect(0);
     assert!(pruned.stdout_text().contains("have the alarm CORRUPT"), "{pruned}");
-    let restored = run(&cluster, &format!("backup restore {folder} --data-dir {folder}/new"));
-    assert!(restored.stderr_text().contains("taken during the alarm CORRUPT"), "{restored}");
+}
+
+#[test]
+fn each_reader_of_a_backup_warns_once_of_its_corrupt_alarm() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    run(&cluster, "put k v").expect(0);
+
+    for (alarm, warnings) in [(AlarmType::Nospace, 0), (AlarmType::Corrupt, 1)] {
+        let folder = tempfile::tempdir().unwrap();
+        let run = |line| tool(&cluster, words(line)).in_folder(folder.path()).run().expect(0);
+        std::fs::create_dir(folder.path().join("backups")).unwrap();
+        raise(&cluster, alarm);
+        run("snapshot save a.db");
+        run("backup create backups");
+        run("alarm disarm");
+
+        for line in [
+            "snapshot restore a.db --data-dir from-file --quiet",
+            "snapshot check a.db",
+            "backup restore backups --data-dir from-directory",
+            "backup check backups",
+            "backup list backups",
+            "backup status backups",
+            "diff a.db a.db",
+            "revert k --from a.db",
+            "revert k --from backups",
+            "get k --from a.db",
+            "export --from a.db",
+            "snapshot salvage a.db salvaged.jsonl",
+        ] {
+            let read = run(line);
+            assert_eq!(read.stderr_text().matches("alarm CORRUPT").count(), warnings, "{read}");
+        }
+    }
+}
+
+#[test]
+fn check_records_an_alarm_that_an_earlier_release_has_left_out() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let folder = tempfile::tempdir().unwrap();
+    let run = |line| tool(&cluster, words(line)).in_folder(folder.path()).run().expect(0);
+    let sound = run("backup create . -o json").json();
+    raise(&cluster, AlarmType::Corrupt);
+    let mut suspect = run("backup create . -o json").json();
+
+    suspect["backup"].as_object_mut().unwrap().remove("corrupt_alarm").unwrap();
+    let record = folder.path().join(format!("{}.json", suspect["name"].as_str().unwrap()));
+    std::fs::write(record, suspect["backup"].to_string()).unwrap();
+
+    run("backup check .");
+    run("backup prune . --keep-last 1 --yes");
+    assert!(folder.path().join(sound["file"].as_str().unwrap()).exists());
 }

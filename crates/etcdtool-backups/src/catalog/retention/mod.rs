@@ -110,8 +110,31 @@ impl RetentionPolicy {
     /// Also keeps what the policy selects without the backups from a CORRUPT alarm, because those
     /// may have wrong values. `series` is sorted newest first.
     fn keep_displaced_by_corruption(&self, series: &mut [&mut Kept]) {
-        let trusted: Vec<_> =
-            series.iter_mut().filter(|kept| !kept.backup.has_corrupt_alarm).collect();
+        let newest_recorded =
+            series.iter_mut().find(|kept| kept.backup.has_corrupt_alarm.is_some());
+        let evidence = newest_recorded.filter(|kept| kept.backup.has_corrupt_alarm == Some(true));
+        let is_raised = evidence.is_some();
+        // Without this backup, the next run would not know of the alarm.
+        if let Some(kept) = evidence
+            && kept.is_removable()
+        {
+            kept.reasons.push("it records the alarm CORRUPT".to_owned());
+        }
+
+        let mut trusted = Vec::new();
+        for kept in series {
+            match kept.backup.has_corrupt_alarm {
+                Some(true) => {}
+                // Earlier releases did not record the alarm, so any of their backups can be the
+                // last one without it.
+                None if is_raised => {
+                    kept.reasons
+                        .push("it may be the last one without the alarm CORRUPT".to_owned());
+                }
+                Some(false) | None => trusted.push(kept),
+            }
+        }
+
         let mut trial: Vec<_> = trusted.iter().map(|kept| Kept::clone(kept)).collect();
         self.keep_wanted(&mut trial.iter_mut().collect::<Vec<_>>());
 

@@ -74,8 +74,8 @@ fn backups_from_a_corrupt_alarm_displace_no_other() {
         let mut trusted = Vec::new();
         for day in 0..8 {
             let mut new = backup(&format!("2026011{day}T0100"), "a");
-            new.has_corrupt_alarm = alarms & (1 << day) != 0;
-            if !new.has_corrupt_alarm {
+            new.has_corrupt_alarm = Some(alarms & (1 << day) != 0);
+            if new.has_corrupt_alarm == Some(false) {
                 trusted.push(new.name);
             }
             stored.push(new);
@@ -87,6 +87,34 @@ fn backups_from_a_corrupt_alarm_displace_no_other() {
             for name in trusted.iter().rev().take(2) {
                 assert!(stored.iter().any(|it| it.name == *name), "{alarms:b}: {name}");
             }
+        }
+    }
+}
+
+/// Tries each day for the start of an alarm, and each pattern of backups by an earlier release.
+#[test]
+fn unrecorded_alarm_displaces_no_backup_while_the_alarm_is_known() {
+    let policy = RetentionPolicy { last: 1, ..RetentionPolicy::default() };
+    let prune = |stored| -> Vec<Backup> {
+        let kept = policy.apply(stored).into_iter().filter(|it| !it.is_removable());
+        kept.map(|it| it.backup).collect()
+    };
+    for start in 1..6 {
+        // In these patterns, at least one backup from the alarm records it.
+        for recorded in (1 << start)..64 {
+            let mut stored = Vec::new();
+            for day in 0..6 {
+                let mut new = backup(&format!("2026011{day}T0100"), "a");
+                new.has_corrupt_alarm = (recorded & (1 << day) != 0).then_some(day >= start);
+                stored.push(new);
+            }
+            let last_sound = stored[start - 1].name;
+
+            stored = prune(prune(stored));
+            assert!(stored.iter().any(|it| it.name == last_sound), "{start}, {recorded:b}");
+
+            stored.push(Backup { has_corrupt_alarm: Some(false), ..backup("20260117T0100", "a") });
+            assert_eq!(prune(stored).len(), 1, "{start}, {recorded:b}");
         }
     }
 }

@@ -68,6 +68,10 @@ fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let listing = ChangeListing::of(&catalog)?;
     let newest = |cluster| {
         let own: Vec<_> = backups.iter().filter(|it| it.name.cluster == cluster).collect();
+        if let Some(warning) = own.first().and_then(|newest| newest.alarm_warning()) {
+            cx.reporter().warn(&warning);
+        }
+
         let changes = Changes::new(&listing, catalog.backups(), cluster);
         let status = changes.status(time::now(), args.max_lag);
         if let Some(warning) = status.as_ref().and_then(|status| status.warning.as_ref()) {

@@ -112,6 +112,7 @@ pub(in crate::commands) async fn check_file(
 ) -> Result<SnapshotCheckOutput> {
     let read = |backend: &Backend<'_>| summarize(backend, cx.reporter());
     let mut inspected = snapshot.inspect_silently(Verify::Checksum, read)?;
+    snapshot.warn_of_corrupt_alarm();
     let file = inspected.path.clone();
     if options.boot && inspected.file.is_in_use() {
         return Err(in_use(&file));

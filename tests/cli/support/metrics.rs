@@ -41,12 +41,17 @@ pub(super) fn metrics(endpoint: &str) -> String {
 
 /// The whole response, with its headers.
 pub(super) fn http_get(endpoint: &str, path: &str) -> String {
+    let mut response = String::new();
+    send_get(endpoint, path).read_to_string(&mut response).unwrap();
+    response
+}
+
+/// Sends a request, and returns the connection for reading the response.
+pub(super) fn send_get(endpoint: &str, path: &str) -> TcpStream {
     let address = endpoint.trim_start_matches("http://");
     let mut stream = TcpStream::connect(address).unwrap();
     stream.set_read_timeout(Some(TIMEOUT)).unwrap();
     let request = format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n");
     stream.write_all(request.as_bytes()).unwrap();
-    let mut response = String::new();
-    stream.read_to_string(&mut response).unwrap();
-    response
+    stream
 }

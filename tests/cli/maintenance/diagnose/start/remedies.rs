@@ -146,10 +146,13 @@ fn copy_of_another_member_is_named() {
     it.write(KEYS);
     it.members.stop(M3);
     it.members.stop(1);
+    // If the copy confirmed an entry to a leader, the real m2 would panic for lack of that entry.
+    it.members.stop(0);
     it.run("rm -r m3; cp -a --sparse=always m2 m3");
     it.start_one(M3, &[]);
     it.wait_for_log(M3, 2, &["starting local member"]);
     it.members.kill(M3);
+    it.start_one(0, &[]);
     it.start_one(1, &[]);
     it.repeat(&format!("etcdtool get k --endpoints {}", it.members.client_urls[1]));
     let found = it.all_show("data-of-other-member");

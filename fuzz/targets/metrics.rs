@@ -8,5 +8,5 @@ pub(super) fn run(bytes: &[u8]) {
     let sample = Sample::new(String::from_utf8_lossy(bytes).into_owned(), Instant::now());
     let empty = Sample::new(String::new(), Instant::now());
     let _ = sample.value("process_resident_memory_bytes");
-    let _ = sample.quantile_since(&empty, "etcd_disk_wal_fsync_duration_seconds", 0.99);
+    let _ = sample.p99_since(&empty, "etcd_disk_wal_fsync_duration_seconds");
 }

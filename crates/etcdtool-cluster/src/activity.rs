@@ -2,23 +2,12 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::failed_calls::{REQUESTS, is_failure, is_request};
 use crate::metrics::Sample;
 
-/// The gRPC codes that count as failures of the server, as in the alerts of etcd's monitoring
-/// mixin.
-const FAILURES: [&str; 7] = [
-    "Unknown",
-    "FailedPrecondition",
-    "ResourceExhausted",
-    "Internal",
-    "Unavailable",
-    "DataLoss",
-    "DeadlineExceeded",
-];
 pub(super) const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
 /// Minimum number of syncs for a mean, so that a single slow sync does not dominate it.
 const MIN_SYNCS: f64 = 5.0;
-pub(super) const REQUESTS: &str = "grpc_server_handled_total";
 
 /// A member's latencies and request rates between two samples. Percentiles are in seconds. A value
 /// is `None` if the member lacks the metric, has restarted, or recorded no event.
@@ -42,14 +31,7 @@ pub struct Activity {
 impl Activity {
     /// Computes the activity since `earlier`. Without an earlier sample, only the gauges are set.
     pub fn new(sample: &Sample, earlier: Option<&Sample>) -> Self {
-        let p99 = |name| sample.quantile_since(earlier?, name, 0.99);
-        // Count only unary calls, because a stream ends when its client exits, which is not a
-        // failure.
-        let is_request = |labels: &str| labels.contains("grpc_type=\"unary\"");
-        let is_failure = |labels: &str| {
-            is_request(labels)
-                && FAILURES.iter().any(|code| labels.contains(&format!("grpc_code=\"{code}\"")))
-        };
+        let p99 = |name| sample.p99_since(earlier?, name);
         Self {
             wal_fsync_p99: p99(WAL_FSYNC),
             wal_fsync_mean: earlier.and_then(|it| sample.mean_since(it, WAL_FSYNC, MIN_SYNCS)),

@@ -23,6 +23,7 @@ pub mod comparison;
 pub mod defragmentation;
 pub mod disk;
 pub mod downgrade;
+mod failed_calls;
 pub mod health;
 pub mod in_place;
 pub mod join;

@@ -4,6 +4,9 @@ use std::time::Instant;
 
 use etcdtool_client::{Connection, Result};
 
+/// The most series of a histogram that are examined one by one. etcd has one for each peer.
+const MAX_SERIES: usize = 100;
+
 /// All metrics of a member at one moment, in Prometheus's text format.
 #[derive(Clone, Debug)]
 pub struct Sample {
@@ -104,15 +107,49 @@ impl Sample {
         Some(increase("sum")? / count)
     }
 
+    /// The 99th percentile of the events that a histogram has counted since an earlier sample.
+    /// `None` if there were none.
+    ///
+    /// Among fewer than 100 events, that is the slowest one. Interpolation would put it at the top
+    /// of its bucket, which can be twice its time.
+    pub fn p99_since(&self, earlier: &Self, name: &str) -> Option<f64> {
+        let interpolated = self.quantile_since(earlier, name, 0.99)?;
+        let (_, events) = *self.buckets_since(earlier, name, "").last()?;
+        if events >= 100.0 {
+            return Some(interpolated);
+        }
+
+        let sum = format!("{name}_sum");
+        let series = self.series(&sum).take(MAX_SERIES);
+        let slowest = series.filter_map(|(labels, _)| self.slowest_since(earlier, name, labels));
+        Some(slowest.reduce(f64::max).unwrap_or(interpolated))
+    }
+
+    /// The time that the slowest event in one series of a histogram is known to have taken: the
+    /// events in the highest bucket share the part of the sum that the faster ones cannot explain.
+    fn slowest_since(&self, earlier: &Self, name: &str, labels: &str) -> Option<f64> {
+        let sum = |sample: &Self| sample.value_where(&format!("{name}_sum"), |it| it == labels);
+        let mut unexplained = sum(self)? - sum(earlier)?;
+        let buckets = self.buckets_since(earlier, name, labels.trim_matches(['{', '}']));
+        let (_, total) = *buckets.last().filter(|(_, total)| *total > 0.0)?;
+
+        let mut from = 0.0;
+        let mut counted = 0.0;
+        for (to, count) in buckets {
+            if count >= total {
+                return Some((unexplained / (total - counted)).max(from).min(to));
+            }
+            unexplained -= (count - counted) * to;
+            from = to;
+            counted = count;
+        }
+        None
+    }
+
     /// A quantile of the events that a histogram has counted since an earlier sample, interpolated
     /// as in Prometheus. `None` if there were none.
-    pub fn quantile_since(&self, earlier: &Self, name: &str, quantile: f64) -> Option<f64> {
-        let name = format!("{name}_bucket");
-        let before = earlier.buckets(&name);
-        let mut buckets = self.buckets(&name);
-        for (bucket, earlier) in buckets.iter_mut().zip(&before) {
-            bucket.1 -= earlier.1;
-        }
+    fn quantile_since(&self, earlier: &Self, name: &str, quantile: f64) -> Option<f64> {
+        let buckets = self.buckets_since(earlier, name, "");
         let total = buckets.last()?.1;
         if total <= 0.0 {
             return None;
@@ -135,17 +172,27 @@ impl Sample {
 
     /// The number of events in the buckets of a histogram that lie above `limit`.
     pub(crate) fn count_above(&self, name: &str, limit: f64) -> f64 {
-        let buckets = self.buckets(&format!("{name}_bucket"));
+        let buckets = self.buckets(name, "");
         let count = |bucket: Option<&(f64, f64)>| bucket.map_or(0.0, |it| it.1);
         count(buckets.last()) - count(buckets.iter().rfind(|it| it.0 <= limit))
     }
 
-    /// The upper limit of each bucket, and the number of events up to it, over all series.
-    fn buckets(&self, name: &str) -> Vec<(f64, f64)> {
+    /// Like `buckets`, but counts only the events since an earlier sample.
+    fn buckets_since(&self, earlier: &Self, name: &str, filter: &str) -> Vec<(f64, f64)> {
+        let mut buckets = self.buckets(name, filter);
+        for (bucket, before) in buckets.iter_mut().zip(earlier.buckets(name, filter)) {
+            bucket.1 -= before.1;
+        }
+        buckets
+    }
+
+    /// The upper limit of each bucket of a histogram, and the number of events up to that limit,
+    /// over all series whose labels contain `filter`.
+    fn buckets(&self, name: &str, filter: &str) -> Vec<(f64, f64)> {
         let mut buckets: Vec<(f64, f64)> = Vec::new();
-        for (labels, count) in self.series(name) {
-            let limit = labels.split_once("le=\"").and_then(|(_, rest)| rest.split_once('"'));
-            let Some(limit) = limit.and_then(|(limit, _)| limit.parse::<f64>().ok()) else {
+        let name = format!("{name}_bucket");
+        for (labels, count) in self.series(&name).filter(|(labels, _)| labels.contains(filter)) {
+            let Some(limit) = label(labels, "le").and_then(|it| it.parse::<f64>().ok()) else {
                 continue;
             };
             match buckets.iter_mut().find(|bucket| bucket.0 == limit) {
@@ -156,6 +203,14 @@ impl Sample {
         buckets.sort_by(|one, other| one.0.total_cmp(&other.0));
         buckets
     }
+}
+
+/// The value of one label among those of a series, such as `{code="OK",type="unary"}`.
+pub(crate) fn label<'a>(labels: &'a str, name: &str) -> Option<&'a str> {
+    labels.split(['{', ',']).find_map(|pair| {
+        let (value, _) = pair.strip_prefix(name)?.strip_prefix("=\"")?.split_once('"')?;
+        Some(value)
+    })
 }
 
 #[cfg(test)]
@@ -212,6 +267,46 @@ memory_max 1
         assert_eq!(after.count_above("fsync", 0.0), 110.0);
         assert_eq!(after.count_above("fsync", 0.001), 50.0);
         assert_eq!(after.quantile_since(&before, "missing", 0.99), None);
+    }
+
+    /// A histogram with etcd's buckets for disks. Each series has its labels and its events in
+    /// milliseconds.
+    fn histogram(series: &[(&str, &[u32])]) -> Sample {
+        let mut text = String::new();
+        for (labels, events) in series {
+            for limit in (0..14).map(|power| f64::from(1 << power)).chain([f64::INFINITY]) {
+                let count = events.iter().filter(|it| f64::from(**it) <= limit).count();
+                text += &format!("x_bucket{{{labels},le=\"{}\"}} {count}\n", limit / 1e3);
+            }
+            let sum = f64::from(events.iter().sum::<u32>()) / 1e3;
+            text += &format!("x_sum{{{labels}}} {sum}\n");
+        }
+        Sample::new(text, Instant::now())
+    }
+
+    #[test]
+    fn p99_of_few_events_is_the_time_of_the_slowest() {
+        let many_slow = [[3; 98].as_slice(), &[500; 2]].concat();
+        for (events, expected) in [
+            (&[130][..], 130.0),
+            (&[2, 2, 130], 130.0),
+            (&[150; 10], 150.0),
+            (&[3, 3, 300], 298.0),
+            (&[65, 65, 65, 260], 256.0),
+            (&[20_000], 20_000.0),
+            (&many_slow, 384.0),
+        ] {
+            let before = histogram(&[("a=\"1\"", &[700])]);
+            let after = histogram(&[("a=\"1\"", &[&[700], events].concat())]);
+            assert_eq!((after.p99_since(&before, "x").unwrap() * 1e3).round(), expected);
+        }
+    }
+
+    #[test]
+    fn near_peer_does_not_hide_a_distant_one() {
+        let before = histogram(&[("To=\"a\"", &[]), ("To=\"ab\"", &[])]);
+        let after = histogram(&[("To=\"a\"", &[130, 130]), ("To=\"ab\"", &[250, 250])]);
+        assert_eq!(after.p99_since(&before, "x"), Some(0.25));
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! Cluster health thresholds. Most come from the alerts in etcd's monitoring mixin.
 
+use std::time::Duration;
+
 /// How bad a value is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
@@ -56,3 +58,29 @@ pub(crate) const FAILED_REQUESTS_PERCENT: Threshold = threshold(1.0, 5.0);
 pub(crate) const FAILED_PROPOSALS: Threshold = threshold(5.0, f64::INFINITY);
 /// Elections within 15 minutes.
 pub const ELECTIONS: Threshold = threshold(4.0, f64::INFINITY);
+
+/// The thresholds that the user can move with `health --threshold`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Limits {
+    /// Size of the database in percent of the quota.
+    pub space: Threshold,
+    /// The time before its expiry from which a certificate is a warning; `None` to derive that time
+    /// from the certificate's lifetime.
+    pub certificates: Option<Duration>,
+    /// Round trip between members, in seconds.
+    pub network: Threshold,
+    /// Maximum age of the newest backup.
+    pub backups: Duration,
+}
+
+impl Default for Limits {
+    fn default() -> Self {
+        Self {
+            space: QUOTA_USED_PERCENT,
+            certificates: None,
+            network: PEER_ROUND_TRIP,
+            // A day, plus time for the backup itself. `backup status` has the same default.
+            backups: Duration::from_secs(26 * 3600),
+        }
+    }
+}

@@ -6,10 +6,13 @@ mod bundle;
 mod certificates;
 mod data;
 mod exclude;
+mod limits;
 mod links;
 mod metrics;
 mod probes;
 mod slowness;
+mod sound;
+mod unreached;
 mod unusual;
 mod voters;
 

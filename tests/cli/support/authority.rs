@@ -1,12 +1,14 @@
 //! Certificate authorities and certificates for tests.
 
 use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
 
 use rcgen::{
     BasicConstraints, Certificate, CertificateParams, CertificateRevocationListParams,
     CertifiedIssuer, DnType, ExtendedKeyUsagePurpose, IsCa, KeyIdMethod, KeyPair, KeyUsagePurpose,
     RevokedCertParams, SerialNumber, date_time_ymd,
 };
+use time::{Duration, OffsetDateTime};
 
 /// The names in every server certificate.
 pub(crate) const NAMES: &[&str] = &["localhost", "127.0.0.1", "::1"];
@@ -50,6 +52,16 @@ pub(crate) fn certificate(names: &[&str], common_name: &str) -> CertificateParam
     params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
     params.extended_key_usages =
         vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
+    params
+}
+
+/// The parameters of a certificate for servers and clients that is valid for `lifetime` days, of
+/// which `left` days and two hours remain.
+pub(crate) fn certificate_with_days(lifetime: i64, left: i64) -> CertificateParams {
+    let now = OffsetDateTime::UNIX_EPOCH + UNIX_EPOCH.elapsed().unwrap();
+    let mut params = certificate(NAMES, "dated");
+    params.not_after = now + Duration::days(left) + Duration::hours(2);
+    params.not_before = params.not_after - Duration::days(lifetime);
     params
 }
 

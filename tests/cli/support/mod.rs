@@ -40,7 +40,7 @@ mod tls_member;
 mod transcript;
 mod versions;
 
-pub(crate) use authority::{Authority, NAMES, Pair, certificate, folder};
+pub(crate) use authority::{Authority, NAMES, Pair, certificate, certificate_with_days, folder};
 pub(crate) use bastion::Bastion;
 pub(crate) use captured_output::CapturedOutput;
 pub(crate) use client::{

@@ -1,24 +1,17 @@
 //! Warnings about certificates that expire soon.
 
-use std::time::{SystemTime, UNIX_EPOCH};
-
-use rcgen::{CertificateParams, date_time_ymd};
-use time::{Duration, OffsetDateTime};
+use rcgen::CertificateParams;
 
 use super::TlsServer;
-use crate::support::{NAMES, Program, certificate, newest, offline_line};
+use crate::support::{Program, certificate_with_days, newest, offline_line};
 
-/// A certificate that is valid for this number of days and two hours.
+/// A certificate for a year, of which this number of days and two hours remain.
 fn valid_for(days: i64) -> CertificateParams {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
-    let now = OffsetDateTime::UNIX_EPOCH + now;
-    let mut params = certificate(NAMES, "soon");
-    params.not_after = now + Duration::days(days) + Duration::hours(2);
-    params
+    certificate_with_days(365, days)
 }
 
 #[test]
-fn certificates_that_expire_within_30_days_are_warned_about() {
+fn yearly_certificates_that_expire_within_30_days_are_warned_about() {
     let server = TlsServer::start(&newest(), "expiry", true, &[]);
     let run = |line: &str, client_days: i64| -> Program {
         let client = server.authority.sign("client", &valid_for(client_days));
@@ -59,9 +52,7 @@ fn health_judges_the_certificates_of_its_connections() {
     let server = TlsServer::start(&newest(), "health-expiry", true, &[]);
     let client = server.authority.sign("client", &valid_for(5));
     let health = |server_days: i64, flags: &str| {
-        let mut params = valid_for(server_days);
-        params.not_before = date_time_ymd(2001, 1, 1);
-        server.use_certificate(&server.authority.sign("server", &params));
+        server.use_certificate(&server.authority.sign("server", &valid_for(server_days)));
         let line = "health --sample 0 -o json --endpoints {tls} {ca}";
         offline_line(&server.fill(&format!("{line} {} {flags}", client.flags()))).run()
     };

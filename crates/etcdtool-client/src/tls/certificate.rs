@@ -92,8 +92,14 @@ impl Timestamp {
     }
 }
 
-/// A certificate with at most this many days left causes a warning.
-const EXPIRES_SOON: i64 = 30;
+/// Whether a certificate should have been renewed by now: at most 30 days and less than a fifth of
+/// its lifetime remain. Tools such as cert-manager and step-ca renew when a third remains, so their
+/// certificates never get there. Without a `start`, only the days count. All times are Unix times.
+pub fn expires_soon(start: Option<i64>, end: i64, now: i64) -> bool {
+    let left = end.saturating_sub(now);
+    let is_in_last_fifth = start.is_none_or(|start| left < end.saturating_sub(start) / 5);
+    left / DAY <= 30 && is_in_last_fifth
+}
 
 pub(crate) fn expiry_warnings(
     endpoint: &str,
@@ -107,11 +113,12 @@ pub(crate) fn expiry_warnings(
 
 impl Certificate {
     fn expiry(&self, whose: &str) -> Option<String> {
-        let end = &self.contents.as_ref().ok()?.not_after;
+        let CertificateFields { not_before: start, not_after: end, .. } =
+            self.contents.as_ref().ok()?;
         let day = end.day();
         match end.days_left() {
             ..0 => Some(format!("{whose} expired on {day}")),
-            days @ 0..=EXPIRES_SOON => {
+            days if expires_soon(Some(start.unix()), end.unix(), time::now()) => {
                 let days = counted(days, "day", "days");
                 Some(format!("{whose} expires on {day}, in {days}"))
             }
@@ -240,6 +247,25 @@ mod tests {
         assert_eq!(read.not_before.day(), "2001-02-03");
         assert!(read.is_for_clients);
         assert!(read.not_before.days_left() < -8000 && read.not_after.days_left() > 300_000);
+    }
+
+    #[test]
+    fn certificate_expires_soon_in_its_last_fifth_and_its_last_30_days() {
+        for (lifetime, left, expected) in [
+            (Some(365), 10, true),
+            (Some(365), 30, true),
+            (Some(365), 31, false),
+            (Some(90), 30, false),
+            (Some(90), 18, false),
+            (Some(90), 17, true),
+            (Some(7), 2, false),
+            (Some(7), 1, true),
+            (None, 30, true),
+            (None, 31, false),
+        ] {
+            let start = lifetime.map(|days| (left - days) * DAY);
+            assert_eq!(expires_soon(start, left * DAY, 0), expected, "{left} of {lifetime:?} days");
+        }
     }
 
     #[test]

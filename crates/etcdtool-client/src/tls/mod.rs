@@ -26,7 +26,7 @@ use tokio_rustls::rustls::sign::{CertifiedKey, SingleCertAndKey};
 use tokio_rustls::rustls::{self, ClientConfig, InconsistentKeys};
 
 pub(super) use self::certificate::expiry_warnings;
-pub use self::certificate::{Certificate, CertificateFields};
+pub use self::certificate::{Certificate, CertificateFields, expires_soon};
 pub(super) use self::explain::{explain, is_no_tls};
 pub use self::files::certificates_in;
 pub(super) use self::handshake::{Handshake, Recorder};

@@ -268,9 +268,9 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     }
 
     // Metrics have no timestamps, so the rate is known only for a recently started process.
-    // Subtract the initial election.
-    let young = metrics()
-        .filter_map(|it| Some((it.leader_changes? - 1.0, it.started?)))
+    let young = members
+        .iter()
+        .filter_map(|member| unexplained_changes(member, members))
         .filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
     let most = young.max_by(|one, other| one.0.total_cmp(&other.0));
     if let Some((changes, started)) = most
@@ -290,4 +290,16 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         None => "the leader is not among the members that respond".to_owned(),
     };
     Finding::new(Level::Ok, LEADER, message)
+}
+
+/// The changes of the leader that a member has seen since its start, and the Unix time of that
+/// start. Leaves out the member's first leader, and one change for each voter that has started
+/// later, because a leader hands over when it stops.
+fn unexplained_changes(member: &Member, members: &[Member]) -> Option<(f64, f64)> {
+    let metrics = member.metrics.as_ref().ok()?;
+    let started = metrics.started?;
+    let voters = members.iter().filter(|it| !it.is_learner);
+    let starts = voters.filter_map(|voter| voter.metrics.as_ref().ok()?.started);
+    let restarts = starts.filter(|start| *start > started).count();
+    Some((metrics.leader_changes? - 1.0 - restarts as f64, started))
 }

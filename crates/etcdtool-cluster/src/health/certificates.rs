@@ -1,30 +1,32 @@
 //! Checks how soon client and member certificates expire, and whether peer certificates fit.
 
+use std::time::Duration;
+
 use etcdtool_client::base::{counted, time};
+use etcdtool_client::expires_soon;
 
 use super::findings::{Finding, Level, notable};
 use super::observation::Observation;
 
 const CERTIFICATES: &str = "certificates";
 const DAY: i64 = 24 * 3600;
-/// Warn if a certificate expires within this many days.
-const EXPIRES_SOON: i64 = 30;
 
-pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+/// `limit` is the user's choice of how long before its expiry a certificate is a warning.
+pub(super) fn check(seen: &Observation, limit: Option<Duration>) -> Vec<Finding> {
+    let clock = Clock { now: seen.taken, limit };
     let members = seen.members.as_deref().unwrap_or_default();
     let of_servers = members.iter().filter_map(|member| {
         let end = member.certificate_end?;
-        let name = member.shown_name();
-        let finding = judge(&format!("the server certificate of {name}"), end, seen.taken);
-        Some((end, finding))
+        let subject = format!("the server certificate of {}", member.shown_name());
+        let finding = clock.judge(&subject, member.certificate_start, end);
+        Some((end, if member.has_unverified_auto_tls { excuse_auto_tls(finding) } else { finding }))
     });
-    let of_client = seen
-        .client_certificate_end
-        .into_iter()
-        .map(|end| (end, judge("the client certificate", end, seen.taken)));
+    let of_client = seen.client_certificate_end.map(|end| {
+        (end, clock.judge("the client certificate", seen.client_certificate_start, end))
+    });
     let others = seen.certificates.iter().filter_map(|certificate| {
         let end = *certificate.end.as_ref().ok()?;
-        Some((end, judge(&certificate.name, end, seen.taken)))
+        Some((end, clock.judge(&certificate.name, certificate.start, end)))
     });
     let unchecked = seen.certificates.iter().filter_map(|certificate| {
         let reason = &certificate.end.as_ref().err()?.reason;
@@ -43,19 +45,42 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             certificate.name,
             certificate.flaws.join(", and ")
         );
-        findings.push(Finding::new(Level::Note, CERTIFICATES, message));
+        findings.push(Finding::new(Level::Note, CERTIFICATES, message).aside());
     }
     findings
 }
 
-fn judge(subject: &str, end: i64, now: i64) -> Finding {
-    let day = time::date(end);
-    if end <= now {
-        let message = format!("{subject} has expired");
-        return Finding::new(Level::Critical, CERTIFICATES, message).since(Some(end));
+/// Turns a problem into a note, because etcd never renews the certificate of `--auto-tls`, and
+/// clients that skip the verification keep working after its expiry.
+fn excuse_auto_tls(finding: Finding) -> Finding {
+    if finding.level == Level::Ok {
+        return finding;
     }
-    let days = (end - now) / DAY;
-    let level = if days <= EXPIRES_SOON { Level::Warn } else { Level::Ok };
-    let days = counted(days, "day", "days");
-    Finding::new(level, CERTIFICATES, format!("{subject} expires on {day}, in {days}"))
+    let advice = "it is from --auto-tls, so this affects only clients that verify it";
+    Finding { level: Level::Note, since: None, ..finding }.advice(advice.into()).aside()
+}
+
+/// The time of the measurement, and the user's limit.
+struct Clock {
+    now: i64,
+    limit: Option<Duration>,
+}
+
+impl Clock {
+    fn judge(&self, subject: &str, start: Option<i64>, end: i64) -> Finding {
+        if end <= self.now {
+            let message = format!("{subject} has expired");
+            return Finding::new(Level::Critical, CERTIFICATES, message).since(Some(end));
+        }
+
+        let left = end.saturating_sub(self.now);
+        let is_soon = match self.limit {
+            Some(limit) => left.unsigned_abs() <= limit.as_secs(),
+            None => expires_soon(start, end, self.now),
+        };
+        let level = if is_soon { Level::Warn } else { Level::Ok };
+        let day = time::date(end);
+        let days = counted(left / DAY, "day", "days");
+        Finding::new(level, CERTIFICATES, format!("{subject} expires on {day}, in {days}"))
+    }
 }

@@ -6,11 +6,11 @@ use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::catalog::{Catalog, Location};
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
+use etcdtool_client::{Certificate, Connection, Connector, Endpoint, Error, MemberId, Result};
 use etcdtool_client::{Deadline, kv};
 use futures_util::future::join_all;
 
-use super::expiry::{self, end_of};
+use super::expiry::{self, end_of, is_automatic, start_of};
 use super::kine;
 use super::metrics::Metrics;
 use super::observation::{
@@ -19,6 +19,7 @@ use super::observation::{
 };
 use super::scrape::Scrape;
 use super::timing::{Latency, Probes, Timing};
+use super::unreached;
 use crate::comparison::{self, Hashes, Verdict};
 use crate::naming::{self, Names};
 use crate::{MemberStatus, Survey};
@@ -105,10 +106,14 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         scrape.of_each(survey.visible(), connector),
     );
 
+    let skips_verification = connector.settings().tls.settings().skip_verify;
     let mut members = Vec::new();
     for ((target, measured), metrics) in targets.iter().zip(&measured).zip(metrics) {
+        let certificate = measured.server_certificate.as_ref();
         members.push(Member {
-            certificate_end: measured.certificate_end,
+            certificate_end: certificate.and_then(end_of),
+            certificate_start: certificate.and_then(start_of),
+            has_unverified_auto_tls: skips_verification && certificate.is_some_and(is_automatic),
             delay_seconds: measured.timing.delay,
             confirmation_seconds: measured.timing.confirmation,
             latency: measured.timing.latency,
@@ -116,11 +121,16 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         });
     }
 
+    unreached::mark_disconnected(&mut members);
+
     let has_lagging_voter = has_quorum(&members)
         && members.iter().any(|it| !it.is_learner && it.is_up() && it.read_seconds.is_err());
     let mut seen = Observation::of(&survey, members, scope.sample);
     seen.backups = backups;
-    seen.client_certificate_end = measured.iter().filter_map(|it| it.client_certificate_end).min();
+    let own = measured.iter().filter_map(|it| it.client_certificate.as_ref());
+    let own = own.min_by_key(|certificate| end_of(certificate));
+    seen.client_certificate_end = own.and_then(end_of);
+    seen.client_certificate_start = own.and_then(start_of);
     for certificate in measured.into_iter().flat_map(|it| it.certificates) {
         if !seen.certificates.contains(&certificate) {
             seen.certificates.push(certificate);
@@ -165,8 +175,8 @@ pub struct HealthTarget<'a>(pub &'a MemberStatus);
 struct Measured {
     read_seconds: Reading<f64>,
     timing: Timing,
-    certificate_end: Option<i64>,
-    client_certificate_end: Option<i64>,
+    server_certificate: Option<Certificate>,
+    client_certificate: Option<Certificate>,
     certificates: Vec<CertificateEnd>,
 }
 
@@ -197,8 +207,8 @@ impl HealthTarget<'_> {
         let mut measured = Measured {
             read_seconds: self.reached().map(|_| 0.0),
             timing: Timing::default(),
-            certificate_end: None,
-            client_certificate_end: None,
+            server_certificate: None,
+            client_certificate: None,
             certificates: Vec::new(),
         };
         let Ok(endpoint) = self.reached() else {
@@ -221,8 +231,8 @@ impl HealthTarget<'_> {
         );
 
         if let Some((server, own)) = connection.certificates().await {
-            measured.certificate_end = end_of(&server);
-            measured.client_certificate_end = own.as_ref().and_then(end_of);
+            measured.server_certificate = Some(server);
+            measured.client_certificate = own;
         }
         measured.certificates.extend(expiry::of_authorities(&connection.authorities()));
         measured
@@ -263,6 +273,8 @@ impl HealthTarget<'_> {
             read_seconds,
             metrics,
             certificate_end: None,
+            certificate_start: None,
+            has_unverified_auto_tls: false,
             delay_seconds: None,
             confirmation_seconds: None,
             latency: Latency::default(),

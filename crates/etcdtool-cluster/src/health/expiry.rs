@@ -12,12 +12,17 @@ use crate::naming;
 
 /// A short timeout, because firewalls often drop client packets to a peer port.
 const MAX_PEER_DIAL: Duration = Duration::from_secs(1);
-/// The subject of the certificates of `--peer-auto-tls`, which members do not verify.
+/// The subject of the certificates that etcd creates for `--auto-tls` and `--peer-auto-tls`.
 const AUTOMATIC: &str = "O=etcd";
 
 pub(super) fn end_of(certificate: &Certificate) -> Option<i64> {
     let contents = certificate.contents.as_ref().ok()?;
     Some(contents.not_after.unix())
+}
+
+pub(super) fn start_of(certificate: &Certificate) -> Option<i64> {
+    let contents = certificate.contents.as_ref().ok()?;
+    Some(contents.not_before.unix())
 }
 
 pub(super) fn of_authorities(authorities: &[Certificate]) -> impl Iterator<Item = CertificateEnd> {
@@ -26,6 +31,7 @@ pub(super) fn of_authorities(authorities: &[Certificate]) -> impl Iterator<Item 
         Some(CertificateEnd {
             name: format!("the certificate of the authority {subject}"),
             end: Ok(end_of(certificate)?),
+            start: start_of(certificate),
             flaws: Vec::new(),
         })
     })
@@ -44,6 +50,7 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
     let unchecked = |reason: &str| Err(Problem::failed(format!("{url}: {reason}")));
     let presented = connection.presented_certificates().await;
     let (end, authorities) = match presented.as_ref().map(|chain| chain.split_first()) {
+        // With --peer-auto-tls, the members do not verify each other's certificates.
         Ok(Some((own, _))) if is_automatic(own) => return Vec::new(),
         Ok(Some((own, authorities))) => match end_of(own) {
             Some(end) => (Ok(end), authorities),
@@ -54,7 +61,7 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
     };
     let own = presented.as_ref().ok().and_then(|chain| chain.first());
     let flaws = own.map_or(Vec::new(), |own| flaws(own, member));
-    let mut ends = vec![CertificateEnd { name, end, flaws }];
+    let mut ends = vec![CertificateEnd { name, end, start: own.and_then(start_of), flaws }];
     ends.extend(of_authorities(authorities));
     ends
 }
@@ -77,7 +84,7 @@ fn flaws(certificate: &Certificate, member: &PbMember) -> Vec<String> {
     flaws
 }
 
-fn is_automatic(certificate: &Certificate) -> bool {
+pub(super) fn is_automatic(certificate: &Certificate) -> bool {
     let contents = certificate.contents.as_ref();
     contents.is_ok_and(|it| it.subject == AUTOMATIC && it.issuer == AUTOMATIC)
 }

@@ -93,6 +93,8 @@ pub struct Finding {
     pub advice: Option<Message>,
     /// Whether the user has excluded the check from the verdict.
     pub is_excluded: bool,
+    /// Whether this is a note that `health` keeps out of a script's stdout.
+    pub is_aside: bool,
 }
 
 impl Finding {
@@ -106,6 +108,7 @@ impl Finding {
             command: None,
             advice: None,
             is_excluded: false,
+            is_aside: false,
         }
     }
 
@@ -126,6 +129,13 @@ impl Finding {
     /// Whether the finding is a note about the release of etcd, which stays until the next upgrade.
     pub fn is_release_note(&self) -> bool {
         self.level == Level::Note && self.check == VERSIONS
+    }
+
+    /// Keeps a note out of a script's stdout, because a sound cluster can have the note for good,
+    /// and scripts compare stdout with `healthy`. Changes no finding of another level.
+    #[must_use]
+    pub(super) fn aside(self) -> Self {
+        Self { is_aside: self.level == Level::Note, ..self }
     }
 
     #[must_use]

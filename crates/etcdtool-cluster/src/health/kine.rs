@@ -35,6 +35,8 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
         read_seconds: read.await.map_err(|error: Error| Problem::from(&error)),
         metrics: Err(Problem::failed(MISSING)),
         certificate_end: None,
+        certificate_start: None,
+        has_unverified_auto_tls: false,
         delay_seconds: None,
         confirmation_seconds: None,
         latency: Latency::default(),

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::work::Work;
 use crate::activity::Activity;
+use crate::failed_calls::{self, FailedCall};
 use crate::links::Links;
 use crate::metrics::Sample;
 
@@ -31,6 +32,9 @@ pub struct Metrics {
     pub work: Option<Work>,
     #[serde(default)]
     pub links: Option<Links>,
+    /// The call that has failed most often between the samples.
+    #[serde(default)]
+    pub most_failed: Option<FailedCall>,
 }
 
 impl Metrics {
@@ -48,6 +52,7 @@ impl Metrics {
             activity: Activity::new(last, first),
             work: first.and_then(|first| Work::new(first, last)),
             links: Links::new(first, last),
+            most_failed: first.and_then(|first| failed_calls::most_frequent(first, last)),
         }
     }
 }

@@ -23,6 +23,7 @@ mod slowness;
 mod space;
 mod timing;
 mod unmeasured;
+mod unreached;
 mod versions;
 mod work;
 
@@ -43,39 +44,46 @@ pub use performance::failure_level;
 pub use replication::leader;
 pub(crate) use slowness::{Compared, has_backlog};
 pub use unmeasured::unmeasured;
+pub use unreached::can_miss_failed_voter;
 pub use versions::{has_different_versions, risks_of_defragmenting};
 pub use work::Work;
 
 use etcdtool_client::base::counted;
 
-/// The findings of all checks, the worst first.
+use crate::thresholds::Limits;
+
+/// The findings of all checks with the default limits, the worst first.
 pub fn judge(seen: &Observation) -> Vec<Finding> {
+    judge_with(seen, &Limits::default())
+}
+
+fn judge_with(seen: &Observation, limits: &Limits) -> Vec<Finding> {
     if seen.is_kine {
         return kine::check(seen);
     }
-    let checks = [
-        availability::check,
-        peers::check,
-        space::check,
-        replication::check,
-        performance::check,
-        slowness::check,
-        certificates::check,
-        clock::check,
-        versions::check,
-        backups::check,
-    ];
-    let mut findings: Vec<_> = checks.iter().flat_map(|check| check(seen)).collect();
+    let mut findings = [
+        availability::check(seen),
+        peers::check(seen),
+        space::check(seen, limits.space),
+        replication::check(seen),
+        performance::check(seen, limits.network),
+        slowness::check(seen, limits.network),
+        certificates::check(seen, limits.certificates),
+        clock::check(seen),
+        versions::check(seen),
+        backups::check(seen, limits.backups),
+    ]
+    .concat();
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
     debug_assert!(findings.iter().all(|it| CHECKS.contains(&it.check)));
     findings
 }
 
-/// Like [`judge`], but marks the findings of the `excluded` checks. The quorum check cannot be
-/// excluded. Neither can a failed read of kine, which has no quorum, or endpoints of another
-/// cluster, whose quorum was not checked.
-pub fn judge_excluding(seen: &Observation, excluded: &[String]) -> Vec<Finding> {
-    let mut findings = judge(seen);
+/// Like [`judge`], but uses these `limits`, and marks the findings of the `excluded` checks. The
+/// quorum check cannot be excluded. Neither can a failed read of kine, which has no quorum, or
+/// endpoints of another cluster, whose quorum was not checked.
+pub fn judge_excluding(seen: &Observation, limits: &Limits, excluded: &[String]) -> Vec<Finding> {
+    let mut findings = judge_with(seen, limits);
     for finding in &mut findings {
         let is_critical = finding.level == Level::Critical;
         let is_essential =
@@ -92,10 +100,9 @@ pub fn expect_voters(seen: &Observation, expected: usize, findings: &mut Vec<Fin
 }
 
 /// Summarizes what was checked, as in `3 members: quorum, leader`. Counts the members that
-/// responded, and lists the checks that completed and are not `excluded`.
-pub fn describe_checks(seen: &Observation, excluded: &[String]) -> String {
-    let mut findings = judge_excluding(seen, excluded);
-    findings.retain(|finding| !finding.is_excluded);
+/// responded, and lists the checks that completed and are not excluded.
+pub fn describe_checks(seen: &Observation, findings: &[Finding]) -> String {
+    let mut findings: Vec<_> = not_excluded(findings).collect();
     // The sort is stable, so checks without a problem stay in the order in which they ran.
     findings.sort_by_key(|it| it.level);
     let is_open = |check| findings.iter().any(|it| it.check == check && it.level == Level::Unknown);

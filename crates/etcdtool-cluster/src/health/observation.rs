@@ -60,6 +60,9 @@ pub struct Observation {
     pub stray_alarms: Vec<StrayAlarm>,
     /// Unix time at which the client certificate expires.
     pub client_certificate_end: Option<i64>,
+    /// Unix time from which the client certificate is valid.
+    #[serde(default)]
+    pub client_certificate_start: Option<i64>,
     /// The CA certificates and the members' peer certificates.
     #[serde(default)]
     pub certificates: Vec<CertificateEnd>,
@@ -91,6 +94,12 @@ pub struct Member {
     pub metrics: Reading<Metrics>,
     /// Unix time at which the server certificate expires.
     pub certificate_end: Option<i64>,
+    /// Unix time from which the server certificate is valid.
+    #[serde(default)]
+    pub certificate_start: Option<i64>,
+    /// Whether the server certificate is from `--auto-tls`, and this client has not verified it.
+    #[serde(default)]
+    pub has_unverified_auto_tls: bool,
     /// The member's median response time minus its fastest one.
     #[serde(default)]
     pub delay_seconds: Option<f64>,
@@ -113,6 +122,9 @@ pub struct CertificateEnd {
     /// Unix time.
     #[serde(with = "ReadingForm")]
     pub end: Reading<i64>,
+    /// Unix time from which the certificate is valid.
+    #[serde(default)]
+    pub start: Option<i64>,
     /// Why the other members may refuse a peer certificate.
     #[serde(default)]
     pub flaws: Vec<String>,
@@ -135,6 +147,7 @@ impl Observation {
             connection_failures: Vec::new(),
             stray_alarms: Vec::new(),
             client_certificate_end: None,
+            client_certificate_start: None,
             certificates: Vec::new(),
             data: None,
             backups: None,

@@ -18,9 +18,8 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             "and {} cannot connect to each other, so the cluster may not survive the failure of another member",
             other.shown_name()
         );
-        findings.push(
-            Finding::of(one, level, NETWORK, message).command(Suggestion::on_cluster("diagnose")),
-        );
+        let finding = Finding::of(one, level, NETWORK, message).aside();
+        findings.push(finding.command(Suggestion::on_cluster("diagnose")));
     }
 
     for member in members {
@@ -29,10 +28,8 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
                 "cannot be reached by the other members at its peer URL {}",
                 member.peer_urls.join(",")
             );
-            findings.push(
-                Finding::of(member, Level::Note, NETWORK, message)
-                    .command(Suggestion::on_cluster("diagnose")),
-            );
+            let finding = Finding::of(member, Level::Note, NETWORK, message).aside();
+            findings.push(finding.command(Suggestion::on_cluster("diagnose")));
         }
     }
     findings
@@ -49,7 +46,7 @@ pub(crate) fn has_lasted(member: &Member) -> bool {
 }
 
 /// Whether `from` has a connection to `to`; `None` if that is unknown.
-fn connects(from: &Member, to: &Member) -> Option<bool> {
+pub(super) fn connects(from: &Member, to: &Member) -> Option<bool> {
     Some(links(from)?.connected.contains(&to.id))
 }
 

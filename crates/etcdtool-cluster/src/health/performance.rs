@@ -6,8 +6,7 @@ use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, has_quorum};
 use crate::activity::Activity;
 use crate::thresholds::{
-    BACKEND_COMMIT, FAILED_PROPOSALS, FAILED_REQUESTS_PERCENT, PEER_ROUND_TRIP, Threshold,
-    WAL_FSYNC,
+    BACKEND_COMMIT, FAILED_PROPOSALS, FAILED_REQUESTS_PERCENT, Threshold, WAL_FSYNC,
 };
 
 const METRICS: &str = "metrics";
@@ -21,31 +20,33 @@ struct Percentile {
     threshold: Threshold,
 }
 
-const PERCENTILES: [Percentile; 3] = [
-    Percentile {
-        check: "disk",
-        purpose: "to sync its log to the disk",
-        value: |activity| activity.wal_fsync_p99,
-        threshold: WAL_FSYNC,
-    },
-    Percentile {
-        check: "disk",
-        purpose: "to commit to its database",
-        value: |activity| activity.backend_commit_p99,
-        threshold: BACKEND_COMMIT,
-    },
-    Percentile {
-        check: "network",
-        purpose: "for a round trip to another member",
-        value: |activity| activity.peer_round_trip_p99,
-        threshold: PEER_ROUND_TRIP,
-    },
-];
+fn percentiles(round_trip: Threshold) -> [Percentile; 3] {
+    [
+        Percentile {
+            check: "disk",
+            purpose: "to sync its log to the disk",
+            value: |activity| activity.wal_fsync_p99,
+            threshold: WAL_FSYNC,
+        },
+        Percentile {
+            check: "disk",
+            purpose: "to commit to its database",
+            value: |activity| activity.backend_commit_p99,
+            threshold: BACKEND_COMMIT,
+        },
+        Percentile {
+            check: "network",
+            purpose: "for a round trip to another member",
+            value: |activity| activity.peer_round_trip_p99,
+            threshold: round_trip,
+        },
+    ]
+}
 
 /// Ignore fewer failed requests than this, because a few failures are normal.
 const MIN_FAILED: f64 = 10.0;
 
-pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let mut findings = Vec::new();
     for member in members {
@@ -62,7 +63,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         .iter()
         .filter(|it| it.is_up())
         .filter_map(|member| Some((member, &member.metrics.as_ref().ok()?.activity)));
-    for percentile in &PERCENTILES {
+    for percentile in percentiles(round_trip) {
         let all = measured.clone();
         findings.extend(notable(all.filter_map(|(member, activity)| {
             let value = (percentile.value)(activity)?;
@@ -102,7 +103,10 @@ fn proposals((member, activity): (&Member, &Activity)) -> Option<(f64, Finding)>
 fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, Finding)> {
     let all = activity.requests_per_second? * seconds;
     let failed = activity.failed_requests_per_second? * seconds;
-    let message = format!("has failed {failed:.0} of {all:.0} requests");
+    let mut message = format!("has failed {failed:.0} of {all:.0} requests");
+    if let Some(call) = &member.metrics.as_ref().ok()?.most_failed {
+        message += &format!(", most often {} with {}", call.method, call.code);
+    }
     let level = failure_level(member, activity, seconds);
     let finding = Finding::of(member, level, REQUESTS, message);
     Some((failed / all.max(1.0), finding.command(Suggestion::on_cluster("diagnose"))))

@@ -9,7 +9,7 @@ use etcdtool_client::base::Suggestion;
 use super::findings::{Finding, Level, readable};
 use super::observation::{Member, Observation};
 use super::replication;
-use crate::thresholds::{DELAY, PEER_ROUND_TRIP, Severity, WAL_FSYNC_MEAN};
+use crate::thresholds::{DELAY, Severity, Threshold, WAL_FSYNC_MEAN};
 
 /// A member is an outlier if it is this many times slower than every other. This is a ratio because
 /// all members are slow if they share a busy machine.
@@ -22,7 +22,7 @@ type Measure = fn(&Member) -> Option<f64>;
 const CPU: Measure = |member| member.delay_seconds;
 const DISK: Measure = |member| member.metrics.as_ref().ok()?.activity.wal_fsync_mean;
 
-pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let leader = replication::leader(members).map(|(leader, _)| leader);
     let mut findings = Vec::new();
@@ -30,7 +30,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         let compared = Compared { member, members, leader };
         findings.extend(compared.cpu());
         findings.extend(compared.disk());
-        findings.extend(compared.network());
+        findings.extend(compared.network(round_trip));
     }
     findings
 }
@@ -114,7 +114,7 @@ impl Compared<'_> {
         Some(finding.command(Suggestion::on_cluster("diagnose")))
     }
 
-    fn network(&self) -> Option<Finding> {
+    fn network(&self, limit: Threshold) -> Option<Finding> {
         if self.members.iter().any(is_slow_by_itself) {
             return None;
         }
@@ -124,12 +124,11 @@ impl Compared<'_> {
             Level::Warn
         } else {
             // Halve the time, because a read may also wait for an earlier read's round trip.
-            Level::from(PEER_ROUND_TRIP.severity(own / 2.0 - (own - time))).max(Level::Note)
+            Level::from(limit.severity(own / 2.0 - (own - time))).max(Level::Note)
         };
         let message = format!("needs about {} for a round trip to {partner}", readable(time));
         let finding = Finding::of(self.member, level, "network", message);
-        (time >= PEER_ROUND_TRIP.warning)
-            .then(|| finding.command(Suggestion::on_cluster("diagnose")))
+        (time >= limit.warning).then(|| finding.command(Suggestion::on_cluster("diagnose")))
     }
 
     fn others(&self, measure: Measure) -> impl Iterator<Item = (&Member, f64)> {

@@ -6,7 +6,7 @@ use etcdtool_client::maintenance::AlarmKind;
 
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, Status, StrayAlarm};
-use crate::thresholds::QUOTA_USED_PERCENT;
+use crate::thresholds::Threshold;
 
 const ALARMS: &str = "alarms";
 const COMPARE_DATA: &str = "endpoint hashkv --compare --cluster";
@@ -17,6 +17,9 @@ const FRAGMENTATION: &str = "fragmentation";
 /// use.
 const MAX_UNUSED: f64 = 0.5;
 const SMALL: u64 = 100 << 20;
+/// Unused pages are only a note in a file below this fraction of its quota, because each compaction
+/// frees pages, and the following writes use them again.
+const FAR_FROM_QUOTA: f64 = 0.5;
 
 /// The largest write with etcd's default limit. One such write raises the alarm in a small database
 /// that is far from full.
@@ -30,7 +33,7 @@ const NEARLY_FULL: f64 = 0.9;
 const HORIZON: f64 = 4.0 * 3600.0;
 const EXTRAPOLATION: f64 = 50.0;
 
-pub(super) fn check(seen: &Observation) -> Vec<Finding> {
+pub(super) fn check(seen: &Observation, limit: Threshold) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let statuses = members.iter().filter_map(|member| Some((member, member.status.as_ref().ok()?)));
     if statuses.clone().next().is_none() {
@@ -41,8 +44,9 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     if findings.is_empty() {
         findings.push(Finding::new(Level::Ok, ALARMS, "no alarm is raised"));
     }
-    let sizes =
-        statuses.clone().filter_map(|(member, status)| size(member, status, seen.sample_seconds));
+    let sizes = statuses
+        .clone()
+        .filter_map(|(member, status)| size(member, status, seen.sample_seconds, limit));
     findings.extend(notable(sizes));
     findings.extend(notable(statuses.filter_map(fragmentation)));
     findings
@@ -124,7 +128,12 @@ fn stray_corruption(member: &str, seen: &Observation) -> Finding {
         .command(Suggestion::on_cluster(COMPARE_DATA))
 }
 
-fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, Finding)> {
+fn size(
+    member: &Member,
+    status: &Status,
+    sample_seconds: f64,
+    limit: Threshold,
+) -> Option<(f64, Finding)> {
     let metrics = member.metrics.as_ref().ok();
     let quota = member.quota()?;
     let used = status.db_size as f64 / quota * 100.0;
@@ -135,7 +144,7 @@ fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, F
         .filter(|growth| *growth > 0.0)
         .map(|growth| free / growth)
         .filter(|seconds| *seconds <= horizon);
-    let level = match QUOTA_USED_PERCENT.severity(used).into() {
+    let level = match limit.severity(used).into() {
         Level::Ok if full_in.is_some() => Level::Warn,
         level => level,
     };
@@ -156,14 +165,21 @@ fn size(member: &Member, status: &Status, sample_seconds: f64) -> Option<(f64, F
 
 fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)> {
     let unused = unused(status);
-    let is_bad = unused > MAX_UNUSED && status.db_size_in_use > SMALL;
-    let level = if is_bad { Level::Warn } else { Level::Ok };
+    let is_far_from_quota =
+        member.quota().is_some_and(|quota| (status.db_size as f64) < quota * FAR_FROM_QUOTA);
+    let level = if unused <= MAX_UNUSED || status.db_size_in_use <= SMALL {
+        Level::Ok
+    } else if is_far_from_quota {
+        Level::Note
+    } else {
+        Level::Warn
+    };
     let message = format!(
         "could free {:.0}% of its database file of {}",
         unused * 100.0,
         bytes(status.db_size)
     );
-    let finding = Finding::of(member, level, FRAGMENTATION, message);
+    let finding = Finding::of(member, level, FRAGMENTATION, message).aside();
     (status.db_size > 0)
         .then(|| (unused, finding.command(Suggestion::on_cluster("defrag --cluster"))))
 }

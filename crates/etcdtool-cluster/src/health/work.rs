@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::activity::{REQUESTS, WAL_FSYNC};
+use crate::activity::WAL_FSYNC;
+use crate::failed_calls::REQUESTS;
 use crate::metrics::Sample;
 
 /// The minimum sample length in seconds. A shorter sample can fall between two heartbeats.

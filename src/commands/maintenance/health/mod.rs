@@ -1,7 +1,9 @@
 //! `health`: one verdict for the whole cluster.
 
+mod advice;
 pub mod output;
 pub mod probe;
+mod threshold;
 
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -16,13 +18,12 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::exit::nagios;
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::health::{
-    self, CHECKS, Finding, Level, Observation, QUORUM, Scope, VERSIONS, Verdict,
-};
+use etcdtool_cluster::health::{self, CHECKS, Finding, Level, Observation, QUORUM, Scope, Verdict};
 use tokio::time::{Instant, sleep};
 
 use self::output::HealthOutput;
 use self::probe::Probe;
+use self::threshold::Limit;
 use crate::commands::shared::checked;
 use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::{Printer, go_duration};
@@ -35,6 +36,7 @@ Examples:
   etcdtool health --members 3 --wait 5m --exclude versions   # in CI
   etcdtool health
   etcdtool health --fail-on critical -o json
+  etcdtool health --threshold space=60%,certificates=7d
   etcdtool health -o table             # all checks with their values
   etcdtool health --sample 0           # faster, without rates and percentiles
   etcdtool health -o metrics > etcd.prom
@@ -63,6 +65,13 @@ pub struct HealthArgs {
     /// cannot be excluded.
     #[arg(long, value_name = "CHECK", value_delimiter = ',', value_parser = excludable_check(), hide_possible_values = true)]
     exclude: Vec<String>,
+    /// Warn of CHECK at LIMIT, as in space=60%
+    ///
+    /// The checks are space (60% of the quota, or 60%:80% to move the critical limit, too),
+    /// certificates (7d before the expiry), network (300ms for a round trip between members) and
+    /// backups (8d since the newest one). Separate several limits by commas.
+    #[arg(long, value_name = "CHECK=LIMIT", value_delimiter = ',', value_parser = Limit::parse, conflicts_with_all = ["live", "ready"])]
+    threshold: Vec<Limit>,
     /// Fail unless the cluster has exactly N voting members
     ///
     /// Without this flag, a cluster that has shrunk to one member is healthy. Learners do not
@@ -151,7 +160,8 @@ impl HealthArgs {
     }
 
     fn judge(&self, seen: &Observation) -> Vec<Finding> {
-        let mut findings = health::judge_excluding(seen, &self.exclude);
+        let limits = threshold::limits(&self.threshold);
+        let mut findings = health::judge_excluding(seen, &limits, &self.exclude);
         if let Some(expected) = self.members {
             health::expect_voters(seen, expected.into(), &mut findings);
         }
@@ -168,21 +178,13 @@ impl HealthArgs {
         }
     }
 
-    /// Suggests `--exclude versions`, once, if the etcd version is the only problem, because
-    /// waiting won't fix that. Mixed versions get no suggestion, because an upgrade may still be
-    /// running.
-    fn suggest_excluding_versions(&self, seen: &Observation, findings: &[Finding], cx: &Context) {
-        const ADVICE: &str =
-            "the etcd version is the only problem: add --exclude versions to ignore it";
-        let others: Vec<_> = findings.iter().filter(|it| it.check != VERSIONS).cloned().collect();
-        let is_only_problem =
-            self.nagios_code(findings) != nagios::OK && self.nagios_code(&others) == nagios::OK;
-        if is_only_problem
-            && !health::has_different_versions(seen)
-            && !cx.reporter().warnings().iter().any(|it| it == ADVICE)
-        {
-            cx.reporter().warn(ADVICE);
+    /// Refuses a limit for backups if none are checked, because the check would pass without them.
+    fn require_backups(&self, are_checked: bool) -> Result<()> {
+        if are_checked || !self.threshold.iter().any(|it| matches!(it, Limit::Backups(_))) {
+            return Ok(());
         }
+        Err(Error::usage("--threshold has a limit for backups, but no backups are checked")
+            .hint("measure with --backups DIR"))
     }
 
     /// Reports what `--wait` is waiting for.
@@ -206,7 +208,11 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
 
     printer.check::<HealthOutput>()?;
     let seen = match &args.from {
-        Some(file) => health::load(file)?,
+        Some(file) => {
+            let seen = health::load(file)?;
+            args.require_backups(seen.backups.is_some())?;
+            seen
+        }
         None => observe(args, cx).await?,
     };
 
@@ -221,9 +227,14 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
     health.is_for_plugin = args.exit_codes == ExitCodes::Nagios;
     let code = args.nagios_code(&findings);
     printer.print(&health)?;
+    if printer.is_plain::<HealthOutput>() {
+        for note in health.notes_for_stderr(printer.audience()) {
+            cx.reporter().status(&note);
+        }
+    }
 
     if health.verdict == Verdict::Healthy {
-        let checks = health::describe_checks(&seen, &args.exclude);
+        let checks = health::describe_checks(&seen, &findings);
         let subject = match &args.from {
             Some(file) => format!("the measurements in {} of {checks}", file.display()),
             None => checks,
@@ -235,7 +246,8 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         let checks = health.unmeasured.join(", ").replace('_', " ");
         cx.reporter().status(&format!("not measured: {checks}"));
     }
-    args.suggest_excluding_versions(&seen, &findings, cx);
+    advice::suggest_excluding(args, &seen, &findings, cx);
+    advice::warn_of_hidden_voters(&seen, &findings, cx);
 
     if args.exit_codes == ExitCodes::Nagios {
         return Ok(Outcome::exit_code(code));
@@ -244,6 +256,7 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
 }
 
 async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
+    args.require_backups(args.backups.is_some())?;
     let backups = args.backups.as_ref().map(|it| Location::new(it, &cx.storage()));
     let scope = Scope {
         sample: args.sample,
@@ -285,7 +298,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
             args.report_waiting(&findings, cx);
             reported = Some(problems);
         }
-        args.suggest_excluding_versions(&seen, &findings, cx);
+        advice::suggest_excluding(args, &seen, &findings, cx);
         sleep(PAUSE).await;
     };
 

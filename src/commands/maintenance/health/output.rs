@@ -8,7 +8,7 @@ use etcdtool_cluster::health::{Finding, Level, Observation, QUORUM, Verdict, unm
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::output::{Cell, Output, Table, Text, Tone, table};
+use crate::output::{Audience, Cell, Output, Table, Text, Tone, table};
 
 /// The output of `health`.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -61,6 +61,8 @@ pub(crate) struct CheckResult {
     command: Option<String>,
     #[serde(skip)]
     is_release_note: bool,
+    #[serde(skip)]
+    is_aside: bool,
     /// The level as text and tables show it.
     #[serde(skip)]
     label: (String, Tone),
@@ -78,6 +80,7 @@ impl CheckResult {
         };
         Self {
             is_release_note,
+            is_aside: finding.is_aside,
             label,
             level: finding.level,
             check: finding.check,
@@ -118,6 +121,20 @@ impl HealthOutput {
             is_for_plugin: false,
         }
     }
+
+    /// Whether the text has all notes. Scripts get fewer, because they compare a healthy cluster's
+    /// output with the bare verdict.
+    fn shows_all_notes(&self, audience: Audience) -> bool {
+        audience.is_person() && !self.is_for_plugin
+    }
+
+    /// The notes that the text leaves out for this audience, except those about etcd's release.
+    pub(super) fn notes_for_stderr(&self, audience: Audience) -> Vec<String> {
+        if self.shows_all_notes(audience) {
+            return Vec::new();
+        }
+        self.findings.iter().filter(|it| it.result.is_aside).map(|it| it.result.line()).collect()
+    }
 }
 
 /// If the quorum is lost, suggests only `diagnose`, which has the remedy, because the other
@@ -140,11 +157,11 @@ impl Output for HealthOutput {
     /// Writes the verdict and what needs attention.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         out.in_tone(tone_of_verdict(self.verdict), |out| write!(out, "{}", self.verdict.name()))?;
-        // Hide release notes from scripts, because they compare a healthy cluster's output with the
-        // bare verdict.
-        let shows_notes = out.audience().is_person() && !self.is_for_plugin;
-        let is_shown =
-            |it: &CheckResult| it.level != Level::Ok && (shows_notes || !it.is_release_note);
+        let shows_all_notes = self.shows_all_notes(out.audience());
+        let is_shown = |it: &CheckResult| {
+            let is_optional = it.is_release_note || it.is_aside;
+            it.level != Level::Ok && (shows_all_notes || !is_optional)
+        };
         let mut findings = self.findings.iter().filter(|it| is_shown(&it.result));
         if self.is_for_plugin
             && let Some(worst) = findings.clone().find(|it| !it.excluded)

@@ -32,6 +32,9 @@ fn one_closed_peer_url_is_a_note_and_two_are_a_warning() {
         restart_at_another_port(&mut members, 2, &version);
         wait_for("the note", || levels(&members, "1s", &members.peer_urls[2]) == ["note"]);
         assert!(levels(&members, "1s", "each other").is_empty());
+        let piped = members.tool(words("health --sample 1s")).run();
+        assert!(!piped.stdout_text().contains("peer URL"), "{piped}");
+        assert!(piped.stderr_text().contains("note: m3 cannot be reached by"), "{piped}");
         if let Some(file) = recording("peer-link-missing.json") {
             members.tool(["health", "--save", file.to_str().unwrap()]).run();
         }

@@ -58,7 +58,9 @@ fn fast_growth_and_failed_requests_are_found() {
     // Then the quota is used up, and every write fails.
     wait_for("failed requests", || {
         let found = findings(&health(), "requests");
-        found.iter().any(|(level, message)| level == "critical" && message.contains("failed"))
+        found.iter().any(|(level, message)| {
+            level == "critical" && message.ends_with(", most often Put with ResourceExhausted")
+        })
     });
 }
 
@@ -136,25 +138,31 @@ fn leader_without_cpu_is_found() {
     both(health, throttle);
 }
 
-#[test]
-#[ignore = "full: size"]
-fn large_unused_part_of_a_database_is_a_warning() {
-    let cluster = Cluster::start(&newest(), 1, &[]);
+/// Leaves 105 MiB of keys in a database file that is more than twice as large.
+pub(super) fn free_most_pages(cluster: &Cluster) {
     let value = vec![b'x'; 1 << 20];
     let keys = |name: &str, count: usize| {
         let name = name.to_owned();
         (0..count).map(move |number| format!("{name}/{number}").into_bytes())
     };
-    crate::support::write_keys(&cluster, keys("kept", 105), &value);
-    crate::support::write_keys(&cluster, keys("deleted", 125), &value);
-    run(&cluster, "del deleted/ --prefix --yes").expect(0);
-    run(&cluster, "compaction --latest --yes").expect(0);
+    crate::support::write_keys(cluster, keys("kept", 105), &value);
+    crate::support::write_keys(cluster, keys("deleted", 125), &value);
+    run(cluster, "del deleted/ --prefix --yes").expect(0);
+    run(cluster, "compaction --latest --yes").expect(0);
     wait_for("the compaction", || {
         // Pages become free with the next writes.
-        run(&cluster, "put k v").expect(0);
-        let found = findings(&run(&cluster, "health --sample 0 -o json"), "fragmentation");
-        found[0].0 == "warn" && found[0].1.contains("% of its database file")
+        run(cluster, "put k v").expect(0);
+        findings(&run(cluster, "health --sample 0 -o json"), "fragmentation")[0].0 != "ok"
     });
+}
+
+#[test]
+#[ignore = "full: size"]
+fn large_unused_part_of_a_database_is_a_warning_from_half_of_the_quota() {
+    let cluster = Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=450000000"]);
+    free_most_pages(&cluster);
+    let health = run(&cluster, "health --sample 0 -o json").expect(6);
+    expect(&health, "fragmentation", "warn", "% of its database file");
     run(&cluster, "defrag --cluster").expect(0);
     run(&cluster, "health --sample 0 --exclude versions").expect(0);
 }

@@ -29,7 +29,7 @@ Examples:
   etcdtool endpoint health -o json | jq '.endpoints[] | select(.healthy | not)'
 
 An endpoint is healthy if it serves a linearizable read and no alarm is raised. Exit code 6 if
-one is unhealthy. Certificates that expire within 30 days cause a warning only.";
+one is unhealthy. Certificates that expire soon cause a warning only.";
 
 /// Check the health of endpoints
 #[derive(Args, Clone, Debug)]

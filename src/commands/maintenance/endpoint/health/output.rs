@@ -46,7 +46,7 @@ pub struct EndpointHealth {
     #[serde(serialize_with = "reason")]
     #[schemars(with = "Option<String>")]
     pub problem: Option<Problem>,
-    /// Certificates that have expired or will expire within 30 days.
+    /// Certificates that have expired or will expire soon.
     pub warnings: Vec<String>,
 }
 

@@ -132,7 +132,7 @@ struct EndpointPing<'a> {
     tls: Option<TlsView<'a>>,
     /// The member's status; null if it did not respond.
     member: Option<PingedMember<'a>>,
-    /// Certificates that have expired or will expire within 30 days.
+    /// Certificates that have expired or will expire soon.
     warnings: Vec<String>,
 }
 

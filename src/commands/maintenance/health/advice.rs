@@ -1,0 +1,65 @@
+//! Warnings about `--exclude`: when the flag would help, and what it hides.
+
+use etcdtool_client::base::exit::nagios;
+use etcdtool_cluster::health::{self, Finding, Level, MEMBERS, Observation, VERSIONS};
+
+use super::HealthArgs;
+use crate::settings::context::Context;
+
+const EXCLUDE_VERSIONS: &str =
+    "the etcd version is the only problem: add --exclude versions to ignore it";
+const EXCLUDE_MEMBERS: &str =
+    "not all members can be checked from this machine: add --exclude members to accept that";
+
+/// Suggests `--exclude`, once, for problems that waiting won't fix: the etcd version, and members
+/// without a usable address. Mixed versions get no suggestion, because an upgrade may still be
+/// running.
+pub(super) fn suggest_excluding(
+    args: &HealthArgs,
+    seen: &Observation,
+    findings: &[Finding],
+    cx: &Context,
+) {
+    if args.nagios_code(findings) == nagios::OK {
+        return;
+    }
+
+    let mut others: Vec<_> = findings.iter().filter(|it| it.check != VERSIONS).cloned().collect();
+    if args.nagios_code(&others) == nagios::OK {
+        if !health::has_different_versions(seen) {
+            warn_once(EXCLUDE_VERSIONS, cx);
+        }
+        return;
+    }
+
+    others.retain(|finding| !is_unchecked_member(finding));
+    if args.nagios_code(&others) == nagios::OK {
+        warn_once(EXCLUDE_MEMBERS, cx);
+    }
+}
+
+/// Warns if `--exclude members` accepts a voter about which nothing is known.
+pub(super) fn warn_of_hidden_voters(seen: &Observation, findings: &[Finding], cx: &Context) {
+    let is_accepted = findings.iter().any(|it| it.is_excluded && is_unchecked_member(it));
+    if !is_accepted || !health::can_miss_failed_voter(seen) {
+        return;
+    }
+
+    let reason = match seen.proxy {
+        Some(_) => "the gRPC proxy hides the members",
+        None => "no member's metrics show its peers: add --metrics-url",
+    };
+    cx.reporter().warn(&format!(
+        "with --exclude members, a failed voter can go unnoticed, because {reason}"
+    ));
+}
+
+fn is_unchecked_member(finding: &Finding) -> bool {
+    finding.check == MEMBERS && finding.level == Level::Unknown
+}
+
+fn warn_once(warning: &str, cx: &Context) {
+    if !cx.reporter().warnings().iter().any(|it| it == warning) {
+        cx.reporter().warn(warning);
+    }
+}

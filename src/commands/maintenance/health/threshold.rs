@@ -1,0 +1,67 @@
+//! `health --threshold`: the limits that are the user's to choose.
+
+use std::time::Duration;
+
+use etcdtool_cluster::thresholds::{Limits, QUOTA_USED_PERCENT, Threshold};
+
+use crate::settings::options::positive;
+
+const EXPECTED: &str = "expected CHECK=LIMIT for one of four checks, as in space=60%, certificates=7d, network=300ms or backups=8d";
+
+/// One value of `--threshold`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Limit {
+    Space(Threshold),
+    Certificates(Duration),
+    Network(Duration),
+    Backups(Duration),
+}
+
+impl Limit {
+    pub(super) fn parse(text: &str) -> Result<Self, String> {
+        let (check, limit) = text.split_once('=').ok_or(EXPECTED)?;
+        let duration = positive(limit).map_err(|_| EXPECTED);
+        match check {
+            "space" => Ok(Self::Space(space(limit)?)),
+            "certificates" => Ok(Self::Certificates(duration?)),
+            "network" => Ok(Self::Network(duration?)),
+            "backups" => Ok(Self::Backups(duration?)),
+            _ => Err(EXPECTED.to_owned()),
+        }
+    }
+}
+
+/// The default limits with these changes. The last value for a check counts.
+pub(super) fn limits(changes: &[Limit]) -> Limits {
+    let mut limits = Limits::default();
+    for change in changes {
+        match *change {
+            Limit::Space(threshold) => limits.space = threshold,
+            Limit::Certificates(time) => limits.certificates = Some(time),
+            Limit::Network(time) => limits.network.warning = time.as_secs_f64(),
+            Limit::Backups(age) => limits.backups = age,
+        }
+    }
+    limits
+}
+
+/// Parses `WARNING%` or `WARNING%:CRITICAL%`.
+fn space(text: &str) -> Result<Threshold, String> {
+    let (warning, critical) = match text.split_once(':') {
+        Some((warning, critical)) => (percent(warning)?, percent(critical)?),
+        None => (percent(text)?, QUOTA_USED_PERCENT.critical),
+    };
+    if warning > critical {
+        return Err(format!(
+            "the warning would come after the critical limit of {critical}%: give both limits, as in space=90%:95%"
+        ));
+    }
+    Ok(Threshold { warning, critical })
+}
+
+fn percent(text: &str) -> Result<f64, &'static str> {
+    match text.strip_suffix('%').map(str::parse) {
+        Some(Ok(percent)) if percent > 0.0 && percent <= 100.0 => Ok(percent),
+        _ => Err(EXPECTED),
+    }
+}

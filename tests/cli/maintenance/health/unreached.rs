@@ -1,0 +1,56 @@
+//! Clusters whose members serve clients only on their own machines, so that one can be reached.
+
+use super::findings;
+use crate::support::{
+    Cluster, Finished, Members, free_url, newest, offline_line, require_etcd, wait_for, words,
+};
+
+const ADVICE: &str = "add --exclude members";
+const CAVEAT: &str = "a failed voter can go unnoticed";
+
+#[test]
+#[ignore = "slow: starts three members, and kills one"]
+fn accepted_members_hide_a_dead_voter_only_without_metrics_and_with_a_warning() {
+    require_etcd(&[3, 6]);
+    let mut members = Members::planned(3);
+    let reachable = members.client_urls[0].clone();
+    let metrics = free_url();
+    for place in 0..3 {
+        let http = if place == 0 { metrics.clone() } else { free_url() };
+        let flags = ["--advertise-client-urls", &reachable, "--listen-client-http-urls", &http];
+        members.start_one(place, &newest(), &flags);
+    }
+    wait_for("the members", || members.tool(words("endpoint health")).run().code == 0);
+    wait_for("the leader", || members.tool(words("move-leader m2")).run().code == 0);
+    let health = |flags: &str| -> Finished {
+        let line = "health --members 3 --sample 0 --exclude versions,reads";
+        offline_line(&format!("{line} --endpoints {reachable} {flags}")).run()
+    };
+    let with_metrics = format!("--exclude members --metrics-url {metrics}");
+
+    let unknown = health("").expect(6);
+    assert!(unknown.stdout_text().starts_with("unknown\n"), "{unknown}");
+    assert!(unknown.stderr_text().contains(ADVICE), "{unknown}");
+    assert_eq!(health("--fail-on critical").expect(0).stderr_text(), "");
+    let blind = health("--exclude members").expect(0);
+    assert!(blind.stderr_text().contains(CAVEAT), "{blind}");
+    assert_eq!(health(&with_metrics).expect(0).stderr_text(), "");
+
+    members.kill(2);
+    members.wait_for_log(0, 1, "peer became inactive");
+    let blind = health("--exclude members").expect(0);
+    assert!(blind.stderr_text().contains(CAVEAT), "{blind}");
+    let noticed = health(&format!("{with_metrics} -o json")).expect(6);
+    assert_eq!(findings(&noticed, "quorum")[0].0, "warn", "{noticed}");
+    // Accepting the members would not help here.
+    assert_eq!(health(&format!("--metrics-url {metrics}")).expect(6).stderr_text(), "");
+}
+
+#[test]
+fn accepted_members_behind_the_grpc_proxy_get_a_warning() {
+    let mut cluster = Cluster::start(&newest(), 1, &[]);
+    let proxy = cluster.start_proxy(&newest(), &[]);
+    let line = format!("health --sample 0 --exclude versions,reads,members --endpoints {proxy}");
+    let blind = offline_line(&line).run().expect(0);
+    assert!(blind.stderr_text().contains(CAVEAT), "{blind}");
+}

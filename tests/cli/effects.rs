@@ -1,6 +1,7 @@
 //! Each dangerous effect, with a table of the commands that lead to it.
 
 mod backups;
+mod damaged_member;
 mod deleting;
 mod root_role;
 mod shrinking;

@@ -2,7 +2,8 @@
 //!
 //! Start reading at [`Survey`], which asks each member for its status. [`health`] judges
 //! measurements against [`thresholds`]. [`causes`] finds the *cause* of an incident for `diagnose`,
-//! from those measurements and from a member's [`logs`].
+//! from those measurements and from a member's [`logs`]. [`corruption`] finds the damaged member
+//! during the alarm CORRUPT.
 //!
 //! [`plan`] and [`quorum`] predict what a change of the members does to the quorum. [`join`]
 //! decides how a machine replaces a member, and [`recovery`] rebuilds a cluster that has lost its
@@ -20,6 +21,7 @@ pub(crate) mod activity;
 pub mod alarms;
 pub mod causes;
 pub mod comparison;
+pub mod corruption;
 pub mod defragmentation;
 pub mod disk;
 pub mod downgrade;

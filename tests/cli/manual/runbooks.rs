@@ -327,3 +327,41 @@ fn full_database_accepts_writes_again() {
     site.run(&scripts(&delete)[0]);
     assert_eq!(site.value("jobs/state").len(), 200_000);
 }
+
+/// m1 leads, and its disk changes a value. m1 is frozen meanwhile, so that it reuses no page.
+const DAMAGE_LEADER: &str = r#"
+    database=m1/data/default/member/snap/db
+    kill -STOP "$(<m1/pid)"
+    for offset in $(grep -abo GOODVALUE $database | cut -d: -f1); do
+        printf EVILVALUE | dd of=$database bs=1 seek=$offset conv=notrunc
+    done
+    kill -CONT "$(<m1/pid)"
+    until etcdtool alarm list -o json | grep '"m[23]"'; do sleep 0.1; done
+    # A check that was running during the change can also name m1.
+    etcdtool alarm disarm --member m1"#;
+
+#[test]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
+fn damaged_leader_is_replaced_although_the_alarm_names_a_follower() {
+    let [compare, replace, check, disarm] =
+        steps("troubleshooting", "The members have different data");
+    let site = Site::start(
+        "start_cluster ETCD_CORRUPT_CHECK_TIME=1s ETCD_ELECTION_TIMEOUT=3000; etcdtool put balance GOODVALUE; settle",
+    );
+    site.run(DAMAGE_LEADER);
+    site.follow(&compare.replace("--cluster\n", "--cluster; test $? = 6\n"));
+
+    // The damaged value is among the newest writes, so the step needs its --force.
+    let refused =
+        replace.replace("-- systemctl start etcd\n", "-- systemctl start etcd; test $? = 5\n");
+    let refused = site.follow(&(refused.split("   …").next().unwrap().to_owned() + "```"));
+    assert!(refused.contains("balance") && refused.contains("--force"), "{refused}");
+    site.follow(&replace.replace(" -- systemctl", " --force -- systemctl"));
+
+    site.follow(&[check, disarm].concat());
+    site.run("etcdtool put order 1 && etcdtool endpoint hashkv --compare --cluster");
+    for number in 1..=3 {
+        let value = site.value(&format!("balance --endpoints 10.0.0.{number}:2379"));
+        assert_eq!(value, "GOODVALUE");
+    }
+}

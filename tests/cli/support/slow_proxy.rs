@@ -28,7 +28,8 @@ struct Target {
 }
 
 impl SlowProxy {
-    /// Delays the response to each request that contains one of the texts, for example a key.
+    /// Delays the response to each request that contains one of the texts, for example a key or
+    /// the name of a method.
     pub(crate) fn delaying(endpoint: &str, texts: &[&str], delay: Duration) -> Self {
         Self::start(&[endpoint], texts, delay)
     }
@@ -91,7 +92,7 @@ async fn forward(
     let (mut member, connection) =
         client::handshake(TcpStream::connect(&target.members[next]).await?).await?;
     tokio::spawn(connection);
-    let text = String::from_utf8_lossy(&message);
+    let text = format!("{} {}", head.uri.path(), String::from_utf8_lossy(&message));
     let is_slow = target.texts.iter().any(|slow| text.contains(slow));
     let (response, mut sending) = member.send_request(Request::from_parts(head, ()), false)?;
     sending.send_data(message.into(), true)?;

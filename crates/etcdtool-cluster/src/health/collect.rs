@@ -21,6 +21,7 @@ use super::scrape::Scrape;
 use super::timing::{Latency, Probes, Timing};
 use super::unreached;
 use crate::comparison::{self, Hashes, Verdict};
+use crate::corruption;
 use crate::naming::{self, Names};
 use crate::{MemberStatus, Survey};
 
@@ -35,8 +36,9 @@ pub struct Scope {
     pub data: bool,
     /// Where the cluster's backups are stored.
     pub backups: Option<Location>,
-    /// Whether to add the measurements that only `diagnose` needs: writes that change no key, and
-    /// the metrics of members that accept connections but do not respond.
+    /// Whether to add the measurements that only `diagnose` needs: writes that change no key, the
+    /// metrics of members that accept connections but do not respond, and the voters' hashes during
+    /// the alarm CORRUPT.
     pub causes: bool,
     /// Whether the caller measures again until the cluster is healthy.
     pub is_repeated: bool,
@@ -135,6 +137,10 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         if !seen.certificates.contains(&certificate) {
             seen.certificates.push(certificate);
         }
+    }
+
+    if scope.data || scope.causes {
+        seen.hashes = Box::pin(corruption::examine(&survey, connector)).await.voters;
     }
 
     if scope.data {

@@ -12,6 +12,7 @@ use super::metrics::Metrics;
 use super::timing::Latency;
 use super::work::Work;
 use crate::alarms::Alarm;
+use crate::corruption::{Corruption, Voter};
 use crate::quorum::Quorum;
 use crate::{Presence, Survey};
 
@@ -68,6 +69,9 @@ pub struct Observation {
     pub certificates: Vec<CertificateEnd>,
     /// Whether all members have the same data; `None` if that was not requested.
     pub data: Option<Data>,
+    /// The voters with their hashes; empty unless they were requested during the alarm CORRUPT.
+    #[serde(default)]
+    pub hashes: Vec<Voter>,
     /// `None` if no directory with backups was given.
     pub backups: Option<Backups>,
 }
@@ -150,6 +154,7 @@ impl Observation {
             client_certificate_start: None,
             certificates: Vec::new(),
             data: None,
+            hashes: Vec::new(),
             backups: None,
         }
     }
@@ -170,6 +175,22 @@ impl Observation {
             stray_alarms: strays.map(stray).collect(),
             ..Self::new(Ok(members), sample)
         }
+    }
+
+    /// The CORRUPT alarms, with the hashes that were taken.
+    pub fn corruption(&self) -> Corruption {
+        let mut named = Vec::new();
+        for member in self.members.as_deref().unwrap_or_default() {
+            if member.alarms.contains(&AlarmKind::Corrupt) {
+                named.push(member.id.clone());
+            }
+        }
+        for alarm in &self.stray_alarms {
+            if alarm.kind == AlarmKind::Corrupt {
+                named.push(alarm.member.clone());
+            }
+        }
+        Corruption { named, voters: self.hashes.clone() }
     }
 }
 

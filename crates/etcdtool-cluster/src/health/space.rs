@@ -6,10 +6,10 @@ use etcdtool_client::maintenance::AlarmKind;
 
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, Status, StrayAlarm};
+use crate::corruption::{Standing, compare_members};
 use crate::thresholds::Threshold;
 
 const ALARMS: &str = "alarms";
-const COMPARE_DATA: &str = "endpoint hashkv --compare --cluster";
 const SPACE: &str = "space";
 const FRAGMENTATION: &str = "fragmentation";
 
@@ -39,7 +39,7 @@ pub(super) fn check(seen: &Observation, limit: Threshold) -> Vec<Finding> {
     if statuses.clone().next().is_none() {
         return Vec::new();
     }
-    let mut findings: Vec<_> = members.iter().flat_map(|it| alarms(it, members)).collect();
+    let mut findings: Vec<_> = members.iter().flat_map(|it| alarms(it, seen)).collect();
     findings.extend(seen.stray_alarms.iter().map(|it| stray_alarm(it, seen)));
     if findings.is_empty() {
         findings.push(Finding::new(Level::Ok, ALARMS, "no alarm is raised"));
@@ -52,7 +52,8 @@ pub(super) fn check(seen: &Observation, limit: Threshold) -> Vec<Finding> {
     findings
 }
 
-fn alarms<'a>(member: &'a Member, all: &'a [Member]) -> impl Iterator<Item = Finding> {
+fn alarms<'a>(member: &'a Member, seen: &'a Observation) -> impl Iterator<Item = Finding> {
+    let all = seen.members.as_deref().unwrap_or_default();
     member.alarms.iter().map(move |alarm| {
         let (effect, command) = match alarm {
             // A member that does not respond may be full, but it raises its own alarm then.
@@ -68,16 +69,45 @@ fn alarms<'a>(member: &'a Member, all: &'a [Member]) -> impl Iterator<Item = Fin
                 ": its quota is used up, and the cluster accepts no more writes",
                 "space reclaim",
             ),
-            AlarmKind::Corrupt => (
-                ": its data differs from that of the other members",
-                COMPARE_DATA,
-            ),
+            AlarmKind::Corrupt => return member_corruption(member, seen),
             AlarmKind::Other(_) => ("", "alarm list"),
         };
         let message = format!("has raised the alarm {alarm}{effect}");
         Finding::of(member, Level::Critical, ALARMS, message)
             .command(Suggestion::on_cluster(command))
     })
+}
+
+/// Reports a CORRUPT alarm that names a member. The finding is about that member unless the hashes
+/// clear it.
+fn member_corruption(member: &Member, seen: &Observation) -> Finding {
+    let corruption = seen.corruption();
+    let name = member.shown_name();
+    let raised = format!("the alarm CORRUPT is raised for {name}");
+    let standing = corruption.standing(&member.id);
+
+    let (message, damaged) = match corruption.describe_majority() {
+        Some(result) if standing == Standing::Cleared => {
+            let outvoted = corruption.voters_with(Standing::Outvoted);
+            let damaged = outvoted.first().map(|voter| voter.name.clone());
+            (format!("{raised}, but {result}"), damaged)
+        }
+        Some(result) if standing == Standing::Outvoted => {
+            (format!("{raised}: {result}"), Some(name.to_owned()))
+        }
+        Some(result) => (
+            format!("{raised}, which was not compared: {}; {result}", corruption.caveat()),
+            Some(name.to_owned()),
+        ),
+        None => (format!("{raised}: {}", corruption.caveat()), Some(name.to_owned())),
+    };
+    Finding { member: damaged, ..corruption_finding(message) }
+}
+
+fn corruption_finding(message: String) -> Finding {
+    Finding::new(Level::Critical, ALARMS, message)
+        .advice(message!("`{}` has the steps", Suggestion::local("help troubleshooting")))
+        .command(compare_members())
 }
 
 /// Whether the member's database is known to be well below its quota, for example because the quota
@@ -120,12 +150,13 @@ fn stray_corruption(member: &str, seen: &Observation) -> Finding {
         _ if seen.proxy.is_some() => member.to_owned(),
         _ => format!("{member}, which is not a member"),
     };
-    let message = format!(
+    let mut message = format!(
         "the alarm CORRUPT is raised for {subject}: compare the members' data, and disarm the alarm only if all members agree"
     );
-    Finding::new(Level::Critical, ALARMS, message)
-        .advice(message!("`{}` has the steps", Suggestion::local("help troubleshooting")))
-        .command(Suggestion::on_cluster(COMPARE_DATA))
+    if let Some(result) = seen.corruption().describe_majority() {
+        message += &format!("; {result}");
+    }
+    corruption_finding(message)
 }
 
 fn size(

@@ -12,4 +12,4 @@ pub use files::SurvivorFiles;
 pub use machine::{Owner, settings_file};
 pub use old_cluster::{Sighting, look_for_members};
 pub use steps::{Directories, RecoveryStep, Site};
-pub use survivor::{Survivor, are_quorum, best};
+pub use survivor::{Survivor, are_quorum, best, corruption};

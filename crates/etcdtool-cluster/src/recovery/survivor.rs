@@ -10,6 +10,8 @@ use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::corruption::{Corruption, Standing};
+
 /// Hex digits per entry checksum: enough to distinguish timelines, but too few to confirm a guessed
 /// secret.
 pub(super) const CHECKSUM_DIGITS: usize = 2;
@@ -92,11 +94,9 @@ impl Survivor {
         printable(label.trim_start().as_bytes()).into_owned()
     }
 
-    /// Whether the files of any survivor show that etcd has found wrong data in this member.
-    pub fn is_corrupt(&self, all: &[Self]) -> bool {
-        all.iter()
-            .flat_map(|survivor| &survivor.alarms)
-            .any(|known| known.member_id == self.id && known.alarm == AlarmKind::Corrupt)
+    /// Whether the files of any survivor have a CORRUPT alarm that names this member.
+    pub fn is_named_by_alarm(&self, all: &[Self]) -> bool {
+        corruption(all).standing(&self.id) == Standing::Named
     }
 
     /// Whether the log has each entry that `other` has recorded as committed.
@@ -174,6 +174,14 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
     count > 1 && survivors.iter().all(|survivor| count > survivor.voters / 2)
 }
 
+/// The CORRUPT alarms in the survivors' files. There are no hashes, because a recovery lacks the
+/// majority that could clear a member.
+pub fn corruption(survivors: &[Survivor]) -> Corruption {
+    let alarms = survivors.iter().flat_map(|survivor| &survivor.alarms);
+    let corrupt = alarms.filter(|known| known.alarm == AlarmKind::Corrupt);
+    Corruption { named: corrupt.map(|known| known.member_id.clone()).collect(), voters: Vec::new() }
+}
+
 /// How good a survivor is. Ranks compare field by field, so the most important field comes first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
@@ -188,12 +196,12 @@ struct Rank {
 ///
 /// This follows raft's election rule: highest term, then longest log. But a later term can also
 /// come from a leader whose entries were dropped, so it matters more that a survivor has every
-/// entry that any survivor recorded as committed. A member with a CORRUPT alarm comes last.
+/// entry that any survivor recorded as committed. A member that a CORRUPT alarm names comes last.
 pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
     check_one_cluster(survivors)?;
     check_one_timeline(survivors)?;
     let rank = |survivor: &&Survivor| Rank {
-        has_no_corrupt_alarm: !survivor.is_corrupt(survivors),
+        has_no_corrupt_alarm: !survivor.is_named_by_alarm(survivors),
         has_all_commits: survivors.iter().all(|other| survivor.has_commits_of(other)),
         term: survivor.term,
         last_index: survivor.last_index,

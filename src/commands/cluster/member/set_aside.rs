@@ -10,6 +10,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable, time};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety::{self, Blocker};
+use etcdtool_cluster::corruption::{self, Corruption};
 use etcdtool_cluster::health::{self, Scope};
 use etcdtool_cluster::in_place::inside_data_dir;
 use etcdtool_cluster::member_files::MemberFiles;
@@ -34,7 +35,8 @@ empty cluster.
 
 Exit code 5 if DIR belongs to another member, if etcd runs on it, if the other members have no
 quorum, or if they lack its writes or seem to have another timeline. Writes that cannot be
-compared, or whose success the files do not show, only cause a warning.";
+compared, or whose success the files do not show, only cause a warning. Exit code 5
+also if the alarm CORRUPT names another member, unless a majority has that member's data.";
 
 /// Move the data of a stopped member aside, if the others have it
 #[derive(Args, Clone, Debug)]
@@ -91,7 +93,10 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
     if let Some(error) = inside_data_dir(&files.data_dir) {
         return Err(error);
     }
-    compare(&mut files, id, cx).await?;
+    let corruption = compare(&mut files, id, cx).await?;
+    if let Some(warning) = corruption.replacement_warning(id) {
+        cx.reporter().warn_always(&warning);
+    }
     let plan = set_aside::plan(&files, args.force, exists).map_err(refusal)?;
     if let Some(doubt) = &plan.doubt {
         cx.reporter().warn_always(doubt);
@@ -110,14 +115,20 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
     Ok(SetAsideOutput { member: id.clone(), dry_run: args.guard.dry_run, moved: moved.collect() })
 }
 
-/// Checks that the cluster works without the member `id`, and compares the files with it.
-pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> Result<()> {
+/// Checks that the cluster works without the member `id`, and compares the files with it. Returns
+/// what is known about CORRUPT alarms.
+pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> Result<Corruption> {
     safety::check_directory(files, id).map_err(refusal)?;
-    let seen = health::collect(&Scope::default(), cx.connector()).await?;
+
+    let mut seen = health::collect(&Scope::default(), cx.connector()).await?;
+    if seen.corruption().has_alarm() {
+        seen.hashes = corruption::hash_voters(cx.connector()).await;
+    }
     safety::check_member(files, id, &seen, time::now()).map_err(refusal)?;
+
     let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
     files.write_verdict = Box::pin(write_check::compare(files, cluster_id, &cx.connection())).await;
-    Ok(())
+    Ok(seen.corruption())
 }
 
 pub(super) fn exists(path: &Path) -> bool {

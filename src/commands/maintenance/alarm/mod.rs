@@ -30,8 +30,9 @@ Examples:
   etcdtool alarm list
   etcdtool alarm list -o json | jq -r '.alarms[] | .name + \": \" + .alarm'
 
-NOSPACE: a member has used up its quota, and the cluster accepts no more writes. CORRUPT: a
-member's data differs from the others'. While an alarm is raised, 'endpoint health' fails.";
+NOSPACE: a member has used up its quota, and the cluster accepts no more writes. CORRUPT: the
+members have different data; the damaged one is the named member, or the leader at that time. While
+an alarm is raised, 'endpoint health' fails.";
 
 /// The quota usage, in percent, at which `disarm` warns that the alarm will return.
 const NEARLY_FULL: i64 = 90;
@@ -66,7 +67,7 @@ pub struct DisarmArgs {
 enum AlarmType {
     /// The quota is used up
     Nospace,
-    /// The member's data differs
+    /// The members have different data
     Corrupt,
 }
 

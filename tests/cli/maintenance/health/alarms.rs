@@ -106,29 +106,19 @@ fn advice_on_corruption_begins_with_a_comparison() {
 }
 
 #[test]
-fn snapshot_comes_from_a_corrupt_member_only_if_there_is_no_other() {
+fn backup_records_the_alarm_even_if_the_members_agree() {
     let cluster = Cluster::start(&newest(), 2, &[]);
-    run(&cluster, "move-leader m1").expect(0);
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path().display();
     run(&cluster, &format!("backup create {folder}")).expect(0);
 
-    let [leader, follower] = [&cluster.endpoints[0], &cluster.endpoints[1]];
-    let status = run(&cluster, &format!("get k -w json --endpoints {follower}")).expect(0).json();
+    let named = &cluster.endpoints[1];
+    let status = run(&cluster, &format!("get k -w json --endpoints {named}")).expect(0).json();
     raise_for(status["header"]["member_id"].as_u64().unwrap(), &cluster, AlarmType::Corrupt);
-    run(&cluster, &format!("alarm list --endpoints {follower}")).expect(0);
+    run(&cluster, &format!("alarm list --endpoints {named}")).expect(0);
 
-    for (line, source) in [
-        (format!("snapshot save {folder}/a.db"), leader),
-        (format!("backup create {folder}"), leader),
-        (format!("snapshot save {folder}/b.db --endpoints {follower}"), follower),
-    ] {
-        let saved = run(&cluster, &format!("{line} --quiet")).expect(0);
-        assert!(
-            saved.stderr_text().contains(&format!("{source} may have wrong values")),
-            "{saved}"
-        );
-    }
+    let saved = run(&cluster, &format!("backup create {folder} --quiet")).expect(0);
+    assert!(saved.stderr_text().contains("(m1, m2) has the same data"), "{saved}");
 
     let pruned = run(&cluster, &format!("backup prune {folder} --keep-last 1 --dry-run")).expect(0);
     assert!(pruned.stdout_text().contains("have the alarm CORRUPT"), "{pruned}");

@@ -7,6 +7,7 @@ use etcdtool_client::base::{Message, Suggestion, message};
 use etcdtool_client::maintenance::AlarmKind;
 
 use super::others_have_quorum;
+use crate::corruption::{Corruption, Standing, compare_members};
 use crate::health::{Member, Observation};
 use crate::member_files::{MemberFiles, State, WriteVerdict};
 use crate::quorum::majority;
@@ -73,17 +74,7 @@ pub fn check_member(
         );
     }
 
-    let is_other_corrupt =
-        members.iter().any(|member| member.id != id && member.alarms.contains(&AlarmKind::Corrupt));
-    if is_other_corrupt {
-        return Err(Blocker::new(
-            "another member has the alarm CORRUPT",
-            message!(
-                "compare the members with `{}`",
-                Suggestion::on_cluster("endpoint hashkv --compare --cluster")
-            ),
-        ));
-    }
+    check_corruption(members, id, &seen.corruption())?;
 
     if members.iter().any(|member| member.id == id && member.is_up()) {
         let reason = format!("the member {id} responds");
@@ -96,6 +87,46 @@ pub fn check_member(
             &format!("the files have no member ID, and {id} is not the only member that is down"),
             "start the other members",
         );
+    }
+    Ok(())
+}
+
+/// Fails if the alarm CORRUPT names a member other than `id`, unless the hashes clear that member
+/// and show no other damaged one. Otherwise the files of `id` may be needed for their right values.
+fn check_corruption(members: &[Member], id: &str, corruption: &Corruption) -> Result<(), Blocker> {
+    let others = members.iter().filter(|member| member.id != id);
+    if !others.clone().any(|member| member.alarms.contains(&AlarmKind::Corrupt)) {
+        return Ok(());
+    }
+
+    for member in others {
+        let name = member.shown_name();
+        match corruption.standing(&member.id) {
+            Standing::Cleared | Standing::Unknown => {}
+            Standing::Named => {
+                return Err(Blocker::new(
+                    format!(
+                        "another member has the alarm CORRUPT, and no majority confirms its data: {}",
+                        corruption.caveat()
+                    ),
+                    message!(
+                        "start all members, and compare {name} with the others: `{}`",
+                        compare_members()
+                    ),
+                ));
+            }
+            Standing::Outvoted => {
+                return Err(Blocker::new(
+                    format!(
+                        "the alarm CORRUPT is raised, and the data of {name} differs from the majority"
+                    ),
+                    message!(
+                        "stop {name} first: see `{}`",
+                        Suggestion::local("help troubleshooting")
+                    ),
+                ));
+            }
+        }
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
 use std::path::Path;
 
 use super::*;
+use crate::corruption::{Hash, Voter};
 use crate::health;
 use crate::member_files::{Disk, Ids};
 
@@ -100,6 +101,29 @@ fn only_the_corruption_of_another_member_is_an_obstacle() {
         seen.members.as_mut().unwrap()[place].alarms.push(alarm.to_owned().into());
         let objection = objection(&files(), &seen);
         assert_eq!(!objection.is_empty(), is_obstacle, "{place} {alarm}");
+    }
+}
+
+#[test]
+fn alarm_of_another_member_is_no_obstacle_if_the_hashes_clear_it() {
+    for (states, hashes, expected) in [
+        ("uud", "77-", ""),
+        ("uud", "87-", "the one that was the leader"),
+        ("uud", "7--", "the one that was the leader"),
+        ("uuduu", "87-77", "the data of m1 differs"),
+        ("uuduu", "77-78", "the data of m5 differs"),
+    ] {
+        let mut seen = cluster(states);
+        seen.members.as_mut().unwrap()[0].alarms.push(AlarmKind::Corrupt);
+        for (id, digit) in (1..).zip(hashes.chars()) {
+            let hash =
+                digit.to_digit(10).map(|value| Hash { revision: 9, compact_revision: None, value });
+            seen.hashes.push(Voter { id: format!("{id}"), name: format!("m{id}"), hash });
+        }
+
+        let objection = objection(&files(), &seen);
+        assert!(objection.contains(expected), "{hashes}: {objection}");
+        assert_eq!(objection.is_empty(), expected.is_empty(), "{hashes}: {objection}");
     }
 }
 

@@ -156,9 +156,6 @@ pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecove
         check_needs_recovery(&files.survivor, old, reporter)?;
     }
 
-    if files.survivor.is_corrupt(&output.survivors) {
-        reporter.warn_always("etcd has raised the alarm CORRUPT for this member, so its values may be wrong: prefer another survivor, or a backup");
-    }
     warn_of_v2_keys(old, reporter);
     if let Some(doubt) = in_place.as_ref().and_then(|it| it.doubt.as_ref()) {
         reporter.warn_always(doubt);
@@ -211,6 +208,15 @@ fn compare(survivors: Vec<Survivor>, reporter: &Reporter) -> Result<MemberRecove
         reporter.warn_always(
             "these survivors are a quorum: if all of them can start, the cluster needs no recovery",
         );
+    }
+
+    let corruption = recovery::corruption(&output.survivors);
+    if corruption.has_alarm() {
+        reporter.warn_always(&message!(
+            "any survivor may have wrong values, because the alarm CORRUPT was raised: {}. `{}` shows the keys that differ from another survivor or from a backup; to recover a survivor that is not ranked best, give only its directory",
+            corruption.caveat(),
+            Suggestion::local("diff").arg("DATA_DIR").arg("OTHER")
+        ));
     }
     Ok(output)
 }

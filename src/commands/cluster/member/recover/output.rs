@@ -108,7 +108,7 @@ impl MemberRecoverOutput {
         if let Some(damage) = &survivor.damage {
             lines.push(format!("  the end of the write-ahead log is lost: {damage}"));
         }
-        if survivor.is_corrupt(&self.survivors) {
+        if survivor.is_named_by_alarm(&self.survivors) {
             lines.push(
                 "  etcd has raised the alarm CORRUPT for it: its values can be wrong".to_owned(),
             );

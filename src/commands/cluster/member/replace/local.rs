@@ -10,9 +10,9 @@ use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
 use etcdtool_client::cluster::list_members;
-use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::causes::safety;
+use etcdtool_cluster::corruption::{self, Corruption, Standing, compare_members};
 use etcdtool_cluster::in_place::{running, wrong_level};
 use etcdtool_cluster::join::{Facts, Join, OldData};
 use etcdtool_cluster::joining_member::initial_cluster;
@@ -24,7 +24,7 @@ use etcdtool_cluster::{Survey, naming, write_check};
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
 use super::settings_file::{SettingsFile, WITHOUT_SETTINGS};
-use super::{CONTINUE, ReplaceArgs, replace, start};
+use super::{CONTINUE, ReplaceArgs, replace, start, warn_of_corruption};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -68,16 +68,18 @@ pub(super) async fn run(
         is_forced: args.change.is_forced(),
     };
     let Join { old, new, data } = facts.plan()?;
+    let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
     let is_running = files.as_ref().is_some_and(|it| it.state == State::InUse);
     if let Some(new) = &new
         && is_running
         && data == OldData::Stays
     {
-        check_running(new, &survey, data_dir)?;
+        check_running(new, &survey, &corruption, data_dir, cx)?;
         cx.reporter()
             .status(&format!("etcd is already running on {}: nothing to replace", shown(data_dir)));
         return args.promote(new, Some(&file.settings), cx, printer).await;
     }
+    warn_of_corruption(&corruption, old.as_ref(), cx);
     let old_id = old.as_ref().map(|old| old.id);
     let new_id = new.as_ref().map(|new| new.id);
     let is_other = |member: &PbMember| Some(member.id) != old_id && Some(member.id) != new_id;
@@ -149,9 +151,15 @@ pub(super) async fn run(
 }
 
 /// Checks an etcd that already runs on the member's files, as after an earlier run. Succeeds only
-/// if the cluster has other members, and this member is a learner, or a healthy voter without a
-/// CORRUPT alarm.
-fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<()> {
+/// if the cluster has other members, and this member is a learner, or a healthy voter whose data
+/// is not in doubt.
+fn check_running(
+    member: &PbMember,
+    survey: &Survey,
+    corruption: &Corruption,
+    data_dir: &Path,
+    cx: &Context,
+) -> Result<()> {
     if survey.members.len() == 1 {
         let message = format!(
             "etcd runs on {} as the only member of its cluster; nothing was changed",
@@ -160,12 +168,26 @@ fn check_running(member: &PbMember, survey: &Survey, data_dir: &Path) -> Result<
         return Err(Error::new(Kind::ConditionNotMet, message)
             .hint("if it was meant to join, stop etcd now, and repeat the command with the --endpoints of the other members"));
     }
+    if member.is_learner {
+        return Ok(());
+    }
+
+    let standing = corruption.standing(&format!("{:x}", member.id));
+    if corruption.has_alarm() && matches!(standing, Standing::Unknown | Standing::Named) {
+        cx.reporter().warn_always(&message!(
+            "the alarm CORRUPT is raised: {}; `{}` shows which one differs",
+            corruption.caveat(),
+            compare_members()
+        ));
+    }
+
+    let is_suspect = match standing {
+        Standing::Cleared => false,
+        Standing::Unknown => corruption.names_no_member(),
+        Standing::Named | Standing::Outvoted => true,
+    };
     let is_healthy = survey.members.iter().any(|it| it.member.id == member.id && it.is_healthy());
-    let is_corrupt = survey
-        .alarms()
-        .iter()
-        .any(|it| it.kind == AlarmKind::Corrupt && [0, member.id].contains(&it.member));
-    if member.is_learner || (is_healthy && !is_corrupt) {
+    if is_healthy && !is_suspect {
         return Ok(());
     }
     Err(running(data_dir))
@@ -298,7 +320,9 @@ async fn plan_moves(
     let id = format!("{:x}", files.ids.map_or(0, |ids| ids.member));
     match data {
         OldData::Stays => return Ok(None),
-        OldData::OfMember(id) => compare(files, &format!("{id:x}"), cx).await?,
+        OldData::OfMember(id) => {
+            compare(files, &format!("{id:x}"), cx).await?;
+        }
         OldData::Blank => files.write_verdict = WriteVerdict::Shared(String::new()),
         OldData::OfEarlierCluster => {
             files.write_verdict = WriteVerdict::Incomplete(EARLIER_CLUSTER.to_owned())

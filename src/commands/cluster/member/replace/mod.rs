@@ -21,6 +21,7 @@ use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Message, Outcome, Suggestion, message, printable, shell_word};
 use etcdtool_client::kv::read_from_majority;
 use etcdtool_client::{Connection, Endpoint, Error, Result};
+use etcdtool_cluster::corruption::{self, Corruption};
 use etcdtool_cluster::join::Settings;
 use etcdtool_cluster::joining_member::{EnvironmentFile, JoiningMember};
 use etcdtool_cluster::plan::{MembershipPlan, NewRole};
@@ -246,6 +247,8 @@ pub(super) async fn run(
     }
     let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
     if new.is_none() {
+        let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
+        warn_of_corruption(&corruption, old.as_ref(), cx);
         let plan = args.plan(survey, old.as_ref(), &joining.name, &urls);
         if args.change.confirm(&plan, cx, printer)?.is_none() {
             return Ok(Outcome::DONE);
@@ -270,6 +273,14 @@ pub(super) async fn run(
         explain_start(&path, &urls, cx);
     }
     args.promote(&new, None, cx, printer).await
+}
+
+/// Warns if the new member could copy damaged data from a member other than `old`.
+fn warn_of_corruption(corruption: &Corruption, old: Option<&PbMember>, cx: &Context) {
+    let id = old.map(|old| format!("{:x}", old.id)).unwrap_or_default();
+    if let Some(warning) = corruption.replacement_warning(&id) {
+        cx.reporter().warn_always(&warning);
+    }
 }
 
 /// Returns the member from an earlier run's environment file. Warns and returns `None` if that run

@@ -3,11 +3,12 @@
 
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::save;
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::message;
 use etcdtool_client::cluster::Position;
 use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Endpoint, Error, MemberId, Result, maintenance};
-use etcdtool_cluster::alarms::alarms;
+use etcdtool_cluster::alarms::{Alarm, alarms};
+use etcdtool_cluster::corruption::{self, Corruption, Standing, compare_members};
 
 use crate::settings::context::Context;
 
@@ -23,8 +24,9 @@ pub(in crate::commands) struct Source {
 }
 
 impl Source {
-    /// Chooses the member to take the snapshot from; one that the alarm CORRUPT names comes last.
-    /// Fails if no endpoint responds, or if the endpoints belong to different clusters.
+    /// Chooses the member to take the snapshot from. During the alarm CORRUPT, only the most
+    /// trusted members are candidates. Fails if no endpoint responds, or if the endpoints belong to
+    /// different clusters.
     pub(in crate::commands) async fn choose(cx: &Context) -> Result<Self> {
         let connector = cx.connector();
         let endpoints = &cx.settings().connection.endpoints;
@@ -36,23 +38,20 @@ impl Source {
             .iter()
             .zip(endpoints)
             .filter_map(|((_, answer), endpoint)| Some((endpoint, answer.as_ref().ok()?)));
-        let corrupt: Vec<u64> = alarms(statuses.clone().flat_map(|(_, status)| &status.errors))
-            .into_iter()
-            .filter(|alarm| alarm.kind == AlarmKind::Corrupt)
-            .map(|alarm| alarm.member)
-            .collect();
-        let mut trusted = statuses.clone().filter(|(_, status)| !is_among(status, &corrupt));
+        let errors = statuses.clone().flat_map(|(_, status)| &status.errors);
+        let corruption = find_corruption(alarms(errors), cx).await;
+        let best = statuses.clone().map(|(_, status)| rank(status, &corruption)).min();
+        let mut trusted = statuses.filter(|(_, status)| Some(rank(status, &corruption)) == best);
 
-        let chosen = save::choose(trusted.clone().map(|it| (it, it.1)))
-            .or_else(|| save::choose(statuses.map(|it| (it, it.1))));
+        let chosen = save::choose(trusted.clone().map(|it| (it, it.1)));
         let Some((endpoint, status)) = chosen else {
             let errors = answers.into_iter().filter_map(|(_, answer)| answer.err());
             let error = errors.reduce(|error, other| error.because(&other));
             return Err(error.unwrap_or_else(|| Error::usage("there is no endpoint")));
         };
 
-        if !corrupt.is_empty() {
-            warn_of_corruption(endpoint, is_among(status, &corrupt), cx);
+        if corruption.has_alarm() {
+            warn_of_corruption(endpoint, status, &corruption, cx);
         }
         let member = MemberId::of(status);
         if status.leader == 0 && member.is_some() {
@@ -65,7 +64,7 @@ impl Source {
         Ok(Self {
             endpoint: endpoint.for_member(member),
             status: status.clone(),
-            has_corrupt_alarm: !corrupt.is_empty(),
+            has_corrupt_alarm: corruption.has_alarm(),
             leader: leader
                 .map(|(endpoint, it)| (endpoint.for_member(MemberId::of(it)), it.clone())),
             doubt: None,
@@ -112,14 +111,53 @@ impl Source {
     }
 }
 
-fn is_among(status: &PbStatusResponse, members: &[u64]) -> bool {
-    status.header.is_some_and(|header| members.contains(&header.member_id))
+/// Hashes the voters' keys if one of the alarms is CORRUPT. A member whose hash fails is merely not
+/// cleared, so this cannot stop a snapshot.
+async fn find_corruption(alarms: Vec<Alarm>, cx: &Context) -> Corruption {
+    let corrupt = alarms.into_iter().filter(|alarm| alarm.kind == AlarmKind::Corrupt);
+    let named: Vec<_> = corrupt.map(|alarm| format!("{:x}", alarm.member)).collect();
+    if named.is_empty() {
+        return Corruption::default();
+    }
+    Corruption { named, voters: corruption::hash_voters(cx.connector()).await }
 }
 
-fn warn_of_corruption(endpoint: &Endpoint, is_named: bool, cx: &Context) {
-    let subject = if is_named { " for this member" } else { "" };
-    cx.reporter().warn_always(&message!(
-        "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised{subject}: copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
-        Suggestion::on_cluster("endpoint hashkv --compare --cluster")
-    ));
+fn standing(status: &PbStatusResponse, corruption: &Corruption) -> Standing {
+    corruption.standing(&format!("{:x}", status.header.unwrap_or_default().member_id))
+}
+
+/// The order of preference. A cleared member without a leader gets no advantage, because a backup
+/// from it would fail although another member could send one.
+fn rank(status: &PbStatusResponse, corruption: &Corruption) -> Standing {
+    match standing(status, corruption) {
+        Standing::Cleared if status.leader == 0 => Standing::Unknown,
+        standing => standing,
+    }
+}
+
+fn warn_of_corruption(
+    endpoint: &Endpoint,
+    status: &PbStatusResponse,
+    corruption: &Corruption,
+    cx: &Context,
+) {
+    let result = corruption.describe_majority().unwrap_or_default();
+    let standing = standing(status, corruption);
+    let warning = match standing {
+        Standing::Cleared => message!(
+            "the alarm CORRUPT is raised, but {result}; the snapshot comes from that majority. Copy your earlier backups to a safe place anyway"
+        ),
+        Standing::Outvoted => message!(
+            "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised: {result}; copy your earlier backups to a safe place, and save again with a member of the majority in --endpoints"
+        ),
+        Standing::Unknown | Standing::Named => {
+            let subject = if standing == Standing::Named { " for this member" } else { "" };
+            message!(
+                "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised{subject}: {}; copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
+                corruption.caveat(),
+                compare_members()
+            )
+        }
+    };
+    cx.reporter().warn_always(&warning);
 }

@@ -8,6 +8,7 @@ use etcdtool_client::{Error, Result};
 use serde::{Deserialize, Serialize};
 
 use super::observation::Observation;
+use super::unreached;
 
 const FORMAT: &str = "etcdtool-health";
 /// Increase this for any change that older versions of etcdtool cannot read.
@@ -58,7 +59,12 @@ pub fn load(file: &Path) -> Result<Observation> {
         let message = format!("{shown} was written by a later version of etcdtool");
         return Err(Error::usage(message).hint("use that version or a later one"));
     }
-    let content: Content =
+    let mut content: Content =
         serde_json::from_str(&text).map_err(|error| refused("is damaged", error))?;
+
+    // Earlier releases have saved the connections without drawing this conclusion.
+    if let Ok(members) = &mut content.observation.members {
+        unreached::mark_disconnected(members);
+    }
     Ok(content.observation)
 }

@@ -44,7 +44,7 @@ pub use performance::failure_level;
 pub use replication::leader;
 pub(crate) use slowness::{Compared, has_backlog};
 pub use unmeasured::unmeasured;
-pub use unreached::can_miss_failed_voter;
+pub use unreached::{BlindSpot, blind_spot};
 pub use versions::{has_different_versions, risks_of_defragmenting};
 pub use work::Work;
 

@@ -1,6 +1,6 @@
 //! What is known about members that have no address which this machine can use.
 
-use super::observation::{Member, Observation};
+use super::observation::{Member, Observation, Problem};
 use super::peers::connects;
 use crate::Presence;
 
@@ -12,19 +12,34 @@ pub(super) fn mark_disconnected(members: &mut [Member]) {
     for (member, is_connected) in members.iter_mut().zip(are_connected) {
         if member.presence == Presence::Unknown && is_connected == Some(false) {
             member.presence = Presence::Down;
+            member.status = Err(Problem::failed("no member that responds is connected to it"));
         }
     }
 }
 
-/// Whether a voter could have failed without changing any finding but those of `members`.
-pub fn can_miss_failed_voter(seen: &Observation) -> bool {
+/// Why the failure of a voter would change no finding but those of `members`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BlindSpot {
+    /// The gRPC proxy hides the members.
+    Proxy,
+    /// No responding member reports its connections.
+    NoMetrics,
+    /// Only the members' connections are known, which show a dead peer, but not a frozen one.
+    OnlyConnections,
+}
+
+/// `None` if the state of each voter is known.
+pub fn blind_spot(seen: &Observation) -> Option<BlindSpot> {
+    if seen.proxy.is_some() {
+        return Some(BlindSpot::Proxy);
+    }
+
     let members = seen.members.as_deref().unwrap_or_default();
-    let is_hidden = |member: &Member| {
-        !member.is_learner
-            && member.presence == Presence::Unknown
-            && is_connected(member, members).is_none()
-    };
-    seen.proxy.is_some() || members.iter().any(is_hidden)
+    let voter = members.iter().find(|it| !it.is_learner && it.presence == Presence::Unknown)?;
+    match is_connected(voter, members) {
+        None => Some(BlindSpot::NoMetrics),
+        Some(_) => Some(BlindSpot::OnlyConnections),
+    }
 }
 
 /// Whether any other member has a connection to `member`; `None` if none reports its connections.

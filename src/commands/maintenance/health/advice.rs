@@ -1,7 +1,7 @@
 //! Warnings about `--exclude`: when the flag would help, and what it hides.
 
 use etcdtool_client::base::exit::nagios;
-use etcdtool_cluster::health::{self, Finding, Level, MEMBERS, Observation, VERSIONS};
+use etcdtool_cluster::health::{self, BlindSpot, Finding, Level, MEMBERS, Observation, VERSIONS};
 
 use super::HealthArgs;
 use crate::settings::context::Context;
@@ -38,20 +38,26 @@ pub(super) fn suggest_excluding(
     }
 }
 
-/// Warns if `--exclude members` accepts a voter about which nothing is known.
+/// Warns if `--exclude members` accepts a voter that may have failed.
 pub(super) fn warn_of_hidden_voters(seen: &Observation, findings: &[Finding], cx: &Context) {
     let is_accepted = findings.iter().any(|it| it.is_excluded && is_unchecked_member(it));
-    if !is_accepted || !health::can_miss_failed_voter(seen) {
+    if !is_accepted {
         return;
     }
 
-    let reason = match seen.proxy {
-        Some(_) => "the gRPC proxy hides the members",
-        None => "no member's metrics show its peers: add --metrics-url",
+    let risk = match health::blind_spot(seen) {
+        None => return,
+        Some(BlindSpot::Proxy) => {
+            "a failed voter can go unnoticed, because the gRPC proxy hides the members"
+        }
+        Some(BlindSpot::NoMetrics) => {
+            "a failed voter can go unnoticed, because no member's metrics were read: set --metrics-url to their address"
+        }
+        Some(BlindSpot::OnlyConnections) => {
+            "a frozen voter can go unnoticed, because its connections stay open: run this check on every member's machine"
+        }
     };
-    cx.reporter().warn(&format!(
-        "with --exclude members, a failed voter can go unnoticed, because {reason}"
-    ));
+    cx.reporter().warn(&format!("with --exclude members, {risk}"));
 }
 
 fn is_unchecked_member(finding: &Finding) -> bool {

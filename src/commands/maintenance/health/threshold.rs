@@ -7,6 +7,7 @@ use etcdtool_cluster::thresholds::{Limits, QUOTA_USED_PERCENT, Threshold};
 use crate::settings::options::positive;
 
 const EXPECTED: &str = "expected CHECK=LIMIT for one of four checks, as in space=60%, certificates=7d, network=300ms or backups=8d";
+const MINUTE: Duration = Duration::from_secs(60);
 
 /// One value of `--threshold`.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -20,12 +21,14 @@ pub(super) enum Limit {
 impl Limit {
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         let (check, limit) = text.split_once('=').ok_or(EXPECTED)?;
-        let duration = positive(limit).map_err(|_| EXPECTED);
+        // Refuse a unit that cannot be meant, as in network=300m, because it turns the check off.
+        let short = positive(limit).ok().filter(|time| *time < MINUTE).ok_or(EXPECTED);
+        let long = positive(limit).ok().filter(|time| *time >= MINUTE).ok_or(EXPECTED);
         match check {
             "space" => Ok(Self::Space(space(limit)?)),
-            "certificates" => Ok(Self::Certificates(duration?)),
-            "network" => Ok(Self::Network(duration?)),
-            "backups" => Ok(Self::Backups(duration?)),
+            "certificates" => Ok(Self::Certificates(long?)),
+            "network" => Ok(Self::Network(short?)),
+            "backups" => Ok(Self::Backups(long?)),
             _ => Err(EXPECTED.to_owned()),
         }
     }
@@ -53,7 +56,7 @@ fn space(text: &str) -> Result<Threshold, String> {
     };
     if warning > critical {
         return Err(format!(
-            "the warning would come after the critical limit of {critical}%: give both limits, as in space=90%:95%"
+            "the warning would come after the critical limit of {critical}%: write the warning first and the critical limit second, as in space=90%:95%"
         ));
     }
     Ok(Threshold { warning, critical })

@@ -71,7 +71,7 @@ fn certificate_is_judged_by_its_lifetime_or_by_the_users_limit() {
         (Some(365), 10, "--threshold certificates=7d", "ok"),
         (Some(7), 6, "--threshold certificates=7d", "warn"),
         (Some(365), 50, "--threshold certificates=60d", "warn"),
-        (Some(365), -1, "--threshold certificates=1s", "critical"),
+        (Some(365), -1, "--threshold certificates=1h", "critical"),
     ] {
         let level = Report::with_certificate(lifetime, left).level("certificates", flags);
         assert_eq!(level, expected, "{left} of {lifetime:?} days {flags}");
@@ -129,6 +129,23 @@ fn each_voter_that_has_started_later_explains_one_change_of_the_leader() {
         report.member(2)["is_learner"] = json!(has_learner);
         assert_eq!(report.level("leader", ""), expected, "{members:?}");
     }
+}
+
+#[test]
+fn earlier_report_shows_a_dead_voter_by_its_missing_connections() {
+    let mut report = Report::new();
+    let connected = report.member(1)["id"].clone();
+    report.member(0)["metrics"]["value"]["links"] =
+        json!({"connected": [connected], "has_two_samples": true});
+    let unreached = json!({"problem": {"kind": "failed", "reason": "not reached from here"}});
+    for place in [1, 2] {
+        for field in ["status", "read_seconds", "metrics"] {
+            report.member(place)[field] = unreached.clone();
+        }
+        report.member(place)["presence"] = json!("unknown");
+    }
+    let health = report.health("--exclude members").expect(6);
+    assert_eq!(health.stdout_text().matches("is connected to it").count(), 1, "{health}");
 }
 
 #[test]
@@ -194,6 +211,8 @@ fn wrong_threshold_is_refused_with_the_four_checks() {
         "certificates=7",
         "network=10%",
         "backups=-1d",
+        "network=300m",
+        "certificates=300ms",
     ] {
         let refused = health(limit);
         for example in ["space=60%", "certificates=7d", "network=300ms", "backups=8d"] {

@@ -33,7 +33,7 @@ states! {
     well_filled_quota:          1 voters, needs "--threshold space=90%:95%",  notes "";
     rolling_restart:            5 voters, needs "",                           notes "";
     logins_without_auth:        1 voters, needs "",                           notes "";
-    one_reachable_follower:     3 voters, needs "--exclude members",          notes "";
+    one_reachable_follower:     3 voters, needs "--exclude members",          notes "a frozen voter can go unnoticed";
     permanent_learner:          3 voters, needs "",                           notes "";
 }
 
@@ -41,7 +41,7 @@ states! {
 struct Expected {
     voters: usize,
     flags: &'static str,
-    /// A part of the note on stderr; empty if the state has none.
+    /// A part of the note or warning on stderr; empty if the state has none.
     note: &'static str,
 }
 
@@ -62,7 +62,6 @@ impl Expected {
         let lines: Vec<_> = health.stdout_text().lines().filter(is_relevant).collect();
         assert_eq!(lines, ["healthy"], "{health}");
         assert!(health.stderr_text().contains(self.note), "{health}");
-        assert!(!health.stderr_text().contains("unnoticed"), "{health}");
     }
 }
 

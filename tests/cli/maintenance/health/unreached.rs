@@ -34,7 +34,8 @@ fn accepted_members_hide_a_dead_voter_only_without_metrics_and_with_a_warning() 
     assert_eq!(health("--fail-on critical").expect(0).stderr_text(), "");
     let blind = health("--exclude members").expect(0);
     assert!(blind.stderr_text().contains(CAVEAT), "{blind}");
-    assert_eq!(health(&with_metrics).expect(0).stderr_text(), "");
+    let connected = health(&with_metrics).expect(0);
+    assert!(connected.stderr_text().contains("a frozen voter can go unnoticed"), "{connected}");
 
     members.kill(2);
     members.wait_for_log(0, 1, "peer became inactive");

@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Cluster, Program, Running, Screen, Servers, newest, offline_line, put, run, signal, tool,
-    versions, words,
+    Cluster, Members, NewMember, Program, Running, Screen, Servers, free_url, metric, newest,
+    newest_since, offline_line, put, run, signal, tool, versions, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -142,6 +142,58 @@ fn view_survives_the_loss_of_members_and_of_the_quorum() {
     assert!(!shown.contains("voters healthy"), "{shown}");
     screen.press("q");
     assert_eq!(screen.end(), 0);
+}
+
+#[test]
+#[ignore = "slow: takes several seconds"]
+fn learner_has_only_the_errors_of_other_clients() {
+    // Older learners do not count the calls that they refuse.
+    let version = newest_since(&[3, 6]);
+    let cluster = Cluster::start(&version, 1, &[]);
+    let url = free_url();
+    let added = run(&cluster, &format!("member add m2 --learner --peer-urls {url}")).expect(0);
+    let learner = NewMember::start(&version, added.stdout_text(), &url);
+    let at_learner =
+        |line: &str| offline_line(&format!("{line} --endpoints {}", learner.client_url)).run();
+    wait_for("the learner", || at_learner("get k --consistency s").code == 0);
+
+    let errors = |document: &Value| {
+        let members = document["members"].as_array().unwrap();
+        let learner = members.iter().find(|it| it["role"] == "learner").unwrap();
+        learner["failed_requests_per_second"].as_f64().unwrap()
+    };
+    let mut running = start(&cluster, "top -i 300ms -o jsonl");
+    for _ in 0..3 {
+        let document = wait_for_document(&mut running, |_| true);
+        assert_eq!(errors(&document), 0.0, "{document}");
+    }
+    assert_ne!(at_learner("put k v").code, 0);
+    wait_for_document(&mut running, |document| errors(document) > 0.0);
+}
+
+#[test]
+#[ignore = "slow, plain: takes several seconds"]
+fn elections_are_a_warning_unless_restarts_explain_them() {
+    let version = newest();
+    // A busy machine must not cause an election.
+    let flags = ["--election-timeout=3000"];
+    let mut members = Members::start(&version, 3, &flags);
+    let top = members.tool(words("top -i 200ms --no-writes"));
+    let mut screen = Screen::with_size(top, 30, 200);
+    screen.wait_for("3 of 3 voters healthy");
+
+    for _ in 0..4 {
+        members.tool(["move-leader"]).run().expect(0);
+    }
+    assert_ne!(screen.color_of("4 elections within"), vt100::Color::Default);
+
+    // Restart a follower, so that the number of elections stays the same.
+    let leads = |url: &String| metric(url, "etcd_server_is_leader") == 1.0;
+    let follower = members.client_urls.iter().position(|url| !leads(url)).unwrap();
+    members.stop(follower);
+    members.start_one(follower, &version, &flags);
+    let note = "4 elections within 15 minutes, and 1 voter restarted";
+    assert_eq!(screen.color_of(note), vt100::Color::Default);
 }
 
 #[test]

@@ -60,6 +60,8 @@ impl<'a> Places<'a> {
             self.advertises(member, endpoint) && endpoint.member().is_none_or(|it| Some(it) == id)
         });
         let own = tried.clone().find(|(at, _)| self.is_own(at, member));
+        // `top` asks a shared address only once, pinned to the member that has responded there.
+        let taken = self.answers.iter().find(|(at, _)| self.advertises(member, at));
         let (error, refused_at) = match own.or_else(|| tried.next()) {
             Some((at, Err(error))) => {
                 let is_own_refusal = error.kind() == Kind::Refused && own.is_some();
@@ -69,10 +71,13 @@ impl<'a> Places<'a> {
                 let message = format!("{OTHER_CLUSTER} responds at {at}");
                 (Error::failed(message).unconnected(), None)
             }
-            Some((at, Ok(_))) => {
-                (Error::failed(format!("only other members respond at {at}")).unconnected(), None)
-            }
-            None => (Error::failed("it has not started yet"), None),
+            _ => match own.or(taken) {
+                Some((at, _)) => {
+                    let message = format!("only other members respond at {at}");
+                    (Error::failed(message).unconnected(), None)
+                }
+                None => (Error::failed("it has not started yet"), None),
+            },
         };
         MemberStatus { refused_at, ..MemberStatus::new(member.clone(), Err(error)) }
     }

@@ -1,12 +1,11 @@
 //! Collects one document per interval.
 
-use std::collections::VecDeque;
 use std::time::Duration;
 
 use etcdtool_client::Result;
-use etcdtool_cluster::MemberStatus;
 use tokio::time::{Instant, sleep};
 
+use super::elections::Elections;
 use super::members::Members;
 use super::output::TopOutput;
 use super::writes::WriteCounter;
@@ -14,11 +13,6 @@ use crate::settings::context::Context;
 
 /// The minimum request timeout, so that a short interval does not make distant members look down.
 const MIN_TIMEOUT: Duration = Duration::from_secs(1);
-/// The maximum number of elections to count per interval.
-const MAX_ELECTIONS: u64 = 100;
-
-/// The period in which elections are counted.
-const RECENT: Duration = Duration::from_secs(15 * 60);
 
 /// What to collect, and how often.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,8 +31,7 @@ pub(super) struct Collector<'c> {
     writes: WriteCounter<'c>,
     /// Start of the last interval; `None` before the first document.
     last: Option<Instant>,
-    term: Option<u64>,
-    elections: VecDeque<Instant>,
+    elections: Elections,
 }
 
 impl<'c> Collector<'c> {
@@ -49,8 +42,7 @@ impl<'c> Collector<'c> {
             members: Members::find(cx).await?,
             writes: WriteCounter::new(cx),
             last: None,
-            term: None,
-            elections: VecDeque::new(),
+            elections: Elections::default(),
         })
     }
 
@@ -78,32 +70,12 @@ impl<'c> Collector<'c> {
             never = self.writes.count(options.levels) => match never {},
         };
         self.last = Some(now);
-        self.count_elections(now);
+        self.elections.update(seen.members.as_deref().unwrap_or_default(), now);
         let writes = options.counts_writes.then(|| self.writes.take());
-        let mut load = TopOutput::new(&seen, self.elections.len(), writes);
+        let mut load = TopOutput::new(&seen, &self.elections, writes);
         for member in &mut load.members {
             self.members.add_usage(member);
         }
         load
-    }
-
-    /// Counts elections by the growth of the raft term, and drops elections that are no longer
-    /// recent.
-    fn count_elections(&mut self, now: Instant) {
-        let Some(term) = self
-            .members
-            .survey()
-            .members
-            .iter()
-            .filter_map(MemberStatus::status)
-            .map(|status| status.raft_term)
-            .max()
-        else {
-            return;
-        };
-        let last = self.term.replace(term).unwrap_or(term);
-        let new = term.saturating_sub(last).min(MAX_ELECTIONS);
-        self.elections.extend((0..new).map(|_| now));
-        self.elections.retain(|time| now.duration_since(*time) < RECENT);
     }
 }

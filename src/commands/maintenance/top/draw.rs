@@ -128,8 +128,11 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
         .unwrap_or(Level::Ok);
     // Without a quorum, leave out the number of voters, because a finding shows it.
     let quorum = if load.has_quorum {
-        let left = load.fault_tolerance;
-        let text = format!("{healthy} of {voters} voters healthy, {left} more may fail");
+        let rest = match load.unchecked_voters {
+            0 => format!("{} more may fail", load.fault_tolerance),
+            unchecked => format!("{unchecked} not checked"),
+        };
+        let text = format!("{healthy} of {voters} voters healthy, {rest}");
         Span::styled(text, styles.of(level))
     } else if level == Level::Unknown {
         Span::styled("quorum unknown", styles.of(level))
@@ -138,7 +141,7 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     };
 
     let absent = if level == Level::Unknown { "unknown" } else { "none" };
-    let leader = load.leader().map_or_else(|| absent.to_owned(), MemberLoad::label);
+    let leader = load.leader.as_deref().unwrap_or(absent);
     let time = load.time.split_once('T').map_or("", |(_, time)| time);
     let pace = if state.is_paused {
         Span::styled("PAUSED", Style::new().add_modifier(Modifier::REVERSED))

@@ -81,7 +81,10 @@ impl<'c> Members<'c> {
         let requests: Vec<_> = self
             .endpoints()
             .into_iter()
-            .map(|endpoint| ask(self.connection(&endpoint), endpoint, timeout))
+            .map(|endpoint| {
+                let is_learner = self.is_learner(&endpoint);
+                ask(self.connection(&endpoint), endpoint, is_learner, timeout)
+            })
             .collect();
         let responses = join_all(requests).await;
         let listed = self.newest_list(&responses);
@@ -129,6 +132,12 @@ impl<'c> Members<'c> {
         let name = (endpoint.to_string(), endpoint.member().map(|it| it.member));
         let connect = || self.cx.connector().endless_connection_to(endpoint.clone());
         self.connections.entry(name).or_insert_with(connect).clone()
+    }
+
+    /// Whether the endpoint is pinned to a member that was a learner in the last interval.
+    fn is_learner(&self, endpoint: &Endpoint) -> bool {
+        let id = endpoint.member().map(|it| it.member);
+        self.survey.members.iter().any(|it| it.member.is_learner && Some(it.member.id) == id)
     }
 
     /// The endpoints to query: one per responding member, plus all other endpoints while any member
@@ -192,7 +201,12 @@ impl<'c> Members<'c> {
     }
 }
 
-async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> Response {
+async fn ask(
+    connection: Connection,
+    endpoint: Endpoint,
+    was_learner: bool,
+    timeout: Duration,
+) -> Response {
     let bounded = connection.with_fixed_timeout(timeout);
     // Connect explicitly, because the status call would keep redialling until the timeout.
     let status = match bounded.connect().await {
@@ -200,9 +214,13 @@ async fn ask(connection: Connection, endpoint: Endpoint, timeout: Duration) -> R
         Err(error) => Err(error),
     };
     let is_lost = matches!(&status, Err(error) if error.kind() == Kind::Unreachable);
+    let is_learner = status.as_ref().map_or(was_learner, |status| status.is_learner);
     let listed = if is_lost {
         // Drop the connection, so that the next interval dials again.
         connection.leave_endpoint();
+        None
+    } else if is_learner {
+        // A learner refuses the list, and would count that as a failed request.
         None
     } else {
         cluster::list_members(&bounded, false).await.ok()
@@ -217,7 +235,17 @@ async fn measure(
     timeout: Duration,
 ) -> (Reading<f64>, Reading<Sample>) {
     let bounded = connection.with_fixed_timeout(timeout);
-    let (read, sample) = join(target.time_of_read(&bounded), Sample::take(&bounded)).await;
+    // Without a leader, `time_of_read` sends nothing, and returns the more useful reason.
+    let lacks_leader = target.0.status().is_some_and(|status| status.leader == 0);
+    let (read, sample) = if target.0.member.is_learner && !lacks_leader {
+        // A learner counts each call that it refuses as a failed request. So skip the read, and
+        // connect before the first sample, because connecting makes such a call, too.
+        let _ = bounded.connect().await;
+        let read = Err(Problem::failed("a learner serves no linearizable reads"));
+        (read, Sample::take(&bounded).await)
+    } else {
+        join(target.time_of_read(&bounded), Sample::take(&bounded)).await
+    };
     let sample = match sample {
         // Reject another member's metrics, because the gRPC proxy can return any member's.
         Ok(sample) if sample.member().is_some_and(|id| id != target.0.member.id) => {

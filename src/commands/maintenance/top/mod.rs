@@ -5,6 +5,7 @@ mod charts;
 mod collect;
 mod columns;
 mod draw;
+mod elections;
 mod members;
 mod notes;
 pub mod output;

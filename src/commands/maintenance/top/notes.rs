@@ -18,9 +18,7 @@ pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, St
     let mut notes: Vec<_> =
         findings.map(|finding| (finding.level, finding.sentence().render(flags))).collect();
     if load.elections > 0 {
-        let elections = counted(load.elections as u64, "election", "elections");
-        let level = ELECTIONS.severity(load.elections as f64).into();
-        notes.push((level, format!("{elections} within 15 minutes")));
+        notes.push(elections(load));
         notes.sort_by_key(|(level, _)| std::cmp::Reverse(*level));
     }
     if notes.len() > MAX_FINDINGS {
@@ -30,6 +28,23 @@ pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, St
         notes.push((Level::Ok, note.render(flags)));
     }
     notes
+}
+
+/// The note on recent elections. Each restarted voter explains one of them, so that a rolling
+/// restart is no warning.
+fn elections(load: &TopOutput) -> (Level, String) {
+    let unexplained = load.elections.saturating_sub(load.restarted_voters);
+    let level = ELECTIONS.severity(unexplained as f64).into();
+
+    let elections = counted(load.elections, "election", "elections");
+    let text = match load.restarted_voters {
+        0 => format!("{elections} within 15 minutes"),
+        count => {
+            let voters = counted(count, "voter", "voters");
+            format!("{elections} within 15 minutes, and {voters} restarted")
+        }
+    };
+    (level, text)
 }
 
 /// Warnings that a document's numbers do not cover all servers, because of unreachable members or

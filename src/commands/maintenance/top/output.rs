@@ -13,6 +13,7 @@ use etcdtool_cluster::health::{
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 
+use super::elections::Elections;
 use crate::output::key_value::Key;
 use crate::output::{Output, Table, Text, table};
 
@@ -28,12 +29,20 @@ pub struct TopOutput {
     pub voters: usize,
     /// Number of voters that respond and have a leader.
     pub healthy_voters: usize,
+    /// Number of voters that are not reached from here, and may be up or down.
+    pub unchecked_voters: usize,
+    /// The name or ID of the leader, as a responding member reports it.
+    #[serde(skip)]
+    pub leader: Option<String>,
     /// Whether a majority confirms reads.
     pub has_quorum: bool,
     /// Number of healthy voters that may fail without losing the quorum.
     pub fault_tolerance: usize,
     /// Number of elections within the last 15 minutes, but not before the start of the command.
     pub elections: usize,
+    /// Number of voters that have restarted in the same period, for the live view.
+    #[serde(skip)]
+    pub restarted_voters: usize,
     /// The types of all stored alarms, including alarms of members that are not in the cluster.
     pub alarms: Vec<String>,
     /// The members.
@@ -136,9 +145,10 @@ fn as_key<S: Serializer>(prefix: &Vec<u8>, serializer: S) -> Result<S::Ok, S::Er
 }
 
 impl TopOutput {
-    pub fn new(seen: &Observation, elections: usize, writes: Option<Writes>) -> Self {
+    pub(super) fn new(seen: &Observation, elections: &Elections, writes: Option<Writes>) -> Self {
         let members = seen.members.as_deref().unwrap_or_default();
         let quorum = count_quorum(members);
+        let leader = named_leader(members);
         let alarms: BTreeSet<_> = members
             .iter()
             .flat_map(|member| &member.alarms)
@@ -150,17 +160,16 @@ impl TopOutput {
             alarms: alarms.into_iter().map(ToString::to_string).collect(),
             voters: quorum.voters,
             healthy_voters: quorum.healthy,
+            unchecked_voters: members.iter().filter(|it| is_unchecked_voter(it)).count(),
+            leader: leader.map(|it| printable(it.shown_name().as_bytes()).into_owned()),
             has_quorum: has_quorum(members),
             fault_tolerance: fault_tolerance(members),
-            elections,
+            elections: elections.count(),
+            restarted_voters: elections.restarted_voters(),
             members: members.iter().map(|it| MemberLoad::new(it, seen)).collect(),
             findings: judge(seen),
             writes,
         }
-    }
-
-    pub fn leader(&self) -> Option<&MemberLoad> {
-        self.members.iter().find(|member| member.role == "leader")
     }
 
     /// The highest value of all members.
@@ -222,14 +231,26 @@ impl MemberLoad {
     }
 }
 
+/// The leader that a responding member reports in the latest term.
+fn named_leader(members: &[Member]) -> Option<&Member> {
+    let statuses = members.iter().filter_map(|it| it.status.as_ref().ok());
+    let latest = statuses.filter(|it| it.leader.is_some()).max_by_key(|it| it.raft_term)?;
+    members.iter().find(|it| latest.leader.as_ref() == Some(&it.id))
+}
+
+fn is_unchecked_voter(member: &Member) -> bool {
+    !member.is_learner && !member.is_healthy() && member.is_unreached()
+}
+
 fn role(member: &Member, all: &[Member]) -> &'static str {
-    let mut leaders = all.iter().filter_map(|it| it.status.as_ref().ok()?.leader.as_ref());
+    let leads = named_leader(all).is_some_and(|leader| leader.id == member.id);
+    let may_be_up = member.is_up() || member.is_unreached() || member.presence == Presence::Up;
     match &member.status {
         Ok(status) if status.leader.as_ref() == Some(&member.id) => "leader",
         Ok(_) if member.is_learner => "learner",
         Ok(_) => "follower",
-        Err(_) if member.presence == Presence::Up && leaders.any(|it| *it == member.id) => "leader",
-        Err(_) if member.is_up() || member.is_unreached() => "unknown",
+        Err(_) if may_be_up && leads => "leader",
+        Err(_) if may_be_up => "unknown",
         Err(_) => "down",
     }
 }
@@ -264,7 +285,6 @@ impl Output for TopOutput {
         let shown = |value: Option<f64>, format: fn(f64) -> String| {
             value.map_or_else(|| "-".to_owned(), format)
         };
-        let leader = self.leader().map(MemberLoad::label);
         let writes = self.writes.as_ref().filter(|writes| writes.problem.is_none());
         let alarms = self.alarms.join(",");
         writeln!(
@@ -273,7 +293,7 @@ impl Output for TopOutput {
             self.time,
             self.healthy_voters,
             self.voters,
-            leader.as_deref().unwrap_or("-"),
+            self.leader.as_deref().unwrap_or("-"),
             shown(self.highest(|it| it.quota_used_percent), |used| format!("{used}%")),
             shown(self.highest(|it| it.raft_lag.map(|lag| lag as f64)), rate),
             shown(self.highest(|it| it.wal_fsync_p99_seconds), latency),

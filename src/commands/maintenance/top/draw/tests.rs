@@ -31,9 +31,12 @@ fn load() -> TopOutput {
         cluster_id: Some("cdf818194e3a8c32".to_owned()),
         voters: 3,
         healthy_voters: 2,
+        unchecked_voters: 0,
+        leader: Some("m1".to_owned()),
         has_quorum: true,
         fault_tolerance: 0,
         elections: 0,
+        restarted_voters: 0,
         alarms: Vec::new(),
         findings: vec![
             Finding::new(Level::Warn, QUORUM, "3 of 3 voters respond, 1 more may fail"),
@@ -153,7 +156,7 @@ fn refused_reads_are_no_lost_quorum() {
         let load = TopOutput {
             has_quorum: false,
             findings: vec![Finding::new(level, QUORUM, "")],
-            members: Vec::new(),
+            leader: None,
             ..load()
         };
         let line = summary(&load, &state(), Styles { has_colors: false }).to_string();

@@ -6,6 +6,7 @@
 
 mod copies;
 mod identity;
+mod one_member;
 
 use std::collections::BTreeSet;
 

@@ -12,7 +12,8 @@ use tokio::time::sleep;
 
 use crate::metrics::Sample;
 
-/// This metric can only show that a connection is closed, because it stays 1 for a frozen member.
+/// This metric can only show that a connection is closed, because it stays 1 for a frozen member:
+/// for up to 5 seconds with etcd 3.4, and indefinitely with later versions.
 pub(crate) const CONNECTED: &str = "etcd_network_active_peers";
 
 /// Longer than the pause between a member's attempts to connect to a peer.

@@ -1,5 +1,6 @@
 //! The planned change of a member: its effect on the quorum, and whether it is refused.
 
+mod unreached;
 mod wording;
 
 use etcd_client::proto::PbMember;
@@ -19,6 +20,10 @@ pub struct MembershipPlan {
     pub new_urls: Option<Vec<String>>,
     pub survey: Survey,
     pub assessment: Assessment,
+    /// The IDs of the voters that count as healthy only because a follower stays connected to them.
+    unchecked: Vec<u64>,
+    /// Whether two surveys have failed to show that all peers of that follower run.
+    may_have_frozen_peer: bool,
 }
 
 /// The role with which a member is added.
@@ -150,7 +155,15 @@ impl MembershipPlan {
             assessment.refusal = Some(Refusal::Hidden);
             assessment.warnings.clear();
         }
-        Self { change, member, new_urls, survey, assessment }
+        Self {
+            change,
+            member,
+            new_urls,
+            survey,
+            assessment,
+            unchecked: Vec::new(),
+            may_have_frozen_peer: false,
+        }
     }
 
     /// Whether etcd refuses the change itself, so that --force does not help.

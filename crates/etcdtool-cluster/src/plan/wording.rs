@@ -1,6 +1,8 @@
 //! The sentences for a planned change of a member: its refusal, its warnings, and the text before a
 //! prompt.
 
+use std::time::Duration;
+
 use etcd_client::proto::PbMember;
 use etcdtool_client::Error;
 use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
@@ -9,7 +11,7 @@ use etcdtool_client::majority_hint;
 use super::MembershipPlan;
 use crate::member_url::is_loopback;
 use crate::quorum::{PlannedChange, Quorum, Refusal, Warning};
-use crate::{Presence, naming, peer_urls};
+use crate::{MemberStatus, Presence, naming, peer_urls};
 
 /// The warning for a new member with the name of another one.
 pub fn name_conflict(name: &str) -> String {
@@ -64,6 +66,57 @@ impl MembershipPlan {
         Some(format!(
             "member {name} has the loopback peer URL {url}, which another machine cannot reach: give it a reachable URL with 'member update' and --listen-peer-urls, and use that URL in the new member's --initial-cluster"
         ))
+    }
+
+    /// The warning for a second learner. Only the server can tell whether it has a higher limit.
+    pub fn learner_conflict(&self) -> Option<String> {
+        if self.change != PlannedChange::AddLearner {
+            return None;
+        }
+        let learner = self.survey.members.iter().find(|it| it.member.is_learner)?;
+        let name = naming::name(&learner.member);
+        Some(format!(
+            "member {name} is already a learner, and etcd allows only one by default: promote or remove it first, unless the servers have a higher --max-learners"
+        ))
+    }
+
+    /// The warning for voters that are known only from a follower's connections.
+    pub fn unchecked_warning(&self) -> Option<String> {
+        if self.may_have_frozen_peer {
+            let names = self.names(MemberStatus::is_unknown).replace(" and ", " or ");
+            return Some(format!(
+                "{names} may be frozen or cut off: the follower did not receive steady heartbeats from all its peers"
+            ));
+        }
+
+        let names = self.names(|it| self.unchecked.contains(&it.member.id));
+        let (was, it) = match self.unchecked.len() {
+            0 => return None,
+            1 => ("was", "it"),
+            _ => ("were", "them"),
+        };
+        Some(format!(
+            "{names} {was} not checked: the plan counts {it} as healthy only because a follower stays connected to {it}"
+        ))
+    }
+
+    /// What the command waits for between its two surveys.
+    pub fn describe_wait(&self, time: Duration) -> String {
+        let names = self.names(MemberStatus::is_unknown);
+        let seconds = time.as_secs();
+        format!(
+            "cannot reach {names} from here: waiting {seconds}s to check the follower's connections to its peers"
+        )
+    }
+
+    /// Lists the `chosen` members, as in `m2, m3 and m4`.
+    fn names(&self, chosen: impl Fn(&MemberStatus) -> bool) -> String {
+        let members = self.survey.members.iter().filter(|it| chosen(it));
+        let mut names: Vec<_> = members.map(|it| naming::short_name(&it.member)).collect();
+        names.sort();
+        let last = names.pop().unwrap_or_default();
+        let list = if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) };
+        printable(list.as_bytes()).into_owned()
     }
 
     /// Why the change needs `--force`.
@@ -143,12 +196,16 @@ impl MembershipPlan {
             return hint.clone();
         }
 
+        if self.depends_on_unknown_members() {
+            return self.how_to_check_members().into();
+        }
+
         let advice = match (self.change, self.assessment.refusal) {
             (_, Some(Refusal::NoQuorum)) => return majority_hint(),
             (_, Some(Refusal::Hidden)) => {
                 "set --endpoints to the addresses of the members; --force does it anyway"
             }
-            (_, Some(Refusal::QuorumLost | Refusal::Responds)) if self.has_unknown_members() => {
+            (_, Some(Refusal::Responds)) if self.has_unknown_members() => {
                 "use an endpoint of the leader, which shows the state of all members, or reach them with --endpoint-map; --force does it anyway"
             }
             (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) => {
@@ -188,6 +245,26 @@ impl MembershipPlan {
         advice.into()
     }
 
+    /// What the user can do if the quorum depends on members in an unknown state.
+    fn how_to_check_members(&self) -> String {
+        // Without metrics, the leader's machine would show no more than this one.
+        if self.survey.traffic.is_some()
+            && let Some(leader) = self.survey.leader()
+        {
+            let leader = naming::name(&leader.member);
+            return format!(
+                "run this command on the machine of the leader, {leader}, which shows the state of all members, or add their addresses to --endpoints; --force does it anyway"
+            );
+        }
+
+        let is_promoted = matches!(self.change, PlannedChange::Promote(_));
+        let is_needed = |it: &MemberStatus| is_promoted || it.member.id != self.member.id;
+        let names = self.names(|it| it.is_unknown() && is_needed(it));
+        format!(
+            "run 'endpoint health' locally on {names}, and use --force only if that succeeds; or add the addresses of all members to --endpoints"
+        )
+    }
+
     /// What the user can do while etcd refuses to add a member.
     fn how_to_make_room(&self) -> Message {
         let first = self.voters_down().next().map(naming::short_name);
@@ -209,7 +286,7 @@ impl MembershipPlan {
     }
 
     pub(super) fn has_unknown_members(&self) -> bool {
-        self.survey.members.iter().any(|it| it.presence == Presence::Unknown)
+        self.survey.members.iter().any(MemberStatus::is_unknown)
     }
 
     /// The text of the confirmation prompt.
@@ -256,6 +333,9 @@ impl MembershipPlan {
                 None if self.assessment.refusal == unreachable => {
                     format!("  {name}: {role}, unreachable at its peer URLs")
                 }
+                None if self.unchecked.contains(&member.member.id) => {
+                    format!("  {name}: {role}, connected, but not checked")
+                }
                 None if member.status().is_none() => {
                     format!("  {name}: {role}, up, but not reached from here")
                 }
@@ -263,13 +343,29 @@ impl MembershipPlan {
                 Some(problem) if member.presence == Presence::Unknown => {
                     format!("  {name}: {role}, unknown: {problem}")
                 }
-                Some(problem) => format!("  {name}: {role}, down: {problem}"),
+                Some(problem) => match self.closed_link(member) {
+                    Some(link) => format!("  {name}: {role}, down: {problem}; {link}"),
+                    None => format!("  {name}: {role}, down: {problem}"),
+                },
             });
         }
         lines.push(format!("before: {}", counts(self.assessment.before)));
         lines.push(format!("after:  {}", counts(self.assessment.after)));
         lines.extend(self.warnings().iter().map(|warning| format!("note: {warning}")));
         lines
+    }
+
+    /// The evidence that a member is down, if running members are not reached from here either. Its
+    /// own error would then look like a wrong address, and tempt the user to use --force.
+    fn closed_link(&self, member: &MemberStatus) -> Option<String> {
+        let traffic = self.survey.traffic.as_ref()?;
+        let hides_members = self.survey.members.iter().any(|it| it.presence != Presence::Down);
+        let is_unreached = member.answer.as_ref().is_err_and(Error::is_unconnected);
+        if traffic.is_connected_to(member.member.id) || !is_unreached || !hides_members {
+            return None;
+        }
+        let witness = self.names(|it| it.member.id == traffic.member);
+        Some(format!("{witness} has no connection to it either"))
     }
 
     pub fn role(&self, id: u64) -> &'static str {

@@ -67,6 +67,11 @@ impl MemberStatus {
         }
     }
 
+    /// Whether the member may be up or down.
+    pub(crate) fn is_unknown(&self) -> bool {
+        self.presence == Presence::Unknown
+    }
+
     /// Whether the member has started once, but has not responded.
     pub(super) fn is_missing(&self) -> bool {
         !self.member.client_ur_ls.is_empty() && self.endpoint().is_err()

@@ -3,6 +3,7 @@
 mod member;
 mod places;
 mod presence;
+mod traffic;
 mod twins;
 
 use std::time::Duration;
@@ -13,6 +14,7 @@ use futures_util::future::join_all;
 pub use self::member::{MemberStatus, Presence};
 pub(crate) use self::places::OTHER_CLUSTER;
 pub use self::places::{client_urls, endpoints, endpoints_of_members};
+pub(crate) use self::traffic::Traffic;
 pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;
 use etcdtool_client::base::error::Kind;
@@ -60,6 +62,8 @@ pub struct Survey {
     pub behind_proxy: Option<MemberStatus>,
     /// Whether a linearizable read has shown a quorum, although too few voters respond here.
     has_unseen_quorum: bool,
+    /// The peer traffic of the member whose metrics have shown the presence of the others.
+    pub(crate) traffic: Option<Traffic>,
     /// The endpoints that may lead to any member.
     shared: Vec<Endpoint>,
 }
@@ -210,6 +214,7 @@ impl Survey {
             unanswered: Vec::new(),
             behind_proxy,
             has_unseen_quorum: false,
+            traffic: None,
             shared,
         }
     }
@@ -225,7 +230,8 @@ impl Survey {
         let missing = self.members.iter_mut().filter(|it| it.is_missing());
         join_all(missing.map(|it| it.search(cluster, &self.shared, connector, limit))).await;
         let limit = Deadline::after(time_for_step(deadline));
-        self.has_unseen_quorum = presence::find(&mut self.members, connector, limit).await;
+        (self.has_unseen_quorum, self.traffic) =
+            presence::find(&mut self.members, connector, limit).await;
     }
 
     /// Finds endpoints that respond with the same IDs. `answers` is the value passed to

@@ -8,27 +8,26 @@ use etcdtool_client::kv;
 use etcdtool_client::{Connection, Connector, Deadline, Error, Result};
 use tokio::time::sleep;
 
+use super::traffic::{RECEIVED, Traffic};
 use super::{MemberStatus, Presence, client_urls};
 use crate::links::CONNECTED;
 use crate::metrics::Sample;
 use crate::quorum::majority;
 
-/// The metric that shows heartbeats, which the leader exchanges with every other member ten times
-/// per second by default.
-const RECEIVED: &str = "etcd_network_peer_received_bytes_total";
-/// etcd's default election timeout.
+/// etcd's default election timeout. The leader exchanges heartbeats with every other member ten
+/// times as often.
 const MAX_SILENCE: Duration = Duration::from_secs(1);
 const PAUSE: Duration = Duration::from_millis(120);
 
 /// Sets the presence of the members that are not reached. Returns whether the cluster has a quorum
-/// although too few voters respond.
+/// although too few voters respond, and the traffic of the member whose metrics were used.
 pub(super) async fn find(
     members: &mut [MemberStatus],
     connector: &Connector,
     limit: Deadline,
-) -> bool {
+) -> (bool, Option<Traffic>) {
     if !members.iter().any(MemberStatus::is_unreached) {
-        return false;
+        return (false, None);
     }
 
     let candidates = members.iter().filter_map(|candidate| {
@@ -39,7 +38,7 @@ pub(super) async fn find(
     let best =
         candidates.min_by_key(|(member, _, leader)| (member.id != *leader, member.is_learner));
     let Some((member, endpoint, leader)) = best else {
-        return false;
+        return (false, None);
     };
     let witness = Witness {
         connection: connector.connection_to([endpoint.clone()], limit),
@@ -60,9 +59,12 @@ pub(super) async fn find(
     let without_metrics = if has_quorum { Presence::Unknown } else { Presence::Down };
     let explains_quorum =
         |found: &Vec<_>| found.iter().filter(|it| **it != Presence::Down).count() >= unseen;
-    let found = match measured {
-        Ok(found) if !has_quorum || explains_quorum(&found) => found,
-        _ => vec![without_metrics; ids.len()],
+    let (found, traffic) = match measured {
+        Ok((found, sample)) if !has_quorum || explains_quorum(&found) => {
+            let listed = members.iter().map(|it| it.member.id);
+            (found, Some(Traffic::new(&sample, member.id, leader, listed)))
+        }
+        _ => (vec![without_metrics; ids.len()], None),
     };
 
     // Suggest a single --endpoint-map for all members, because only the last of repeated flags
@@ -94,7 +96,7 @@ pub(super) async fn find(
             );
         }
     }
-    has_quorum
+    (has_quorum, traffic)
 }
 
 /// A member that responds and has a leader.
@@ -105,7 +107,8 @@ struct Witness {
 }
 
 impl Witness {
-    async fn presence_of(&self, ids: &[u64], limit: Deadline) -> Result<Vec<Presence>> {
+    /// Returns the presence of each member, and the first sample of the metrics.
+    async fn presence_of(&self, ids: &[u64], limit: Deadline) -> Result<(Vec<Presence>, Sample)> {
         let first = Sample::take(&self.connection).await?;
         if first.member().is_none() {
             return Err(Error::failed("these are not the metrics of an etcd member"));
@@ -143,6 +146,6 @@ impl Witness {
                 Presence::Unknown
             }
         };
-        Ok(ids.iter().map(presence).collect())
+        Ok((ids.iter().map(presence).collect(), first))
     }
 }

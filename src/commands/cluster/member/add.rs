@@ -86,13 +86,13 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         return Err(has_other_urls(&namesake.member, args));
     }
 
-    let before: Vec<_> = survey.members.iter().map(|it| it.member.id).collect();
     let role = if args.learner { NewRole::Learner } else { NewRole::Voter };
-    let plan = MembershipPlan::add(survey, &args.name, &urls, role);
-    let Some(deadline) = args.change.confirm(&plan, cx, printer)? else {
+    let mut plan = MembershipPlan::add(survey, &args.name, &urls, role);
+    let Some(deadline) = args.change.confirm_with_links(&mut plan, cx, printer).await? else {
         return Ok(Outcome::DONE);
     };
 
+    let before: Vec<_> = plan.survey.members.iter().map(|it| it.member.id).collect();
     let connection = cx.connector().connection_within(deadline);
     let add = async |connection: &Connection| add(&urls, role, &before, connection, cx).await;
     let response = Waiting::for_change(&plan, cx).repeat(&connection, cx, is_unsettled, add).await;

@@ -9,6 +9,7 @@ use etcdtool_client::{Connection, Deadline, Endpoint};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::plan::MembershipPlan;
+use tokio::time::sleep;
 
 use super::output::{MemberChange, MemberChangeOutput};
 use super::plan::PlanOutput;
@@ -77,15 +78,38 @@ impl ChangeOptions {
         let member = survey.member_to_change(name)?;
         let id = member.id;
         let name = member.name.clone();
-        let others = endpoints_without(id, &survey, cx);
-        let plan = plan(survey, member).await;
-        let deadline = self.confirm(&plan, cx, printer)?;
+        let mut plan = plan(survey, member).await;
+        let deadline = self.confirm_with_links(&mut plan, cx, printer).await?;
+        let others = endpoints_without(id, &plan.survey, cx);
         Ok(deadline.map(|deadline| Confirmed {
             id,
             name,
             connection: cx.connector().connection_to(others, deadline),
             waiting: Waiting::for_change(&plan, cx),
         }))
+    }
+
+    /// Like [`Self::confirm`], but first waits and plans again if the decision depends on voters
+    /// that are known only by a follower's connections.
+    pub(super) async fn confirm_with_links(
+        self,
+        plan: &mut MembershipPlan,
+        cx: &Context,
+        printer: &mut Printer,
+    ) -> Result<Option<Deadline>> {
+        let time = match plan.time_to_second_survey() {
+            Some(time) if !self.force => time,
+            _ => return self.confirm(plan, cx, printer),
+        };
+
+        cx.reporter().status(&plan.describe_wait(time));
+        sleep(time).await;
+
+        // The command's deadline has run out during the wait, so each further step gets a new one.
+        let connector = cx.connector();
+        let later = Box::pin(Survey::before_change(connector, connector.fresh_deadline())).await?;
+        plan.repeat_with(later);
+        Ok(self.confirm(plan, cx, printer)?.map(|_| connector.fresh_deadline()))
     }
 
     /// Shows the plan, and asks for confirmation on a terminal. Returns the time limit for the
@@ -98,9 +122,13 @@ impl ChangeOptions {
     ) -> Result<Option<Deadline>> {
         let refusal = plan.refusal();
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
-        let conflicts =
-            [plan.name_conflict(), plan.client_url_conflict(), plan.loopback_conflict()];
-        for warning in conflicts.into_iter().flatten() {
+        let warnings = [
+            plan.name_conflict(),
+            plan.client_url_conflict(),
+            plan.loopback_conflict(),
+            plan.unchecked_warning(),
+        ];
+        for warning in warnings.into_iter().flatten() {
             if asks {
                 cx.reporter().warn_always(&warning);
             } else {
@@ -110,6 +138,10 @@ impl ChangeOptions {
 
         if self.guard.dry_run {
             plan.check_peer_urls()?;
+            // A real run needs no such warning, because etcd then applies its own limit.
+            if let Some(warning) = plan.learner_conflict() {
+                cx.reporter().warn(&warning);
+            }
             printer.print(&PlanOutput(plan))?;
             if refusal.is_some() && (!self.force || plan.is_impossible()) {
                 return Err(Error::already_reported(Kind::ConditionNotMet));

@@ -55,7 +55,7 @@ struct PlannedMember<'a> {
     name: &'a str,
     /// `leader`, `voter` or `learner`.
     role: &'static str,
-    /// Whether the member responds and has a leader, or exchanges heartbeats with one that does.
+    /// Whether the member responds and has a leader, or another member shows that it is up.
     healthy: bool,
     /// Why the member is not healthy; null if it is.
     problem: Option<String>,
@@ -135,7 +135,7 @@ impl View for PlanOutput<'_> {
             before: plan.assessment.before.into(),
             after: plan.assessment.after.into(),
             refusal: plan.refusal(),
-            notes: plan.warnings(),
+            notes: plan.warnings().into_iter().chain(plan.unchecked_warning()).collect(),
         }
     }
 }

@@ -104,3 +104,16 @@ fn client_url_of_another_member_warns() {
     let shown = run(&cluster, &line).expect(0);
     assert!(shown.stderr_text().contains("is a client URL of member m1"), "{shown}");
 }
+
+#[test]
+fn preview_of_a_second_learner_warns() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let add = |name: &str| format!("member add {name} --learner --peer-urls {}", free_url());
+    let first = run(&cluster, &format!("{} --dry-run", add("m2"))).expect(0);
+    assert_eq!(first.stderr_text(), "");
+
+    run(&cluster, &add("m2")).expect(0);
+    let second = run(&cluster, &format!("{} --dry-run", add("m3"))).expect(0);
+    assert!(second.stderr_text().contains("etcd allows only one by default"), "{second}");
+    run(&cluster, &add("m3")).expect(5);
+}

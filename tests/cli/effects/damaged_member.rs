@@ -124,6 +124,7 @@ fn checks_blame_the_member_that_differs_from_the_majority() {
             for line in ["diagnose --sample 1s", "diagnose --from report.json"] {
                 let found = incident.run(line).expect(6);
                 assert!(found.stdout_text().contains(M1_DIFFERS), "{found}");
+                assert!(found.stdout_text().contains("help troubleshooting"), "{found}");
             }
         }
     });
@@ -179,23 +180,31 @@ fn damaged_member_can_be_replaced_although_the_alarm_names_another() {
         assert_warns(replace(&incident, "m1", ""), 5, "etcd is running");
         assert_warns(replace(&incident, "m2", ""), 0, "nothing to replace");
 
+        let add = format!("member add m4 --learner --peer-urls {} --dry-run", free_url());
+        assert_warns(incident.run(&add), 0, "stop m1 first");
+        assert_warns(incident.run("member remove m2 --dry-run"), 0, "stop m1 first");
+        assert_eq!(incident.run("member remove m1 --dry-run").expect(0).stderr_text(), "");
+
         // The others are m1 and m2, which differ.
         incident.stop(2);
         assert_warns(incident.set_aside(2, "--force"), 5, CAVEAT);
         incident.restart(2);
 
         incident.stop(1);
-        assert_warns(incident.set_aside(1, "--force --quiet"), 0, CAVEAT);
-        assert_warns(replace(&incident, "m2", "--force --quiet"), 0, CAVEAT);
-        assert_warns(incident.run("member replace m2 --dry-run --quiet"), 0, CAVEAT);
+        let risk = "(m1, m3) differ from each other";
+        assert_warns(incident.set_aside(1, "--force --quiet"), 0, risk);
+        assert_warns(replace(&incident, "m2", "--force --quiet"), 0, risk);
+        assert_warns(incident.run("member replace m2 --dry-run --quiet"), 0, risk);
+        assert_warns(incident.run("member remove m2 --dry-run --quiet"), 0, risk);
         incident.restart(1);
 
         incident.stop(0);
         assert_warns(incident.set_aside(0, ""), 5, "writes that the others lack");
         assert_warns(replace(&incident, "m1", ""), 5, "writes that the others lack");
+        assert_warns(incident.set_aside(0, ""), 5, "can be the damage itself");
         for forced in [incident.set_aside(0, "--force"), replace(&incident, "m1", "--force")] {
             let forced = forced.expect(0);
-            assert!(!forced.stderr_text().contains("CORRUPT"), "{forced}");
+            assert!(!forced.stderr_text().contains("can copy damaged data"), "{forced}");
         }
     });
 }

@@ -84,6 +84,13 @@ impl Corruption {
         self.voters.iter().filter(|voter| self.standing(&voter.id) == standing).collect()
     }
 
+    /// The voters that have returned a hash, but not the majority's. etcd refuses writes during the
+    /// alarm, so a member that stays at another revision has lost or gained writes.
+    fn doubtful_voters(&self) -> Vec<&Voter> {
+        let hashed = self.voters.iter().filter(|voter| voter.hash.is_some());
+        hashed.filter(|voter| self.standing(&voter.id) != Standing::Cleared).collect()
+    }
+
     /// Whether the alarm is for the whole cluster.
     pub fn names_no_member(&self) -> bool {
         self.named.iter().any(|id| id == WHOLE_CLUSTER)
@@ -105,15 +112,21 @@ impl Corruption {
             return None;
         }
 
-        let agreement = format!("a majority of the voters ({}) has the same data", names(&cleared));
+        let mut text = format!("a majority of the voters ({}) has the same data", names(&cleared));
         let outvoted = self.voters_with(Standing::Outvoted);
-        if outvoted.is_empty() {
-            return Some(agreement);
+        if !outvoted.is_empty() {
+            text += &format!(", and the data of {} differs from it", names(&outvoted));
         }
-        Some(format!("{agreement}, and the data of {} differs from it", names(&outvoted)))
+
+        let mut incomparable = self.doubtful_voters();
+        incomparable.retain(|voter| self.standing(&voter.id) != Standing::Outvoted);
+        if !incomparable.is_empty() {
+            text += &format!(", and the data of {} is at another revision", names(&incomparable));
+        }
+        Some(text)
     }
 
-    /// The warning before the member `id` is replaced, unless the hashes show that the others have
+    /// The warning before the member `id` is removed or another one is added, unless the hashes show that the others have
     /// the right data. Replacing a healthy member can give the damaged data a majority.
     pub fn replacement_warning(&self, id: &str) -> Option<Message> {
         if !self.has_alarm() {
@@ -121,19 +134,28 @@ impl Corruption {
         }
 
         let risk = "the alarm CORRUPT is raised, and a new member can copy damaged data";
-        let Some(result) = self.describe_majority() else {
+        let mut doubtful = self.doubtful_voters();
+        doubtful.retain(|voter| voter.id != id);
+        if let Some(result) = self.describe_majority() {
+            if doubtful.is_empty() {
+                return None;
+            }
+            return Some(message!("{risk}: {result}; stop {} first", names(&doubtful)));
+        }
+
+        let hashes: Vec<_> = doubtful.iter().map(|voter| voter.hash).collect();
+        if hashes.iter().any(|hash| Some(hash) != hashes.first()) {
             return Some(message!(
-                "{risk}: {}; while all members run, `{}` shows which one differs",
-                self.caveat(),
+                "{risk}: the remaining voters ({}) differ from each other, so this change can give the damage a majority; first start all members, and find the damaged one with `{}`",
+                names(&doubtful),
                 compare_members()
             ));
-        };
-
-        let outvoted = self.voters_with(Standing::Outvoted);
-        if outvoted.iter().any(|voter| voter.id != id) {
-            return Some(message!("{risk}: {result}; stop {} first", names(&outvoted)));
         }
-        None
+        Some(message!(
+            "{risk}: {}; while all members run, `{}` shows which one differs",
+            self.caveat(),
+            compare_members()
+        ))
     }
 }
 

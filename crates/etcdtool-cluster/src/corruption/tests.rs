@@ -56,8 +56,9 @@ fn replacement_warns_unless_the_others_have_the_right_data() {
         ("-77", "2", "1", ""),
         ("877", "2", "1", ""),
         ("---", "", "1", ""),
-        ("8-7", "2", "2", "the one that was the leader"),
-        ("8-7", "0", "2", "could not tell"),
+        ("8-7", "2", "2", "(m1, m3) differ from each other"),
+        ("8--", "2", "2", "the one that was the leader"),
+        ("7-7--", "0", "2", "could not tell"),
         ("8-777", "2", "2", "stop m1 first"),
     ] {
         let warning = cluster(hashes, named).replacement_warning(replaced);
@@ -65,6 +66,16 @@ fn replacement_warns_unless_the_others_have_the_right_data() {
         assert!(warning.contains(expected), "{hashes}: {warning}");
         assert_eq!(warning.is_empty(), expected.is_empty(), "{hashes}: {warning}");
     }
+}
+
+#[test]
+fn member_that_has_lost_writes_is_named_beside_the_majority() {
+    let mut corruption = cluster("8-777", "2");
+    corruption.voters[0].hash.as_mut().unwrap().revision = 5;
+    let warning = corruption.replacement_warning("2").unwrap();
+    let warning = warning.without_flags();
+    assert!(warning.ends_with("m1 is at another revision; stop m1 first"), "{warning}");
+    assert!(corruption.replacement_warning("1").is_none());
 }
 
 /// A simulated member. `values` has the value that each revision has written.

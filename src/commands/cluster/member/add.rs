@@ -88,7 +88,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
 
     let role = if args.learner { NewRole::Learner } else { NewRole::Voter };
     let mut plan = MembershipPlan::add(survey, &args.name, &urls, role);
-    let Some(deadline) = args.change.confirm_with_links(&mut plan, cx, printer).await? else {
+    let Some(deadline) = args.change.examine_and_confirm(&mut plan, cx, printer).await? else {
         return Ok(Outcome::DONE);
     };
 

@@ -8,7 +8,9 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Connection, Deadline, Endpoint};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::Survey;
+use etcdtool_cluster::corruption::{self, Corruption};
 use etcdtool_cluster::plan::MembershipPlan;
+use etcdtool_cluster::quorum::PlannedChange;
 use tokio::time::sleep;
 
 use super::output::{MemberChange, MemberChangeOutput};
@@ -79,7 +81,7 @@ impl ChangeOptions {
         let id = member.id;
         let name = member.name.clone();
         let mut plan = plan(survey, member).await;
-        let deadline = self.confirm_with_links(&mut plan, cx, printer).await?;
+        let deadline = self.examine_and_confirm(&mut plan, cx, printer).await?;
         let others = endpoints_without(id, &plan.survey, cx);
         Ok(deadline.map(|deadline| Confirmed {
             id,
@@ -89,27 +91,39 @@ impl ChangeOptions {
         }))
     }
 
-    /// Like [`Self::confirm`], but first waits and plans again if the decision depends on voters
-    /// that are known only by a follower's connections.
-    pub(super) async fn confirm_with_links(
+    /// Like [`Self::confirm`], but first collects the evidence that takes time: the voters' hashes
+    /// during the alarm CORRUPT, and a second survey if the decision depends on voters that are
+    /// known only by a follower's connections.
+    pub(super) async fn examine_and_confirm(
         self,
         plan: &mut MembershipPlan,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
-        let time = match plan.time_to_second_survey() {
-            Some(time) if !self.force => time,
-            _ => return self.confirm(plan, cx, printer),
-        };
-
-        cx.reporter().status(&plan.describe_wait(time));
-        sleep(time).await;
-
-        // The command's deadline has run out during the wait, so each further step gets a new one.
         let connector = cx.connector();
-        let later = Box::pin(Survey::before_change(connector, connector.fresh_deadline())).await?;
-        plan.repeat_with(later);
-        Ok(self.confirm(plan, cx, printer)?.map(|_| connector.fresh_deadline()))
+        let wait = if self.force { None } else { plan.time_to_second_survey() };
+        if let Some(time) = wait {
+            cx.reporter().status(&plan.describe_wait(time));
+            sleep(time).await;
+            let later = Box::pin(Survey::before_change(connector, connector.fresh_deadline()));
+            plan.repeat_with(later.await?);
+        }
+
+        // New peer URLs copy no data.
+        let mut corruption = Corruption::default();
+        if !matches!(plan.change, PlannedChange::Update(_)) {
+            corruption = Box::pin(corruption::examine(&plan.survey, connector)).await;
+        }
+        if let Some(warning) = corruption.replacement_warning(&format!("{:x}", plan.member.id)) {
+            cx.reporter().warn_always(&warning);
+        }
+
+        // These steps can use up the command's deadline, so the change then gets a new one.
+        let deadline = self.confirm(plan, cx, printer)?;
+        if wait.is_some() || corruption.has_alarm() {
+            return Ok(deadline.map(|_| connector.fresh_deadline()));
+        }
+        Ok(deadline)
     }
 
     /// Shows the plan, and asks for confirmation on a terminal. Returns the time limit for the

@@ -13,7 +13,7 @@ use etcdtool_cluster::causes::safety::{self, Blocker};
 use etcdtool_cluster::corruption::{self, Corruption};
 use etcdtool_cluster::health::{self, Scope};
 use etcdtool_cluster::in_place::inside_data_dir;
-use etcdtool_cluster::member_files::MemberFiles;
+use etcdtool_cluster::member_files::{MemberFiles, WriteVerdict};
 use etcdtool_cluster::naming;
 use etcdtool_cluster::set_aside::{self, Move, SetAsidePlan};
 use etcdtool_cluster::write_check;
@@ -128,7 +128,15 @@ pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> 
 
     let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
     files.write_verdict = Box::pin(write_check::compare(files, cluster_id, &cx.connection())).await;
-    Ok(seen.corruption())
+
+    let corruption = seen.corruption();
+    if corruption.has_alarm() && matches!(files.write_verdict, WriteVerdict::Differs(_)) {
+        cx.reporter().warn_always(&message!(
+            "the alarm CORRUPT is raised, so a value that only this member has can be the damage itself: see `{}`",
+            Suggestion::local("help troubleshooting")
+        ));
+    }
+    Ok(corruption)
 }
 
 pub(super) fn exists(path: &Path) -> bool {

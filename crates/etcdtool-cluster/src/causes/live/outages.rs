@@ -118,6 +118,7 @@ pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
     let raised = findings.iter().filter(|it| it.check == "alarms" && it.level == Level::Critical);
     raised.map(|finding| Cause {
         now: finding.command.iter().cloned().map(RemedyAction::Tool).collect(),
+        then: finding.advice.iter().cloned().map(RemedyAction::Advice).collect(),
         ..Cause::new("alarm", finding.member.as_deref(), &finding.message)
             .evidence("the alarm is in the status of the members")
     })

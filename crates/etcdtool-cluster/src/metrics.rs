@@ -110,12 +110,15 @@ impl Sample {
     /// The 99th percentile of the events that a histogram has counted since an earlier sample.
     /// `None` if there were none.
     ///
-    /// Among fewer than 100 events, that is the slowest one. Interpolation would put it at the top
-    /// of its bucket, which can be twice its time.
+    /// If the events are few or take similar times, the percentile is among the slowest ones.
+    /// Interpolation would put it at the top of their bucket, which can be twice their time.
     pub fn p99_since(&self, earlier: &Self, name: &str) -> Option<f64> {
         let interpolated = self.quantile_since(earlier, name, 0.99)?;
-        let (_, events) = *self.buckets_since(earlier, name, "").last()?;
-        if events >= 100.0 {
+        let buckets = self.buckets_since(earlier, name, "");
+        let (_, total) = *buckets.last()?;
+        let has_slower_bucket =
+            buckets.iter().any(|(_, count)| (0.99 * total..total).contains(count));
+        if has_slower_bucket {
             return Some(interpolated);
         }
 
@@ -285,8 +288,8 @@ memory_max 1
     }
 
     #[test]
-    fn p99_of_few_events_is_the_time_of_the_slowest() {
-        let many_slow = [[3; 98].as_slice(), &[500; 2]].concat();
+    fn p99_among_the_slowest_events_is_their_known_time() {
+        let one_of_many = [[3; 199].as_slice(), &[500]].concat();
         for (events, expected) in [
             (&[130][..], 130.0),
             (&[2, 2, 130], 130.0),
@@ -294,7 +297,8 @@ memory_max 1
             (&[3, 3, 300], 298.0),
             (&[65, 65, 65, 260], 256.0),
             (&[20_000], 20_000.0),
-            (&many_slow, 384.0),
+            (&[143; 200], 143.0),
+            (&one_of_many, 4.0),
         ] {
             let before = histogram(&[("a=\"1\"", &[700])]);
             let after = histogram(&[("a=\"1\"", &[&[700], events].concat())]);

@@ -193,6 +193,9 @@ fn damaged_member_can_be_replaced_although_the_alarm_names_another() {
         incident.stop(1);
         let risk = "(m1, m3) differ from each other";
         assert_warns(incident.set_aside(1, "--force --quiet"), 0, risk);
+        let healthy = incident
+            .at(&[0], &format!("member set-aside {:x} --data-dir m2 --dry-run", incident.ids[1]));
+        assert!(!healthy.stderr_text().contains("the damage itself"), "{healthy}");
         assert_warns(replace(&incident, "m2", "--force --quiet"), 0, risk);
         assert_warns(incident.run("member replace m2 --dry-run --quiet"), 0, risk);
         assert_warns(incident.run("member remove m2 --dry-run --quiet"), 0, risk);

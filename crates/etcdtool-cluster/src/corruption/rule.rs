@@ -126,8 +126,9 @@ impl Corruption {
         Some(text)
     }
 
-    /// The warning before the member `id` is removed or another one is added, unless the hashes show that the others have
-    /// the right data. Replacing a healthy member can give the damaged data a majority.
+    /// The warning before the member `id` is removed or another one is added, unless the hashes
+    /// show that the others have the right data. Replacing a healthy member can give the damaged
+    /// data a majority.
     pub fn replacement_warning(&self, id: &str) -> Option<Message> {
         if !self.has_alarm() {
             return None;

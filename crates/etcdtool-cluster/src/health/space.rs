@@ -85,6 +85,7 @@ fn member_corruption(member: &Member, seen: &Observation) -> Finding {
     let name = member.shown_name();
     let raised = format!("the alarm CORRUPT is raised for {name}");
     let standing = corruption.standing(&member.id);
+    let has_hash = corruption.voters.iter().any(|it| it.id == member.id && it.hash.is_some());
 
     let (message, damaged) = match corruption.describe_majority() {
         Some(result) if standing == Standing::Cleared => {
@@ -92,9 +93,7 @@ fn member_corruption(member: &Member, seen: &Observation) -> Finding {
             let damaged = outvoted.first().map(|voter| voter.name.clone());
             (format!("{raised}, but {result}"), damaged)
         }
-        Some(result) if standing == Standing::Outvoted => {
-            (format!("{raised}: {result}"), Some(name.to_owned()))
-        }
+        Some(result) if has_hash => (format!("{raised}: {result}"), Some(name.to_owned())),
         Some(result) => (
             format!("{raised}, which was not compared: {}; {result}", corruption.caveat()),
             Some(name.to_owned()),

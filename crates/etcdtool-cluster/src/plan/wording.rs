@@ -85,7 +85,7 @@ impl MembershipPlan {
         if self.may_have_frozen_peer {
             let names = self.names(MemberStatus::is_unknown).replace(" and ", " or ");
             return Some(format!(
-                "{names} may be frozen or cut off: the follower did not receive steady heartbeats from all its peers"
+                "{names} may be frozen or cut off: one of the follower's peers has gone silent or has asked for votes"
             ));
         }
 

@@ -69,15 +69,21 @@ pub(super) async fn find(
 
     // Suggest a single --endpoint-map for all members, because only the last of repeated flags
     // counts.
-    let map = members
+    let urls: Vec<_> = members
         .iter()
         .filter(|it| it.is_unreached())
         .zip(&found)
         .filter(|(_, presence)| **presence != Presence::Down)
-        .filter_map(|(it, _)| Some(format!("{}=HOST:PORT", it.member.client_ur_ls.first()?)))
-        .collect::<Vec<_>>()
-        .join(",");
-    let remedy = format!("add an address of it to --endpoints, or use --endpoint-map {map}");
+        .filter_map(|(it, _)| it.member.client_ur_ls.first())
+        .collect();
+    let mut remedy = "add an address of it to --endpoints".to_owned();
+    // A map cannot tell members apart that advertise the same URL.
+    let is_shared =
+        |url| members.iter().filter(|it| it.member.client_ur_ls.contains(url)).count() > 1;
+    if !urls.iter().any(|url| is_shared(*url)) {
+        let map: Vec<_> = urls.iter().map(|url| format!("{url}=HOST:PORT")).collect();
+        remedy += &format!(", or use --endpoint-map {}", map.join(","));
+    }
 
     let missing = members.iter_mut().filter(|it| it.is_unreached());
     for (member, presence) in missing.zip(found) {

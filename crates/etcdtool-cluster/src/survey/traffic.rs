@@ -1,4 +1,5 @@
-//! Shows from two samples of a follower's metrics that none of its connected peers is frozen.
+//! Shows from two samples of a follower's metrics that none of its connected peers is frozen, or
+//! cut off from the leader.
 //!
 //! A connection to a frozen peer stays active, but every running member sends link heartbeats to
 //! each peer at a fixed rate. The metrics have only their sum over all peers. A follower sends
@@ -25,6 +26,9 @@ pub(crate) struct Traffic {
     sent: BTreeMap<u64, f64>,
     /// The bytes of the link heartbeats from all peers.
     received: f64,
+    /// The bytes of raft messages from peers other than the leader. Such a peer sends them only to
+    /// ask for votes, after it has lost its leader.
+    campaigns: f64,
     /// Whether a peer may run an older version of etcd. Its heartbeats are then larger, and could
     /// make up for those of a frozen peer.
     pub(crate) has_older_peer: bool,
@@ -42,7 +46,8 @@ impl Traffic {
             let label = format!("{label}=\"{id:x}\"");
             sample.value_where(name, |it| it.contains(&label)).unwrap_or(0.0)
         };
-        let peers = listed.filter(|id| value(CONNECTED, "Remote", *id) > 0.0);
+        let peers: Vec<_> = listed.filter(|id| value(CONNECTED, "Remote", *id) > 0.0).collect();
+        let followers = peers.iter().filter(|id| **id != leader);
 
         // The cluster's version is the lowest of its members.
         let lowest = minor_version(sample, "etcd_cluster_version");
@@ -50,8 +55,9 @@ impl Traffic {
         Self {
             member,
             leader,
-            sent: peers.map(|id| (id, value(SENT, "To", id))).collect(),
+            sent: peers.iter().map(|id| (*id, value(SENT, "To", *id))).collect(),
             received: value(RECEIVED, "From", 0),
+            campaigns: followers.map(|id| value(RECEIVED, "From", *id)).sum(),
             has_older_peer: lowest.is_none() || lowest != own,
         }
     }
@@ -67,14 +73,15 @@ impl Traffic {
         Duration::from_secs((heartbeats as f64 * HEARTBEAT_SECONDS) as u64 + 1)
     }
 
-    /// Whether the same peers are still connected, and all of them have kept sending heartbeats.
+    /// Whether the same peers are still connected, all of them have kept sending heartbeats, and
+    /// none has asked for votes.
     pub(crate) fn shows_all_peers_since(&self, earlier: &Self) -> bool {
         let is_comparable = self.member == earlier.member
             && self.leader == earlier.leader
             && self.sent.keys().eq(earlier.sent.keys())
             && !self.has_older_peer
             && !earlier.has_older_peer;
-        if !is_comparable {
+        if !is_comparable || self.campaigns > earlier.campaigns {
             return false;
         }
 
@@ -103,9 +110,14 @@ mod tests {
 
     use super::*;
 
-    /// The traffic of member 1 after it has sent `sent` heartbeats to each peer, and has received
-    /// `received` from all. Member 2 leads.
     fn traffic(peers: u64, sent: u64, received: u64, cluster_version: &str) -> Traffic {
+        let text = sample(peers, sent, received, cluster_version);
+        Traffic::new(&Sample::new(text, Instant::now()), 1, 2, 1..10)
+    }
+
+    /// The metrics of member 1 after it has sent `sent` heartbeats to each peer, and has received
+    /// `received` from all. Member 2 leads.
+    fn sample(peers: u64, sent: u64, received: u64, cluster_version: &str) -> String {
         let mut lines = vec![
             "etcd_cluster_version{cluster_version=\"3.0\"} 0".to_owned(),
             format!("etcd_cluster_version{{cluster_version=\"{cluster_version}\"}} 1"),
@@ -118,7 +130,18 @@ mod tests {
             lines.push(format!("{CONNECTED}{{Local=\"1\",Remote=\"{id}\"}} 1"));
             lines.push(format!("{SENT}{{To=\"{id}\"}} {bytes}"));
         }
-        Traffic::new(&Sample::new(lines.join("\n"), Instant::now()), 1, 2, 1..10)
+        lines.join("\n")
+    }
+
+    #[test]
+    fn peer_that_asks_for_votes_is_cut_off_from_the_leader() {
+        let with_votes = |heartbeats: u64, votes: u64| {
+            let text = sample(2, heartbeats, 2 * heartbeats, "3.7")
+                + &format!("\n{RECEIVED}{{From=\"3\"}} {votes}");
+            Traffic::new(&Sample::new(text, Instant::now()), 1, 2, 1..10)
+        };
+        assert!(with_votes(14, 438).shows_all_peers_since(&with_votes(10, 438)));
+        assert!(!with_votes(14, 512).shows_all_peers_since(&with_votes(10, 438)));
     }
 
     #[test]

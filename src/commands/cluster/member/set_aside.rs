@@ -130,7 +130,8 @@ pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> 
     files.write_verdict = Box::pin(write_check::compare(files, cluster_id, &cx.connection())).await;
 
     let corruption = seen.corruption();
-    if corruption.has_alarm() && matches!(files.write_verdict, WriteVerdict::Differs(_)) {
+    let others_agree = corruption.has_alarm() && corruption.replacement_warning(id).is_none();
+    if others_agree && matches!(files.write_verdict, WriteVerdict::Differs(_)) {
         cx.reporter().warn_always(&message!(
             "the alarm CORRUPT is raised, so a value that only this member has can be the damage itself: see `{}`",
             Suggestion::local("help troubleshooting")

@@ -184,7 +184,7 @@ impl HealthArgs {
             return Ok(());
         }
         Err(Error::usage("--threshold has a limit for backups, but no backups are checked")
-            .hint("measure with --backups DIR"))
+            .hint("add --backups DIR when you measure the cluster"))
     }
 
     /// Reports what `--wait` is waiting for.

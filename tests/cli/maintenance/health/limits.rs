@@ -165,6 +165,20 @@ fn threshold_moves_the_limits_of_space() {
 }
 
 #[test]
+fn member_with_the_alarm_corrupt_at_another_revision_casts_no_doubt_on_the_majority() {
+    let mut report = Report::new();
+    report.member(0)["alarms"] = json!(["CORRUPT"]);
+    let voters = [0, 1, 2].map(|place| {
+        let member = report.member(place);
+        let hash = json!({"revision": if place == 0 { 5 } else { 9 }, "value": 7});
+        json!({"id": member["id"], "name": member["name"], "hash": hash})
+    });
+    report.0["observation"]["hashes"] = json!(voters);
+    let (_, message) = findings(&report.health("-o json"), "alarms").remove(0);
+    assert!(message.contains("at another revision") && !message.contains("leader"), "{message}");
+}
+
+#[test]
 fn threshold_moves_the_limit_of_both_measurements_of_the_network() {
     let mut by_metrics = Report::new();
     by_metrics.member(0)["metrics"]["value"]["activity"]["peer_round_trip_p99"] = json!(0.2);

@@ -162,7 +162,7 @@ fn well_filled_quota(expected: &Expected) {
     members.tool(["put", "large"]).stdin(vec![b'x'; 1_000_000]).run().expect(0);
     let size = || {
         let status = members.tool(words("endpoint status -o json")).run().expect(0);
-        status.json()["endpoints"][0]["db_size"].as_u64().unwrap()
+        status.json()["endpoints"][0]["status"]["db_size"].as_u64().unwrap()
     };
     wait_for("the commit", || size() > 1_000_000);
     let quota = format!("--quota-backend-bytes={}", size() * 100 / 80);

@@ -31,6 +31,7 @@ fn accepted_members_hide_a_dead_voter_only_without_metrics_and_with_a_warning() 
     let unknown = health("").expect(6);
     assert!(unknown.stdout_text().starts_with("unknown\n"), "{unknown}");
     assert!(unknown.stderr_text().contains(ADVICE), "{unknown}");
+    assert!(!unknown.stdout_text().contains("--endpoint-map"), "{unknown}");
     assert_eq!(health("--fail-on critical").expect(0).stderr_text(), "");
     let blind = health("--exclude members").expect(0);
     assert!(blind.stderr_text().contains(CAVEAT), "{blind}");

@@ -30,8 +30,6 @@ mod watch;
 
 #[path = "support/builds.rs"]
 mod builds;
-#[path = "support/distance.rs"]
-mod distance;
 #[path = "support/load.rs"]
 mod load;
 #[path = "support/measure.rs"]

@@ -7,9 +7,8 @@ use std::time::Duration;
 use etcdtool_client::kv::Write;
 use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry};
 
-use crate::distance::distant;
 use crate::measure::side_by_side;
-use crate::support::{Cluster, Program, block_on, connection, drop_in, etcdctl, newest};
+use crate::support::{Cluster, Link, Program, block_on, connection, drop_in, etcdctl, newest};
 use crate::table::{self, Row, Targets};
 
 const REPETITIONS: usize = 3;
@@ -24,7 +23,7 @@ pub(crate) fn main() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     load(&cluster, megabytes);
     let folder = tempfile::tempdir().unwrap();
-    let far = distant(&cluster.endpoints[0], ROUND_TRIP);
+    let far = Link::new(&cluster.endpoints[0], ROUND_TRIP, None).address();
     let rows = [
         row("snapshot save", NEAR, &cluster, folder.path(), None),
         row("the same with 40 ms round trip", FAR, &cluster, folder.path(), Some(&far)),

@@ -8,7 +8,7 @@ use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::runtime::block_on;
-use etcdtool_client::base::{Outcome, Reporter, exit};
+use etcdtool_client::base::{Outcome, Reporter, exit, output};
 use etcdtool_client::{Error, Result};
 
 use crate::cli::hints::{for_failure, for_wrong_setting};
@@ -120,6 +120,9 @@ fn resolve_and_run(
     if cli.command.is_local() {
         process.environment = process.environment.without_cluster();
     }
+
+    process.stdout = output::timed(process.stdout);
+    process.stderr = output::timed(process.stderr);
 
     let terminals = process.terminals;
     let warn_of_line = |style, reporter: &Reporter| {

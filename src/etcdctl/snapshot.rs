@@ -29,7 +29,7 @@ async fn fetch(args: &SaveArgs, cx: &Context) -> Result<SnapshotSaveOutput> {
     let start = Instant::now();
     let endpoint = only_endpoint(cx)?;
     let timeout = cx.settings().connection.long_timeout;
-    let deadline = timeout.map_or(Deadline::never(), Deadline::after);
+    let deadline = timeout.map_or(Deadline::never(), Deadline::in_real_time);
     let connection = cx.connector().endless_connection_to(endpoint);
     let fetched = deadline
         .limit(save::save(&connection, cx.reporter(), &draft))

@@ -73,7 +73,7 @@ pub(super) async fn wait(
     timeout: Option<Duration>,
     cx: &Context,
 ) -> Result<()> {
-    let limit = timeout.map_or_else(Deadline::never, Deadline::after);
+    let limit = timeout.map_or_else(Deadline::never, Deadline::in_real_time);
     let prefix = reader.full_key(PREFIX);
     let (mut revision, leases) = read(&prefix, None, cx).await?;
     let mut holders = BTreeSet::new();

@@ -150,7 +150,7 @@ impl OneWatchArgs {
 
 pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let watch = &args.watch;
-    let deadline = args.timeout.map_or_else(Deadline::never, Deadline::after);
+    let deadline = args.timeout.map_or_else(Deadline::never, Deadline::in_real_time);
     if args.decode {
         printer.decode_objects();
     }

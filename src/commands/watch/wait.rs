@@ -142,7 +142,7 @@ pub async fn run(args: &WaitArgs, cx: &Context, printer: &mut Printer) -> Result
 }
 
 async fn wait(args: &WaitArgs, cx: &Context) -> Result<WaitOutput> {
-    let limit = args.timeout.map_or_else(Deadline::never, Deadline::after);
+    let limit = args.timeout.map_or_else(Deadline::never, Deadline::in_real_time);
     // Limit each read: it needs some time even with a short --timeout, but without a quorum it
     // would never return.
     let read_timeout = match args.timeout {

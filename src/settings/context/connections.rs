@@ -51,7 +51,7 @@ impl Context {
 
     /// Waits until a member is ready, up to `--wait-for-server`.
     pub async fn wait_for_server(&self) -> Result<()> {
-        let deadline = Deadline::after(self.settings.connection.wait_for_server);
+        let deadline = Deadline::in_real_time(self.settings.connection.wait_for_server);
         etcdtool_client::wait_for_server(&self.anonymous_connection(deadline)).await
     }
 

@@ -12,6 +12,7 @@ mod message;
 pub mod mode;
 mod nearest;
 mod outcome;
+pub mod output;
 pub mod pattern;
 mod plural;
 pub mod printable;

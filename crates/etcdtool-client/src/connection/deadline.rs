@@ -1,8 +1,14 @@
 //! The time limit of a command or of one of its steps. Only `call/slow_call.rs` extends one.
+//!
+//! A deadline stands still while the process is blocked on its own output, because that time says
+//! nothing about the server. [`Deadline::in_real_time`] is the exception.
 
+use std::pin::pin;
 use std::time::Duration;
 
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout_at};
+
+use crate::base::output::blocked_time;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Deadline {
@@ -12,15 +18,23 @@ pub struct Deadline {
     allowed: Duration,
     /// Whether a call may continue past the deadline while its member makes progress.
     is_soft: bool,
+    /// The output's blocked time when `end` was set; `None` if the deadline counts real time.
+    blocked_before: Option<Duration>,
 }
 
 impl Deadline {
     pub fn after(allowed: Duration) -> Self {
-        Self { end: Instant::now().checked_add(allowed), allowed, is_soft: false }
+        Self { blocked_before: Some(blocked_time()), ..Self::in_real_time(allowed) }
+    }
+
+    /// A deadline that also runs while the output is blocked, for limits such as `--timeout`.
+    pub fn in_real_time(allowed: Duration) -> Self {
+        let end = Instant::now().checked_add(allowed);
+        Self { end, allowed, is_soft: false, blocked_before: None }
     }
 
     pub fn never() -> Self {
-        Self { end: None, allowed: Duration::MAX, is_soft: false }
+        Self { end: None, allowed: Duration::MAX, is_soft: false, blocked_before: None }
     }
 
     /// A deadline that is extended, up to a limit, while the member makes progress on a call.
@@ -28,14 +42,9 @@ impl Deadline {
         Self { is_soft: true, ..Self::after(allowed) }
     }
 
-    /// Restarts an expired soft deadline for the next call. Any other deadline is returned
-    /// unchanged.
+    /// Restarts a soft deadline for the next request. Any other deadline is returned unchanged.
     pub fn renewed(self) -> Self {
-        if self.is_soft && self.left().is_some_and(|left| left.is_zero()) {
-            Self::soft(self.allowed)
-        } else {
-            self
-        }
+        if self.is_soft { Self::soft(self.allowed) } else { self }
     }
 
     pub fn is_soft(&self) -> bool {
@@ -58,36 +67,46 @@ impl Deadline {
 
     pub(crate) fn restarted_at(self, moment: Instant) -> Self {
         let restarted = |end: Instant| Some(end.max(moment.checked_add(self.allowed)?));
-        Self { end: self.end.and_then(restarted), ..self }
+        let blocked_before = self.blocked_before.map(|_| blocked_time());
+        Self { end: self.end().and_then(restarted), blocked_before, ..self }
     }
 
     pub fn allowed(&self) -> Duration {
         self.allowed
     }
 
+    /// When the time is up, unless the output blocks before then.
     pub fn end(&self) -> Option<Instant> {
-        self.end
+        let end = self.end?;
+        match self.blocked_before {
+            Some(before) => end.checked_add(blocked_time().saturating_sub(before)),
+            None => Some(end),
+        }
     }
 
     /// The remaining time; `None` without a limit.
     pub fn left(&self) -> Option<Duration> {
-        let end = self.end?;
+        let end = self.end()?;
         Some(end.saturating_duration_since(Instant::now()))
     }
 
     /// Waits until the time is up.
     pub async fn over(&self) {
-        match self.end {
-            Some(end) => tokio::time::sleep_until(end).await,
-            None => std::future::pending().await,
-        }
+        self.limit(std::future::pending::<()>()).await;
     }
 
     /// Waits for `work`; `None` if the time is up before.
     pub async fn limit<F: Future>(&self, work: F) -> Option<F::Output> {
-        match self.end {
-            Some(end) => tokio::time::timeout_at(end, work).await.ok(),
-            None => Some(work.await),
+        let mut work = pin!(work);
+        while let Some(end) = self.end() {
+            if let Ok(output) = timeout_at(end, &mut work).await {
+                return Some(output);
+            }
+            // Check again, because blocked output may have moved the end meanwhile.
+            if self.left() == Some(Duration::ZERO) {
+                return None;
+            }
         }
+        Some(work.await)
     }
 }

@@ -12,6 +12,7 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcdtool_backups::Address;
 use etcdtool_client::base::files::is_stdout;
 use etcdtool_client::base::golang::humanize;
+use etcdtool_client::base::output::while_writing;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Progress, counted};
 use etcdtool_client::kv::GetRequest;
@@ -218,7 +219,7 @@ impl Work {
     ) -> Result<ExportOutput> {
         let mut target = overwrite.open(file).await?;
         let progress = self.progress(cx).await?;
-        let write = |bytes: &[u8]| target.write(bytes);
+        let write = |bytes: &[u8]| while_writing(bytes.len(), || target.write(bytes));
         let (header, exported) = self.read(cx, file, &progress, write).await?;
         drop(progress);
         target.finish()?;

@@ -21,6 +21,7 @@ pub use self::pair::Pair;
 use crate::Error;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure, TOO_LARGE};
+use crate::connection::deadline::Deadline;
 use crate::connection::session::ENDPOINT;
 use crate::connection::wire::Malformed;
 use crate::kv::GetRequest;
@@ -106,8 +107,8 @@ impl RangeAnswer {
             if let Some(chunk) = self.chunks.pop_front() {
                 return Ok(Some(chunk));
             }
-            let arrived = tokio::time::timeout(self.timeout, self.body.frame()).await;
-            let arrived = arrived.map_err(|_| self.late())?;
+            let arrived = Deadline::after(self.timeout).limit(self.body.frame()).await;
+            let arrived = arrived.ok_or_else(|| self.late())?;
             let Some(frame) = arrived else {
                 let is_whole = self.decoder.is_between_messages();
                 return if is_whole && self.summary().header.is_some() {

@@ -2,6 +2,7 @@
 
 mod failed_writes;
 mod input;
+mod slow_reader;
 
 use std::process::Stdio;
 

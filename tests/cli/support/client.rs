@@ -135,11 +135,11 @@ pub(crate) fn write_revisions(server: &Cluster, key: &str, revisions: usize) {
     });
 }
 
-/// The keys of a range of several pages. The first page is larger than what a scan reads ahead:
-/// while the program's output is not read, it requests no further page.
-pub(crate) const LARGE: Range<usize> = 10..70;
+/// The keys of a range of several pages. `Proxy::pausing` stops within the first page, so that the
+/// program requests no further page.
+pub(crate) const LARGE: Range<usize> = 10..120;
 /// The size of each value.
-pub(crate) const LARGE_SIZE: usize = 200_000;
+pub(crate) const LARGE_SIZE: usize = 100_000;
 
 /// Writes the [`LARGE`] keys.
 pub(crate) fn write_large(server: &Cluster, prefix: &str) {

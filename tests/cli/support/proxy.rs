@@ -86,6 +86,20 @@ impl Proxy {
         })
     }
 
+    /// Pauses the responses of each connection after a megabyte, until the returned function is
+    /// called.
+    pub(crate) fn pausing(endpoint: &str) -> (Self, impl Fn() + use<>) {
+        let resumed = Arc::new(OnceLock::new());
+        let awaited = Arc::clone(&resumed);
+        let proxy = Self::filtering(endpoint, move |_, before| {
+            if before > 1_000_000 {
+                awaited.wait();
+            }
+            Action::Forward
+        });
+        (proxy, move || *resumed.get_or_init(|| ()))
+    }
+
     /// Delays each piece of a response.
     pub(crate) fn slow(endpoint: &str, delay: Duration) -> Self {
         Self::filtering(endpoint, move |_, _| {

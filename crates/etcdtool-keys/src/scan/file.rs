@@ -7,7 +7,7 @@ use tokio::runtime::Handle;
 use super::{Part, Sink};
 use crate::key_file::KeyFile;
 
-pub(super) fn run(file: &KeyFile, request: GetRequest, sink: &Sink, runtime: &Handle) {
+pub(super) fn run(file: &KeyFile, request: GetRequest, sink: &mut Sink, runtime: &Handle) {
     let read = read(file, request, sink, runtime);
     sink.send(read.map(Part::End));
 }
@@ -15,7 +15,7 @@ pub(super) fn run(file: &KeyFile, request: GetRequest, sink: &Sink, runtime: &Ha
 fn read(
     file: &KeyFile,
     mut request: GetRequest,
-    sink: &Sink,
+    sink: &mut Sink,
     runtime: &Handle,
 ) -> Result<RangeSummary> {
     let mut found = file.find(&request)?;

@@ -5,27 +5,26 @@ mod file;
 mod filter;
 mod progress;
 mod reader;
+mod room;
 mod source;
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
 use tokio::runtime::Handle;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
+use tokio::sync::{OwnedSemaphorePermit, mpsc};
 use tokio::task::JoinHandle;
 
 use self::filter::Filter;
 pub use self::filter::KeyFilter;
 use self::progress::SearchProgress;
 use self::reader::Reader;
+use self::room::Room;
 pub use self::source::KeySource;
 use etcdtool_client::kv::{Chunk, GetRequest, RangeSummary};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Error, Result};
 
-/// The maximum number of bytes to read ahead. The connection may buffer the same amount again.
-const MAX_READ_AHEAD: usize = 4 << 20;
 /// The minimum response timeout for work that is not urgent, because members may be busy.
 const MIN_RELAXED_TIMEOUT: Duration = Duration::from_secs(30);
 
@@ -81,6 +80,11 @@ impl ScanOptions {
     pub fn relaxed(connection: &Connection) -> Self {
         Self::new(connection.command_timeout().max(MIN_RELAXED_TIMEOUT))
     }
+
+    /// Whether a compaction can end the scan half-way.
+    fn fails_at_compaction(&self) -> bool {
+        self.is_consistent && !matches!(self.mode, ReadMode::SingleCall)
+    }
 }
 
 /// A range that is being read.
@@ -130,14 +134,17 @@ impl Scan {
         options: ScanOptions,
     ) -> Result<Self> {
         let (sender, parts) = mpsc::unbounded_channel();
-        let sink = Sink { parts: sender, room: Arc::new(Semaphore::new(MAX_READ_AHEAD)) };
         let reader = match source.into() {
             KeySource::Cluster(connection) => {
+                let room =
+                    if options.fails_at_compaction() { Room::growable() } else { Room::fixed() };
+                let sink = Sink { parts: sender, room };
                 tokio::spawn(Reader::new(connection, request, options, sink).run())
             }
             KeySource::File(file) => {
                 let runtime = Handle::current();
-                tokio::task::spawn_blocking(move || file::run(&file, request, &sink, &runtime))
+                let mut sink = Sink { parts: sender, room: Room::fixed() };
+                tokio::task::spawn_blocking(move || file::run(&file, request, &mut sink, &runtime))
             }
         };
 
@@ -330,7 +337,7 @@ pub(super) async fn count_keys_with(
 /// Passes the reader's results to the `Scan`, and blocks the reader when it is too far ahead.
 struct Sink {
     parts: mpsc::UnboundedSender<Result<Part>>,
-    room: Arc<Semaphore>,
+    room: Room,
 }
 
 impl Sink {
@@ -344,10 +351,8 @@ impl Sink {
         self.parts.is_closed()
     }
 
-    async fn send_keys(&self, chunk: Chunk) {
-        let size = chunk.wire().len().clamp(1, MAX_READ_AHEAD);
-        let permits = u32::try_from(size).unwrap_or(u32::MAX);
-        if let Ok(permit) = Arc::clone(&self.room).acquire_many_owned(permits).await {
+    async fn send_keys(&mut self, chunk: Chunk) {
+        if let Some(permit) = self.room.take(chunk.wire().len()).await {
             self.send(Ok(Part::Keys(HeldKeys {
                 read: chunk.len() as u64,
                 chunk,

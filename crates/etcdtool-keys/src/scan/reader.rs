@@ -8,6 +8,7 @@ use etcdtool_client::kv::{Chunk, GetRequest, KeyRange, RangeCall, RangeSummary};
 use etcdtool_client::{CallError, Connection, Error, Failure};
 use tokio::time::{Instant, sleep};
 
+use super::room::STALLED_READ_AHEAD;
 use super::{Part, ReadMode, ScanOptions, Sink};
 use crate::retry::{RETRY_DELAY, can_retry};
 
@@ -18,7 +19,7 @@ const MAX_RETRIES: u32 = 30;
 
 /// The number of keys in the first page. Small, because the server holds a whole page in memory and
 /// key sizes are not known yet.
-const FIRST_PAGE: usize = 50;
+const FIRST_PAGE: usize = 100;
 /// The expected size of a page, in bytes.
 const PAGE_SIZE: usize = 32 << 20;
 /// The maximum growth factor from one page to the next, because later keys may be larger.
@@ -327,11 +328,18 @@ impl Reader {
             return error.into();
         }
         let revision = self.rest.revision;
-        let cause = format!("revision {revision} was compacted while the keys were being read");
+        let mut cause = format!("revision {revision} was compacted while the keys were being read");
+        let mut hint = "keep more history on the servers";
+        if self.sink.room.is_exhausted() {
+            let mebibytes = STALLED_READ_AHEAD >> 20;
+            cause += &format!(": the output was read too slowly, and fell {mebibytes} MiB behind");
+            hint = "write the output to a file, and read it from there";
+        }
+
         Error::failed("reading keys failed half-way")
             .cause(Stage::ServerRefusal, error.endpoint.clone(), cause)
             .with_server_error(ServerError::Compacted)
-            .hint("configure the servers to keep more history")
+            .hint(hint)
             .etcdctl_message(Error::from(error).etcdctl_text())
     }
 }

@@ -33,9 +33,8 @@ Examples:
   etcdtool get greeting --from backup.db        # needs no server
   etcdtool get greeting --at '2 hours ago' --backups /var/backups/etcd";
 
-/// The hint for a compaction during the read.
-const COMPACTED_HINT: &str =
-    "keep more history on the servers, or continue at later revisions with --consistent=false";
+/// Follows the scan's own hint for a compaction during the read.
+const COMPACTED_HINT: &str = "or continue at later revisions with --consistent=false";
 
 /// Read a key or a range of keys
 #[derive(Args, Clone, Debug)]
@@ -249,7 +248,7 @@ pub async fn run(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<
 
     let printed = show(args, &request, &source, &mut scan, printer).await;
     printed.map_err(|error| {
-        if error.is(ServerError::Compacted) { error.hint(COMPACTED_HINT) } else { error }
+        if error.is(ServerError::Compacted) { error.add_hint(COMPACTED_HINT) } else { error }
     })?;
 
     report_missing(args, &request, source, &scan, cx, printer).await

@@ -85,6 +85,17 @@ fn only_ranges_sorted_by_key_are_streamed() {
 }
 
 #[test]
+fn hundred_keys_take_one_request() {
+    let server = Cluster::start(&crate::support::newest(), 1, &[]);
+    seed(&server, "few/");
+    let calls = || successful_calls(&server, "Range") + successful_calls(&server, "RangeStream");
+    let before = calls();
+    let got = run(&server, "get few/2 --prefix").expect(0);
+    assert_eq!(got.stdout_text().lines().count(), 200);
+    assert_eq!(calls() - before, 1);
+}
+
+#[test]
 fn stream_flag_needs_etcd_3_7() {
     SERVERS.each(|server| {
         run(server, "put asked/1 one").expect(0);
@@ -201,12 +212,17 @@ fn compaction_during_a_read_has_a_hint_with_consistent_false() {
     let server = Cluster::start(&crate::support::newest(), 1, &[]);
     write_large(&server, "large/");
     for (flags, code) in [("", 1), ("--consistent=false", 0)] {
-        let line = format!("get large/ --prefix {flags}");
+        let (proxy, resume) = Proxy::pausing(&server.endpoints[0]);
+        let endpoint = proxy.endpoint();
+        let line =
+            format!("get large/ --prefix --endpoints {endpoint} --command-timeout 1m {flags}");
         let mut reading = Running::start(tool(&server, line.split_whitespace()));
         assert_eq!(reading.line(), "large/10");
         run(&server, "put other v").expect(0);
         run(&server, "compaction --latest").expect(0);
+        resume();
         let (ended, _, stderr) = reading.end();
+        assert!(!stderr.contains("too slowly"), "{stderr}");
         assert_eq!(ended, code, "{stderr}");
         assert_eq!(
             stderr.contains("continue at later revisions with --consistent=false"),

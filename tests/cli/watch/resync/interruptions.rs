@@ -91,12 +91,15 @@ fn list_restarts_after_a_compaction() {
         write_large(&server, "s/");
         del(&server, "s/gone");
         let first = compact(&server);
-        let mut running = stopped.watch(&server, "-o jsonl");
+        let (proxy, resume) = Proxy::pausing(&server.endpoints[0]);
+        let flags = format!("-o jsonl --endpoints {}", proxy.endpoint());
+        let mut running = stopped.watch(&server, &flags);
         assert_eq!(json(&mut running)["to_revision"], first);
-        // The output is not read, so the program cannot finish the list.
+        // The proxy has paused, so the program cannot finish the list.
         put(&server, "s/10", "later");
         del(&server, "s/11");
         let second = compact(&server);
+        resume();
         let (mut gaps, mut shown) = (Vec::new(), BTreeMap::new());
         while !shown.contains_key("s/gone") {
             let next = json(&mut running);

@@ -38,18 +38,18 @@ fn pages_that_end_early_are_an_error() {
     SERVERS.each(|server| {
         write(server, "early/");
         // The request for the keys after the first page finds none.
-        let (proxy, _) = Proxy::replacing(&server.endpoints[0], b"early/049\0", b"early/999\0");
+        let (proxy, _) = Proxy::replacing(&server.endpoints[0], b"early/099\0", b"early/999\0");
         for line in [
             "get early/ --prefix --keys-only",
-            "get early/ --prefix --limit 51",
+            "get early/ --prefix --limit 101",
             "count early/ --prefix --grep v",
             "ls early/",
         ] {
             let line = format!("{line} --endpoints {}", proxy.endpoint());
             let failed = run(server, &line).expect(1);
-            assert!(failed.stderr_text().contains("but returned only 50"), "{failed}");
+            assert!(failed.stderr_text().contains("but returned only 100"), "{failed}");
         }
-        let line = format!("get early/ --prefix --limit 50 --endpoints {}", proxy.endpoint());
+        let line = format!("get early/ --prefix --limit 100 --endpoints {}", proxy.endpoint());
         run(server, &line).expect(0);
     });
 }

@@ -99,6 +99,7 @@ pub(super) fn connection(
         protected: None,
         is_native: values.mode.is_native(),
         redials: values.mode.is_drop_in(),
+        round_trip: Arc::default(),
     })
 }
 

@@ -42,6 +42,7 @@ impl Settings {
             tunnel: None,
             tls: settings.tls,
             identity: settings.identity,
+            round_trip: settings.round_trip,
             ..self.connection.clone()
         })
     }

@@ -48,6 +48,7 @@ pub use connection::member_id::MemberId;
 pub use connection::protected::ProtectedContexts;
 pub use connection::protection::Protection;
 pub use connection::refusals::{identify, majority_hint};
+pub use connection::round_trip::RoundTrip;
 pub use connection::settings::{ConnectionSettings, Identity, Password};
 pub use connection::{Connection, rpc};
 pub use dial::discovery::Discovery;

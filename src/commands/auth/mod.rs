@@ -75,8 +75,11 @@ async fn connect(cx: &Context) -> Result<AuthClient> {
 
 /// The details for a table on a terminal; `None` if the user may not read them, or if reading them
 /// is slow.
-async fn if_quick<T>(details: impl Future<Output = Result<T>>) -> Option<T> {
-    Deadline::after(DETAILS_TIMEOUT).limit(Box::pin(details)).await?.ok()
+async fn if_quick<T>(details: impl Future<Output = Result<T>>, cx: &Context) -> Option<T> {
+    Deadline::after(cx.connector().side_timeout(DETAILS_TIMEOUT))
+        .limit(Box::pin(details))
+        .await?
+        .ok()
 }
 
 /// Turns the "not found" error for a user or role into `None`.

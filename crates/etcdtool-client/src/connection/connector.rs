@@ -74,6 +74,11 @@ impl Connector {
         self.settings.command_timeout
     }
 
+    /// See [`ConnectionSettings::side_timeout`].
+    pub fn side_timeout(&self, near: Duration) -> Duration {
+        self.settings.side_timeout(near)
+    }
+
     /// A connection without a deadline, for streams and long work.
     /// [`Connection::with_command_timeout`] limits a single call.
     pub fn endless_connection(&self) -> Connection {

@@ -26,6 +26,7 @@ pub(crate) mod open_session;
 pub(crate) mod protected;
 pub(crate) mod protection;
 pub(crate) mod refusals;
+pub(crate) mod round_trip;
 pub mod rpc;
 pub(crate) mod second_cluster;
 pub(crate) mod session;
@@ -169,7 +170,10 @@ impl Connection {
     /// host names.
     pub async fn protection(&self) -> Option<&Protection> {
         let settings = &self.shared.settings;
-        settings.protected.as_ref()?.find(&settings.endpoints, self.via()).await
+        let protected = settings.protected.as_ref()?;
+        protected
+            .find(&settings.endpoints, self.via(), self.command_timeout(), self.reporter())
+            .await
     }
 
     /// Prompts now for a protected context, so that the prompt does not delay writes that are timed
@@ -203,11 +207,16 @@ impl Connection {
         Self { shared: Arc::clone(&self.shared), deadline: Deadline::after(time) }
     }
 
-    /// Like [`Connection::with_fixed_timeout`], at most the command timeout: for a quick additional
-    /// call.
+    /// Like [`Connection::with_fixed_timeout`] with a side timeout, but at most the command
+    /// timeout: for a quick additional call.
     #[must_use]
-    pub fn with_capped_timeout(&self, allowed: Duration) -> Self {
-        self.with_fixed_timeout(allowed.min(self.command_timeout()))
+    pub fn with_capped_timeout(&self, near: Duration) -> Self {
+        self.with_fixed_timeout(self.side_timeout(near).min(self.command_timeout()))
+    }
+
+    /// See [`ConnectionSettings::side_timeout`].
+    pub fn side_timeout(&self, near: Duration) -> Duration {
+        self.shared.settings.side_timeout(near)
     }
 
     pub fn via(&self) -> Option<&Via> {

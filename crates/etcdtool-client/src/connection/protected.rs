@@ -2,11 +2,13 @@
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 use std::path::PathBuf;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_util::future::join_all;
 use tokio::sync::OnceCell;
 
+use crate::base::Reporter;
 use crate::connection::deadline::Deadline;
 use crate::connection::protection::Protection;
 use crate::dial::endpoint::{Address, Endpoint};
@@ -14,8 +16,8 @@ use crate::dial::tunnel::{is_same_host, outside_endpoints};
 use crate::dial::via::Via;
 
 /// Timeout for all host name lookups together. A protected context's name server may be
-/// unreachable, for example without a VPN, and that must not delay writes to other clusters.
-const LOOKUP_TIMEOUT: Duration = Duration::from_millis(200);
+/// unreachable, for example without a VPN, and that must not stop writes to other clusters.
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 /// Timeout for ssh to print its configuration for a context that is not in use. A `Match exec`
 /// there can need the network.
 const CONFIG_TIMEOUT: Duration = Duration::from_secs(2);
@@ -31,6 +33,8 @@ pub struct ProtectedContexts {
     /// `--confirm-context`.
     confirmed: Option<String>,
     found: OnceCell<Option<Protection>>,
+    /// Whether a lookup has run out of time.
+    has_timed_out: AtomicBool,
 }
 
 /// A normalized address, so that different spellings compare equal.
@@ -44,7 +48,13 @@ enum Location {
 
 impl ProtectedContexts {
     pub fn new(contexts: Vec<(String, Vec<Endpoint>)>, confirmed: Option<String>) -> Self {
-        Self { contexts, tunneled: Vec::new(), confirmed, found: OnceCell::new() }
+        Self {
+            contexts,
+            tunneled: Vec::new(),
+            confirmed,
+            found: OnceCell::new(),
+            has_timed_out: AtomicBool::new(false),
+        }
     }
 
     #[must_use]
@@ -63,20 +73,38 @@ impl ProtectedContexts {
         self.found.get()?.as_ref()
     }
 
+    /// Searches once for the context that protects the endpoints. Warns if a lookup
+    /// ran out of time, because the endpoints may then be protected after all.
     pub(crate) async fn find(
         &self,
         endpoints: &[Endpoint],
         via: Option<&Via>,
+        command_timeout: Duration,
+        reporter: &Reporter,
     ) -> Option<&Protection> {
         let search = || {
             Box::pin(async move {
-                match self.search_on_host(endpoints, via).await {
-                    None => self.search_by_address(endpoints, via).await,
-                    found => found,
+                if let Some(found) = self.search_on_host(endpoints, via).await {
+                    return Some(found);
                 }
+
+                // Leave time for the write itself within a short --command-timeout.
+                let allowed = LOOKUP_TIMEOUT.min(command_timeout / 2);
+                let found = self.search_by_address(endpoints, via, allowed).await;
+                if found.is_none() && self.has_timed_out.load(Ordering::Relaxed) {
+                    reporter.warn("could not check whether these endpoints belong to a protected context, because a host name lookup timed out");
+                }
+                found
             })
         };
         self.found.get_or_init(search).await.as_ref()
+    }
+
+    /// Waits for a lookup, and records if it runs out of time.
+    async fn look_up<T>(&self, limit: Deadline, lookup: impl Future<Output = T>) -> Option<T> {
+        let result = limit.limit(lookup).await;
+        self.has_timed_out.fetch_or(result.is_none(), Ordering::Relaxed);
+        result
     }
 
     /// Finds a protected context that reaches one of `endpoints` through the same SSH host as
@@ -118,6 +146,7 @@ impl ProtectedContexts {
         &self,
         endpoints: &[Endpoint],
         via: Option<&Via>,
+        allowed: Duration,
     ) -> Option<Protection> {
         let mut given = endpoints.to_vec();
         let mut contexts = self.contexts.clone();
@@ -127,18 +156,19 @@ impl ProtectedContexts {
         for (name, own, own_via) in &self.tunneled {
             // Running ssh is slow, so skip contexts that cannot match because their ports differ.
             if shares_port(own, endpoints) {
-                let outside =
-                    Deadline::after(CONFIG_TIMEOUT).limit(outside_endpoints(own_via, own)).await;
+                let limit = Deadline::after(CONFIG_TIMEOUT);
+                let outside = self.look_up(limit, outside_endpoints(own_via, own)).await;
                 contexts.push((name.clone(), outside.unwrap_or_default()));
             }
         }
-        self.search(&contexts, &given).await
+        self.search(&contexts, &given, allowed).await
     }
 
     async fn search(
         &self,
         contexts: &[(String, Vec<Endpoint>)],
         endpoints: &[Endpoint],
+        allowed: Duration,
     ) -> Option<Protection> {
         let protection = |name: &String, endpoint: &Endpoint| {
             let endpoint = Some(endpoint.as_str().to_owned());
@@ -162,11 +192,11 @@ impl ProtectedContexts {
             }
         }
 
-        let limit = Deadline::after(LOOKUP_TIMEOUT);
+        let limit = Deadline::after(allowed);
         let all: Vec<_> = endpoints
             .iter()
             .chain(protected.iter().map(|(_, own)| *own))
-            .map(|endpoint| locations(endpoint, limit))
+            .map(|endpoint| self.locations(endpoint, limit))
             .collect();
         let all = join_all(all).await;
         let (given, own) = all.split_at_checked(endpoints.len())?;
@@ -175,6 +205,31 @@ impl ProtectedContexts {
             let index = given.iter().position(is_own)?;
             Some(protection(name, endpoints.get(index)?))
         })
+    }
+
+    async fn locations(&self, endpoint: &Endpoint, limit: Deadline) -> Vec<Location> {
+        let (host, port) = match endpoint.address() {
+            Address::Tcp(host, port) => (host.as_str(), *port),
+            Address::Unix(path) => {
+                let path = path.canonicalize().unwrap_or_else(|_| path.clone());
+                return vec![Location::Socket(path)];
+            }
+        };
+        let name = host.trim_end_matches('.').to_ascii_lowercase();
+        if name == "localhost" {
+            return vec![Location::ThisMachine(port)];
+        }
+        let found = self.look_up(limit, tokio::net::lookup_host((host, port))).await;
+        found
+            .and_then(Result::ok)
+            .into_iter()
+            .flatten()
+            .map(|address| match address.ip().to_canonical() {
+                ip if is_this_machine(ip, port) => Location::ThisMachine(port),
+                ip => Location::Ip(ip, port),
+            })
+            .chain([Location::Name(name, port)])
+            .collect()
     }
 }
 
@@ -187,31 +242,6 @@ fn port(endpoint: &Endpoint) -> Option<u16> {
         Address::Tcp(_, port) => Some(*port),
         Address::Unix(_) => None,
     }
-}
-
-async fn locations(endpoint: &Endpoint, limit: Deadline) -> Vec<Location> {
-    let (host, port) = match endpoint.address() {
-        Address::Tcp(host, port) => (host.as_str(), *port),
-        Address::Unix(path) => {
-            let path = path.canonicalize().unwrap_or_else(|_| path.clone());
-            return vec![Location::Socket(path)];
-        }
-    };
-    let name = host.trim_end_matches('.').to_ascii_lowercase();
-    if name == "localhost" {
-        return vec![Location::ThisMachine(port)];
-    }
-    let found = limit.limit(tokio::net::lookup_host((host, port))).await;
-    found
-        .and_then(Result::ok)
-        .into_iter()
-        .flatten()
-        .map(|address| match address.ip().to_canonical() {
-            ip if is_this_machine(ip, port) => Location::ThisMachine(port),
-            ip => Location::Ip(ip, port),
-        })
-        .chain([Location::Name(name, port)])
-        .collect()
 }
 
 /// Whether `ip` belongs to this machine, where one server usually listens on several addresses.

@@ -14,7 +14,7 @@ use http::{HeaderMap, HeaderValue, Request, Response, header};
 use http_body::{Body, Frame};
 use hyper::body::Incoming;
 use hyper::client::conn::http2::SendRequest;
-use tokio::time::Sleep;
+use tokio::time::Instant;
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tonic::Status;
 use tonic::body::Body as TonicBody;
@@ -27,8 +27,10 @@ use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;
 use crate::connection::http_status::HttpStatus;
 use crate::connection::member_id::{MemberId, WrongMember};
+use crate::connection::round_trip::RoundTrip;
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::root_cause;
+use crate::dial::transfer::Transfer;
 use crate::rpc::{self, Rpc};
 
 /// Headers that this module adds to a response: its RPC and its endpoint.
@@ -53,6 +55,8 @@ pub(crate) struct Session {
     /// The member that must answer.
     member: Option<MemberId>,
     is_checked: Arc<AtomicBool>,
+    round_trip: Arc<RoundTrip>,
+    pub(crate) transfer: Transfer,
     /// The server's certificate chain.
     pub(crate) certificates: Arc<[CertificateDer<'static>]>,
 }
@@ -63,6 +67,8 @@ impl Session {
         origin: Uri,
         sender: SendRequest<TonicBody>,
         cluster: Arc<ExpectedCluster>,
+        round_trip: Arc<RoundTrip>,
+        transfer: Transfer,
     ) -> Self {
         Self {
             endpoint: endpoint.as_str().to_owned(),
@@ -71,6 +77,8 @@ impl Session {
             sender,
             cluster,
             is_checked: Arc::default(),
+            round_trip,
+            transfer,
             certificates: Arc::default(),
         }
     }
@@ -123,6 +131,7 @@ impl Session {
         }
 
         let mut sender = self.sender.clone();
+        let start = Instant::now();
         let Some(sent) = deadline.limit(sender.try_send_request(request)).await else {
             return Err(self.timeout(rpc, deadline, true));
         };
@@ -130,6 +139,7 @@ impl Session {
             let is_unsent = error.take_message().is_some();
             self.lost(rpc, error.error(), is_unsent)
         })?;
+        self.round_trip.record_call(start.elapsed());
         self.watch(response, rpc, whole)
     }
 
@@ -184,14 +194,13 @@ impl Session {
             headers.insert(ENDPOINT, endpoint);
         }
 
-        let end = deadline.end();
         Ok(response.map(|body| {
             TonicBody::new(Answer {
                 body,
                 is_first: true,
                 rpc,
                 session: self.clone(),
-                time_up: end.map(|end| Box::pin(tokio::time::sleep_until(end))),
+                time_up: None,
                 deadline,
             })
         }))
@@ -258,7 +267,8 @@ struct Answer {
     is_first: bool,
     rpc: Rpc,
     session: Session,
-    time_up: Option<Pin<Box<Sleep>>>,
+    /// Starts when the body first has to wait.
+    time_up: Option<Pin<Box<dyn Future<Output = ()> + Send>>>,
     deadline: Deadline,
 }
 
@@ -299,10 +309,13 @@ impl Body for Answer {
                 Err(this.session.error(this.rpc, Failure::Lost { sent, message }))
             }
             Poll::Pending => {
-                let time_up = this.time_up.as_mut();
-                if !time_up.is_some_and(|time_up| time_up.as_mut().poll(cx).is_ready()) {
+                let deadline = this.deadline;
+                let over = async move { deadline.over().await };
+                let time_up = this.time_up.get_or_insert_with(|| Box::pin(over));
+                if time_up.as_mut().poll(cx).is_pending() {
                     return Poll::Pending;
                 }
+                this.time_up = None;
                 Err(this.session.timeout(this.rpc, this.deadline, true))
             }
         };

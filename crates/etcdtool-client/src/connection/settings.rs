@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use crate::base::{ConnectionFlags, Reporter};
 use crate::connection::login::token_cache::TokenCache;
+use crate::connection::round_trip::RoundTrip;
 use crate::connection::second_cluster::SecondCluster;
 use crate::{
     Deadline, Discovery, Endpoint, EndpointMap, PasswordCommand, ProtectedContexts, Proxy, Result,
@@ -49,6 +50,8 @@ pub struct ConnectionSettings {
     /// Whether to retry the first connection until the deadline, because the server may be
     /// starting.
     pub redials: bool,
+    /// The measured distance, which all connections to this cluster share.
+    pub round_trip: Arc<RoundTrip>,
 }
 
 impl ConnectionSettings {
@@ -75,7 +78,11 @@ impl ConnectionSettings {
             // that cluster.
             let is_protected = match &self.protected {
                 Some(contexts) => {
-                    contexts.find(&self.endpoints, Some(tunnel.via())).await.is_some()
+                    let via = Some(tunnel.via());
+                    contexts
+                        .find(&self.endpoints, via, self.command_timeout, reporter)
+                        .await
+                        .is_some()
                 }
                 None => false,
             };
@@ -139,6 +146,12 @@ impl ConnectionSettings {
         } else {
             Deadline::after(allowed)
         }
+    }
+
+    /// The time limit for a request that the command can do without. It is `near` on a near
+    /// cluster and in drop-in mode, and grows with the round trip on a distant one.
+    pub fn side_timeout(&self, near: Duration) -> Duration {
+        if self.is_native { self.round_trip.side_timeout(near) } else { near }
     }
 
     /// The user name; `None` for a certificate or a token.

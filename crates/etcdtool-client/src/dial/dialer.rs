@@ -6,9 +6,11 @@ use std::time::Duration;
 use http::Uri;
 use hyper::client::conn::http2;
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use tokio::time::Instant;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
+use tokio_util::io::InspectReader;
 
 use super::socket;
 use super::stream::Stream;
@@ -22,6 +24,7 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::{DialError, NOT_ETCD, root_cause};
 use crate::dial::first_byte::FirstByte;
 use crate::dial::packets::Packets;
+use crate::dial::transfer::Transfer;
 use crate::{Certificate, ConnectionSettings, tls};
 
 /// HTTP/2 window of a stream: enough for a fast or distant server. It also limits unread data.
@@ -231,7 +234,9 @@ impl Dialer {
         socket: Box<dyn Stream>,
         over_tls: bool,
     ) -> Result<Session, DialError> {
-        let (stream, first_byte) = FirstByte::new(socket);
+        let start = Instant::now();
+        let transfer = Transfer::default();
+        let (stream, first_byte) = FirstByte::new(InspectReader::new(socket, transfer.observer()));
         let (sender, connection) = http2::Builder::new(TokioExecutor::new())
             .timer(TokioTimer::new())
             .initial_stream_window_size(WINDOW)
@@ -252,8 +257,10 @@ impl Dialer {
 
         let error = match first_byte {
             Ok(Ok(true)) => {
+                let round_trip = Arc::clone(&self.settings.round_trip);
+                round_trip.record_preface(start.elapsed());
                 let cluster = Arc::clone(&self.cluster);
-                return Ok(Session::new(endpoint, origin, sender, cluster));
+                return Ok(Session::new(endpoint, origin, sender, cluster, round_trip, transfer));
             }
             Ok(Ok(false)) => {
                 let message = "this is not etcd: it does not speak HTTP/2";

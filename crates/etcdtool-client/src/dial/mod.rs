@@ -20,5 +20,6 @@ pub(crate) mod silence;
 pub(crate) mod socket;
 pub(crate) mod stream;
 pub(crate) mod trace;
+pub(crate) mod transfer;
 pub(crate) mod tunnel;
 pub(crate) mod via;

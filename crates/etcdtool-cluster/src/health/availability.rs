@@ -193,7 +193,7 @@ fn read(member: &Member) -> Option<(f64, Finding)> {
     let (seconds, level, message) = match &member.read_seconds {
         Ok(seconds) => {
             let message = format!("needs {} for a read", readable(*seconds));
-            (*seconds, READ.severity(*seconds).into(), message)
+            (*seconds, READ.severity(member.own_time(*seconds)).into(), message)
         }
         // Learners never serve linearizable reads.
         Err(problem) if is_refusal(problem) || !member.is_up() || member.is_learner => return None,

@@ -119,7 +119,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             delay_seconds: measured.timing.delay,
             confirmation_seconds: measured.timing.confirmation,
             latency: measured.timing.latency,
-            ..target.member(&survey, measured.read_seconds.clone(), metrics)
+            ..target.member(&survey, measured.read_seconds.clone(), metrics, connector)
         });
     }
 
@@ -250,6 +250,7 @@ impl HealthTarget<'_> {
         survey: &Survey,
         read_seconds: Reading<f64>,
         metrics: Reading<Metrics>,
+        connector: &Connector,
     ) -> Member {
         let listed = &self.0.member;
         let alarms = survey.alarms().into_iter().filter(|alarm| alarm.member == listed.id);
@@ -285,6 +286,7 @@ impl HealthTarget<'_> {
             confirmation_seconds: None,
             latency: Latency::default(),
             presence: self.0.presence,
+            distance_seconds: connector.settings().round_trip.get().as_secs_f64(),
         }
     }
 }

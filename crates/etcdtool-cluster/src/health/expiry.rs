@@ -46,7 +46,8 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
         return Vec::new();
     };
     let name = format!("the peer certificate of {}", naming::short_name(member));
-    let connection = connector.connection_to([url.clone()], Deadline::after(MAX_PEER_DIAL));
+    let deadline = Deadline::after(connector.side_timeout(MAX_PEER_DIAL));
+    let connection = connector.connection_to([url.clone()], deadline);
     let unchecked = |reason: &str| Err(Problem::failed(format!("{url}: {reason}")));
     let presented = connection.presented_certificates().await;
     let (end, authorities) = match presented.as_ref().map(|chain| chain.split_first()) {

@@ -41,6 +41,7 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
         confirmation_seconds: None,
         latency: Latency::default(),
         presence: Presence::Down,
+        distance_seconds: connector.settings().round_trip.get().as_secs_f64(),
     };
 
     Observation {
@@ -55,7 +56,8 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let reads = members.iter().map(|kine| match &kine.read_seconds {
         Ok(seconds) => {
             let message = format!("needs {} for a read of its database", readable(*seconds));
-            Finding::of(kine, READ.severity(*seconds).into(), "reads", message)
+            let level = READ.severity(kine.own_time(*seconds)).into();
+            Finding::of(kine, level, "reads", message)
         }
         Err(problem) => {
             let message = format!("does not serve reads: {}", problem.reason);

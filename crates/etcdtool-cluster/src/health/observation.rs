@@ -116,6 +116,9 @@ pub struct Member {
     /// here.
     #[serde(default)]
     pub presence: Presence,
+    /// The shortest round trip from the client to any member. It is a part of each timed request.
+    #[serde(default)]
+    pub distance_seconds: f64,
 }
 
 /// The time at which a certificate expires.
@@ -211,6 +214,11 @@ impl Member {
     pub fn is_healthy(&self) -> bool {
         let lacks_leader = self.status.as_ref().is_ok_and(|status| status.leader.is_none());
         self.presence == Presence::Up || (self.is_up() && !lacks_leader)
+    }
+
+    /// The part of a request's duration that the cluster has caused, and not the client's distance.
+    pub(crate) fn own_time(&self, seconds: f64) -> f64 {
+        (seconds - self.distance_seconds).max(0.0)
     }
 
     /// The name, or the ID of a member without a name.

@@ -59,13 +59,14 @@ pub struct Latency {
 
 impl Timing {
     pub(super) async fn measure(connection: &Connection, sample: Duration, probes: Probes) -> Self {
-        let start = Instant::now();
-        let end = |is_wanted| if is_wanted { start + sample } else { start };
         let bounded = || connection.with_fixed_timeout(connection.command_timeout());
         if sample.is_zero() || bounded().connect().await.is_err() {
             return Self::default();
         }
 
+        // Start now, because connecting to a distant member can take as long as the sample.
+        let start = Instant::now();
+        let end = |is_wanted| if is_wanted { start + sample } else { start };
         let check = async || maintenance::check_process(&bounded()).await;
         let read = async || kv::read_from_majority(&bounded()).await;
         let write = async || maintenance::list_alarms(&bounded()).await.map(drop);

@@ -135,7 +135,7 @@ impl Survey {
         }
 
         let endpoints = endpoints(&listed.members, connector);
-        let timeout = time_for_step(deadline);
+        let timeout = time_for_step(deadline, connector);
         let ask = async |connection: Connection| {
             maintenance::status(&connection.with_fixed_timeout(timeout)).await
         };
@@ -226,10 +226,10 @@ impl Survey {
             return;
         }
         let cluster = self.header.unwrap_or_default().cluster_id;
-        let limit = Deadline::after(time_for_step(deadline));
+        let limit = Deadline::after(time_for_step(deadline, connector));
         let missing = self.members.iter_mut().filter(|it| it.is_missing());
         join_all(missing.map(|it| it.search(cluster, &self.shared, connector, limit))).await;
-        let limit = Deadline::after(time_for_step(deadline));
+        let limit = Deadline::after(time_for_step(deadline, connector));
         (self.has_unseen_quorum, self.traffic) =
             presence::find(&mut self.members, connector, limit).await;
     }
@@ -407,10 +407,10 @@ impl Survey {
 
 /// Returns the timeout for one step: half of the remaining time, or half of the full timeout if the
 /// deadline is soft. This leaves time for the next step and for the change itself if a member does
-/// not respond.
-fn time_for_step(deadline: Deadline) -> Duration {
+/// not respond. With a soft deadline, a distant cluster gets enough round trips.
+fn time_for_step(deadline: Deadline, connector: &Connector) -> Duration {
     match deadline.left() {
         Some(left) if !deadline.is_soft() => left / 2,
-        _ => deadline.allowed() / 2,
+        _ => connector.side_timeout(deadline.allowed() / 2),
     }
 }

@@ -139,7 +139,7 @@ impl Witness {
             }
             Ok::<_, Error>(())
         };
-        limit.capped(MAX_SILENCE).limit(wait).await;
+        limit.capped(self.connection.side_timeout(MAX_SILENCE)).limit(wait).await;
 
         let is_down = |id| !is_connected(id) || silent.contains(&id);
         let has_leader = !ids.contains(&self.leader) || !is_down(self.leader);

@@ -38,7 +38,7 @@ impl Twins {
         let limit = Deadline::after(if deadline.is_soft() {
             deadline.allowed()
         } else {
-            time_for_step(deadline)
+            time_for_step(deadline, connector)
         });
         let both = [first, other].map(|it| connector.connection_to([it.clone()], limit));
         let (by_log, by_process) = tokio::join!(

@@ -20,6 +20,12 @@ use self::delivery::{Delivered, Delivery, Limits};
 /// The maximum total size of concurrent transactions, in bytes. Enough for any network; note that
 /// each transaction is in memory twice, once for sending and once for retries.
 const MAX_BYTES_IN_FLIGHT: usize = 4 << 20;
+/// Small transactions show only the latency, so this many bytes may be in flight at any speed.
+const MIN_WINDOW: usize = 256 << 10;
+
+/// Send no more at once than the link delivers in this time. Otherwise transactions would time out
+/// while they wait behind each other on a narrow link.
+const MAX_QUEUE_SECONDS: f64 = 2.0;
 
 /// Set to true to end long work early.
 pub type Stop = watch::Receiver<bool>;
@@ -98,6 +104,8 @@ pub struct BulkWriter<T> {
     next: Transaction<T>,
     in_flight: JoinSet<(Transaction<T>, Delivered)>,
     bytes_in_flight: usize,
+    /// The limit for `bytes_in_flight`, derived from the last transaction's speed.
+    window: usize,
     /// Hashes of the keys with a pending write.
     busy: HashSet<u64, RandomState>,
     results: Vec<(T, WriteResult)>,
@@ -110,13 +118,22 @@ struct Transaction<T> {
     batch: Batch,
     /// The batch size, set when the transaction is sent.
     bytes: usize,
+    /// The bytes per second that the link has carried until the response, including those of the
+    /// transactions ahead of this one.
+    speed: f64,
     tags: Vec<T>,
     hashes: Vec<u64>,
 }
 
 impl<T> Transaction<T> {
     fn new(guard: &[Compare]) -> Self {
-        Self { batch: Batch::guarded(guard), bytes: 0, tags: Vec::new(), hashes: Vec::new() }
+        Self {
+            batch: Batch::guarded(guard),
+            bytes: 0,
+            speed: 0.0,
+            tags: Vec::new(),
+            hashes: Vec::new(),
+        }
     }
 }
 
@@ -133,6 +150,7 @@ impl<T: Send + 'static> BulkWriter<T> {
             next: Transaction::new(&options.guard),
             in_flight: JoinSet::new(),
             bytes_in_flight: 0,
+            window: MAX_BYTES_IN_FLIGHT,
             busy: HashSet::default(),
             results: Vec::new(),
             failure: None,
@@ -233,7 +251,13 @@ impl<T: Send + 'static> BulkWriter<T> {
             stop: self.options.stop.clone(),
         };
         let batch = std::mem::take(&mut transaction.batch);
-        self.in_flight.spawn(async move { (transaction, delivery.run(batch).await) });
+        let queued = self.bytes_in_flight as f64;
+        self.in_flight.spawn(async move {
+            let start = Instant::now();
+            let delivered = delivery.run(batch).await;
+            transaction.speed = queued / start.elapsed().as_secs_f64();
+            (transaction, delivered)
+        });
 
         while let Some(ended) = self.in_flight.try_join_next() {
             self.take_results(ended);
@@ -246,7 +270,7 @@ impl<T: Send + 'static> BulkWriter<T> {
         // which are only estimates.
         let most = if self.limits().are_confirmed() { self.options.in_flight.max(1) } else { 1 };
         let count = self.in_flight.len();
-        count >= most || count > 0 && self.bytes_in_flight + bytes > MAX_BYTES_IN_FLIGHT
+        count >= most || count > 0 && self.bytes_in_flight + bytes > self.window
     }
 
     /// Returns false if nothing is in flight.
@@ -264,6 +288,8 @@ impl<T: Send + 'static> BulkWriter<T> {
             Ok((transaction, delivered)) => {
                 self.has_lost_response |= delivered.has_lost_response;
                 self.bytes_in_flight -= transaction.bytes;
+                let window = (transaction.speed * MAX_QUEUE_SECONDS) as usize;
+                self.window = window.clamp(MIN_WINDOW, MAX_BYTES_IN_FLIGHT);
                 for hash in &transaction.hashes {
                     self.busy.remove(hash);
                 }

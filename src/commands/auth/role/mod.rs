@@ -171,7 +171,7 @@ async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let mut auth = connect(cx).await?;
     let mut roles = RoleListOutput::from(auth.role_list().await?.0);
     if RoleView::of(printer.audience()) == RoleView::Effective {
-        roles.details = if_quick(read_details(&roles.roles, &mut auth)).await;
+        roles.details = if_quick(read_details(&roles.roles, &mut auth), cx).await;
     }
     printer.print(&roles)?;
     Ok(Outcome::DONE)

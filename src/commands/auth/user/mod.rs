@@ -187,7 +187,7 @@ async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let roles = if args.detail {
         Some(read_roles(&user.roles, view, &auth).await?)
     } else if view == RoleView::Effective {
-        if_quick(read_roles(&user.roles, view, &auth)).await
+        if_quick(read_roles(&user.roles, view, &auth), cx).await
     } else {
         None
     };

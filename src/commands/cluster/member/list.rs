@@ -96,6 +96,7 @@ async fn show(
             // network is.
             let timeout = cx.command_timeout();
             let survey_timeout = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
+            let survey_timeout = connection.side_timeout(survey_timeout).min(timeout);
             let lister = connection.endpoint();
             let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), survey_timeout);
             // Silence messages during the survey, because the table already shows which members are

@@ -11,7 +11,7 @@ use futures_util::stream::FuturesUnordered;
 
 use crate::output::key_value::LeaseTimes;
 
-/// The time for all lookups of a command together.
+/// The time for all lookups of a command together, on a near cluster.
 const TOTAL_TIME: Duration = Duration::from_millis(500);
 /// The maximum number of lookups. Further leases are shown with their IDs.
 const MAX_LEASES: usize = 100;
@@ -20,7 +20,7 @@ pub(super) struct LeaseLookup {
     /// `None` for an earlier state of the keys, because a lease's remaining time says nothing about
     /// the past.
     connection: Option<Connection>,
-    time_left: Duration,
+    time_spent: Duration,
     /// The leases that were looked up, with or without success.
     requested: BTreeSet<i64>,
     pub(super) times: LeaseTimes,
@@ -35,7 +35,7 @@ impl LeaseLookup {
         };
         Self {
             connection,
-            time_left: TOTAL_TIME,
+            time_spent: Duration::ZERO,
             requested: BTreeSet::new(),
             times: LeaseTimes::default(),
         }
@@ -52,22 +52,23 @@ impl LeaseLookup {
         let Some(connection) = &self.connection else {
             return Ok(());
         };
+        let time_left = connection.side_timeout(TOTAL_TIME).saturating_sub(self.time_spent);
         let mut lookups = FuturesUnordered::new();
         for pair in keys.pairs() {
             let id = pair?.lease;
-            let has_budget = self.requested.len() < MAX_LEASES && !self.time_left.is_zero();
+            let has_budget = self.requested.len() < MAX_LEASES && !time_left.is_zero();
             if id != 0 && has_budget && self.requested.insert(id) {
                 lookups.push(async move { (id, lease::time_to_live(connection, id, false).await) });
             }
         }
         let start = Instant::now();
-        let deadline = Deadline::after(self.time_left);
+        let deadline = Deadline::after(time_left);
         while let Some((id, response)) = deadline.limit(lookups.next()).await.flatten() {
             if let Ok(response) = response {
                 self.times.0.insert(id, response.ttl);
             }
         }
-        self.time_left = self.time_left.saturating_sub(start.elapsed());
+        self.time_spent += start.elapsed();
         Ok(())
     }
 }

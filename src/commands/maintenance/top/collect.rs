@@ -11,7 +11,7 @@ use super::output::TopOutput;
 use super::writes::WriteCounter;
 use crate::settings::context::Context;
 
-/// The minimum request timeout, so that a short interval does not make distant members look down.
+/// The minimum request timeout, so that a short interval does not make members look down.
 const MIN_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// What to collect, and how often.
@@ -54,7 +54,8 @@ impl<'c> Collector<'c> {
         } else {
             self.writes.stop();
         }
-        let timeout = (options.interval / 2).max(MIN_TIMEOUT).min(self.cx.command_timeout());
+        let shortest = self.cx.connector().side_timeout(MIN_TIMEOUT);
+        let timeout = (options.interval / 2).max(shortest).min(self.cx.command_timeout());
         let last = self.last;
         let members = &mut self.members;
         let collect = async {

@@ -111,7 +111,7 @@ impl<'c> Members<'c> {
         let members = targets.iter().zip(measured).map(|(target, (read, sample))| {
             let id = target.0.member.id;
             let metrics = sample.map(|sample| self.metrics(id, sample, earlier.remove(&id)));
-            target.member(&survey, read, metrics)
+            target.member(&survey, read, metrics, connector)
         });
         let seen = Observation::of(&survey, members.collect(), interval);
         seen.unless_tunnel_is_broken(connector).await

@@ -52,7 +52,7 @@ impl Watches<'_> {
             let is_late = || deadline.left().is_some_and(|left| left < AFTER_RESYNC);
             if is_resync && is_late() && extensions_left > 0 {
                 extensions_left -= 1;
-                deadline = Deadline::after(AFTER_RESYNC);
+                deadline = Deadline::in_real_time(AFTER_RESYNC);
             }
         }
     }
@@ -70,7 +70,8 @@ impl Watches<'_> {
         self.flush()?;
         // Without this check, the silence of a dead or lagging member would look like a time
         // without changes.
-        let limit = self.deadline.allowed().max(MIN_CHECK).min(self.cx.command_timeout());
+        let shortest = self.cx.connector().side_timeout(MIN_CHECK);
+        let limit = self.deadline.allowed().max(shortest).min(self.cx.command_timeout());
         let current = self.watcher.current_revision(limit).await;
         let is_behind = match current {
             Some(Ok(current)) => match self.catch_up(current).await? {
@@ -126,12 +127,12 @@ impl Watches<'_> {
     /// `Break` if the watch has ended meanwhile, and otherwise whether some of those events are
     /// still missing.
     async fn catch_up(&mut self, current: i64) -> Result<ControlFlow<End, bool>> {
-        let limit = Deadline::after(self.cx.command_timeout());
+        let limit = Deadline::in_real_time(self.cx.command_timeout());
         let mut is_first = true;
         loop {
             self.oldest_received = None;
             self.watcher.poll_progress_now();
-            if let Some(end) = self.run_until(Deadline::after(ROUND)).await? {
+            if let Some(end) = self.run_until(Deadline::in_real_time(ROUND)).await? {
                 return Ok(ControlFlow::Break(end));
             }
             let has_received = self.oldest_received.is_some_and(|it| it <= current);

@@ -1,7 +1,7 @@
 //! Protected contexts: the confirmation before a write.
 
 use super::{Home, SERVERS};
-use crate::support::{Cluster, Terminal, offline_line, run, stderr_of};
+use crate::support::{Cluster, Terminal, offline_line, require_namespaces, run, stderr_of};
 
 fn home(name: &str, server: &Cluster) -> Home {
     let endpoints = server.endpoint_list();
@@ -192,4 +192,29 @@ fn other_servers_are_not_protected() {
         let put = format!("put protected/o 1 --endpoints localhost:{port}");
         protecting("others", own).run(&put).run().expect(0);
     }
+}
+
+/// Runs its arguments without a network. Each host name lookup waits at a pipe, which opens after
+/// `$0` seconds.
+const SLOW_LOOKUPS: &str = r#"
+    cd "$XDG_CONFIG_HOME"
+    rm -f pipe; mkfifo pipe; echo 127.0.0.1 etcd.example.test >hosts
+    mount --bind hosts /etc/hosts && mount --bind pipe /etc/resolv.conf || exit 99
+    (sleep "$0"; while :; do : >pipe; done) >/dev/null 2>&1 &
+    "$@""#;
+
+#[test]
+#[ignore = "needs: namespaces"]
+fn protection_waits_for_a_slow_lookup_and_warns_if_that_times_out() {
+    const UNSHARE: [&str; 2] = ["unshare", "-rmnfp"];
+    require_namespaces(&UNSHARE);
+    let text = "[contexts.prod]\nendpoints = ['etcd.example.test:2379']\nprotected = true\n";
+    let home = Home::with("protected-slow-lookup", text);
+    let put = |delay| {
+        let shell = [&UNSHARE[..], &["sh", "-c", SLOW_LOOKUPS, delay]].concat();
+        home.run("put k v --endpoints 127.0.0.1:2379").started_by(&shell)
+    };
+
+    assert!(stderr_of(put("0.5"), 2).contains("the context prod is protected"));
+    assert!(stderr_of(put("600"), 3).contains("could not check whether these endpoints belong"));
 }

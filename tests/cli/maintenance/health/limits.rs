@@ -149,6 +149,16 @@ fn earlier_report_shows_a_dead_voter_by_its_missing_connections() {
 }
 
 #[test]
+fn distance_of_the_client_is_subtracted_from_a_read() {
+    for (distance, read, expected) in [(0.0, 1.2, "warn"), (0.9, 1.2, "ok"), (0.9, 2.0, "warn")] {
+        let mut report = Report::new();
+        report.member(0)["distance_seconds"] = json!(distance);
+        report.member(0)["read_seconds"]["value"] = json!(read);
+        super::expect(&report.health("-o json"), "reads", expected, &format!("needs {read}s"));
+    }
+}
+
+#[test]
 fn threshold_moves_the_limits_of_space() {
     for (percent, flags, expected, nagios_code) in [
         (65, "", "ok", 0),

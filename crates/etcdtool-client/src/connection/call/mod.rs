@@ -8,7 +8,7 @@ pub(crate) mod retry;
 pub(crate) mod slow_call;
 
 use std::pin::Pin;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::task::Poll;
 use std::time::Duration;
 
@@ -57,8 +57,9 @@ impl Connection {
     pub(crate) async fn send(&self, request: Request<Body>) -> Outcome {
         let rpc = rpc::of_request(&request);
         let confirmed = self.confirmed(rpc).await;
-        let confirmed =
+        let mut confirmed =
             confirmed.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
+        confirmed.deadline = confirmed.deadline.renewed();
         Box::pin(confirmed.send_confirmed(request, rpc)).await
     }
 
@@ -121,13 +122,14 @@ impl Connection {
             rpc,
             interval: self.interval(),
             retries: self.retries(),
-            deadline: self.deadline.renewed().or(self.command_timeout()),
+            deadline: self.deadline.or(self.command_timeout()),
             is_parallel: !is_stream && (rpc.access == Access::Read || rpc.is_repeatable),
             // Retry a repeatable write even while all members are down, so that a lock survives a
             // restart of its only member.
             waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),
         };
-        let call = Call { connection: self, rpc, head, content, since: Instant::now() };
+        let since = Instant::now();
+        let call = Call { connection: self, rpc, head, content, since, deadline: OnceLock::new() };
         Attempts::new(&call, self.endpoints(), rules).run().await
     }
 }
@@ -138,6 +140,8 @@ struct Call<'a> {
     head: Parts,
     content: Content,
     since: Instant,
+    /// Starts when the request is first sent, because connecting has its own time limits.
+    deadline: OnceLock<Deadline>,
 }
 
 enum Content {
@@ -220,7 +224,11 @@ impl Call<'_> {
             return self.exchange_once(live).await;
         }
         let answer = self.exchange_once(live);
-        let deadline = connection.deadline.renewed();
+        let mut deadline = *self.deadline.get_or_init(|| connection.deadline.renewed());
+        // A retry gets no new time, unless `Attempts` has allowed it late because of an election.
+        if deadline.left() == Some(Duration::ZERO) {
+            deadline = deadline.renewed();
+        }
         let answer = connection.wait_for_call(rpc, &live.session, &live.token, deadline, answer);
         answer.await
     }

@@ -13,6 +13,7 @@ use std::time::Duration;
 use etcd_client::proto::{PbMemberListResponse, PbRangeResponse, PbStatusResponse};
 use futures_util::future::join;
 use http::HeaderValue;
+use tokio::time::Instant;
 
 use super::call_error::{CallError, Failure, is_server_timeout};
 use crate::base::error::ServerError;
@@ -27,6 +28,9 @@ use crate::rpc::{self, Rpc};
 
 /// Interval between two probes of the member's state during one call.
 const INTERVAL: Duration = Duration::from_secs(1);
+
+/// A server confirms an upload in steps, so messages count as moving for this long after a step.
+const LONGEST_GAP: Duration = Duration::from_secs(4);
 
 /// A call waits at most this many times its soft timeout, because a busy member may be working on
 /// other requests.
@@ -99,10 +103,28 @@ pub(crate) async fn ask(
     Some(if agrees || is_alone { MemberState::Busy } else { state })
 }
 
+/// Waits until the session's messages have not moved for the time that `limit` allows, or until
+/// `latest`. Returns the deadline that has ended.
+async fn run_out(mut limit: Deadline, latest: Deadline, session: &Session) -> Deadline {
+    loop {
+        tokio::select! {
+            biased;
+            () = latest.over() => return latest,
+            () = limit.over() => {}
+        }
+        if let Some(moved) = session.transfer.last_progress() {
+            limit = limit.restarted_at(moved);
+        }
+        if limit.left() == Some(Duration::ZERO) {
+            return limit;
+        }
+    }
+}
+
 impl Connection {
     /// Waits for a call, and keeps probing the member's state if the call is slow. While the member
-    /// makes progress, a soft deadline is multiplied by `TIMEOUT_FACTOR`, or by
-    /// `LONG_TIMEOUT_FACTOR` for a long call. Drop-in mode only waits.
+    /// makes progress or large messages keep moving, a soft deadline is multiplied by
+    /// `TIMEOUT_FACTOR`, or by `LONG_TIMEOUT_FACTOR` for a long call. Drop-in mode only waits.
     pub(crate) async fn wait_for_call<T>(
         &self,
         rpc: Rpc,
@@ -117,6 +139,7 @@ impl Connection {
 
         let mut call = pin!(call);
         let mut pause = self.slow_call_threshold();
+        let slow_since = Instant::now() + pause;
         let mut found = None::<MemberState>;
         let times = if rpc.is_long { LONG_TIMEOUT_FACTOR } else { TIMEOUT_FACTOR };
         let latest = Deadline::after(deadline.allowed().saturating_mul(times));
@@ -124,14 +147,21 @@ impl Connection {
 
         loop {
             let request = async {
-                tokio::time::sleep(pause).await;
+                Deadline::after(pause).over().await;
                 // Boxed to keep the future small, because most calls finish before this probe.
-                Box::pin(ask(self, session, token.value.clone(), pause)).await
+                let state = Box::pin(ask(self, session, token.value.clone(), pause)).await;
+
+                // On a narrow link, the probes wait behind large messages, and so prove nothing.
+                let is_moving = session
+                    .transfer
+                    .last_progress()
+                    .is_some_and(|time| time > slow_since && time.elapsed() < LONGEST_GAP);
+                if is_moving && state != Some(MemberState::Busy) { None } else { state }
             };
             tokio::select! {
                 biased;
                 answer = &mut call => return answer.map_err(|error| error.with_state(found)),
-                () = limit.over(), if deadline.is_soft() => {
+                limit = run_out(limit, latest, session), if deadline.is_soft() => {
                     return Err(session.timeout(rpc, limit, true).with_state(found));
                 }
                 state = request => if let Some(state) = state {

@@ -187,12 +187,13 @@ impl Watcher {
     /// itself detects a failed member.
     async fn check_briefly(&mut self, range: &KeyRange) -> std::result::Result<(), CallError> {
         let ask = Position::ask_for(&self.connection, range);
-        let now = timeout(CHECK_TIMEOUT, Box::pin(ask)).await;
+        let allowed = self.connection.side_timeout(CHECK_TIMEOUT);
+        let now = timeout(allowed, Box::pin(ask)).await;
         let mut missing = None;
         // Only a proxy needs this. Without one, a restore breaks the connection, and the writes are
         // compared on reconnect.
         if self.is_proxy == Some(true) {
-            let found = timeout(CHECK_TIMEOUT, Box::pin(self.missing_write())).await;
+            let found = timeout(allowed, Box::pin(self.missing_write())).await;
             missing = found.ok().and_then(Result::ok).flatten();
         }
         self.checked = Instant::now();

@@ -72,10 +72,11 @@ impl Watcher {
         };
         polling.due = Instant::now() + polling.interval;
         polling.interval = MAX_INTERVAL.min(polling.interval * 2);
+        let allowed = self.connection.side_timeout(STATUS_TIMEOUT);
         // Poll only real members, because the gRPC proxy logs each progress request as an error,
         // and old versions crash.
-        if polling.ordered_member.is_none() && self.connection.is_member(STATUS_TIMEOUT).await {
-            let status = self.connection.status_of_member(STATUS_TIMEOUT).await;
+        if polling.ordered_member.is_none() && self.connection.is_member(allowed).await {
+            let status = self.connection.status_of_member(allowed).await;
             let status = status.filter(|status| has_fix(&status.version, &ORDERED_SINCE));
             polling.ordered_member = status.and_then(|status| Some(status.header?.member_id));
         }

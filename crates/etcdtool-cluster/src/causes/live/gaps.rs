@@ -127,7 +127,7 @@ fn slow_requests(member: &Member) -> Option<String> {
     }
     for (time, kind) in [(latency.write, "write"), (latency.read, "read")] {
         if let Some(time) = time
-            && time >= SLOW_REQUEST
+            && member.own_time(time) >= SLOW_REQUEST
         {
             return Some(format!("{name} needs {} for a {kind}", readable(time)));
         }

@@ -91,7 +91,8 @@ pub(super) fn writes(subject: &Subject<'_>) -> Option<Cause> {
     let own = subject.member.work()?.write_rate;
     let rate = sum(|it| it.write_rate);
     // The number of pending proposals fluctuates, so also estimate its mean as rate times duration.
-    let duration = subject.leader.and_then(|it| it.latency.write).unwrap_or(0.0);
+    let duration =
+        subject.leader.and_then(|it| Some(it.own_time(it.latency.write?))).unwrap_or(0.0);
     let waiting = sum(|it| it.pending_proposals).max(rate * duration);
     if rate <= WRITES || waiting <= WAITING_WRITES || all().any(|it| it.write_rate > own) {
         return None;

@@ -43,7 +43,7 @@ pub(super) async fn run(
     let (answers, names) = members::ask_each(&endpoints, cx, printer.audience(), ask).await;
     let mut statuses = EndpointStatusOutput { endpoints: answers, names };
     if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
-        let deadline = Deadline::after(cx.command_timeout() / 5);
+        let deadline = Deadline::after(cx.connector().side_timeout(cx.command_timeout() / 5));
         Box::pin(deadline.limit(add_quotas(&mut statuses, &endpoints, cx))).await;
     }
     printer.print(&statuses)?;

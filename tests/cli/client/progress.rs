@@ -1,0 +1,55 @@
+//! Requests get their time while they make progress, and lose it when their member freezes.
+
+use std::time::Duration;
+
+use rustix::process::Signal;
+
+use crate::support::{
+    Cluster, LARGE, Link, Program, Running, count_keys, in_parallel, newest, offline_line, signal,
+    successful_calls, wait_for, write_large,
+};
+
+const ROUND_TRIP: Duration = Duration::from_millis(200);
+
+/// The program behind a link of its own, with this rate in bytes per second.
+fn distant(cluster: &Cluster, rate: Option<u64>, line: &str) -> Program {
+    let link = Link::new(&cluster.endpoints[0], ROUND_TRIP, rate);
+    offline_line(&format!("{line} --endpoints {}", link.address()))
+}
+
+#[test]
+#[ignore = "slow: each command takes longer than the timeout of a request"]
+fn commands_outlast_the_timeout_while_their_requests_make_progress() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    write_large(&cluster, "from/");
+    let permissions: String = (0..30).map(|number| format!(" --read p{number}/")).collect();
+    let many_requests = format!("user add shop --no-password --yes {permissions}");
+    let value = vec![b'x'; 1_400_000];
+
+    in_parallel(&["requests", "copy", "upload", "download"], |case| {
+        let program = match *case {
+            "requests" => distant(&cluster, None, &many_requests),
+            "copy" => distant(&cluster, Some(1_000_000), "copy from/ to/ --yes"),
+            "upload" => distant(&cluster, Some(200_000), "put large").stdin(value.clone()),
+            // A transaction's response comes in one message.
+            _ => distant(&cluster, Some(1_500_000), "txn").stdin("\nget from/ --prefix\n\n\n"),
+        };
+        let finished = program.run().expect(0);
+        assert!(!finished.stderr_text().contains("frozen"), "{case}: {}", finished.stderr_text());
+    });
+    assert_eq!(count_keys(&cluster, "to/"), LARGE.len() as u64);
+}
+
+#[test]
+#[ignore = "slow: waits for the timeout of a request"]
+fn member_that_freezes_during_a_transfer_is_noticed() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    write_large(&cluster, "from/");
+    let before = successful_calls(&cluster, "Txn");
+    let mut copy = Running::start(distant(&cluster, Some(1_000_000), "copy from/ to/ --yes"));
+    wait_for("the first writes", || successful_calls(&cluster, "Txn") > before + 1);
+
+    signal(cluster.pids[0], Signal::STOP);
+    copy.wait_for_stderr("frozen");
+    signal(cluster.pids[0], Signal::CONT);
+}

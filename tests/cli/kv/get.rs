@@ -138,7 +138,7 @@ fn missing_keys_are_mentioned_on_a_terminal() {
     assert!(shown.contains(below), "{shown}");
     let piped = run(server, "get missing").expect(0);
     assert_eq!((piped.stdout_text(), piped.stderr_text()), ("", ""));
-    for line in ["del missing", "count missing", "count missing/"] {
+    for line in ["count missing", "count missing/"] {
         let none = run(server, line).expect(0);
         assert_eq!(none.stdout_text(), "0\n");
         assert!(none.stderr_text().contains(below), "{none}");

@@ -175,9 +175,10 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
         delete_range(&connection, &request, cx).await?
     };
     printer.print(&deleted)?;
-    if deleted.deleted == 0 {
+    // The note costs another request, so scripts do not wait for it.
+    if deleted.deleted == 0 && cx.reporter().is_human_readable() {
         let read = GetRequest::of(request.range);
-        missing::mention_prefix(cx.endless_connection().into(), &read, cx).await;
+        missing::mention_prefix(connection.into(), &read, cx).await;
     }
     Ok(Outcome::DONE)
 }

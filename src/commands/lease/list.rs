@@ -25,7 +25,7 @@ Examples:
   etcdtool lease list --empty | etcdtool lease revoke -";
 
 /// Number of concurrent requests.
-const CONCURRENT: usize = 64;
+const CONCURRENT: usize = 128;
 
 /// List the leases with their remaining time and number of keys
 ///
@@ -45,6 +45,8 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     let only_ids = show.is_etcdctls();
 
     let connection = cx.endless_connection();
+    // Catch up before the list is requested, because a lagging member would answer a concurrent
+    // request without the newest leases.
     let is_current = only_ids || catch_up(&connection).await?;
     let listed = lease::list_leases(&connection.with_command_timeout()).await;
     let mut response = listed.map_err(|error| error.etcdctl_code(exit::etcdctl::BAD_CONNECTION))?;
@@ -107,7 +109,7 @@ async fn catch_up(connection: &Connection) -> Result<bool> {
     let connection = connection.with_command_timeout();
     connection.connect().await?;
     let read = Box::pin(kv::read_from_majority(&connection));
-    Ok(match Deadline::after(CATCH_UP).limit(read).await {
+    Ok(match Deadline::after(connection.side_timeout(CATCH_UP)).limit(read).await {
         Some(Ok(_)) => true,
         // A permission error counts as success, because etcd checks permissions only after a
         // majority has confirmed the read.

@@ -58,7 +58,7 @@ async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result {
     let outcome = tokio::select! {
         signal = signals.next() => Ok(after(signal)),
         () = gone => return Err(Error::already_reported(Kind::ClosedPipe).into()),
-        error = observe::show_leaders(name, cx, &mut show) => Err(error.into()),
+        error = observe::show_leaders(name, cx.endless_connection(), cx, &mut show) => Err(error.into()),
     };
     show.end()?;
     outcome

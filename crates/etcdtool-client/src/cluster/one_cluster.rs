@@ -9,33 +9,70 @@ use futures_util::stream::FuturesUnordered;
 use tokio::time::Instant;
 
 use crate::base::Reporter;
+use crate::connection::call::retry::{self, Retry};
 use crate::connection::cluster_id::check_ids;
-use crate::{Connection, ConnectionSettings, Deadline, Endpoint, Result, maintenance, watch};
+use crate::connection::login::Token;
+use crate::connection::open_session::OpenSession;
+use crate::connection::session::Session;
+use crate::{Connection, ConnectionSettings, Deadline, Endpoint, Result, maintenance, rpc, watch};
 
 /// After the first response, the other endpoints get this long, plus twice the time that the first
 /// one took.
 const GRACE: Duration = Duration::from_millis(250);
 
+/// An endpoint that has responded.
+struct Answer<'a> {
+    endpoint: &'a str,
+    cluster_id: u64,
+    /// The session of the probe, which is not logged in.
+    session: Option<Session>,
+}
+
 impl Connection {
     /// Fails if endpoints belong to different clusters. Those that are down or much slower than the
     /// first one are not waited for; later calls refuse them if they are of another cluster. Sends
     /// nothing if there is only one endpoint.
+    ///
+    /// Later calls reuse the connection to the endpoint that responded first.
     pub async fn require_one_cluster(&self) -> Result<()> {
         if self.shared.endpoints.len() < 2 {
             return Ok(());
         }
-        let ids = Box::pin(self.cluster_ids()).await;
-        check_ids(ids.iter().copied())?;
-        if let Some((endpoint, id)) = ids.first() {
-            // Record the cluster as the expected one. If an earlier response has already set one,
-            // that stays.
-            let _ = self.shared.cluster.check(endpoint, *id);
+        let answers = Box::pin(self.probe_endpoints()).await;
+        check_ids(answers.iter().map(|it| (it.endpoint, it.cluster_id)))?;
+        let Some(first) = answers.into_iter().next() else {
+            return Ok(());
+        };
+
+        // Record the cluster as the expected one. If an earlier response has already set one, that
+        // stays.
+        let is_expected = self.shared.cluster.check(first.endpoint, first.cluster_id).is_ok();
+        match first.session {
+            Some(session) if is_expected && !self.is_open() => Box::pin(self.adopt(session)).await,
+            _ => Ok(()),
+        }
+    }
+
+    /// Logs in on a probe's session, and keeps it for the next calls. If its member cannot handle
+    /// the login in time, the next call dials all endpoints as usual.
+    async fn adopt(&self, session: Session) -> Result<()> {
+        let no_token = Token::default();
+        let limit = Deadline::after(self.side_timeout(self.interval()));
+        match limit.limit(self.log_in(&no_token, &session)).await {
+            Some(Ok(token)) => {
+                self.log(&format!("connected to {}", session.endpoint()));
+                self.add_session(OpenSession { session, since: Instant::now(), token });
+            }
+            Some(Err(error)) if retry::after(rpc::AUTHENTICATE, &error) == Retry::Never => {
+                return Err(error.into());
+            }
+            Some(Err(_)) | None => {}
         }
         Ok(())
     }
 
-    /// The endpoints that respond in time, with their clusters.
-    async fn cluster_ids(&self) -> Vec<(&str, u64)> {
+    /// The endpoints that respond in time, the fastest first.
+    async fn probe_endpoints(&self) -> Vec<Answer<'_>> {
         // Probe without logging in, because credentials are valid in only one cluster, and a login
         // is slow.
         let settings = Arc::new(ConnectionSettings {
@@ -44,26 +81,46 @@ impl Connection {
             is_native: false,
             ..(*self.shared.settings).clone()
         });
-        let mut answers = FuturesUnordered::new();
+        let mut probes = FuturesUnordered::new();
         for endpoint in &self.shared.endpoints {
-            answers.push(ask(endpoint, Arc::clone(&settings)));
+            probes.push(ask(endpoint, Arc::clone(&settings)));
         }
-        // Use at most half of the command timeout. If no endpoint responds, the command's own call
-        // reports the reason.
+
+        // On a near cluster, use at most half of the command timeout. If no endpoint responds, the
+        // command's own call reports the reason.
         let start = Instant::now();
-        let mut limit = Deadline::after(self.interval() * 2);
-        let mut ids = Vec::new();
-        while let Some(Some(answer)) = limit.limit(answers.next()).await {
-            if ids.is_empty() && answer.is_some() {
-                limit = Deadline::after(self.interval().min(GRACE + start.elapsed() * 2));
-            }
-            ids.extend(answer);
+        let near = self.interval() * 2;
+        let mut first = Deadline::after(near).limit(next_answer(&mut probes)).await;
+        if first.is_none() {
+            // Extend the limit only now, because the probes have measured the round trip meanwhile.
+            let more = self.side_timeout(near).saturating_sub(near);
+            first = self.deadline_of_step().capped(more).limit(next_answer(&mut probes)).await;
         }
-        ids
+        let Some(first) = first.flatten() else {
+            return Vec::new();
+        };
+
+        let mut answers = vec![first];
+        let grace = Deadline::after(self.interval().min(GRACE + start.elapsed() * 2));
+        while let Some(Some(answer)) = grace.limit(next_answer(&mut probes)).await {
+            answers.push(answer);
+        }
+        answers
     }
 }
 
-async fn ask(endpoint: &Endpoint, settings: Arc<ConnectionSettings>) -> Option<(&str, u64)> {
+/// The next result of a successful probe; `None` once all probes have ended.
+async fn next_answer<T>(
+    probes: &mut FuturesUnordered<impl Future<Output = Option<T>>>,
+) -> Option<T> {
+    loop {
+        if let Some(answer) = probes.next().await? {
+            return Some(answer);
+        }
+    }
+}
+
+async fn ask(endpoint: &Endpoint, settings: Arc<ConnectionSettings>) -> Option<Answer<'_>> {
     let endpoints = vec![endpoint.clone()];
     let member = Connection::new(endpoints, settings, Deadline::never(), Reporter::silent());
     if maintenance::status(&member).await.is_err() && member.is_open() {
@@ -71,5 +128,9 @@ async fn ask(endpoint: &Endpoint, settings: Arc<ConnectionSettings>) -> Option<(
         // with the cluster ID.
         watch::open_any_watch(&member).await.ok()?;
     }
-    Some((endpoint.as_str(), member.cluster_id()?))
+    Some(Answer {
+        endpoint: endpoint.as_str(),
+        cluster_id: member.cluster_id()?,
+        session: member.current().map(|live| live.session),
+    })
 }

@@ -12,7 +12,7 @@ use crate::{Connection, Error, Result};
 /// The TTL in seconds that etcd's clients use instead of an invalid one.
 pub const DEFAULT_TTL: i64 = 60;
 
-/// Timeout of the first attempt to revoke the lease.
+/// Timeout of the first attempt to revoke the lease, on a near cluster.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
 /// How long to wait for an unanswered grant to reach the server before revoking the lease.
@@ -98,7 +98,8 @@ impl Session {
             time::sleep(GRANT_DELAY).await;
         }
 
-        match time::timeout(TIMEOUT, crate::lease::revoke_lease(&connection, id)).await {
+        let allowed = connection.side_timeout(TIMEOUT);
+        match time::timeout(allowed, crate::lease::revoke_lease(&connection, id)).await {
             Ok(Ok(_)) => return Ok(true),
             Ok(Err(error)) if error.kind() == Kind::NotFound => return Ok(false),
             _ => {}

@@ -10,7 +10,7 @@ use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, env};
 use etcdtool_client::concurrency;
 use etcdtool_client::lease::lease_id;
-use etcdtool_client::{Error, Result};
+use etcdtool_client::{Connection, Error, Result};
 use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;
@@ -33,10 +33,11 @@ pub(super) async fn leader(name: &[u8], cx: &Context, printer: &mut Printer) -> 
 /// Shows the leader and each new one, until a signal.
 pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let mut show = printer.stream::<GetOutput>()?;
-    cx.endless_connection().require_one_cluster().await?;
+    let connection = cx.endless_connection();
+    connection.require_one_cluster().await?;
     let mut signals = Signals::for_command()?;
     let gone = pin!(reader_gone());
-    let leaders = async { Err(show_leaders(name, cx, &mut show).await) };
+    let leaders = async { Err(show_leaders(name, connection, cx, &mut show).await) };
     let outcome = tokio::select! {
         ended = signals.until_signal(leaders) => ended,
         () = gone => return Err(Error::already_reported(Kind::ClosedPipe)),
@@ -50,10 +51,10 @@ pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> 
 /// not about reaching a member.
 pub(crate) async fn show_leaders(
     name: &[u8],
+    mut connection: Connection,
     cx: &Context,
     show: &mut Show<'_, GetOutput>,
 ) -> Error {
-    let mut connection = cx.endless_connection();
     let mut last = None;
     let mut was_connected = false;
     let mut last_answer = Instant::now();

@@ -22,6 +22,7 @@ mod leases;
 mod mirror;
 mod mirror_kills;
 mod restore;
+mod round_trips;
 mod side_by_side;
 mod snapshot;
 mod startup;
@@ -49,7 +50,7 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 18] = [
+const BENCHMARKS: [(&str, fn()); 19] = [
     ("bucket", bucket::main),
     ("bulk", bulk::main),
     ("diff", diff::main),
@@ -63,6 +64,7 @@ const BENCHMARKS: [(&str, fn()); 18] = [
     ("mirror", mirror::main),
     ("mirror_kills", mirror_kills::main),
     ("restore", restore::main),
+    ("round_trips", round_trips::main),
     ("side_by_side", side_by_side::main),
     ("snapshot", snapshot::main),
     ("startup", startup::main),

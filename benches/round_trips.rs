@@ -1,0 +1,72 @@
+//! The round trips of everyday commands, beside those of the newest installed etcdctl.
+
+use std::time::Duration;
+
+use crate::measure::timed;
+use crate::support::{
+    Cluster, Link, Program, etcdctl, grant_leases, newest, run, tool, words, write_keys,
+};
+
+const ROUND_TRIP: Duration = Duration::from_millis(200);
+const REPETITIONS: usize = 3;
+
+/// Each command with its number of endpoints.
+const COMMANDS: [(&str, usize); 10] = [
+    ("get app/1", 1),
+    ("get app/ --prefix", 1),
+    ("put k v", 1),
+    ("del missing", 1),
+    ("del missing/ --prefix", 1),
+    ("lease list", 1),
+    ("lease grant 3600", 1),
+    ("member list", 1),
+    ("lock job true", 1),
+    ("lock job true", 3),
+];
+
+pub(crate) fn main() {
+    let plain = Cluster::start(&newest(), 1, &[]);
+    write_keys(&plain, (0..100).map(|number| format!("app/{number}").into_bytes()), b"v");
+    grant_leases(&plain, 200, 3600);
+
+    // The functions that write directly support neither TLS nor passwords.
+    let secure = Cluster::start(&newest(), 1, &["--tls", "--auth"]);
+    for number in 0..100 {
+        run(&secure, &format!("put app/{number} v")).expect(0);
+    }
+    for _ in 0..200 {
+        run(&secure, "lease grant 3600").expect(0);
+    }
+
+    println!("100 keys and 200 leases; the second number is with TLS and a password");
+    println!("{:<24}{:>10}{:>10}{:>10}", "command", "endpoints", "etcdtool", "etcdctl");
+    for (line, endpoints) in COMMANDS {
+        let cell = |program: &dyn Fn(&Cluster) -> Program| {
+            let [plain, secure] = [&plain, &secure].map(|it| round_trips(it, endpoints, program));
+            format!("{plain}, {secure}")
+        };
+        let ours = cell(&|cluster| tool(cluster, words(line)));
+        let real = cell(&|cluster| etcdctl(&cluster.version, cluster, words(line)));
+        println!("{line:<24}{endpoints:>10}{ours:>10}{real:>10}");
+    }
+}
+
+/// The additional time over a distant link, in round trips.
+fn round_trips(cluster: &Cluster, endpoints: usize, program: &dyn Fn(&Cluster) -> Program) -> u32 {
+    let member = &cluster.endpoints[0];
+    let (scheme, _) = member.split_once("://").unwrap();
+    let shortest_time = |round_trip| {
+        let links = (0..endpoints).map(|_| Link::new(member, round_trip, None));
+        let urls = Vec::from_iter(links.map(|link| format!("{scheme}://{}", link.address())));
+        let times = (0..REPETITIONS).map(|_| {
+            let program = program(cluster)
+                .env("ETCDTOOL_ENDPOINTS", urls.join(","))
+                .env("ETCDCTL_ENDPOINTS", urls.join(","));
+            timed(|| program.run().expect(0))
+        });
+        times.min().unwrap()
+    };
+
+    let added = shortest_time(ROUND_TRIP).saturating_sub(shortest_time(Duration::ZERO));
+    added.div_duration_f64(ROUND_TRIP).round() as u32
+}

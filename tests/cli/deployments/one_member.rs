@@ -3,8 +3,8 @@
 use rustix::process::Signal;
 
 use crate::support::{
-    Finished, Layout, Proxy, Screen, Site, Version, free_url, in_parallel, newest, offline_line,
-    signal, tool_as, versions, wait_for, words,
+    Action, Finished, Layout, Proxy, Screen, Site, Version, free_url, in_parallel, newest,
+    offline_line, signal, tool_as, versions, wait_for, words,
 };
 
 const WAITING: &str = "cannot reach m3 from here: waiting 6s";
@@ -28,6 +28,20 @@ fn link_to_m3(site: &Site) -> String {
 /// Runs a command as on the machine of this member.
 fn run_at(site: &Site, place: usize, line: &str) -> Finished {
     offline_line(&format!("{line} --endpoints {}", site.members.client_urls[place])).run()
+}
+
+#[test]
+#[ignore = "slow: three members, and delayed metrics"]
+fn slow_metrics_are_no_evidence_that_a_member_is_down() {
+    let site = Site::start(Layout::PortForward, &newest());
+    let proxy = Proxy::filtering(&site.members.client_urls[0], |response, _| {
+        if response.starts_with(b"HTTP/1.1 ") {
+            std::thread::sleep(std::time::Duration::from_millis(1200));
+        }
+        Action::Forward
+    });
+    let health = offline_line(&format!("health --sample 0 --endpoints {}", proxy.url())).run();
+    assert_eq!(health.stdout_text().matches("was not checked").count(), 2, "{health}");
 }
 
 fn add_voter() -> String {

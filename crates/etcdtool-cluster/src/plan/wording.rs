@@ -96,7 +96,7 @@ impl MembershipPlan {
             _ => ("were", "them"),
         };
         Some(format!(
-            "{names} {was} not checked: the plan counts {it} as healthy only because a follower stays connected to {it}"
+            "{names} {was} not checked: the plan counts {it} as healthy only because a follower stays connected to {it}. If a voter cannot reach the leader, this change can stop the cluster: only the leader's machine shows that"
         ))
     }
 

@@ -129,10 +129,12 @@ impl Witness {
 
         let mut silent = ids.to_vec();
         silent.retain(|id| is_connected(*id) && sends(*id));
+        let mut has_second_sample = false;
         let wait = async {
             while !silent.is_empty() {
                 sleep(PAUSE).await;
                 let next = Sample::take(&self.connection).await?;
+                has_second_sample = true;
                 silent.retain(|id| {
                     of(&next, RECEIVED, "From", *id) <= of(&first, RECEIVED, "From", *id)
                 });
@@ -141,12 +143,13 @@ impl Witness {
         };
         limit.capped(self.connection.side_timeout(MAX_SILENCE)).limit(wait).await;
 
-        let is_down = |id| !is_connected(id) || silent.contains(&id);
+        // Silence is evidence only if a second sample has arrived in time.
+        let is_down = |id| !is_connected(id) || (has_second_sample && silent.contains(&id));
         let has_leader = !ids.contains(&self.leader) || !is_down(self.leader);
         let presence = |id: &u64| {
             if is_down(*id) || !has_leader {
                 Presence::Down
-            } else if sends(*id) {
+            } else if sends(*id) && has_second_sample {
                 Presence::Up
             } else {
                 Presence::Unknown

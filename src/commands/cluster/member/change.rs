@@ -136,18 +136,17 @@ impl ChangeOptions {
     ) -> Result<Option<Deadline>> {
         let refusal = plan.refusal();
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
-        let warnings = [
-            plan.name_conflict(),
-            plan.client_url_conflict(),
-            plan.loopback_conflict(),
-            plan.unchecked_warning(),
-        ];
+        let warnings = [plan.name_conflict(), plan.client_url_conflict(), plan.loopback_conflict()];
         for warning in warnings.into_iter().flatten() {
             if asks {
                 cx.reporter().warn_always(&warning);
             } else {
                 cx.reporter().warn(&warning);
             }
+        }
+
+        if let Some(warning) = plan.unchecked_warning() {
+            cx.reporter().warn_always(&warning);
         }
 
         if self.guard.dry_run {

@@ -5,8 +5,8 @@ use std::time::Duration;
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, LARGE, Link, Program, Running, count_keys, in_parallel, newest, offline_line, signal,
-    successful_calls, wait_for, write_large,
+    AUTO_TLS, Cluster, LARGE, Link, Member, Program, Running, count_keys, in_parallel, newest,
+    offline_line, signal, successful_calls, wait_for, write_large,
 };
 
 const ROUND_TRIP: Duration = Duration::from_millis(200);
@@ -38,6 +38,28 @@ fn commands_outlast_the_timeout_while_their_requests_make_progress() {
         assert!(!finished.stderr_text().contains("frozen"), "{case}: {}", finished.stderr_text());
     });
     assert_eq!(count_keys(&cluster, "to/"), LARGE.len() as u64);
+}
+
+#[test]
+#[ignore = "slow: the upload takes longer than the timeout of a request"]
+fn large_upload_shows_progress_over_tls() {
+    let member = Member::start(&newest(), &[AUTO_TLS]);
+    let link = Link::new(&member.url, ROUND_TRIP, Some(150_000));
+    let endpoint = format!("https://{}", link.address());
+    let put = member.tool(["put", "large", "--endpoints", &endpoint]).stdin(vec![b'x'; 1_300_000]);
+    let finished = put.run().expect(0);
+    assert!(!finished.stderr_text().contains("frozen"), "{finished}");
+}
+
+#[test]
+#[ignore = "slow: takes a sample over a narrow link"]
+fn metrics_are_small_enough_for_a_narrow_link() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let link = Link::new(&cluster.endpoints[0], ROUND_TRIP, Some(30_000));
+    let [advertised, near_end] = [&cluster.endpoints[0], &link.address()];
+    let flags = format!("--endpoints {near_end} --endpoint-map {advertised}={near_end}");
+    let health = offline_line(&format!("health --sample 1s -o json {flags}")).run();
+    assert!(health.stdout_text().contains("failed proposals per second"), "{health}");
 }
 
 #[test]

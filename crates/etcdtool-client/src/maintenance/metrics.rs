@@ -1,11 +1,13 @@
 //! Reads a member's metrics and statistics: HTTP/1.1 on the port for clients.
 
+use std::io::Read;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use bytes::Bytes;
-use http::header::{DATE, HOST};
-use http::{Method, Request, StatusCode, Uri};
+use flate2::bufread::GzDecoder;
+use http::header::{ACCEPT_ENCODING, DATE, HOST};
+use http::{HeaderValue, Method, Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Empty, LengthLimitError, Limited};
 
 use crate::base::error::{Kind, Stage};
@@ -19,6 +21,12 @@ use crate::{Error, Result};
 const METRICS: &str = "/metrics";
 /// Maximum size of the metrics in bytes. Even a large cluster's metrics are below 1 MiB.
 const MAX_SIZE: usize = 32 << 20;
+const TOO_LARGE: &str = "they are larger than 32 MiB";
+
+/// From this round trip on, the metrics are compressed. Their 200 kB would otherwise delay the
+/// timed requests of `health` on a narrow link, while a near member would only spend CPU time.
+const DISTANT: Duration = Duration::from_millis(10);
+const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
 /// The line in the metrics of a member that defragments its database.
 const DEFRAGMENTS: &str = "etcd_disk_defrag_inflight 1";
@@ -136,7 +144,10 @@ impl Connection {
             .await
             .map_err(|error| unread(Stage::Connect, root_cause(&error)))?;
 
-        let request = request(endpoint, path)?;
+        let mut request = request(endpoint, path)?;
+        if self.shared.settings.round_trip.get() >= DISTANT {
+            request.headers_mut().insert(ACCEPT_ENCODING, HeaderValue::from_static("gzip"));
+        }
         let read = async {
             let sent = SystemTime::now();
             let answer = sender.send_request(request).await?;
@@ -152,17 +163,33 @@ impl Connection {
             None => Err(unread(Stage::Timeout, "no response in time".to_owned())),
             Some(Err(error)) => Err(unread(Stage::Transport, root_cause(&error))),
             Some(Ok((StatusCode::OK, Err(error), _))) => Err(if error.is::<LengthLimitError>() {
-                unread(Stage::ServerRefusal, "they are larger than 32 MiB".to_owned())
+                unread(Stage::ServerRefusal, TOO_LARGE.to_owned())
             } else {
                 unread(Stage::Transport, root_cause(error.as_ref()))
             }),
-            Some(Ok((StatusCode::OK, Ok(body), clock_difference))) => Ok(MetricsResponse {
-                text: String::from_utf8_lossy(&body.to_bytes()).into_owned(),
-                clock_difference,
-            }),
+            Some(Ok((StatusCode::OK, Ok(body), clock_difference))) => {
+                let text = text_of(&body.to_bytes());
+                let text = text.map_err(|reason| unread(Stage::ServerRefusal, reason))?;
+                Ok(MetricsResponse { text, clock_difference })
+            }
             Some(Ok((status, ..))) => Err(unread(Stage::ServerRefusal, status.to_string())),
         }
     }
+}
+
+/// The text in a response's body, which the server may have compressed.
+fn text_of(body: &[u8]) -> std::result::Result<String, String> {
+    if !body.starts_with(&GZIP_MAGIC) {
+        return Ok(String::from_utf8_lossy(body).into_owned());
+    }
+
+    let mut text = Vec::new();
+    let mut decoder = GzDecoder::new(body).take(MAX_SIZE as u64 + 1);
+    decoder.read_to_end(&mut text).map_err(|error| error.to_string())?;
+    if text.len() > MAX_SIZE {
+        return Err(TOO_LARGE.to_owned());
+    }
+    Ok(String::from_utf8_lossy(&text).into_owned())
 }
 
 fn is_closed(error: &Error) -> bool {

@@ -41,6 +41,9 @@ pub(crate) type Outcome = Result<Response<Body>, CallError>;
 /// tonic's encoder allocates at least this for each request.
 const ENCODER_BUFFER: usize = 8 * 1024;
 
+/// The largest HTTP/2 frame of a request.
+const FRAME: usize = 32 << 10;
+
 /// A small read that is forwarded to the leader is resent after this time without a response,
 /// because it may be lost.
 const LOST_AFTER: Duration = Duration::from_millis(500);
@@ -244,7 +247,7 @@ impl Call<'_> {
 
         let send = || {
             let body = match &self.content {
-                Content::Whole(body) => Body::new(Full::new(body.clone())),
+                Content::Whole(body) => in_frames(body.clone()),
                 Content::Stream(requests) => requests.body(),
             };
             let request = Request::from_parts(self.head.clone(), body);
@@ -267,6 +270,21 @@ impl Call<'_> {
             read().await
         }
     }
+}
+
+/// Splits a large request. Over TLS, etcd accepts frames of 1 MiB and confirms only complete ones,
+/// so an upload over a narrow link would show no progress.
+fn in_frames(mut request: Bytes) -> Body {
+    if request.len() <= FRAME {
+        return Body::new(Full::new(request));
+    }
+
+    let mut frames = Vec::new();
+    while !request.is_empty() {
+        let data = request.split_to(request.len().min(FRAME));
+        frames.push(Ok::<_, Status>(Frame::data(data)));
+    }
+    Body::new(StreamBody::new(stream::iter(frames)))
 }
 
 /// Buffers the whole response, so that the call can be retried elsewhere if the response breaks

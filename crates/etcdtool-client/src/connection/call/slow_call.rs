@@ -148,8 +148,10 @@ impl Connection {
         loop {
             let request = async {
                 Deadline::after(pause).over().await;
+                // A distant member gets more time, but its result must come before the timeout.
+                let within = self.side_timeout(pause).min(deadline.allowed() / 2).max(pause);
                 // Boxed to keep the future small, because most calls finish before this probe.
-                let state = Box::pin(ask(self, session, token.value.clone(), pause)).await;
+                let state = Box::pin(ask(self, session, token.value.clone(), within)).await;
 
                 // On a narrow link, the probes wait behind large messages, and so prove nothing.
                 let is_moving = session

@@ -40,6 +40,9 @@ pub async fn export(
     while let Some(held) = scan.next_held().await? {
         encoder.add(&held.chunk)?;
         progress.advance(held.read);
+        // Let the caller notice a signal, because behind a slow reader the next chunk is always
+        // ready.
+        tokio::task::yield_now().await;
     }
     encoder.end()
 }

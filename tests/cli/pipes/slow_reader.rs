@@ -1,6 +1,8 @@
 //! A reader of the output that pauses, such as a pager.
 
 use std::cell::Cell;
+use std::io;
+use std::process::Stdio;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread::sleep;
@@ -11,8 +13,8 @@ use etcdtool_client::base::output::while_writing;
 use rustix::process::Signal;
 
 use crate::support::{
-    Action, Cluster, LARGE, LARGE_SIZE, Proxy, Running, Servers, drop_in, newest, put, run,
-    scratch, tool, wait_for, words, write_keys, write_large,
+    Action, Cluster, KilledOnDrop, LARGE, LARGE_SIZE, Proxy, Running, Servers, drop_in, newest,
+    put, run, scratch, signal, tool, wait_for, words, write_keys, write_large,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -161,4 +163,23 @@ fn compaction_beyond_the_read_ahead_blames_the_output() {
     assert_eq!(code, 1, "{stderr}");
     assert!(stderr.contains("the output was read too slowly"), "{stderr}");
     assert!(stderr.contains("write the output to a file"), "{stderr}");
+}
+
+#[test]
+#[ignore = "slow: waits until the output has stalled"]
+fn signal_during_a_stall_ends_the_command_before_its_buffered_output() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    write_large(&cluster, "stopped/");
+    for line in ["snapshot save -", "export"] {
+        let (proxy, forwarded) = counting(&cluster);
+        let line = format!("{line} --endpoints {}", proxy.endpoint());
+        let mut command = tool(&cluster, words(&line)).command();
+        let mut child = KilledOnDrop(command.stdout(Stdio::piped()).spawn().unwrap());
+        wait_for("the buffers to fill", || forwarded.load(Ordering::SeqCst) > 10_000_000);
+
+        signal(child.0.id() as i32, Signal::TERM);
+        let printed = io::copy(child.0.stdout.as_mut().unwrap(), &mut io::sink()).unwrap();
+        assert!(printed < 2_000_000, "{line}: {printed}");
+        assert!(!child.0.wait().unwrap().success(), "{line}");
+    }
 }

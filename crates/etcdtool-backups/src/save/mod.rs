@@ -41,6 +41,9 @@ pub async fn copy(
     while let Some((chunk, _)) = stream.next().await? {
         write(&chunk).await?;
         checksum.add(&chunk);
+        // Let the caller notice a signal, because behind a slow reader the next chunk is always
+        // ready.
+        tokio::task::yield_now().await;
     }
     stream.finish(checksum)
 }

@@ -53,20 +53,30 @@ impl Connection {
         }
     }
 
-    /// Logs in on a probe's session, and keeps it for the next calls. If its member cannot handle
-    /// the login in time, the next call dials all endpoints as usual.
+    /// Logs in on a probe's session, and keeps it for the next calls. If that login is slow, all
+    /// endpoints are dialled as well, because its member may be unable to finish it.
     async fn adopt(&self, session: Session) -> Result<()> {
         let no_token = Token::default();
-        let limit = Deadline::after(self.side_timeout(self.interval()));
-        match limit.limit(self.log_in(&no_token, &session)).await {
-            Some(Ok(token)) => {
+        let connect_anywhere = async {
+            Deadline::after(self.side_timeout(self.interval())).over().await;
+            self.connect().await
+        };
+        let token = tokio::select! {
+            biased;
+            token = self.log_in(&no_token, &session) => token,
+            // The command's own call retries a failed connection, and reports the reason.
+            _ = connect_anywhere => return Ok(()),
+        };
+
+        match token {
+            Ok(token) => {
                 self.log(&format!("connected to {}", session.endpoint()));
                 self.add_session(OpenSession { session, since: Instant::now(), token });
             }
-            Some(Err(error)) if retry::after(rpc::AUTHENTICATE, &error) == Retry::Never => {
+            Err(error) if retry::after(rpc::AUTHENTICATE, &error) == Retry::Never => {
                 return Err(error.into());
             }
-            Some(Err(_)) | None => {}
+            Err(_) => {}
         }
         Ok(())
     }

@@ -332,7 +332,9 @@ impl Reader {
         let mut hint = "keep more history on the servers";
         if self.sink.room.is_exhausted() {
             let mebibytes = STALLED_READ_AHEAD >> 20;
-            cause += &format!(": the output was read too slowly, and fell {mebibytes} MiB behind");
+            cause += &format!(
+                ": the output was read too slowly, and its reader fell {mebibytes} MiB behind"
+            );
             hint = "write the output to a file, and read it from there";
         }
 

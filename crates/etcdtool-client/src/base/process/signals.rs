@@ -179,8 +179,10 @@ impl Signals {
         let work = Box::pin(work);
         async move {
             tokio::select! {
-                done = work => done,
+                // The signal comes first, because the work's next step can block on slow output.
+                biased;
                 signal = self.next() => Err(Error::from(signal).into()),
+                done = work => done,
             }
         }
     }

@@ -82,6 +82,7 @@ pub(super) fn connection(
         proxy,
         tunnel: values.via().map(tunnel),
         dial_timeout,
+        has_default_dial_timeout: values.rank("dial-timeout") == Rank::Default,
         command_timeout,
         long_timeout: is_given.then_some(command_timeout),
         wait_for_server: values.duration("wait-for-server"),

@@ -14,7 +14,7 @@ use etcdtool_client::cluster::{Minor, Release};
 use etcdtool_client::{Result, auth, kv};
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::health::{
-    Finding, Level, Member, Observation, Scope, collect, describe_checks,
+    Finding, Level, Member, Observation, Scope, collect, describe_checks, judge,
 };
 use etcdtool_cluster::settings::EtcdSettings;
 use etcdtool_cluster::upgrade::{
@@ -105,7 +105,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     let steps = |upgrade| steps(&seen, upgrade);
     let checked = UpgradeCheckOutput::new(upgrade, findings, steps, cx.connection_flags());
     if checked.allowed {
-        let mut subject = describe_checks(&seen, &[]);
+        let mut subject = describe_checks(&seen, &judge(&seen));
         if !sources.is_empty() {
             let names: Vec<_> = sources.iter().map(|it| it.source.as_str()).collect();
             subject = format!("{subject}; the flags in {}", names.join(", "));

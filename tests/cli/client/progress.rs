@@ -63,6 +63,19 @@ fn metrics_are_small_enough_for_a_narrow_link() {
 }
 
 #[test]
+#[ignore = "slow: connects over a distant link"]
+fn default_dial_timeout_grows_with_the_round_trip() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let first = Link::new(&cluster.endpoints[0], Duration::from_millis(500), None).address();
+    // Connecting over this link takes two round trips, which is longer than the default limit.
+    let second = Link::new(&cluster.endpoints[0], Duration::from_millis(1100), None).address();
+    let map = format!("{}={second}", cluster.endpoints[0]);
+    let line = format!("endpoint status --cluster --endpoints {first} --endpoint-map {map}");
+    offline_line(&line).run().expect(0);
+    offline_line(&format!("{line} --dial-timeout 2s")).run().expect(3);
+}
+
+#[test]
 #[ignore = "slow: waits for the timeout of a request"]
 fn member_that_freezes_during_a_transfer_is_noticed() {
     let cluster = Cluster::start(&newest(), 1, &[]);

@@ -22,6 +22,8 @@ pub struct ConnectionSettings {
     pub tunnel: Option<Arc<Tunnel>>,
     /// Total timeout for host name lookup, connecting, TLS and the server's first byte.
     pub dial_timeout: Duration,
+    /// Whether no setting has chosen `dial_timeout`.
+    pub has_default_dial_timeout: bool,
     pub command_timeout: Duration,
     /// Timeout for long-running work, which has no limit by default.
     pub long_timeout: Option<Duration>,
@@ -152,6 +154,16 @@ impl ConnectionSettings {
     /// cluster and in drop-in mode, and grows with the round trip on a distant one.
     pub fn side_timeout(&self, near: Duration) -> Duration {
         if self.is_native { self.round_trip.side_timeout(near) } else { near }
+    }
+
+    /// The time limit for the next connection attempt. The default grows once a call has shown that
+    /// the cluster is distant.
+    pub(crate) fn dial_limit(&self) -> Duration {
+        if self.has_default_dial_timeout {
+            self.side_timeout(self.dial_timeout)
+        } else {
+            self.dial_timeout
+        }
     }
 
     /// The user name; `None` for a certificate or a token.

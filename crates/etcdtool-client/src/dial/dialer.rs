@@ -82,7 +82,7 @@ impl Dialer {
     }
 
     fn attempt_limit(&self) -> Deadline {
-        let timeout = self.settings.dial_timeout;
+        let timeout = self.settings.dial_limit();
         Deadline::after(if self.settings.redials { timeout.max(ETCDCTL_ATTEMPT) } else { timeout })
     }
 
@@ -104,7 +104,7 @@ impl Dialer {
     /// Opens a socket to the endpoint, with TLS if the endpoint uses it, for protocols other than
     /// HTTP/2.
     pub(crate) async fn connect(&self, endpoint: &Endpoint) -> Result<Box<dyn Stream>, DialError> {
-        let limit = Deadline::after(self.settings.dial_timeout);
+        let limit = Deadline::after(self.settings.dial_limit());
         let tls = if endpoint.is_tls() { self.tls.as_ref() } else { None };
         let mut trace = Trace::default();
         let socket = self.secure_socket(endpoint, tls, limit, &mut trace);

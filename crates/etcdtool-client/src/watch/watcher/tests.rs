@@ -20,6 +20,7 @@ fn watcher(policy: RetryPolicy, revisions: &[i64]) -> Watcher {
         proxy: None,
         tunnel: None,
         dial_timeout: Duration::from_secs(2),
+        has_default_dial_timeout: true,
         command_timeout: Duration::from_millis(50),
         long_timeout: None,
         wait_for_server: Duration::ZERO,

@@ -40,8 +40,10 @@ fn slow_metrics_are_no_evidence_that_a_member_is_down() {
         }
         Action::Forward
     });
-    let health = offline_line(&format!("health --sample 0 --endpoints {}", proxy.url())).run();
-    assert_eq!(health.stdout_text().matches("was not checked").count(), 2, "{health}");
+    // m1 and m2 are a quorum, so only the metrics can show anything about m3.
+    let endpoints = format!("{},{}", proxy.url(), site.members.client_urls[1]);
+    let health = offline_line(&format!("health --sample 0 --endpoints {endpoints}")).run();
+    assert!(health.stdout_text().contains("m3 was not checked"), "{health}");
 }
 
 fn add_voter() -> String {

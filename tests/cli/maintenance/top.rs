@@ -109,10 +109,11 @@ fn user_without_permissions_sees_what_is_allowed() {
         let cluster = Cluster::start(&version, 1, &["--auth"]);
         let add = tool(&cluster, words("user add guest --new-password-stdin"));
         add.stdin("pw").run().expect(0);
-        let line = "top -i 200ms -c 3 -o jsonl --user guest";
-        let shown = tool(&cluster, words(line)).env("ETCDTOOL_PASSWORD", "pw").run().expect(0);
-        let last = shown.stdout_text().lines().last().unwrap();
-        let last: Value = serde_json::from_str(last).unwrap();
+        let line = "top -i 200ms -o jsonl --user guest";
+        let mut top = Running::start(tool(&cluster, words(line)).env("ETCDTOOL_PASSWORD", "pw"));
+        // The watch logs in before it is refused, which can take several intervals.
+        let mut documents = (0..600).map(|_| serde_json::from_str::<Value>(&top.line()).unwrap());
+        let last = documents.find(|it| it["writes"]["problem"].is_string()).unwrap();
         let problem = last["writes"]["problem"].as_str().unwrap();
         assert!(problem.contains("guest"), "{last}");
         assert!(last["members"][0]["requests_per_second"].is_number());

@@ -277,6 +277,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("crates/etcdtool-client/src/base/process/", "/proc, and the output of a child"),
     ("crates/etcdtool-client/src/dial/dns.rs", "the resolver's settings"),
     ("crates/etcdtool-client/src/connection/login/token_cache/", "its own files"),
+    ("crates/etcdtool-client/src/maintenance/metrics.rs", "a member's compressed metrics"),
     ("crates/etcdtool-cluster/src/member_files.rs", "a write-ahead log"),
     ("crates/etcdtool-cluster/src/recovery/machine.rs", "the system's users and groups"),
     ("src/commands/kv/edit/", "a value, which keeps its bytes"),

@@ -1,4 +1,4 @@
-//! The round trips of everyday commands, beside those of the newest installed etcdctl.
+//! Counts the round trips of everyday commands, for etcdtool and the newest installed etcdctl.
 
 use std::time::Duration;
 

@@ -208,7 +208,7 @@ impl Sample {
     }
 }
 
-/// The value of one label among those of a series, such as `{code="OK",type="unary"}`.
+/// The value of one label in a series' labels, such as `{code="OK",type="unary"}`.
 pub(crate) fn label<'a>(labels: &'a str, name: &str) -> Option<&'a str> {
     labels.split(['{', ',']).find_map(|pair| {
         let (value, _) = pair.strip_prefix(name)?.strip_prefix("=\"")?.split_once('"')?;

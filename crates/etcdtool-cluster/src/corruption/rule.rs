@@ -8,7 +8,7 @@ use crate::quorum::majority;
 /// The member ID of an alarm for which etcd could not identify the damaged member.
 const WHOLE_CLUSTER: &str = "0";
 
-/// What is known about the CORRUPT alarms of a cluster.
+/// A cluster's CORRUPT alarms, and its voters' hashes.
 #[derive(Clone, Debug, Default)]
 pub struct Corruption {
     /// The hex IDs that the alarms name; empty if no alarm is raised.

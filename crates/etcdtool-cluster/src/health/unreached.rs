@@ -1,4 +1,4 @@
-//! What is known about members that have no address which this machine can use.
+//! Judges members that this machine cannot reach, by the other members' connections to them.
 
 use super::observation::{Member, Observation, Problem};
 use super::peers::connects;
@@ -17,7 +17,7 @@ pub(super) fn mark_disconnected(members: &mut [Member]) {
     }
 }
 
-/// Why the failure of a voter would change no finding but those of `members`.
+/// Why a voter's failure can go unnoticed if the check `members` is excluded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BlindSpot {
     /// The gRPC proxy hides the members.

@@ -30,7 +30,7 @@ pub(crate) struct Traffic {
     /// ask for votes, after it has lost its leader.
     campaigns: f64,
     /// Whether a peer may run an older version of etcd. Its heartbeats are then larger, and could
-    /// make up for those of a frozen peer.
+    /// make up for a frozen peer's missing heartbeats.
     pub(crate) has_older_peer: bool,
 }
 

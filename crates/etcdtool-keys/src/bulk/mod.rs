@@ -118,8 +118,8 @@ struct Transaction<T> {
     batch: Batch,
     /// The batch size, set when the transaction is sent.
     bytes: usize,
-    /// The bytes per second that the link has carried until the response, including those of the
-    /// transactions ahead of this one.
+    /// The bytes per second that the link has carried until the response, including the bytes of
+    /// the transactions ahead of this one.
     speed: f64,
     tags: Vec<T>,
     hashes: Vec<u64>,

@@ -116,7 +116,7 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
 }
 
 /// Checks that the cluster works without the member `id`, and compares the files with it. Returns
-/// what is known about CORRUPT alarms.
+/// the CORRUPT alarms and the voters' hashes.
 pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> Result<Corruption> {
     safety::check_directory(files, id).map_err(refusal)?;
 

@@ -23,7 +23,7 @@ pub(super) struct Elections {
 }
 
 impl Elections {
-    /// Adds what an interval shows, and drops what is no longer recent.
+    /// Adds an interval's elections and restarts, and drops the ones older than 15 minutes.
     pub(super) fn update(&mut self, members: &[Member], now: Instant) {
         let terms = members.iter().filter_map(|it| Some(it.status.as_ref().ok()?.raft_term));
         if let Some(term) = terms.max() {

@@ -20,7 +20,7 @@ pub(super) fn run(bytes: &[u8]) {
         let (raw, nothing) = (raw.collect::<Vec<_>>(), Environment::new(mode, []));
         let _ = (Style::guess(&raw, &nothing), requested_color(&raw, &nothing));
         match cli::parse(line, mode, false) {
-            Parsed::Run(cli) => drop(cli.command.needs_cluster()),
+            Parsed::Run(cli) => drop(cli.command.describe().needs_cluster()),
             Parsed::Text(text) => assert!(is_harmless(text.as_bytes())),
             Parsed::Wrong(error) => is_reported(&error),
         }

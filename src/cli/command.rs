@@ -34,9 +34,8 @@ use crate::commands::maintenance::diagnose::{self, DiagnoseArgs};
 use crate::commands::maintenance::snapshot::SnapshotCommand;
 use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space, top};
 use crate::commands::watch::{self, wait};
-use crate::output::{Printer, Work};
+use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::SourceOptions;
 
 #[derive(Clone, Debug, Subcommand)]
 pub enum Command {
@@ -116,106 +115,6 @@ pub enum Command {
 type Running<'a> = Pin<Box<dyn Future<Output = Result<Outcome>> + 'a>>;
 
 impl Command {
-    /// Whether the command has to connect to the user's cluster.
-    pub fn needs_cluster(&self) -> bool {
-        let is_ours = !matches!(
-            self,
-            Self::Version(_) | Self::Config(_) | Self::Member(MemberCommand::Recover(_))
-        );
-        !self.is_local() && is_ours
-    }
-
-    /// Whether the command never connects to the user's cluster, so that connection variables are
-    /// ignored.
-    pub fn is_local(&self) -> bool {
-        match self {
-            Self::Config(command) => command.is_local(),
-            Self::Playground(_)
-            | Self::BoundToParent(_)
-            | Self::Check(CheckCommand::Disk(_))
-            | Self::Completion(_)
-            | Self::Hashkv(_)
-            | Self::Migrate(_)
-            | Self::Man(_)
-            | Self::Options(_)
-            | Self::Help(_) => true,
-            Self::Auth(command) => command.is_local(),
-            Self::Defrag(args) => args.is_local(),
-            Self::Snapshot(command) => command.is_local(),
-            Self::Backup(command) => command.is_local(),
-            Self::Diff(args) => args.is_local(),
-            Self::Kube(command) => command.is_local(),
-            _ => self.reads_file(),
-        }
-    }
-
-    /// Whether keys are read from files instead of a cluster.
-    pub fn reads_file(&self) -> bool {
-        match self {
-            Self::Health(args) => args.reads_file(),
-            Self::History(args) => args.reads_file(),
-            Self::Diagnose(args) => args.reads_file(),
-            Self::Diff(args) => args.reads_only_files(),
-            Self::Space(args) => args.reads_file(),
-            Self::Kube(command) => command.reads_file(),
-            _ => self.source().is_some_and(|source| source.file().is_some()),
-        }
-    }
-
-    /// Whether the command reads keys, and `--consistency s` would let it do so without a quorum.
-    pub(super) fn reads_with_quorum(&self) -> bool {
-        match self {
-            Self::Kube(KubeCommand::Get(args)) => !args.source().is_serializable(),
-            _ => self.source().is_some_and(|it| !it.is_serializable()),
-        }
-    }
-
-    /// The source of a command that reads keys.
-    fn source(&self) -> Option<&SourceOptions> {
-        Some(match self {
-            Self::Get(args) => args.source(),
-            Self::Export(args) => args.source(),
-            Self::Count(args) => args.source(),
-            Self::Browse(args) => args.source(),
-            Self::Ls(args) => args.source(),
-            Self::Tree(args) => args.source(),
-            Self::Du(args) => args.source(),
-            _ => return None,
-        })
-    }
-
-    /// The kind of the command's work. A command that is not listed is finished without a reader.
-    pub(super) fn work(&self) -> Work {
-        match self {
-            Self::Get(args) if !args.requires_each() => Work::LongRead,
-            Self::Kube(KubeCommand::Get(args)) if !args.has_names() => Work::LongRead,
-            Self::Top(args) if args.count.is_some() => Work::LongRead,
-            Self::Export(_)
-            | Self::Ls(_)
-            | Self::Tree(_)
-            | Self::Du(_)
-            | Self::History(_)
-            | Self::Lease(LeaseCommand::List(_))
-            | Self::Snapshot(SnapshotCommand::Save(_))
-            | Self::Kube(KubeCommand::Log(_)) => Work::LongRead,
-            Self::Mirror(args) if !args.once => Work::Endless,
-            Self::Watch(_)
-            | Self::Top(_)
-            | Self::Elect(_)
-            | Self::MakeMirror(_)
-            | Self::Lease(LeaseCommand::KeepAlive(_)) => Work::Endless,
-            _ => Work::Finite,
-        }
-    }
-
-    /// Whether the settings of the context apply.
-    pub fn uses_context(&self) -> bool {
-        match self {
-            Self::Config(command) => command.uses_context(),
-            _ => !self.is_local(),
-        }
-    }
-
     /// Starts the command. Each command's future is boxed separately, so that the other commands
     /// cost neither stack space nor time.
     pub fn run<'a>(&'a self, cx: &'a Context, printer: &'a mut Printer) -> Running<'a> {

@@ -7,6 +7,7 @@ pub(super) use self::wrong_line::for_wrong_line;
 use etcdtool_client::Error;
 use etcdtool_client::base::error::{Kind, ServerError};
 
+use super::description::Target;
 use super::{Cli, Command};
 use crate::commands::auth::user::UserCommand;
 
@@ -28,7 +29,7 @@ pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
         Command::Put(_) | Command::Txn(_) if error.is(ServerError::NoSpace) => {
             error.add_hint("the write that exceeded the quota may have been applied")
         }
-        _ if lacks_quorum && command.reads_with_quorum() => {
+        _ if lacks_quorum && command.describe().target == Target::QuorumRead => {
             error.add_hint("--consistency s needs no quorum, but can return old data")
         }
         _ => error,

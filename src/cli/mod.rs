@@ -4,6 +4,7 @@ mod abbreviation;
 mod aliases;
 mod command;
 mod complete;
+mod description;
 mod etcdctl;
 mod flag_groups;
 mod from_glob;

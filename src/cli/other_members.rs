@@ -30,7 +30,7 @@ pub(super) fn add_hint(error: Error, command: &Command, cx: &Context) -> Error {
     let is_failure = matches!(error.kind(), Kind::Unreachable | Kind::Unhealthy);
     if defragments
         || !is_failure
-        || !command.needs_cluster()
+        || !command.describe().needs_cluster()
         || !own.is_local()
         || tunnel.via().names_cluster()
     {

@@ -11,6 +11,7 @@ use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::base::{Outcome, Reporter, exit, output};
 use etcdtool_client::{Error, Result};
 
+use crate::cli::description::Target;
 use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
@@ -117,7 +118,7 @@ fn resolve_and_run(
     mut style: Style,
     mut process: Process,
 ) -> u8 {
-    if cli.command.is_local() {
+    if cli.command.describe().is_local() {
         process.environment = process.environment.without_cluster();
     }
 
@@ -138,7 +139,7 @@ fn resolve_and_run(
     };
 
     let mut settings = match settings(cli, called_as, &process.environment) {
-        Ok(settings) if cli.command.needs_cluster() => settings,
+        Ok(settings) if cli.command.describe().needs_cluster() => settings,
         Ok(settings) => settings.without_prompt(),
         Err(error) => {
             let reporter = Reporter::new(process.stderr, called_as.program(), false, 0)
@@ -176,7 +177,7 @@ fn resolve_and_run(
         process.stdout
     };
     let mut printer = printer(stdout, terminals.stdout, &cli.command, called_as, &settings)
-        .for_work(cli.command.work())
+        .for_work(cli.command.describe().work)
         .with_notes(reporter.clone(), style.color);
     if settings.output.force_tty && called_as.is_native() {
         printer.force_terminal(process.environment.columns());
@@ -286,7 +287,7 @@ fn reach_cluster(
     environment: &Environment,
     reporter: &Reporter,
 ) -> Result<()> {
-    if command.needs_cluster() {
+    if command.describe().needs_cluster() {
         print_warnings(settings, reporter);
         if called_as.is_drop_in()
             && reporter.is_terminal()
@@ -299,7 +300,7 @@ fn reach_cluster(
         return discover(command, settings, reporter);
     }
 
-    if !command.is_local()
+    if !command.describe().is_local()
         && !matches!(command, Command::Config(_))
         && settings.connection.tunnel.is_some()
     {
@@ -344,7 +345,7 @@ fn discover(command: &Command, settings: &mut Settings, reporter: &Reporter) -> 
 /// Waits for a server that is starting, if `--wait-for-server` is set or etcdctl would wait.
 fn wait_for_server(cli: &Cli, context: &Context) -> Result<()> {
     let settings = &context.settings().connection;
-    if cli.command.needs_cluster() && !settings.wait_for_server.is_zero() {
+    if cli.command.describe().needs_cluster() && !settings.wait_for_server.is_zero() {
         return match &cli.command {
             // A probe does not wait, because a member without a leader still counts as live.
             Command::Health(args) if args.is_probe() => Ok(()),
@@ -369,16 +370,16 @@ fn wait_for_server(cli: &Cli, context: &Context) -> Result<()> {
 }
 
 fn settings(cli: &Cli, called_as: Mode, environment: &Environment) -> Result<Settings> {
-    if cli.command.reads_file()
+    if cli.command.describe().target == Target::Files
         && let Some(name) = cli.options.settings.of_connection()
     {
         let message = format!("--{name} has no effect: the command only reads files");
         return Err(Error::usage(message));
     }
-    if !called_as.is_drop_in() && !cli.command.uses_context() {
+    if !called_as.is_drop_in() && !cli.command.describe().uses_context() {
         return Settings::without_context(&cli.options, environment, called_as);
     }
-    if !called_as.is_drop_in() || cli.command.needs_cluster() {
+    if !called_as.is_drop_in() || cli.command.describe().needs_cluster() {
         return Settings::resolve(&cli.options, environment, called_as);
     }
     // etcdctl validates most settings only when it connects. Until then, the only error is a flag

@@ -6,6 +6,7 @@ use etcdtool_client::base::Suggestion;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_keys::txn::words;
 
+use crate::cli::description::Target;
 use crate::cli::{Parsed, parse};
 
 fn read(command: &str) -> Parsed {
@@ -119,9 +120,9 @@ fn each_suggestion_can_be_run_and_needs_its_flags() {
                 assert_eq!(is_config, constructor == "on_config", "{command}");
                 if let Parsed::Run(cli) = check_grammar(&command) {
                     // Such a command refuses connection flags.
-                    let reads_file = cli.command.reads_file();
+                    let reads_file = cli.command.describe().target == Target::Files;
                     assert!(!reads_file || constructor == "local", "{command}");
-                    let is_local = cli.command.is_local();
+                    let is_local = cli.command.describe().is_local();
                     assert!(!is_local || constructor != "on_cluster", "{command}");
                 }
                 count += 1;

@@ -47,14 +47,6 @@ pub enum AuthCommand {
 }
 
 impl AuthCommand {
-    /// Whether it works without a cluster.
-    pub fn is_local(&self) -> bool {
-        match self {
-            Self::Export(args) => args.reads_file(),
-            _ => matches!(self, Self::Forget(_)),
-        }
-    }
-
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Enable(_) => printer.run(enable::enable(cx)).await,

@@ -51,27 +51,6 @@ pub enum KubeCommand {
 }
 
 impl KubeCommand {
-    /// Whether the current cluster and its settings are not used.
-    pub fn is_local(&self) -> bool {
-        match self {
-            Self::Diff(args) => args.is_local(),
-            _ => self.reads_file(),
-        }
-    }
-
-    /// Whether it reads files instead of a cluster.
-    pub fn reads_file(&self) -> bool {
-        match self {
-            Self::Get(args) => args.source().file().is_some(),
-            Self::Encryption(args) => args.source().file().is_some(),
-            Self::Check(args) => args.source().file().is_some(),
-            Self::Du(args) => args.source().file().is_some(),
-            Self::Diff(args) => args.reads_only_files(),
-            Self::Log(args) => args.source().file().is_some(),
-            Self::Restore(_) | Self::Undelete(_) => false,
-        }
-    }
-
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Get(args) => get::run(args, cx, printer).await,

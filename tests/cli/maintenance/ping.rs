@@ -3,6 +3,8 @@
 mod failures;
 mod gateway;
 
+use std::process::Stdio;
+
 use serde_json::{Value, json};
 
 use crate::faults::endpoints::Refusing;
@@ -337,6 +339,22 @@ fn ping_detects_one_member_behind_two_endpoints() {
     let remark = answer["remarks"][0].as_str().unwrap();
     assert!(remark.starts_with("these endpoints have the same member ID, "), "{remark}");
     assert!(remark.ends_with(&format!("{url}, {again}")), "{remark}");
+}
+
+#[test]
+fn ping_count_ends_with_the_verdict_so_far_when_its_reader_leaves() {
+    let good = &SERVERS.newest().endpoints[0];
+    let refusing = Refusing::new();
+    for (endpoints, code) in [(good.clone(), 0), (format!("{good},{}", refusing.url()), 6)] {
+        let line = format!("ping -c 20 -i 1ms --endpoints {endpoints}");
+        let closed_pipe = std::io::pipe().unwrap().1;
+        let mut ping = offline_line(&line).command();
+        let ended = ping.stdout(closed_pipe).stderr(Stdio::piped()).output().unwrap();
+        let stderr = String::from_utf8_lossy(&ended.stderr);
+        assert_eq!(ended.status.code(), Some(code), "{stderr}");
+        let summary = stderr.lines().next().unwrap();
+        assert!(summary.contains(" 0 failed") && !summary.contains(": 20 successful"), "{stderr}");
+    }
 }
 
 #[test]

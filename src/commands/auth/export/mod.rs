@@ -45,7 +45,7 @@ pub struct ExportArgs {
 }
 
 impl ExportArgs {
-    pub(super) fn reads_file(&self) -> bool {
+    pub fn reads_file(&self) -> bool {
         self.from.is_some()
     }
 

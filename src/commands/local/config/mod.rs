@@ -40,16 +40,6 @@ pub enum ConfigCommand {
 }
 
 impl ConfigCommand {
-    /// Whether the command uses only the config file, and no other setting.
-    pub fn is_local(&self) -> bool {
-        !matches!(self, Self::Explain(_) | Self::ImportEnv(_))
-    }
-
-    /// Whether the settings of the context apply.
-    pub fn uses_context(&self) -> bool {
-        matches!(self, Self::Explain(_))
-    }
-
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::GetContexts(args) => get_contexts::run(args, cx, printer),

@@ -155,11 +155,6 @@ async fn in_thread<T: Send + 'static>(
 }
 
 impl BackupCommand {
-    /// Whether it works without a cluster.
-    pub fn is_local(&self) -> bool {
-        !matches!(self, Self::Create(_) | Self::Follow(_))
-    }
-
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Create(args) => create::run(args, cx, printer).await,

@@ -48,7 +48,7 @@ pub struct PingArgs {
     gateway: bool,
     /// Ping N times, then print each endpoint's timings on stderr
     #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
-    count: Option<u32>,
+    pub count: Option<u32>,
     /// Pause between two rounds
     #[arg(short, long, value_name = "DURATION", default_value = "1s", value_parser = positive,
         requires = "count")]
@@ -82,7 +82,7 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
             tokio::time::sleep(args.interval).await;
         }
         let pinged = ping(&endpoints, args, cx).await?;
-        show.next(&pinged)?;
+        let shown = show.next(&pinged);
         if round == 0 {
             warn(&pinged, cx);
         }
@@ -93,6 +93,10 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         // Drop repeats, because the exit code depends only on whether all rounds had the same
         // result.
         failures.dedup();
+        // Keep the verdict so far. The printer has recorded the failed write for the exit code.
+        if shown.is_err() {
+            break;
+        }
     }
     show.end()?;
 

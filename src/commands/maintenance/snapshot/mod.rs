@@ -37,11 +37,6 @@ pub enum SnapshotCommand {
 }
 
 impl SnapshotCommand {
-    /// Whether it works without a cluster.
-    pub fn is_local(&self) -> bool {
-        !matches!(self, Self::Save(_))
-    }
-
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
         match self {
             Self::Save(args) => run_save(args, cx, printer).await,

@@ -89,6 +89,14 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("user list --detail", "a flag of `etcdtool user get`"),
         ("snapshot diff a b", "`etcdtool diff`"),
         ("backup /var/backups", "are: create, follow, list"),
+        // An unknown flag that cannot be a value, or a flag of COMMAND.
+        ("put k v --if-not-exists", "did you mean --if-absent?"),
+        ("put --no-overwrite k v", "did you mean --if-absent?"),
+        ("put k v --frobnicate", "--help shows the flags"),
+        ("put k --ttl 5s -o json --frobnicate", "write -- before a value"),
+        ("lock a --no-wait -- job", "--wait 0"),
+        ("lock a --tttl 5 -- job", "did you mean --ttl?"),
+        ("lock a --ttl 5 --frobnicate -- job", "--help shows the flags"),
         // The table.
         ("snapshot restore a.db --prefix app/", "--from FILE, `etcdtool undelete` brings"),
         ("user add app --prefix app/", "--readwrite"),
@@ -134,6 +142,7 @@ fn hints_for_wrong_lines_repeat_no_secret() {
         "put k --value=hunter2",
         "put k v --prev-kv=hunter2",
         "put k --hunter2",
+        "put k v --hunter2",
         "user add app hunter2",
         "user add app --new-password-stdin=hunter2",
         "user passwd app --no-password=hunter2",

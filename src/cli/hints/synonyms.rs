@@ -28,6 +28,7 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("--value --values --value-only --values-only", "--print-value-only"),
     ("--keys --name-only", "--keys-only"),
     ("--expire --expires --expiry", "--ttl"),
+    ("--if-not-exists --no-overwrite --no-clobber --nx", "--if-absent"),
     ("--max-depth --level --levels -L -s", "--depth"),
     ("--stat", "--summary"),
     ("--patch -p", "--diff --values"),

@@ -28,6 +28,8 @@ struct Typed<'a> {
     path: String,
     /// The command's own flags and its parents' flags.
     flags: Vec<&'a Arg>,
+    /// The words after the command's name.
+    words: Vec<String>,
 }
 
 /// Returns a hint for the parse error. `program` must contain all commands, and the command names
@@ -97,15 +99,50 @@ impl<'a> Typed<'a> {
         let mut command = program;
         let mut names = Vec::new();
         let mut flags: Vec<_> = program.get_arguments().collect();
-        let mut words = words.iter().skip(1);
-        while let Some(below) = words.next().and_then(|word| subcommand(command, word)) {
+        let mut leading = words.iter().skip(1);
+        while let Some(below) = leading.next().and_then(|word| subcommand(command, word)) {
             command = below;
             names.push(command.get_name());
             flags.extend(command.get_arguments());
         }
         flags.retain(|it| !it.is_hide_set() && !it.is_positional());
         let path = names.join(" ");
-        Self { program, command, path, flags }
+        let rest = words.iter().skip(1 + names.len());
+        let words = rest.map(|word| word.to_string_lossy().into_owned()).collect();
+        Self { program, command, path, flags, words }
+    }
+
+    /// Counts the words that are neither flags nor the values of known flags.
+    fn count_arguments(&self, words: &[String]) -> usize {
+        let mut count = 0;
+        let mut words = words.iter();
+        while let Some(word) = words.next() {
+            if word == "--" {
+                return count + words.len();
+            }
+            if !word.starts_with('-') {
+                count += 1;
+                continue;
+            }
+            let flag = find(self.command, word).or_else(|| find(self.program, word));
+            let has_attached_value = !word.starts_with("--") && word.len() > 2;
+            if flag.is_some_and(takes_value) && !has_attached_value {
+                words.next();
+            }
+        }
+        count
+    }
+
+    /// Whether the line lacks an argument, so that an unknown flag may have been meant as one.
+    fn lacks_argument(&self) -> bool {
+        let expected = self.command.get_positionals().filter(|it| !it.is_last_set());
+        self.count_arguments(&self.words) < expected.count()
+    }
+
+    /// Whether the flag comes after the NAME and the COMMAND of `lock`.
+    fn follows_locked_command(&self, flag: &str) -> bool {
+        let before = self.words.split(|word| word.starts_with(flag)).next().unwrap_or_default();
+        self.path == "lock" && self.count_arguments(before) > 1
     }
 
     fn advice(&self, word: &str) -> Option<String> {
@@ -114,7 +151,7 @@ impl<'a> Typed<'a> {
 
     fn for_flag(&self, flag: &str, may_be_secret: bool) -> Option<String> {
         let advice = self.advice(flag);
-        if self.path == "lock" {
+        if self.follows_locked_command(flag) {
             let advice = advice.map(|it| it + "; ").unwrap_or_default();
             return Some(advice + "write -- before a command with flags");
         }
@@ -128,7 +165,7 @@ impl<'a> Typed<'a> {
         let names = self.flags.iter().filter_map(|it| it.get_long());
         let similar = nearest(flag.trim_start_matches('-'), names.chain(["help"]));
         let similar = similar.map(|name| did_you_mean(format!("--{name}")));
-        if !may_be_secret {
+        if !may_be_secret || !self.lacks_argument() {
             return similar.or_else(|| self.flag_of_others(flag));
         }
         let similar = similar.map(|it| it + " if not, ").unwrap_or_default();

@@ -116,6 +116,23 @@ fn defrag_frees_space_and_shows_sizes() {
 }
 
 #[test]
+fn defrag_that_frees_little_names_the_next_step_on_a_terminal() {
+    each_alone(|server| {
+        let names_reclaim = |flags: &str| {
+            let done = run(server, &format!("defrag {flags}")).expect(0);
+            assert!(!done.stdout_text().contains("reclaim"), "{done}");
+            let stderr = done.stderr_text();
+            stderr.contains("space reclaim --dry-run`") && stderr.contains("drops the history")
+        };
+        fragment(server);
+        assert!(!names_reclaim("--force-tty"));
+        assert!(names_reclaim("--force-tty"));
+        assert!(!names_reclaim("--force-tty --if-free 100%"));
+        assert!(!names_reclaim(""));
+    });
+}
+
+#[test]
 fn defrag_of_an_unreachable_member_exits_with_3_or_6() {
     let server = &Cluster::start(&newest(), 1, &[]);
     for wrong in ["--if-free 200%", "--timeout x", "extra"] {

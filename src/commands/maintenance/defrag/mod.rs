@@ -9,9 +9,9 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbStatusResponse;
-use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::{duration, humanize};
+use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree};
 use etcdtool_cluster::health::risks_of_defragmenting;
@@ -35,6 +35,9 @@ A member keeps voting while it defragments, but serves no clients. So members ar
 one at a time, the leader last, and each has to be healthy before and after. There is no time
 limit, because the server continues even without the client: after a lost connection, the command
 waits until the member serves reads again. After a failure no other member is started.";
+
+/// A defragmentation that frees less than this share of the databases has freed little.
+const LITTLE_PERCENT: i64 = 10;
 
 /// Defragment members, one at a time
 #[derive(Args, Clone, Debug)]
@@ -81,6 +84,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     } else {
         ProgressLine::Permanent
     };
+    let is_for_person = printer.audience().is_person();
     let mut show = printer.series::<DefragOutput>()?;
     // Free space comes in pages of at least 4 KiB, so the user probably forgot the unit of a
     // smaller size.
@@ -146,10 +150,43 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         progress,
         has_changed: false,
     };
-    let report = |target, done, took| show.next(&DefragOutput::done(target, done, took));
+    let mut sizes = Sizes::default();
+    let report = |target: DefragTarget, done: Result<PbStatusResponse>, took| {
+        if let Ok(after) = &done {
+            sizes.add(&target.status, after);
+        }
+        show.next(&DefragOutput::done(target, done, took))
+    };
     let result = sequence.run(targets, async |_| Ok(()), report, cx).await;
     show.end()?;
-    result.map(|()| Outcome::DONE)
+    result?;
+
+    if is_for_person && sizes.has_freed_little() {
+        cx.reporter().status(&message!(
+            "little space was freed; if old revisions fill the database, `{}` previews a compaction, which drops the history",
+            Suggestion::on_cluster("space reclaim --dry-run")
+        ));
+    }
+    Ok(Outcome::DONE)
+}
+
+/// The total size of the defragmented databases, in bytes.
+#[derive(Default)]
+struct Sizes {
+    before: i64,
+    after: i64,
+}
+
+impl Sizes {
+    fn add(&mut self, before: &PbStatusResponse, after: &PbStatusResponse) {
+        self.before = self.before.saturating_add(before.db_size);
+        self.after = self.after.saturating_add(after.db_size);
+    }
+
+    /// False if no member was defragmented.
+    fn has_freed_little(&self) -> bool {
+        self.before.saturating_sub(self.after) < self.before / 100 * LITTLE_PERCENT
+    }
 }
 
 /// Returns the member unless it has too little free space, even once its size has settled.

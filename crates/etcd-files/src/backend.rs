@@ -274,8 +274,13 @@ impl Lease {
 }
 
 impl Alarm {
+    /// Whether the type is `CORRUPT`.
+    pub fn is_corrupt(&self) -> bool {
+        self.kind == 2
+    }
+
     /// Decodes the entry's key, because etcd stores an alarm as a key without a value.
-    fn decode(key: &[u8], _: &[u8]) -> Option<Self> {
+    pub(crate) fn decode(key: &[u8], _: &[u8]) -> Option<Self> {
         let mut alarm = Self::default();
         protobuf::fields(key, |number, value| match (number, value) {
             (1, Value::Number(member)) => alarm.member = member,

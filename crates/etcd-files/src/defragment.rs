@@ -17,8 +17,8 @@ const TEMPORARY: &str = "db.tmp.";
 
 /// Replaces the `db` file of a stopped member by a copy without free pages.
 ///
-/// Nothing is changed if this fails or is cancelled in time. Fails with `WouldBlock` while etcd is
-/// running.
+/// Nothing is changed if this is cancelled in time, or if it fails without
+/// [`Error::failed_sync`]. Fails with `WouldBlock` while etcd is running.
 pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(), Error> {
     // Resolve symlinks, so that the target file is replaced and not the link.
     let path = fs::canonicalize(path)?;
@@ -37,10 +37,17 @@ pub fn defragment(path: impl AsRef<Path>, is_cancelled: &AtomicBool) -> Result<(
     new.persist(&path).map_err(|error| error.error)?;
     // Invalidate the old file only after the folder is synced, because until then a power failure
     // can bring that file back.
-    if sync_folder(folder).is_ok() {
-        let _ = old.map(invalidate);
+    match sync_folder(folder) {
+        Ok(()) => drop(old.map(invalidate)),
+        Err(error) if is_unsupported(&error) => {}
+        Err(error) => return Err(Error::unsynced(error)),
     }
     Ok(())
+}
+
+/// Whether a sync has failed because the file system cannot sync directories at all.
+fn is_unsupported(error: &io::Error) -> bool {
+    matches!(error.kind(), io::ErrorKind::InvalidInput | io::ErrorKind::Unsupported)
 }
 
 /// Removes the temporary databases that killed processes left behind. etcd before 3.7 also does

@@ -70,7 +70,13 @@ impl<'a> Edit<'a> {
     }
 
     /// Writes the changes to the file that contains the database, or to a copy of it.
-    pub fn write(mut self, mut file: &File) -> io::Result<()> {
+    pub fn write(self, file: &File) -> io::Result<()> {
+        self.commit(file)?;
+        file.sync_all()
+    }
+
+    /// Like [`write`](Self::write), without the final sync. A failure leaves the old content.
+    pub(crate) fn commit(mut self, mut file: &File) -> io::Result<()> {
         let buckets = std::mem::take(&mut self.buckets);
         let root = self.add_leaf(EntryKind::Bucket, as_slices(&buckets));
         let root = root.map_err(io::Error::other)?;
@@ -80,8 +86,7 @@ impl<'a> Edit<'a> {
         let new_pages = self.pages.len() as u64 / self.database.page_size();
         let (position, meta) = self.database.next_transaction(root, new_pages);
         file.seek(SeekFrom::Start(position))?;
-        file.write_all(&meta)?;
-        file.sync_all()
+        file.write_all(&meta)
     }
 
     fn set_root(&mut self, bucket: &str, root: u64) {

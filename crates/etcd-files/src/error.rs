@@ -12,6 +12,33 @@ pub enum Error {
     Io(io::Error),
 }
 
+impl Error {
+    /// The error for a change that was made, but whose final sync has failed.
+    pub(crate) fn unsynced(error: io::Error) -> Self {
+        Self::Io(io::Error::other(Unsynced(error)))
+    }
+
+    /// The reason why the final sync failed, if the file was changed despite this error. A power
+    /// failure can then undo the change.
+    pub fn failed_sync(&self) -> Option<&io::Error> {
+        let Self::Io(error) = self else { return None };
+        let Unsynced(reason) = error.get_ref()?.downcast_ref()?;
+        Some(reason)
+    }
+}
+
+/// The content of an [`Error::Io`] that [`Error::failed_sync`] recognises.
+#[derive(Debug)]
+struct Unsynced(io::Error);
+
+impl fmt::Display for Unsynced {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "the change may not be on the disk: {}", self.0)
+    }
+}
+
+impl std::error::Error for Unsynced {}
+
 impl From<Damage> for Error {
     fn from(damage: Damage) -> Self {
         Self::Damage(damage)

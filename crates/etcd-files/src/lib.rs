@@ -71,7 +71,7 @@ pub use replay::{Replay, ReplayProgress};
 pub use request::{Action, Condition, ConditionTarget, Operation, Request};
 pub use restore::{EarlyCopy, Restore, RestoreError};
 pub use salvage::{Loss, Salvage};
-pub use stream_check::StreamCheck;
+pub use stream_check::{StreamCheck, StreamSummary};
 pub use summary::Summary;
 pub use temporary::TemporaryDatabase;
 pub use unapplied::Unapplied;

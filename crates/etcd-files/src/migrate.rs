@@ -56,7 +56,7 @@ pub enum MigrateError {
     Unsupported(StorageVersion, StorageVersion),
     /// The write-ahead log has entries that only this version or a later one can read.
     NewerEntries(StorageVersion),
-    /// The database is damaged, or can't be read or written.
+    /// The database is damaged, or can't be read or written. See also [`Error::failed_sync`].
     Database(Error),
     /// The write-ahead log is damaged, or can't be read.
     Log(FileError),
@@ -107,7 +107,8 @@ pub fn migrate(
     })?;
 
     file.check_complete()?;
-    edit.write(file.file())?;
+    edit.commit(file.file())?;
+    file.file().sync_all().map_err(Error::unsynced)?;
     Ok(current)
 }
 

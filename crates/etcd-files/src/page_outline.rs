@@ -3,7 +3,7 @@
 use crate::backend::{COMPACTION_KEYS, KNOWN_BUCKETS, is_decodable};
 use crate::database::tree::{OUT_OF_ORDER, Order, Root};
 use crate::leaf::{EntryKind, Leaf};
-use crate::{Damage, Page, PageKind, Record, Revision};
+use crate::{Alarm, Damage, Page, PageKind, Record, Revision};
 
 /// How many bytes of a key to keep: one more than the longest encoded revision.
 pub(crate) const PREFIX: usize = 19;
@@ -95,6 +95,8 @@ pub(crate) struct Values {
     wrong_formats: u8,
     /// The latest compaction, if the bucket is `meta`.
     compaction: i64,
+    /// Whether an entry is the alarm CORRUPT, if the bucket is `alarm`.
+    has_corrupt_entry: bool,
 }
 
 /// A leaf of the bucket list. Its inline buckets have already been checked.
@@ -105,6 +107,8 @@ pub(crate) struct Buckets {
     /// The latest revision in the inline buckets.
     pub(crate) revision: i64,
     pub(crate) has_key_bucket: bool,
+    /// Whether an inline bucket has the alarm CORRUPT.
+    pub(crate) has_corrupt_alarm: bool,
 }
 
 impl Outline {
@@ -196,12 +200,20 @@ impl Values {
             .map(|(revision, _)| revision.main)
             .max()
             .unwrap_or(0);
-        Ok(Some(Self { range, wrong_formats, compaction }))
+        let mut alarms = leaf.entries().map_while(|(key, value)| Alarm::decode(key, value));
+        let has_corrupt_entry = alarms.any(|alarm| alarm.is_corrupt());
+        Ok(Some(Self { range, wrong_formats, compaction, has_corrupt_entry }))
     }
 
     /// A leaf of which only the last key has been read.
     pub(crate) fn of_last_key(key: &[u8]) -> Self {
-        Self { range: Some([Prefix::of(key); 2]), wrong_formats: 0, compaction: 0 }
+        let range = Some([Prefix::of(key); 2]);
+        Self { range, wrong_formats: 0, compaction: 0, has_corrupt_entry: false }
+    }
+
+    /// Whether the leaf has the alarm CORRUPT, as a part of a bucket with this format.
+    pub(crate) fn has_corrupt_alarm(&self, format: Format) -> bool {
+        self.has_corrupt_entry && format.name() == b"alarm"
     }
 
     /// Checks the leaf on `page` as a part of a bucket. Returns the latest revision that the leaf
@@ -227,17 +239,23 @@ impl Buckets {
         if !spend_on(leaf, budget) {
             return Err(too_large());
         }
-        let mut buckets =
-            Self { range: key_range(leaf)?, roots: Vec::new(), revision: 0, has_key_bucket: false };
+        let mut buckets = Self {
+            range: key_range(leaf)?,
+            roots: Vec::new(),
+            revision: 0,
+            has_key_bucket: false,
+            has_corrupt_alarm: false,
+        };
         for (name, value) in leaf.entries() {
             buckets.has_key_bucket |= name == b"key";
             match Root::parse(leaf.page(), value)? {
                 Root::Page(root) => buckets.roots.push((Format::of(name), page_number(root))),
                 Root::Inline(page) => {
                     let values = Values::of(&page.leaf(EntryKind::Value)?, budget, see)?;
-                    let revision =
-                        values.ok_or_else(too_large)?.check(page.id, Format::of(name))?;
-                    buckets.revision = buckets.revision.max(revision);
+                    let values = values.ok_or_else(too_large)?;
+                    let format = Format::of(name);
+                    buckets.revision = buckets.revision.max(values.check(page.id, format)?);
+                    buckets.has_corrupt_alarm |= values.has_corrupt_alarm(format);
                 }
             }
         }

@@ -50,6 +50,15 @@ pub struct StreamCheck {
     pages: Option<Result<Pages, Damage>>,
 }
 
+/// What a [`StreamCheck`] has found in an intact snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StreamSummary {
+    /// The current revision.
+    pub revision: i64,
+    /// Whether a member has the alarm CORRUPT.
+    pub has_corrupt_alarm: bool,
+}
+
 impl StreamCheck {
     /// Adds the next chunk of the snapshot. Chunks may have any size.
     ///
@@ -72,8 +81,8 @@ impl StreamCheck {
         }
     }
 
-    /// Checks the tree. Returns the current revision, or damage. `see` gets the remaining records.
-    pub fn finish(self, mut see: impl FnMut(&Record<'_>)) -> Result<i64, Damage> {
+    /// Checks the tree. Returns a summary, or damage. `see` gets the remaining records.
+    pub fn finish(self, mut see: impl FnMut(&Record<'_>)) -> Result<StreamSummary, Damage> {
         let mut pages = self.pages.unwrap_or_else(|| Pages::new(&self.buffer))?;
         pages.read(self.buffer.get(self.consumed..).unwrap_or_default(), &mut see);
         pages.check()
@@ -204,7 +213,7 @@ impl Pages {
         page.ok_or_else(|| Damage::of_page(id, "the page has the number of another one"))
     }
 
-    fn check(&self) -> Result<i64, Damage> {
+    fn check(&self) -> Result<StreamSummary, Damage> {
         if self.next < self.meta.page_count {
             return Err(Damage::of_file("the end of the file is missing"));
         }
@@ -213,6 +222,7 @@ impl Pages {
             used: PageSet::new(self.meta.page_count),
             revision: 1,
             has_key_bucket: false,
+            has_corrupt_alarm: false,
         };
         walk.check(self.meta.root, None, 0, &mut Order::default())?;
         if !walk.has_key_bucket {
@@ -226,7 +236,7 @@ impl Pages {
                 free.ok_or_else(|| Damage::of_page(list, "it is not a list of free pages"))?;
             check_free_list(walk.used, list, span, free.iter().copied())?;
         }
-        Ok(walk.revision)
+        Ok(StreamSummary { revision: walk.revision, has_corrupt_alarm: walk.has_corrupt_alarm })
     }
 }
 
@@ -236,6 +246,7 @@ struct Walk<'a> {
     used: PageSet,
     revision: i64,
     has_key_bucket: bool,
+    has_corrupt_alarm: bool,
 }
 
 impl<'a> Walk<'a> {
@@ -266,9 +277,13 @@ impl<'a> Walk<'a> {
                 }
                 return Ok(());
             }
-            (Outline::Values(values), Some(format)) => (&values.range, values.check(id, format)?),
+            (Outline::Values(values), Some(format)) => {
+                self.has_corrupt_alarm |= values.has_corrupt_alarm(format);
+                (&values.range, values.check(id, format)?)
+            }
             (Outline::Buckets(buckets), None) => {
                 self.has_key_bucket |= buckets.has_key_bucket;
+                self.has_corrupt_alarm |= buckets.has_corrupt_alarm;
                 for &(format, root) in &buckets.roots {
                     self.check(root.into(), Some(format), 0, &mut Order::default())?;
                 }

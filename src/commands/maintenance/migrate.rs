@@ -12,7 +12,7 @@ use etcdtool_cluster::in_place::inside_data_dir;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::shared::files::unchanged;
+use super::shared::files::change_failed;
 use crate::output::{FilePath, Output, Printer, Table, Text, etcdctl, table};
 use crate::settings::options::WriteOut;
 
@@ -83,7 +83,7 @@ fn cluster_version(database: &Path) -> Result<Option<StorageVersion>> {
         let version = Backend::parse(&file)?.cluster_version()?;
         Ok(version.as_deref().and_then(StorageVersion::parse))
     };
-    read().map_err(|error| unchanged(database, error))
+    read().map_err(|error| change_failed(database, error))
 }
 
 /// The error for data that was not migrated.
@@ -101,13 +101,13 @@ pub fn explain(error: MigrateError, data_dir: &Path, target: StorageVersion) -> 
             "the write-ahead log has entries for etcd {needed}, which etcd {target} can't read"
         ))
         .hint("start the cluster again, save a snapshot, and restore it with the older version"),
-        MigrateError::Database(error) => unchanged(&database_path(data_dir), error),
+        MigrateError::Database(error) => change_failed(&database_path(data_dir), error),
         MigrateError::Log(FileError { path, error }) => match error {
             etcd_files::Error::Io(error) if error.kind() == ErrorKind::NotFound => {
                 Error::usage(format!("{} has no write-ahead log", path.display()))
                     .hint("if etcd runs with --wal-dir, use that flag here, too")
             }
-            error => unchanged(&path, error),
+            error => change_failed(&path, error),
         },
     }
 }

@@ -6,6 +6,7 @@ mod damage;
 mod data_directory;
 mod in_place;
 pub(crate) mod interrupted;
+mod leftovers;
 mod replaced;
 mod restored;
 mod stopped;

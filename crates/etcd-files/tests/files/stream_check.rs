@@ -18,7 +18,25 @@ fn check_stream(mut file: &[u8], random: &mut Rng) -> Result<i64, Damage> {
         let size = random.usize(0..=largest).min(file.len());
         check.add(file.split_off(..size).unwrap(), |_| {});
     }
-    check.finish(|_| {})
+    check.finish(|_| {}).map(|summary| summary.revision)
+}
+
+#[test]
+fn corrupt_alarm_counts_only_in_the_alarm_bucket() {
+    // One alarm is stored inline, and 40 have pages of their own.
+    for count in [1, 40] {
+        for (bucket, kind, expected) in [("alarm", 2, true), ("alarm", 1, false), ("b", 2, false)] {
+            let alarms = (1..=count).map(|member| {
+                let kind = if member == count { kind } else { 1 };
+                (vec![0x08, member, 0x10, kind], Vec::new())
+            });
+            let buckets = [(bucket, alarms.collect()), ("key", Entries::new())];
+            let mut check = StreamCheck::default();
+            check.add(&Builder::with_fanout(8).build(&buckets), |_| {});
+            let summary = check.finish(|_| {}).unwrap();
+            assert_eq!(summary.has_corrupt_alarm, expected, "{count} {bucket} {kind}");
+        }
+    }
 }
 
 /// One page that has its own number, and any length in its header.

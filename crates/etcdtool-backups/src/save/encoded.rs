@@ -4,7 +4,7 @@ use std::io;
 
 use anyhow::Context as _;
 use bytes::Bytes;
-use etcd_files::{Damage, StreamCheck};
+use etcd_files::{Damage, StreamCheck, StreamSummary};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::{Encoder, Encoding, Form, OutputTarget};
 use etcdtool_client::base::{Reporter, Suggestion, message};
@@ -76,8 +76,8 @@ pub enum Check<'a> {
 pub struct Encoded {
     pub fetched: Fetched,
     pub stored: Stored,
-    /// The revision and the samples of the snapshot; none unless its pages were checked.
-    pub content: Option<(i64, Samples)>,
+    /// The summary and the samples of the snapshot; none unless its pages were checked.
+    pub content: Option<(StreamSummary, Samples)>,
 }
 
 /// The processing stages that each byte of the snapshot passes through.
@@ -138,8 +138,8 @@ pub async fn encode(
     let fetched = stream.finish(checksum)?;
     let content = match (pages, check) {
         (Some((pages, mut samples)), Check::Pages(member, _)) => {
-            let revision = pages.finish(|record| samples.add(record));
-            Some((revision.map_err(|damage| damaged_database(member, &damage))?, samples))
+            let summary = pages.finish(|record| samples.add(record));
+            Some((summary.map_err(|damage| damaged_database(member, &damage))?, samples))
         }
         _ => None,
     };

@@ -12,6 +12,9 @@ use serde_json::Value;
 
 use super::xml;
 
+/// The text before the status in the reason for a refusal that has no error code.
+const ONLY_STATUS: &str = "HTTP status ";
+
 /// Converts an `object_store` error into ours. `action` is a verb such as "read".
 pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> Error {
     let chain = || successors(Some(error as &(dyn StdError + 'static)), |it| (*it).source());
@@ -20,11 +23,22 @@ pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> E
     // token.
     let ours = ours
         .unwrap_or_else(|| unusable(&chain().last().map_or(String::new(), |it| it.to_string())));
-    let error = Error::new(ours.kind(), format!("cannot {action} {url}")).because(&ours);
-    match ours.hint_message() {
+    with_reason_of(&Error::new(ours.kind(), format!("cannot {action} {url}")), &ours)
+}
+
+/// The kind and the message of `error`, with the causes and the hint of `reason`.
+pub(super) fn with_reason_of(error: &Error, reason: &Error) -> Error {
+    let error = Error::new(error.kind(), error.message()).because(reason);
+    match reason.hint_message() {
         Some(hint) => error.hint(hint),
         None => error,
     }
+}
+
+/// Whether the store has redirected or rejected a request with only an HTTP status.
+pub(super) fn lacks_reason(error: &Error) -> bool {
+    let mut statuses = error.causes().iter().filter_map(|it| it.message.strip_prefix(ONLY_STATUS));
+    statuses.any(|status| status.starts_with(['3', '4']))
 }
 
 /// Whether the store has refused a read because the object is in an archive class. It can still be
@@ -100,7 +114,7 @@ impl Refusal {
 
     pub(super) fn reason(&self) -> String {
         match (self.code.as_str(), self.message.as_str()) {
-            ("", _) => format!("HTTP status {}", self.status),
+            ("", _) => format!("{ONLY_STATUS}{}", self.status),
             (code, "") => code.to_owned(),
             (code, message) => format!("{code}: {message}"),
         }

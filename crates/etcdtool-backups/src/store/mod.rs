@@ -32,8 +32,8 @@ use object_store::{Attribute, GetOptions, ObjectStoreExt};
 use self::background::wait;
 use self::client::{Client, LABEL_END, MARK};
 pub(crate) use self::download::Download;
-use self::error::explain;
 pub use self::error::is_archived;
+use self::error::{explain, lacks_reason, with_reason_of};
 use self::provider::Provider;
 pub use self::settings::StoreSettings;
 pub use self::upload::Upload;
@@ -140,7 +140,18 @@ impl Bucket {
             self.call("read", |client, key| async move { client.store().head(&key).await });
         match object {
             Err(error) if error.kind() == Kind::NotFound => Ok(None),
+            Err(error) if lacks_reason(&error) => Err(self.add_reason(error)),
             object => Ok(Some(object?.size)),
+        }
+    }
+
+    /// Explains a refused HEAD request. Its response has no body, so this repeats it as a GET.
+    fn add_reason(&self, error: Error) -> Error {
+        match self.download() {
+            Err(explained) if explained.kind() != Kind::NotFound => {
+                with_reason_of(&error, &explained)
+            }
+            _ => error,
         }
     }
 
@@ -165,9 +176,24 @@ impl Bucket {
         Download::start(self, None)
     }
 
-    /// Writes a small object, or replaces it.
+    /// Writes a small object, or replaces it. A refused write succeeds if the object already has
+    /// these bytes, because a store that forbids overwriting refuses the retry after a lost
+    /// response.
     pub fn write(&self, bytes: Vec<u8>) -> Result<()> {
-        self.call("write", |client, key| async move { client.put(&key, bytes).await })
+        let sent = bytes.clone();
+        match self.call("write", |client, key| async move { client.put(&key, sent).await }) {
+            Err(error) if error.kind() != Kind::Unreachable && self.has_content(&bytes) => Ok(()),
+            written => written,
+        }
+    }
+
+    /// Whether the object can be read, and consists of these bytes.
+    fn has_content(&self, bytes: &[u8]) -> bool {
+        let Ok(download) = self.download() else {
+            return false;
+        };
+        // Compare the size first, so that a large object is never read into memory.
+        download.size() == bytes.len() as u64 && download.into_bytes().is_ok_and(|it| it == bytes)
     }
 
     /// Removes the object. Succeeds if it is already missing.

@@ -7,25 +7,20 @@ use std::path::{Path, PathBuf};
 use etcd_files::is_member_dir;
 use etcdtool_client::{Error, Result};
 
+use super::leftovers::{is_unfinished_restore, joined, subdirectories, unfinished_restore_hint};
 use super::plan::{Layout, STAGING};
 use super::swap::{exists, log_files};
-
-fn subdirectories(directory: &Path) -> Vec<PathBuf> {
-    let mut paths: Vec<_> =
-        directory.read_dir().into_iter().flatten().flatten().map(|entry| entry.path()).collect();
-    paths.sort();
-    paths
-}
 
 /// Lists the data directories inside `directory` for a message. Debian, for example, keeps the data
 /// in `default`.
 fn members_below(directory: &Path) -> Option<String> {
-    let found: Vec<_> = subdirectories(directory)
-        .into_iter()
-        .filter(|path| path.join("member/snap").is_dir())
-        .map(|path| path.display().to_string())
-        .collect();
-    (!found.is_empty()).then(|| found.join(" and "))
+    let mut found = subdirectories(directory);
+    found.retain(|path| has_member(path) && !is_unfinished_restore(path));
+    joined(&found)
+}
+
+fn has_member(directory: &Path) -> bool {
+    directory.join("member/snap").is_dir()
 }
 
 /// Returns an error if `directory` is not a data directory, but is inside one or contains one.
@@ -55,15 +50,19 @@ pub fn inside_data_dir(directory: &Path) -> Option<Error> {
 }
 
 /// Returns an error if `directory` has no `member`, but one of its subdirectories is a data
-/// directory.
+/// directory, or an unfinished restore of one.
 fn member_below(directory: &Path) -> Option<Error> {
-    let found = members_below(directory)?;
-    if exists(&directory.join("member")) {
+    let has_member_below = subdirectories(directory).iter().any(|path| has_member(path));
+    if !has_member_below || exists(&directory.join("member")) {
         return None;
     }
-    Some(Error::usage(format!("{} is not an etcd data directory", directory.display())).hint(format!(
-        "a member's data is in {found}: specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR"
-    )))
+    let hint = match members_below(directory) {
+        Some(found) => format!(
+            "a member's data is in {found}: specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR"
+        ),
+        None => unfinished_restore_hint(directory)?,
+    };
+    Some(Error::usage(format!("{} is not an etcd data directory", directory.display())).hint(hint))
 }
 
 /// Rejects directories in which etcd would start on other data, or on a mix of old and new files.
@@ -86,6 +85,9 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     let mut entries = data_dir.read_dir().into_iter().flatten().flatten();
     if !exists(&member) && entries.any(is_foreign) {
         let error = Error::usage(format!("{data} has other files, and no data of etcd"));
+        if let Some(hint) = unfinished_restore_hint(data_dir) {
+            return Err(error.hint(hint));
+        }
         return Err(error.hint(
             "specify the directory that etcd uses as --data-dir or ETCD_DATA_DIR; if this is the right directory, create an empty directory `member` in it",
         ));
@@ -112,7 +114,8 @@ pub(super) fn check_layout(layout: &Layout, inside: &Path) -> Result<Option<Stri
     let no_database = (has_log(wal_dir) && !exists(&layout.snap_dir()))
         .then(|| format!("the write-ahead log in {wal} has no database"));
     let doubt = other_data.or(no_database);
-    Ok(doubt.map(|doubt| format!("{doubt}: check that etcd has {data} as its --data-dir")))
+    let doubt = doubt.map(|doubt| format!("{doubt}: check that etcd has {data} as its --data-dir"));
+    Ok(doubt.or_else(|| unfinished_restore_hint(data_dir)))
 }
 
 /// Fails with `WouldBlock` if etcd is using the log or any database in the data directory. Other

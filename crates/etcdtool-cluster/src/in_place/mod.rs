@@ -1,6 +1,7 @@
 //! Replaces the data of a stopped member, and keeps the old data aside.
 
 mod checks;
+mod leftovers;
 mod plan;
 mod swap;
 #[cfg(test)]
@@ -11,10 +12,12 @@ use std::io;
 use std::path::{Path, PathBuf, absolute};
 use std::time::Duration;
 
-use etcd_files::{Backend, LogContent, MappedFile, Member, NewCluster};
+use etcd_files::{Backend, MappedFile, Member, NewCluster};
 
 use self::checks::{check_layout, check_unopened, check_unused};
 pub use self::checks::{inside_data_dir, wrong_level};
+pub use self::leftovers::unfinished_restore_hint;
+use self::leftovers::{has_never_run, repetition_note};
 use self::plan::Layout;
 pub use self::plan::OldData;
 use etcdtool_client::base::Reporter;
@@ -85,7 +88,7 @@ impl InPlace {
 
     /// Fails if writing member `name` here would break the cluster. May return a note on how to get
     /// the earlier data back.
-    pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<Option<&'static str>> {
+    pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<Option<String>> {
         let data_dir = self.layout.data_dir.display();
         let wal_dir = &self.layout.wal_dir;
         let old_name = self.member.as_ref().map(|it| it.name.as_str());
@@ -100,11 +103,8 @@ impl InPlace {
             return Err(error.hint(format!("run the command for {old} on this machine; if this is the machine of {name}, omit --in-place, and run etcd with a new --data-dir")));
         }
 
-        let log = LogContent::read(wal_dir);
-        if log.is_ok_and(|it| it.restore_index() == Some(it.last_index)) {
-            return Ok(Some(
-                "the replaced data is that of an earlier restore, and has never run: to go back to the data before it, use the line that the earlier run has printed",
-            ));
+        if has_never_run(wal_dir) {
+            return Ok(Some(repetition_note(&self.layout)));
         }
 
         // Refuse to reuse the cluster ID, because the member would rejoin the others with a

@@ -42,7 +42,7 @@ impl MemberCommand {
             Self::Add(args) => Box::pin(add::run(args, cx, printer)).await,
             Self::Remove(args) => Box::pin(remove::run(args, cx, printer)).await,
             Self::Replace(args) => Box::pin(replace::run(args, cx, printer)).await,
-            Self::Recover(args) => Box::pin(printer.run(recover::run(args, cx))).await,
+            Self::Recover(args) => Box::pin(recover::run(args, cx, printer)).await,
             Self::SetAside(args) => Box::pin(printer.run(set_aside::run(args, cx))).await,
             Self::Update(args) => Box::pin(update::run(args, cx, printer)).await,
             Self::List(args) => list::run(args, cx, printer).await,

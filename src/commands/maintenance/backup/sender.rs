@@ -9,11 +9,14 @@ use crate::commands::maintenance::snapshot::save::{Source, encode};
 use crate::settings::context::Context;
 
 impl Source {
+    /// Builds the record. `has_corrupt_alarm` is the alarm in the snapshot itself, which may have
+    /// been raised after the member was chosen.
     pub(super) fn record(
         &self,
         name: BackupName,
         fetched: &Fetched,
         revision: i64,
+        has_corrupt_alarm: bool,
     ) -> BackupRecord {
         let mut record = BackupRecord::new(
             name,
@@ -22,7 +25,7 @@ impl Source {
             revision,
             fetched,
         );
-        record.corrupt_alarm = Some(self.has_corrupt_alarm);
+        record.corrupt_alarm = Some(self.has_corrupt_alarm || has_corrupt_alarm);
         record
     }
 
@@ -38,10 +41,13 @@ impl Source {
         let how = (encoding, Check::Pages(&self.endpoint, samples));
         let sent = Box::pin(encode(&self.endpoint, how, cx, write)).await?;
         let mut revision = 0;
-        if let Some(content) = sent.content {
-            (revision, *samples) = content;
+        let mut has_corrupt_alarm = false;
+        if let Some((summary, filled)) = sent.content {
+            revision = summary.revision;
+            has_corrupt_alarm = summary.has_corrupt_alarm;
+            *samples = filled;
         }
-        let record = self.record(name, &sent.fetched, revision);
+        let record = self.record(name, &sent.fetched, revision, has_corrupt_alarm);
         Ok(record.stored_as(encoding, &sent.stored))
     }
 }

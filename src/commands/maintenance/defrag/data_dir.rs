@@ -12,7 +12,7 @@ use etcdtool_cluster::in_place::inside_data_dir;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::commands::maintenance::shared::files::unchanged;
+use crate::commands::maintenance::shared::files::change_failed;
 use crate::commands::maintenance::snapshot::restore::cancellable;
 use crate::output::{
     FilePath, Output, Printer, Table, Text, etcdctl, readable_duration, readable_size, seconds,
@@ -32,7 +32,7 @@ pub async fn run(data_dir: &Path, printer: &mut Printer) -> Result<Outcome> {
     let path = file.clone();
     let defragment = move |is_cancelled: &AtomicBool| {
         let done = etcd_files::defragment(&path, is_cancelled);
-        done.map_err(|error| unchanged(&path, error))
+        done.map_err(|error| change_failed(&path, error))
     };
     cancellable(defragment).await?;
     printer.print(&DefragFileOutput {

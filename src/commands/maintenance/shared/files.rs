@@ -7,9 +7,14 @@ use etcdtool_client::Error;
 use etcdtool_client::base::error::{Kind, system_reason};
 use etcdtool_client::base::{Suggestion, message};
 
-/// The error for a database that could not be changed.
-pub(crate) fn unchanged(file: &Path, error: etcd_files::Error) -> Error {
+/// The error for a database that could not be changed, or whose change could not be synced.
+pub(crate) fn change_failed(file: &Path, error: etcd_files::Error) -> Error {
     let name = file.display();
+    if let Some(reason) = error.failed_sync() {
+        return Error::failed(format!("{name} was changed, but the change may not be on the disk"))
+            .local_cause(system_reason(reason))
+            .hint("check the disk before you start etcd: a power failure can undo the change, and lose later writes");
+    }
     let error = match error {
         etcd_files::Error::Damage(damage) => {
             return Error::new(Kind::Unhealthy, format!("{name} is damaged; it was not changed"))

@@ -228,3 +228,15 @@ fn follower_warns_of_temporary_keys_and_explains_their_expiry() {
         assert!(error.contains("restart with new ones, or use a web identity"), "{error}");
     }
 }
+
+#[test]
+fn snapshot_save_explains_a_refusal_without_a_body() {
+    for (code, hint) in
+        [("ExpiredToken", "expired"), ("AuthorizationHeaderMalformed", "AWS_REGION")]
+    {
+        let mock = HttpMock::start(move |_| Reply::error(400, code));
+        let save = with_keys(tool(SERVERS.newest(), words("snapshot save s3://backups/etcd.db")));
+        let error = stderr_of(save.env("AWS_ENDPOINT_URL", &mock.url), 1);
+        assert!(error.contains(code) && error.contains(hint), "{error}");
+    }
+}

@@ -111,6 +111,40 @@ fn failures_after_the_upload_are_reported() {
 
     let is_record = |head: &str| head.starts_with("PUT") && head.contains(".json ");
     let without_record = minio.relay(move |head| is_record(head).then_some(Reply::Disconnect));
-    stderr_of(at(&without_record, "create --keep-last 1"), 3);
+    let failed = stderr_of(at(&without_record, "create --keep-last 1"), 3);
     assert_eq!(problems(), [None, None, Some("the JSON file is missing".to_owned())]);
+    let left = format!("{} was stored and remains", minio.names("late").last().unwrap());
+    assert!(failed.contains(&left), "{failed}");
+}
+
+#[test]
+#[ignore = "slow: MinIO"]
+fn refused_write_succeeds_only_if_the_store_has_the_same_bytes() {
+    let minio = Store::minio();
+    let create = |store: &HttpMock| {
+        let create = program(minio, SERVERS.newest(), "backup create s3://backups/immutable");
+        minio.serve_through(store, create)
+    };
+    let is_record = |head: &str| head.starts_with("PUT") && head.contains(".json ");
+    let refusal = || Reply::error(403, "AccessDenied");
+
+    let is_first = AtomicBool::new(true);
+    let losing = minio.relay(move |head| {
+        is_record(head)
+            .then(|| if is_first.swap(false, Ordering::SeqCst) { Reply::Cut(0) } else { refusal() })
+    });
+    let saved = stderr_of(create(&losing), 0);
+    assert!(!saved.contains("warning"), "{saved}");
+    assert_eq!(losing.count(&["PUT ", ".json "]), 2);
+
+    let occupied = minio.relay(move |head| {
+        if !is_record(head) {
+            return None;
+        }
+        let path = head.split(' ').nth(1)?.strip_prefix("/backups/")?;
+        let size = head.lines().find_map(|it| it.strip_prefix("content-length: "))?;
+        minio.write(path, vec![b' '; size.parse().unwrap()]);
+        Some(refusal())
+    });
+    stderr_of(create(&occupied), 7);
 }

@@ -6,7 +6,8 @@ use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 use super::expect;
 use crate::schema::check;
 use crate::support::{
-    Cluster, Members, block_on, in_parallel, newest, run, tool, versions, wait_for, words,
+    Action, Cluster, Members, Proxy, block_on, in_parallel, newest, run, tool, versions, wait_for,
+    words,
 };
 
 /// The ID of no member.
@@ -174,4 +175,23 @@ fn check_records_an_alarm_that_an_earlier_release_has_left_out() {
     run("backup check .");
     run("backup prune . --keep-last 1 --yes");
     assert!(folder.path().join(sound["file"].as_str().unwrap()).exists());
+}
+
+#[test]
+fn backup_records_an_alarm_that_only_its_snapshot_has() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    raise(&cluster, AlarmType::Corrupt);
+    // Hide the alarm in the member's status, as if it was raised just afterwards.
+    let proxy = Proxy::filtering(&cluster.endpoints[0], |response, _| {
+        while let Some(at) = memchr::memmem::find(response, b"CORRUPT") {
+            response[at..at + 7].copy_from_slice(b"NOSPACE");
+        }
+        Action::Forward
+    });
+    for flags in ["", "--compress"] {
+        let folder = tempfile::tempdir().unwrap();
+        let line = format!("backup create . -o json --endpoints {} {flags}", proxy.endpoint());
+        let created = tool(&cluster, words(&line)).in_folder(folder.path()).run().expect(0);
+        assert_eq!(created.json()["backup"]["corrupt_alarm"], true, "{created}");
+    }
 }

@@ -2,9 +2,10 @@
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
-use std::path::Path;
 
-use crate::support::{Finished, Members, Program, Version, newest, offline, skip, versions, words};
+use crate::support::{
+    Finished, Members, Program, Version, binary, newest, offline, skip, versions, words,
+};
 
 const RESTORE: &str = "etcdtool snapshot restore backup.db --data-dir m1 --in-place";
 
@@ -30,7 +31,7 @@ impl Stopped {
     }
 
     fn sh(&self, script: &str) -> Finished {
-        let ours = Path::new(env!("CARGO_BIN_EXE_etcdtool")).parent().unwrap();
+        let ours = binary().parent().unwrap();
         let path = format!("{}:{}", ours.display(), std::env::var("PATH").unwrap());
         let shell = Program::new("sh", ["-euc", script]).env("PATH", path);
         shell.in_folder(self.members.folder()).run()
@@ -79,6 +80,28 @@ fn member_keeps_its_name_and_owner_and_can_go_back() {
     stopped.sh(&undo).expect(0);
     assert_ne!(stopped.sh(&undo).code, 0);
     assert_eq!(stopped.value(), "later");
+}
+
+#[test]
+fn original_data_is_named_after_a_failed_output_and_by_each_repetition() {
+    let stopped = Stopped::new(&newest(), false);
+    stopped.sh("cp -a --sparse=always m1 copy").expect(0);
+    let failed = stopped.sh(&format!("{RESTORE} >/dev/full")).expect(1);
+    assert!(failed.stderr_text().contains("/m1/member.old; to go back"), "{failed}");
+    for _ in 0..2 {
+        let repeated = stopped.sh(RESTORE).expect(0);
+        let note = repeated.stdout_text().lines().find(|it| it.contains("an earlier restore"));
+        assert!(note.unwrap().contains("/m1/member.old: to go back"), "{repeated}");
+        assert!(!repeated.stderr_text().contains("warning"), "{repeated}");
+    }
+    let undo = failed.stderr_text().lines().find_map(|it| it.strip_prefix("undo: "));
+    stopped.sh(undo.unwrap()).expect(0);
+    stopped.sh("cmp m1/member/snap/db copy/member/snap/db").expect(0);
+
+    let recover = "etcdtool member recover copy --in-place --force --yes --etcd";
+    let etcd = stopped.version.program("etcd");
+    let failed = stopped.sh(&format!("{recover} {} >/dev/full", etcd.display())).expect(1);
+    assert!(failed.stderr_text().contains("/copy/member.old; to go back"), "{failed}");
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn defragmented_member_starts_with_all_data() {
 }
 
 /// Sets what `etcdtool downgrade enable` changes in the database of a member.
-fn set_cluster_version(data: &Path, version: &str) {
+pub(super) fn set_cluster_version(data: &Path, version: &str) {
     let path = data.join("member/snap/db");
     let content = std::fs::read(&path).unwrap();
     let mut edit = Edit::new(&Database::parse(&content).unwrap()).unwrap();

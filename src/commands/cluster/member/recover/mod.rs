@@ -12,7 +12,7 @@ use etcd_files::{NewCluster, V2Data};
 use etcdtool_backups::snapshot::log_check::{LogCheck, LogVerdict};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::SavedFile;
-use etcdtool_client::base::{Reporter, Suggestion, message, printable};
+use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::InPlace;
 use etcdtool_cluster::peer_urls;
@@ -22,6 +22,7 @@ use serde::Deserialize;
 use self::output::MemberRecoverOutput;
 use self::write::Target;
 use crate::commands::maintenance::snapshot::restore::check_empty;
+use crate::output::{Output, Printer};
 use crate::settings::Origin;
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
@@ -100,7 +101,22 @@ struct Report {
     survivors: Vec<Survivor>,
 }
 
-pub(super) async fn run(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput> {
+pub(super) async fn run(
+    args: &RecoverArgs,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    printer.check::<MemberRecoverOutput>()?;
+    let output = Box::pin(recover(args, cx)).await?;
+    let printed = printer.print(&output);
+    if let Some(old) = output.old_data() {
+        old.warn_if_unprinted(printer, cx.reporter());
+    }
+    printed?;
+    Outcome::unless(output.failure())
+}
+
+async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput> {
     let reporter = cx.reporter();
     let is_dry_run = args.guard.dry_run;
     let mut others = Vec::new();

@@ -85,6 +85,10 @@ impl MemberRecoverOutput {
         })
     }
 
+    pub(super) fn old_data(&self) -> Option<&OldDataView> {
+        self.recovered.as_ref()?.old_data.as_ref()
+    }
+
     pub(super) fn set_recovered(&mut self, mut recovered: Recovered) {
         recovered.notes.insert(0, NOT_KNOWN.to_owned());
         if self.survivors.len() == 1 && recovered.has_other_members() {

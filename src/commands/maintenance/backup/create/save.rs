@@ -1,16 +1,17 @@
 //! Saves one backup: chooses its name and timeline, and stores the snapshot and its JSON file.
 
+use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use etcd_files::{Backend, MappedFile};
+use etcd_files::{Alarm, Backend, MappedFile};
 use etcdtool_backups::catalog::{BackupName, BackupRecord, Catalog, LastWrites, Location, Samples};
 use etcdtool_backups::changes::Changes;
 use etcdtool_backups::save::{self, Destination};
 use etcdtool_backups::snapshot::{damage_of, summarize};
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Draft, Encoding, Form, OutputTarget};
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::{Reporter, Suggestion, message};
 use etcdtool_client::cluster::Position;
 use etcdtool_client::{Connection, Error, Result, kv, maintenance};
 
@@ -154,8 +155,14 @@ async fn back_up(
     }
 
     if let Some(location) = location {
+        let snapshot = match args.pipe {
+            Some(_) => format!("{name} from --pipe"),
+            None => location.address_of(&name.snapshot(encoding.form())).to_string(),
+        };
+        let mut warning = LeftoverWarning { snapshot: Some(snapshot), reporter: cx.reporter() };
         let record = record.clone();
         in_thread(location, move |it| it.write_record(name, &record)).await?;
+        warning.snapshot = None;
     }
 
     // Print the reminder only for a location's first backup. Without a location, print it only for
@@ -164,6 +171,27 @@ async fn back_up(
         mention_kubernetes(&source.endpoint, cx).await;
     }
     Ok((name, record))
+}
+
+/// Names a stored snapshot whose JSON file is not confirmed. It warns when it is dropped, so that
+/// neither a signal nor a retry can skip the warning.
+struct LeftoverWarning<'a> {
+    snapshot: Option<String>,
+    reporter: &'a Reporter,
+}
+
+impl Drop for LeftoverWarning<'_> {
+    fn drop(&mut self) {
+        if let Some(snapshot) = &self.snapshot {
+            warn_of_leftover(snapshot, self.reporter);
+        }
+    }
+}
+
+fn warn_of_leftover(snapshot: &str, reporter: &Reporter) {
+    reporter.warn_always(&format!(
+        "the snapshot {snapshot} was stored and remains; without its JSON file, it does not count as a backup"
+    ));
 }
 
 /// Waits for the member to catch up. Returns the saved changes and the cluster's position, or
@@ -224,8 +252,14 @@ async fn store(
             source.send(name, encoding, samples, cx, write).await?
         }
     };
-    destination.finish().await?;
-    Ok(record)
+
+    let finished = destination.finish().await;
+    // The file already has its name if only the sync of the directory has failed.
+    let address = location.address_of(&file);
+    if finished.is_err() && address.file().is_some_and(Path::exists) {
+        warn_of_leftover(&address.to_string(), cx.reporter());
+    }
+    finished.map(|()| record)
 }
 
 /// Saves and checks a snapshot, and fills the samples. The caller finishes the file.
@@ -250,19 +284,20 @@ async fn save(
             for record in backend.records() {
                 filled.add(&record?);
             }
-            Ok((summary, backend.revision()?, filled))
+            let has_corrupt_alarm = backend.alarms()?.iter().any(Alarm::is_corrupt);
+            Ok((summary, backend.revision()?, has_corrupt_alarm, filled))
         });
         file.check_complete()?;
         damage_of(content)
     });
-    let (summary, revision, filled) = inspected
+    let (summary, revision, has_corrupt_alarm, filled) = inspected
         .await
         .map_err(anyhow::Error::from)?
         .context("reading the new snapshot failed")?
         .map_err(|damage| save::damaged_database(&source.endpoint, &damage))?;
     *samples = filled;
 
-    let mut record = source.record(name, &fetched, revision);
+    let mut record = source.record(name, &fetched, revision, has_corrupt_alarm);
     record.keys = Some(summary.latest.len());
     Ok(record)
 }

@@ -17,7 +17,7 @@ use etcdtool_client::base::{Outcome, Suggestion, is_shell_pipe, message};
 
 use self::backup::{Backup, notes};
 use self::options::{DEFAULT_NAME, reusable_name};
-use self::output::SnapshotRestoreOutput;
+use self::output::{OldDataView, SnapshotRestoreOutput};
 use self::target::Target;
 use self::write::Job;
 use super::file::FileArg;
@@ -172,7 +172,11 @@ pub(in crate::commands) async fn restore(
         write_directories(job, args, &mut restored).await?;
     }
 
-    printer.print(&restored)?;
+    let printed = printer.print(&restored);
+    for old in restored.members.iter().flat_map(|it| &it.old) {
+        OldDataView::of(old).warn_if_unprinted(printer, reporter);
+    }
+    printed?;
     Ok(Outcome::DONE)
 }
 

@@ -5,12 +5,12 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use etcd_files::Member;
-use etcdtool_client::base::{printable, shell_word};
+use etcdtool_client::base::{Reporter, printable, shell_word};
 use etcdtool_cluster::in_place::OldData;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::output::{Id, Output, Table, Text, View, table};
+use crate::output::{Id, Output, Printer, Table, Text, View, table};
 
 #[derive(Debug)]
 pub struct SnapshotRestoreOutput {
@@ -59,6 +59,24 @@ impl OldDataView {
         writeln!(out, "# The old data is in {}.", printable(directories.as_bytes()))?;
         writeln!(out, "# To go back, stop etcd, and run:")?;
         writeln!(out, "#   {}", self.undo_command)
+    }
+
+    /// Prints the undo instructions on stderr if writing the output has failed, because no later
+    /// run can print them.
+    pub fn warn_if_unprinted(&self, printer: &mut Printer, reporter: &Reporter) {
+        if printer.require_written().is_ok() {
+            return;
+        }
+        let directories = self.directories.join(" and ");
+        let warning =
+            format!("the old data is now in {directories}; to go back, stop etcd, and run");
+        // Prefer a line of its own, which is never wrapped, but which --quiet would drop.
+        if reporter.shows_status() {
+            reporter.warn_always(&format!("{warning} the following command"));
+            reporter.labelled("undo", &self.undo_command);
+        } else {
+            reporter.warn_always(&format!("{warning}: {}", self.undo_command));
+        }
     }
 }
 

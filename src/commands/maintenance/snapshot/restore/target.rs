@@ -111,9 +111,7 @@ impl Target {
     /// notes for the user.
     pub(super) fn check_old_data(&self, in_place: &InPlace, name: &str) -> Result<Vec<String>> {
         let mut notes = Vec::new();
-        if let Some(note) = in_place.check_new(&self.cluster, name)? {
-            notes.push(note.to_owned());
-        }
+        notes.extend(in_place.check_new(&self.cluster, name)?);
         notes.extend(in_place.doubt.clone());
         if let Some(old) = in_place.old_revision()
             && self.bump.revisions > 0

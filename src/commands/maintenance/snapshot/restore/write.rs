@@ -9,9 +9,9 @@ use etcd_files::{EarlyCopy, MappedFile, NewCluster, Restore, RestoreError};
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::files::sync_folder_of;
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Reporter, Unit, message};
+use etcdtool_client::base::{Reporter, Unit};
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::in_place::{InPlace, OldData, wrong_level};
+use etcdtool_cluster::in_place::{InPlace, OldData, unfinished_restore_hint, wrong_level};
 
 use super::output::RestoredMember;
 
@@ -120,24 +120,29 @@ impl Job {
 
 pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
     match error {
-        RestoreError::NotEmpty(directory) => {
-            let below = wrong_level(&directory);
-            let hint = match below.as_ref().and_then(Error::hint_message) {
-                Some(level) => {
-                    let mut hint = level.clone();
-                    hint.push(message!("; to replace its data, stop etcd and add --in-place"));
-                    hint
-                }
-                None => message!(
-                    "choose another directory, or stop etcd and replace its data with --in-place"
-                ),
-            };
-            Error::usage(format!("{} exists and is not empty", directory.display())).hint(hint)
-        }
+        RestoreError::NotEmpty(directory) => not_empty(&directory),
         RestoreError::RevisionTooHigh => Error::usage("--bump-revision is too high"),
         RestoreError::Io(error) => unwritten(data_dir, &error),
         other => Error::failed(format!("cannot restore to {}", data_dir.display()))
             .local_cause(other.to_string()),
+    }
+}
+
+fn not_empty(directory: &Path) -> Error {
+    let mut error = Error::usage(format!("{} exists and is not empty", directory.display()));
+    if let Some(hint) = unfinished_restore_hint(directory) {
+        error = error.hint(hint);
+        if !directory.join("member").exists() {
+            return error;
+        }
+    }
+    match wrong_level(directory).as_ref().and_then(Error::hint_message) {
+        Some(level) => {
+            error.add_hint(level).add_hint("to replace its data, stop etcd and add --in-place")
+        }
+        None => error.add_hint(
+            "choose another directory, or stop etcd and replace its data with --in-place",
+        ),
     }
 }
 

@@ -65,6 +65,16 @@ fn warnings_wrap_behind_their_label() {
 }
 
 #[test]
+fn command_stays_whole_if_its_key_has_backticks() {
+    let server = SERVERS.newest();
+    let key = "ticks/run `make all` now or else wait";
+    tool(server, ["put", key, "v"]).run().expect(0);
+    let shown = screen(tool(server, ["rename", "--exact", "--dry-run", key, "archive/"]), 60);
+    let command = shown.lines().find(|line| line.contains("`etcdtool rename")).unwrap();
+    assert!(command.contains("'archive/run `make all` now or else wait'"), "{shown}");
+}
+
+#[test]
 fn booleans_are_yes_or_no_on_a_terminal() {
     let (server, line) = (SERVERS.newest(), "put flag 1 -o table");
     assert_eq!(screen(tool(server, words(line)), 80), "WRITTEN\nyes\n");

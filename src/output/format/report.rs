@@ -3,7 +3,7 @@
 use etcdtool_client::Error;
 use etcdtool_client::base::env::{self, Environment, Variable};
 use etcdtool_client::base::files::without_url_secrets;
-use etcdtool_client::base::{Reporter, exit, printable_lines};
+use etcdtool_client::base::{Message, Reporter, exit, message, printable_lines};
 
 use super::Tone;
 use crate::settings::Format;
@@ -70,11 +70,11 @@ fn value_of(flag: &[&str], words: &[String]) -> Option<String> {
 
 pub fn report(error: &Error, style: Style, reporter: &Reporter) {
     let flags = reporter.connection_flags();
-    let hint = error.hint_message().map(|hint| hint.render(flags));
+    let hint = error.hint_message();
     if error.is_silent() {
         // The output already explains the failure, so print only the hint.
         if let Some(advice) = hint {
-            reporter.status(&format!("hint: {advice}"));
+            reporter.status(&message!("hint: {}", advice));
         }
         return;
     }
@@ -85,29 +85,34 @@ pub fn report(error: &Error, style: Style, reporter: &Reporter) {
     } else if error.is_declined() && reporter.is_human_readable() {
         reporter.line("cancelled, nothing was changed");
         if let Some(advice) = hint {
-            reporter.line(&without_url_secrets(&format!("hint: {advice}")));
+            reporter.text(&lines(&message!("hint: {}\n", advice), reporter));
         }
     } else {
         reporter.text(&text(error, style.color, reporter));
     }
 }
 
-/// Renders an error as text. Escapes control characters except line breaks, because errors may
-/// contain untrusted text.
+/// Renders an error as text.
 fn text(error: &Error, color: bool, reporter: &Reporter) -> String {
-    let entry = |indent: &str, label: &str, tone: Tone, text: &str| {
-        let line = format!("{indent}{label} {}\n", printable_lines(text));
+    let entry = |indent: &str, label: &str, tone: Tone, text: Message| {
         // Add the colour codes after wrapping, because they have no width.
-        let lines = reporter.wrapped(&without_url_secrets(&line));
+        let lines = lines(&message!("{indent}{label} {}\n", text), reporter);
         let tone = if color { tone } else { Tone::Plain };
         lines.replacen(label, &tone.paint(label), 1)
     };
-    let mut text = entry("", "error:", Tone::Error, error.message());
+    let mut text = entry("", "error:", Tone::Error, error.message().into());
     for cause in error.causes() {
-        text += &entry("  ", "cause:", Tone::Heading, &cause.to_string());
+        text += &entry("  ", "cause:", Tone::Heading, cause.to_string().into());
     }
     if let Some(advice) = error.hint_message() {
-        text += &entry("  ", "hint:", Tone::Heading, &advice.render(reporter.connection_flags()));
+        text += &entry("  ", "hint:", Tone::Heading, advice.clone());
     }
     text
+}
+
+/// Wraps a part of an error, and hides the secrets in its URLs. Escapes control characters except
+/// line breaks, because errors may contain untrusted text.
+fn lines(message: &Message, reporter: &Reporter) -> String {
+    let escape = |part: &str| without_url_secrets(&printable_lines(part)).into_owned();
+    reporter.wrapped(message.render_with(reporter.connection_flags(), escape))
 }

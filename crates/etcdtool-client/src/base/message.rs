@@ -6,6 +6,7 @@ use std::fmt::{self, Display, Write};
 use std::ops::Range;
 
 use super::suggestion::{ConnectionFlags, Suggestion};
+use super::wrap::Rendered;
 
 /// Like `format!`, but returns a [`Message`].
 ///
@@ -34,11 +35,28 @@ pub struct Message {
 impl Message {
     /// The text to print: each command has the connection flags that it needs.
     pub fn render(&self, flags: &ConnectionFlags) -> String {
-        let mut text = self.text.clone();
-        for (range, command) in self.commands.iter().rev() {
-            text.replace_range(range.clone(), &command.render(flags));
+        self.render_with(flags, str::to_owned).text
+    }
+
+    /// Like [`Message::render`], but keeps the ranges of the commands, for wrapping. `escape`
+    /// converts each command and each text between them, so that the ranges stay correct.
+    pub fn render_with(
+        &self,
+        flags: &ConnectionFlags,
+        escape: impl Fn(&str) -> String,
+    ) -> Rendered {
+        let mut text = String::new();
+        let mut commands = Vec::new();
+        let mut done = 0;
+        for (range, command) in &self.commands {
+            text += &escape(self.text.get(done..range.start).unwrap_or_default());
+            let start = text.len();
+            text += &escape(&command.render(flags));
+            commands.push(start..text.len());
+            done = range.end;
         }
-        text
+        text += &escape(self.text.get(done..).unwrap_or_default());
+        Rendered { text, commands }
     }
 
     /// The text without connection flags. Print it only if none of its commands needs a cluster.
@@ -114,17 +132,27 @@ impl From<&Self> for Message {
 /// Text that the `Reporter` prints: a [`Message`] or a string.
 pub trait Render {
     fn rendered(&self, flags: &ConnectionFlags) -> Cow<'_, str>;
+
+    fn to_message(&self) -> Message;
 }
 
 impl Render for Message {
     fn rendered(&self, flags: &ConnectionFlags) -> Cow<'_, str> {
         self.render(flags).into()
     }
+
+    fn to_message(&self) -> Message {
+        self.clone()
+    }
 }
 
 impl<T: AsRef<str> + ?Sized> Render for T {
     fn rendered(&self, _: &ConnectionFlags) -> Cow<'_, str> {
         self.as_ref().into()
+    }
+
+    fn to_message(&self) -> Message {
+        Message::from(self.as_ref().to_owned())
     }
 }
 
@@ -188,6 +216,21 @@ mod tests {
             Message::join([both, first], ". ").render(&flags()),
             " 93%; é1: run `etcdtool --context prod defrag`, or see `etcdtool help space`. é1: run `etcdtool --context prod defrag`"
         );
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn command_stays_on_one_line_whatever_its_key_is() {
+        for key in ["run `make all` now", "a` b", "it's ` é '", "` `"] {
+            let get = Suggestion::on_cluster("get").operand(key);
+            let command = get.render(&flags());
+            let hint = message!("a\tb: `{}` or {} reads it", &get, &get);
+            let rendered = hint.render_with(&flags(), |part| part.replace('\t', "<tab>"));
+            let expected = format!("a<tab>b:\n  `{command}`\n  or\n  {command}\n  reads it");
+            let wrapped = rendered.wrap(20);
+            let lines: Vec<_> = wrapped.lines().map(str::trim_start).collect();
+            assert_eq!(lines.join("\n  "), expected);
+        }
     }
 
     #[test]

@@ -10,8 +10,8 @@ use terminal_size::{Width, terminal_size_of};
 
 use super::message::Render;
 use super::printable::without_controls;
-use super::wrap::wrap_message;
-use super::{ConnectionFlags, Progress, Unit, printable};
+use super::wrap::Rendered;
+use super::{ConnectionFlags, Message, Progress, Unit, printable};
 use crate::base::mode::Mode;
 
 /// Maximum number of keys that a message lists.
@@ -156,12 +156,12 @@ impl Reporter {
 
     /// Prints a warning of lost data or lost access, even with `--quiet`.
     pub fn warn_always(&self, message: &(impl Render + ?Sized)) {
-        let message = &message.rendered(&self.connection_flags);
-        self.keep(message);
+        let text = &message.rendered(&self.connection_flags);
+        self.keep(text);
         if self.structured {
-            self.write_labelled("warning", message);
+            self.write_labelled("warning", text);
         } else {
-            self.line(&format!("warning: {message}"));
+            self.line(&crate::message!("warning: {}", message.to_message()));
         }
     }
 
@@ -222,8 +222,9 @@ impl Reporter {
     /// Prints a line even with `--quiet`. On a terminal it is wrapped, and control characters are
     /// escaped, since keys and names may contain them; etcdctl does neither.
     pub fn line(&self, message: &(impl Render + ?Sized)) {
-        let message = message.rendered(&self.connection_flags);
-        self.prompt(&format!("{message}\n"));
+        let mut message = message.to_message();
+        message.push("\n");
+        self.print(&message);
     }
 
     /// Like [`Reporter::line`] for keys, JSON and shell steps, which are never wrapped.
@@ -233,7 +234,12 @@ impl Reporter {
 
     /// Like [`Reporter::line`], but the cursor stays behind the text.
     pub fn prompt(&self, text: &str) {
-        self.text(&self.wrapped(&self.escaped(text)));
+        self.print(&Message::from(text));
+    }
+
+    fn print(&self, message: &Message) {
+        let escape = |part: &str| self.escaped(part).into_owned();
+        self.text(&self.wrapped(message.render_with(&self.connection_flags, escape)));
     }
 
     /// Whether to format messages for a person: stderr is a terminal, and this is not drop-in mode.
@@ -246,11 +252,12 @@ impl Reporter {
     }
 
     /// The message in lines that fit the terminal.
-    pub fn wrapped(&self, message: &str) -> String {
+    pub fn wrapped(&self, message: impl Into<Rendered>) -> String {
+        let message: Rendered = message.into();
         let size = self.is_human_readable().then(|| terminal_size_of(io::stderr()));
         match size.flatten() {
-            Some((Width(width), _)) => wrap_message(message, width.into()),
-            None => message.to_owned(),
+            Some((Width(width), _)) => message.wrap(width.into()),
+            None => message.text,
         }
     }
 

@@ -1,5 +1,7 @@
 //! Breaks sentences between words. Text in backticks or single quotes is a command or a key, and
-//! stays whole.
+//! stays whole, as does each command of a `Message`.
+
+use std::ops::Range;
 
 use unicode_width::UnicodeWidthStr;
 
@@ -17,17 +19,55 @@ pub fn wrap(text: &str, width: usize) -> Vec<String> {
     fill(words(&text), width, 0)
 }
 
-/// Breaks each line of a message, with a hanging indent. Indented lines below the first are
-/// quotations or shell steps, and stay.
+/// Like [`Rendered::wrap`], for a text whose commands are marked only by backticks.
 pub fn wrap_message(message: &str, width: usize) -> String {
-    let lines = message.split('\n').enumerate().map(|(index, line)| {
-        if index > 0 && line.starts_with(' ') {
-            line.to_owned()
-        } else {
-            fill(words(line), width, hanging_indent(line)).join("\n")
+    Rendered::from(message).wrap(width)
+}
+
+/// The text of a message as it is printed, with the byte ranges of its commands.
+#[derive(Debug)]
+pub struct Rendered {
+    pub(super) text: String,
+    pub(super) commands: Vec<Range<usize>>,
+}
+
+impl From<&str> for Rendered {
+    fn from(text: &str) -> Self {
+        Self { text: text.to_owned(), commands: Vec::new() }
+    }
+}
+
+impl Rendered {
+    /// Breaks each line, with a hanging indent. Indented lines below the first are quotations or
+    /// shell steps, and stay.
+    pub fn wrap(&self, width: usize) -> String {
+        let masked = self.masked();
+        let mut lines = Vec::new();
+        for (line, masked) in self.text.split('\n').zip(masked.split('\n')) {
+            if !lines.is_empty() && line.starts_with(' ') {
+                lines.push(line.to_owned());
+                continue;
+            }
+            let mut rest = line;
+            let unmasked = words(masked).into_iter().filter_map(|masked_word| {
+                let word;
+                (word, rest) = rest.split_at_checked(masked_word.len())?;
+                Some(word)
+            });
+            lines.extend(fill(unmasked, width, hanging_indent(line)));
         }
-    });
-    lines.collect::<Vec<_>>().join("\n")
+        lines.join("\n")
+    }
+
+    /// The text with a letter for each space and quote in a command, so that [`words`] takes the
+    /// command as one word. All byte offsets stay the same.
+    fn masked(&self) -> String {
+        let mask = |(index, c): (usize, char)| {
+            let is_special = c == ' ' || QUOTES.contains(&c);
+            if is_special && self.commands.iter().any(|it| it.contains(&index)) { 'x' } else { c }
+        };
+        self.text.char_indices().map(mask).collect()
+    }
 }
 
 /// The indent for continuation lines: the column after the line's label, or else the line's own

@@ -4,34 +4,37 @@
 use std::ffi::OsString;
 
 use clap_complete::engine::CompletionCandidate;
+use etcdtool_client::base::env::Environment;
+
+use super::expand::{Shell, Words, earlier_words};
 
 /// Returns the completions, one per line. The arguments are the line up to the cursor, and the
 /// suffix that bash will replace: the last word, or its part after a colon or an equals sign.
 pub(super) fn answer(
     mut arguments: impl Iterator<Item = OsString>,
-    complete: impl FnOnce(Vec<OsString>) -> Vec<CompletionCandidate>,
+    environment: &Environment,
+    complete: impl FnOnce(Words, OsString) -> Vec<CompletionCandidate>,
 ) -> Option<String> {
     let line = arguments.next()?.into_string().ok()?;
     let replaced = arguments.next()?.into_string().ok()?;
-    let (words, quote) = split(&line)?;
-    let (before, _) = split(line.strip_suffix(&replaced)?)?;
-    let kept = before.last()?;
-    let candidates = complete(words.into_iter().map(OsString::from).collect());
+    let (current, quote) = last_word(&line)?;
+    let (kept, _) = last_word(line.strip_suffix(&replaced)?)?;
+    let candidates = complete(earlier_words(&line, Shell::Bash, environment), current.into());
     let replacement = |candidate: &CompletionCandidate| {
-        let rest = candidate.get_value().to_str()?.strip_prefix(kept)?;
+        let rest = candidate.get_value().to_str()?.strip_prefix(&kept)?;
         Some(quoted(rest, quote) + "\n")
     };
     Some(candidates.iter().filter_map(replacement).collect())
 }
 
-/// Splits the line into unquoted words, and returns the quote that is still open. After a trailing
-/// space, the last word is empty.
-fn split(line: &str) -> Option<(Vec<String>, &'static str)> {
+/// Returns the last word without its quotes, and the quote that is still open. After a trailing
+/// space, that word is empty.
+fn last_word(line: &str) -> Option<(String, &'static str)> {
     ["", "'", "\""].into_iter().find_map(|quote| {
         // Append a NUL as a sentinel, because shlex would otherwise drop an empty last word.
-        let mut words = shlex::split(&format!("{line}\0{quote}"))?;
-        words.last_mut()?.pop();
-        Some((words, quote))
+        let mut word = shlex::split(&format!("{line}\0{quote}"))?.pop()?;
+        word.pop();
+        Some((word, quote))
     })
 }
 
@@ -67,8 +70,8 @@ mod tests {
             ("e get 'a b'/", "/", "a b/", "a b/c", "/c"),
         ] {
             let arguments = [line, replaced].map(OsString::from).into_iter();
-            let answer = answer(arguments, |words| {
-                assert_eq!(words.last().unwrap(), word, "{line}");
+            let answer = answer(arguments, &Environment::default(), |_, current| {
+                assert_eq!(current, word, "{line}");
                 vec![CompletionCandidate::new(candidate)]
             });
             assert_eq!(answer.unwrap(), format!("{replacement}\n"), "{line}");

@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 use clap_complete::engine::CompletionCandidate;
 use etcd_client::GetResponse;
 use etcd_client::proto::PbMember;
+use etcdtool_client::base::error::ServerError;
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::lease::list_leases;
-use etcdtool_client::{Connection, Result};
+use etcdtool_client::{Connection, Result, auth};
 use etcdtool_keys::keyspace::Levels;
 
+use crate::commands::kv::shared::readable::permitted_ranges;
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
 
@@ -34,17 +36,9 @@ pub(super) async fn names(
     let connection = cx.connection();
     Ok(match wanted {
         Candidates::Contexts | Candidates::Namespaces | Candidates::Objects => Vec::new(),
-        Candidates::Keys => {
-            distinct(next_level(&connection, typed).await?.iter().map(Vec::as_slice))
-        }
-        Candidates::Locks => {
-            let found = keys(&connection, &KeyRange::prefix(typed), MAX_LOCK_KEYS).await?;
-            // Offer nothing if the list is truncated, because an unread lock name may share the
-            // prefix.
-            if found.more() {
-                return Ok(Vec::new());
-            }
-            distinct(found.kvs().iter().filter_map(|kv| lock(kv.key())))
+        Candidates::Keys | Candidates::Locks => {
+            let names = readable_names(cx, &connection, wanted, typed).await?;
+            distinct(names.iter().map(Vec::as_slice))
         }
         Candidates::Leases => {
             let leases = list_leases(&connection).await?.leases;
@@ -80,11 +74,62 @@ fn member(member: &PbMember, by_name: bool) -> CompletionCandidate {
     CompletionCandidate::new(value).help(Some((help + role).into()))
 }
 
-/// Returns the keys and directories one level below the typed text, in key order. Skips over the
-/// contents of each directory.
-async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>> {
-    let levels = Levels { prefix: typed.into(), separator: b"/".into() };
-    let mut rest = KeyRange::prefix(typed);
+/// The keys or the locks that begin with the typed text. If the user may not read all of them,
+/// searches the ranges that the user's roles permit.
+async fn readable_names(
+    cx: &Context,
+    connection: &Connection,
+    wanted: Candidates,
+    typed: &str,
+) -> Result<Vec<Vec<u8>>> {
+    let whole = KeyRange::prefix(typed);
+    let found = names_in(connection, wanted, typed, whole.clone()).await;
+    let is_denied = found.as_ref().is_err_and(|error| error.is(ServerError::PermissionDenied));
+    let user = match auth::user_name(&cx.settings().connection) {
+        Some(user) if is_denied => user,
+        _ => return found,
+    };
+
+    let levels = levels_below(typed);
+    let permitted = permitted_ranges(&user, connection).await?.unwrap_or_default();
+    let mut names = Vec::new();
+    for range in permitted.iter().filter_map(|it| it.common(&whole)) {
+        match levels.below(range.key(), typed.len()) {
+            // All keys of the range have this level, so offer it without a request, even if it is
+            // still empty.
+            Some(level) if KeyRange::prefix(level).includes(&range) => names.push(level.to_vec()),
+            _ => names.extend(names_in(connection, wanted, typed, range).await?),
+        }
+    }
+    Ok(names)
+}
+
+async fn names_in(
+    connection: &Connection,
+    wanted: Candidates,
+    typed: &str,
+    range: KeyRange,
+) -> Result<Vec<Vec<u8>>> {
+    if wanted != Candidates::Locks {
+        return next_level(connection, typed, range).await;
+    }
+    let found = keys(connection, &range, MAX_LOCK_KEYS).await?;
+    // Offer nothing if the list is truncated, because an unread lock name may share the prefix.
+    if found.more() {
+        return Ok(Vec::new());
+    }
+    Ok(found.kvs().iter().filter_map(|kv| lock(kv.key())).map(<[u8]>::to_vec).collect())
+}
+
+fn levels_below(typed: &str) -> Levels {
+    Levels { prefix: typed.into(), separator: b"/".into() }
+}
+
+/// Returns the range's keys and directories one level below the typed text, in key order. Skips
+/// over the contents of each directory.
+async fn next_level(connection: &Connection, typed: &str, range: KeyRange) -> Result<Vec<Vec<u8>>> {
+    let levels = levels_below(typed);
+    let mut rest = range;
     let mut names: Vec<Vec<u8>> = Vec::new();
     loop {
         let page = keys(connection, &rest, PAGE).await?;
@@ -114,6 +159,9 @@ async fn next_level(connection: &Connection, typed: &str) -> Result<Vec<Vec<u8>>
         } else {
             KeyRange::prefix(known).end().unwrap_or_default().to_vec()
         };
+        if !rest.contains(&next) {
+            return Ok(names);
+        }
         rest = KeyRange::between(next, rest.end().unwrap_or_default());
     }
 }

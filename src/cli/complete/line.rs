@@ -9,6 +9,7 @@ use clap_complete::engine::{ArgValueCompleter, CompletionCandidate, complete as 
 use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::mode::Mode;
 
+use super::expand::Words;
 use super::formats::with_formats;
 use super::source::UnfinishedLine;
 use crate::cli::grammar::grammar_for;
@@ -16,15 +17,15 @@ use crate::cli::placement::{command_first, subcommand};
 use crate::commands::local::help::topics::PAGES;
 use crate::settings::options::Candidates;
 
-/// The candidates for the last word. The first word is the program. With `leaves_paths`, returns
-/// `None` for a path.
+/// The candidates for the `current` word. With `leaves_paths`, returns `None` for a path.
 pub(super) fn complete(
-    mut words: Vec<OsString>,
+    words: Words,
+    current: OsString,
     leaves_paths: bool,
     environment: Environment,
     mode: Mode,
 ) -> Option<Vec<CompletionCandidate>> {
-    let current = words.pop().unwrap_or_default();
+    let Words { earlier: mut words, has_unexpanded } = words;
     let is_help = words.get(1).is_some_and(|word| word == "help");
     if is_help {
         // `help` takes command names, so complete the line as if `help` were not there.
@@ -47,6 +48,7 @@ pub(super) fn complete(
     let source = Arc::new(UnfinishedLine {
         grammar: grammar.clone(),
         words: words.clone(),
+        has_unexpanded,
         environment,
         mode,
     });

@@ -3,6 +3,7 @@
 
 mod bash;
 mod cluster;
+mod expand;
 mod formats;
 mod kube;
 mod line;
@@ -12,9 +13,11 @@ mod source;
 use std::ffi::OsString;
 
 use clap_complete::engine::CompletionCandidate;
+use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::exit;
 use etcdtool_client::base::mode::Mode;
 
+use self::expand::{Shell, Words, earlier_words};
 use super::process::{Process, show_text};
 
 const REQUEST: &str = "__complete";
@@ -23,6 +26,10 @@ const REQUEST: &str = "__complete";
 const LEAVE_PATHS: &str = "--leave-paths";
 /// The exit code that tells such a script that the word is a path.
 const IS_PATH: u8 = 10;
+/// Follows the name of a shell whose script passes the line as it was typed, and its last word.
+const LINE: &str = "--line";
+/// Follows the name of a shell whose script expands the words itself, but has failed to.
+const UNEXPANDED: &str = "--unexpanded";
 
 pub(super) fn is_requested(words: &[OsString]) -> bool {
     words.get(1).is_some_and(|word| word == REQUEST)
@@ -35,15 +42,23 @@ pub(super) fn run(process: Process, mode: Mode) -> u8 {
     let shell = arguments.next().unwrap_or_default();
 
     let mut is_path = false;
-    let complete = |words| {
-        let found = line::complete(words, leaves_paths, process.environment, mode);
+    let environment = &process.environment;
+    let mut complete = |words, current| {
+        let found = line::complete(words, current, leaves_paths, environment.clone(), mode);
         is_path = found.is_none();
         found.unwrap_or_default()
     };
     let lines = if shell == "bash" {
-        bash::answer(arguments, complete)
+        bash::answer(arguments, environment, complete)
     } else {
-        words(arguments).map(complete).map(|found| with_help(&found))
+        let given = if arguments.next_if(|word| word == LINE).is_some() {
+            let shell = if shell == "fish" { Shell::Fish } else { Shell::Zsh };
+            words_of_line(arguments, shell, environment)
+        } else {
+            let has_unexpanded = arguments.next_if(|word| word == UNEXPANDED).is_some();
+            counted_words(arguments, has_unexpanded)
+        };
+        given.map(|(words, current)| with_help(&complete(words, current)))
     };
 
     match lines {
@@ -53,15 +68,26 @@ pub(super) fn run(process: Process, mode: Mode) -> u8 {
     }
 }
 
-/// Returns the words up to the cursor. The first argument counts the words before the last one,
-/// because PowerShell drops the last word if it is empty.
-fn words(mut arguments: impl Iterator<Item = OsString>) -> Option<Vec<OsString>> {
+/// Returns the earlier words and the word at the cursor. The arguments are the line up to the
+/// cursor, and that word without its quotes.
+fn words_of_line(
+    mut arguments: impl Iterator<Item = OsString>,
+    shell: Shell,
+    environment: &Environment,
+) -> Option<(Words, OsString)> {
+    let words = earlier_words(&arguments.next()?.to_string_lossy(), shell, environment);
+    Some((words, arguments.next()?))
+}
+
+/// Returns the earlier words and the word at the cursor. The first argument counts the earlier
+/// words, because PowerShell drops the last word if it is empty.
+fn counted_words(
+    mut arguments: impl Iterator<Item = OsString>,
+    has_unexpanded: bool,
+) -> Option<(Words, OsString)> {
     let count: usize = arguments.next()?.to_str()?.parse().ok()?;
-    let mut words: Vec<_> = arguments.take(count.checked_add(1)?).collect();
-    if words.len() == count {
-        words.push(OsString::new());
-    }
-    Some(words)
+    let earlier = arguments.by_ref().take(count).collect();
+    Some((Words { earlier, has_unexpanded }, arguments.next().unwrap_or_default()))
 }
 
 /// Formats each candidate as a line with its value, a tab and its help.

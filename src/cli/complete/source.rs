@@ -30,6 +30,8 @@ const TIMEOUT: Duration = Duration::from_millis(300);
 pub(super) struct UnfinishedLine {
     pub(super) grammar: Grammar,
     pub(super) words: Vec<OsString>,
+    /// Whether a word has a value that only the shell could compute.
+    pub(super) has_unexpanded: bool,
     pub(super) environment: Environment,
     pub(super) mode: Mode,
 }
@@ -39,6 +41,8 @@ impl UnfinishedLine {
     pub(super) fn find(&self, wanted: Candidates, typed: &str) -> Vec<CompletionCandidate> {
         let found = self.options().and_then(|options| match wanted {
             Candidates::Contexts => self.contexts(&options),
+            // That word might select another cluster, so do not ask the default one.
+            _ if self.has_unexpanded => Ok(Vec::new()),
             // The command reads a file, so the cluster's keys would be misleading.
             Candidates::Keys if self.reads_file() => Ok(Vec::new()),
             _ => self.ask_cluster(&options, wanted, typed),

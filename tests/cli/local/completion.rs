@@ -6,7 +6,7 @@ use std::process::Stdio;
 use std::time::{Duration, SystemTime};
 
 use crate::support::{
-    Cluster, Program, Servers, SlowProxy, Terminal, folder, free_url, newest, offline, run,
+    Cluster, Program, Servers, SlowProxy, Terminal, folder, free_url, newest, offline, put, run,
     successful_calls, tool, tool_as, words, write_keys,
 };
 
@@ -29,6 +29,7 @@ impl Shell {
             .env("HOME", home)
             .env("ETCDTOOL_CONFIG", config(server, home))
             .env("XDG_RUNTIME_DIR", home)
+            .env("SERVER", &server.endpoints[0])
             .env(TIMEOUT, "1m")
             .with_columns(200);
         let mut shell = Self(Terminal::start(program));
@@ -84,6 +85,23 @@ fn tab_completes_names(command: &str, load: &str) {
     complete(&format!("etcdtool get \"{shell}/i\t"), &["etcdtool", "get", &key]);
     let key = format!("{shell}/a:b=c");
     complete(&format!("etcdtool get {shell}/a:b\t"), &["etcdtool", "get", &key]);
+
+    let typed = format!("{shell}/colours/r");
+    let key = format!("{shell}/colours/red");
+    for flags in
+        ["--context staging --endpoints=$SERVER", "--config ~/settings.toml --context prod"]
+    {
+        complete(&format!("etcdtool {flags} get {typed}\t"), &["get", &key]);
+    }
+    complete(&format!("etcdtool --user 'root:$x' get {typed}\t"), &["get", &key]);
+    // The default cluster has the key, but these words might select another cluster.
+    for word in ["$UNSET", "$(true)"] {
+        complete(
+            &format!("etcdtool get {word} --pref\t{typed}\t end"),
+            &["--prefix", &typed, "end"],
+        );
+    }
+
     let path = format!("{}/ca.pem", home.display());
     complete(
         &format!("etcdtool --cacert {}/c\t", home.display()),
@@ -242,6 +260,42 @@ fn options_of_the_line_select_the_cluster() {
         assert_eq!(complete(line), ["selected"], "{line}");
     }
     assert!(complete("etcdtool get sel").is_empty());
+}
+
+#[test]
+fn word_that_a_script_could_not_expand_keeps_the_cluster_from_being_asked() {
+    let server = SERVERS.newest();
+    run(server, "put unasked x").expect(0);
+    let complete = |line: &str| candidates(tool(server, words(line)));
+    assert_eq!(complete("__complete powershell 2 etcdtool get unas"), ["unasked"]);
+    assert!(complete("__complete powershell --unexpanded 2 etcdtool get unas").is_empty());
+}
+
+#[test]
+fn restricted_user_is_led_to_the_permitted_keys() {
+    let cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    for key in ["/service/db/leader", "/service/other/a", "/service/web-1", "/service/webs"] {
+        put(&cluster, key, "x");
+    }
+    for line in [
+        "role add app",
+        "role grant-permission app read /service/db/ --prefix",
+        "role grant-permission app read /service/web- --prefix",
+        "role grant-permission app readwrite /empty/ --prefix",
+        "user add app:pw",
+        "user grant-role app app",
+    ] {
+        run(&cluster, line).expect(0);
+    }
+    let complete = |line: &str| {
+        let program = tool(&cluster, request(&format!("etcdtool {line}")));
+        candidates(program.env("ETCDTOOL_USER", "app").env("ETCDTOOL_PASSWORD", "pw"))
+    };
+    assert_eq!(complete("get /"), ["/empty/", "/service/"]);
+    assert_eq!(complete("get /service/"), ["/service/db/", "/service/web-1"]);
+    assert_eq!(complete("get /service/db/"), ["/service/db/leader"]);
+    assert_eq!(complete("lock /e"), ["/empty/"]);
+    assert!(complete("get /service/o").is_empty());
 }
 
 #[test]

@@ -45,7 +45,7 @@ pub(crate) enum Input {
     Mouse(MouseEvent),
     /// Ctrl-Z: the caller calls [`Screen::stop`].
     Stop,
-    /// The screen must be redrawn, for example after a resize.
+    /// The screen must be redrawn, for example after a resize or Ctrl-L.
     Draw,
     /// Ctrl-C, a signal, or a terminal that is gone.
     End(Outcome),
@@ -91,6 +91,14 @@ impl Screen {
                 match key.code {
                     KeyCode::Char('c') if has_control => end(Signal::Interrupt),
                     KeyCode::Char('z') if has_control => Input::Stop,
+                    KeyCode::Char('l') if key.modifiers == KeyModifiers::CONTROL => {
+                        self.clear()?;
+                        Input::Draw
+                    }
+                    // Some terminals send Backspace as Ctrl-H.
+                    KeyCode::Char('h') if key.modifiers == KeyModifiers::CONTROL => {
+                        Input::Key(KeyCode::Backspace.into())
+                    }
                     _ => Input::Key(key),
                 }
             }
@@ -151,8 +159,13 @@ impl Screen {
             capture_mouse(true);
         }
         self.keyboard.get_or_insert_default();
-        // Force a full redraw with `resize`, because `clear` would wait for the cursor position,
-        // which the keyboard thread consumes.
+        self.clear()
+    }
+
+    /// Clears the screen, so that the next frame is drawn in full.
+    fn clear(&mut self) -> Result<()> {
+        // Use `resize`, because ratatui's `clear` would wait for the cursor position, which the
+        // keyboard thread consumes.
         let area = Rect::from((Position::ORIGIN, self.size()?));
         self.terminal.resize(area).map_err(failed)
     }

@@ -315,6 +315,39 @@ fn help_and_directories_by_keys() {
     assert_eq!(screen.end(), 0);
 }
 
+#[test]
+fn prompts_have_the_editing_keys_of_a_shell() {
+    let server = SERVERS.newest();
+    put(server, "line/a", "blue");
+    let mut screen = start(server, "line/");
+    screen.wait_for("blue");
+    screen.press("sone two/é/");
+    // Ctrl-W, Ctrl-H, Ctrl-A and Ctrl-E.
+    for (keys, text) in [
+        ("\x17x", "one two/x"),
+        ("\x08y", "one two/y"),
+        ("\x01<", "<one two/y"),
+        ("\x05\x17\x17>", "<one >"),
+    ] {
+        screen.press(keys);
+        screen.wait_for(&format!("Search in the value: {text}"));
+    }
+}
+
+#[test]
+fn copying_claims_only_that_the_text_was_sent_and_ctrl_l_redraws() {
+    let server = SERVERS.newest();
+    put(server, "copy/a", "blue");
+    let mut screen = start(server, "copy/");
+    screen.wait_for("blue");
+    screen.press("Y");
+    screen.wait_for("sent 4 B to the terminal's clipboard");
+    screen.overwrite("\x1b[10;5Hnoise");
+    screen.wait_for("noise");
+    screen.press_control('l');
+    screen.wait_until("a clean screen", |shown| !shown.contains("noise") && shown.contains("blue"));
+}
+
 /// The question is answered with the keys after it.
 #[test]
 fn keys_are_deleted_after_a_question() {

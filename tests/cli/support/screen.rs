@@ -77,6 +77,11 @@ impl Screen {
         self.content.screen().mouse_protocol_mode() != vt100::MouseProtocolMode::None
     }
 
+    /// Writes on the screen, as another program could.
+    pub(crate) fn overwrite(&mut self, text: &str) {
+        self.content.process(text.as_bytes());
+    }
+
     pub(crate) fn press(&mut self, keys: &str) {
         self.terminal.type_text(keys);
     }

@@ -23,7 +23,7 @@ Move
 Find
   /                 filter by key as you type; Tab: also by value
   Esc               show all keys again, at the selected one
-  s                 search in the value
+  s                 search in the value; also / in a full-screen value
   n  N              next, previous match of the search or the filter
 Read
   h                 history of the key

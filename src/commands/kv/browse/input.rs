@@ -55,6 +55,7 @@ impl State {
         let page = isize::try_from(self.height()).unwrap_or(isize::MAX);
         let has_control = key.modifiers.contains(KeyModifiers::CONTROL);
         let is_in_tree = self.focus == Focus::Tree;
+        let is_tree_hidden = !is_in_tree && self.areas.tree.is_empty();
         match key.code {
             KeyCode::Char('d') if has_control => self.scroll(page / 2),
             KeyCode::Char('u') if has_control => self.scroll(-page / 2),
@@ -85,8 +86,8 @@ impl State {
             KeyCode::Char('a' | 'd' | 'e' | 'm' | 'u') => return self.change(key.code),
             KeyCode::Char('x') => self.shows_secrets = !self.shows_secrets,
             KeyCode::Char('r') => return Action::Reload,
-            KeyCode::Char('/') => self.prompt = Some(Prompt::filter(false, b"")),
-            KeyCode::Char('s') => {
+            KeyCode::Char('/') if !is_tree_hidden => self.prompt = Some(Prompt::filter(false, b"")),
+            KeyCode::Char('s' | '/') => {
                 self.prompt = Some(Prompt::new(Purpose::Search, "Search in the value: ", b""));
                 self.pane.search("");
                 if is_in_tree {

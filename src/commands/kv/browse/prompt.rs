@@ -98,8 +98,14 @@ impl Prompt {
         let previous = self.before.iter().rposition(starts_character).unwrap_or(0);
         let next = self.after.iter().skip(1).position(starts_character);
         let next = next.map_or(self.after.len(), |index| index + 1);
-        match key.code {
+        let code = match key.code {
+            KeyCode::Char('a') if has_control => KeyCode::Home,
+            KeyCode::Char('e') if has_control => KeyCode::End,
+            code => code,
+        };
+        match code {
             KeyCode::Char('u') if has_control => self.before.clear(),
+            KeyCode::Char('w') if has_control => self.delete_word(),
             KeyCode::Char(c) if !has_control => self.before.extend(c.to_string().bytes()),
             KeyCode::Backspace => self.before.truncate(previous),
             KeyCode::Delete => drop(self.after.drain(..next)),
@@ -114,5 +120,12 @@ impl Prompt {
             }
             _ => {}
         }
+    }
+
+    /// Deletes the word before the cursor. A slash ends a word too, so a key loses its last level.
+    fn delete_word(&mut self) {
+        let is_separator = |byte: &u8| byte.is_ascii_whitespace() || *byte == b'/';
+        while self.before.pop_if(|byte| is_separator(byte)).is_some() {}
+        while self.before.pop_if(|byte| !is_separator(byte)).is_some() {}
     }
 }

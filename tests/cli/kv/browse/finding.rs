@@ -186,6 +186,8 @@ fn text_is_searched_in_the_value() {
     screen.wait_for("'needle': no match");
     screen.press(ESC);
     screen.wait_for_loss("needle");
+    screen.press("f/ha");
+    screen.wait_for("'ha': match 1 of 1");
 }
 
 #[test]

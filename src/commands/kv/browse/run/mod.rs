@@ -191,7 +191,8 @@ impl<'c> Browser<'c> {
                     message!("{size} are too much for the clipboard")
                 } else {
                     screen.send(&format!("\x1b]52;c;{encoded}\x07"))?;
-                    message!("copied {size}")
+                    // The terminal sends no reply, so it may have ignored the text.
+                    message!("sent {size} to the terminal's clipboard")
                 };
             }
         }

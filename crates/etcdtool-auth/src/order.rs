@@ -2,15 +2,18 @@
 //! after the run, and gains no access that it has neither before nor after. If these two rules
 //! conflict, the first one wins and the plan gets a warning.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::change::Change;
 use crate::{Definitions, keeping_role, pending_role};
 
 pub(super) struct Order<'a> {
-    pub(super) current: &'a Definitions,
+    current: &'a Definitions,
+    /// The users that currently have each role. Without this index, comparing two changes would
+    /// search all users, and the sort would need cubic time.
+    holders: BTreeMap<&'a str, Vec<&'a str>>,
     /// Whether a user has a role after all changes.
-    pub(super) will_have: &'a dyn Fn(&str, &str) -> bool,
+    will_have: &'a dyn Fn(&str, &str) -> bool,
 }
 
 pub(super) struct Sorted {
@@ -19,7 +22,17 @@ pub(super) struct Sorted {
     pub(super) has_cycle: bool,
 }
 
-impl Order<'_> {
+impl<'a> Order<'a> {
+    pub(super) fn new(current: &'a Definitions, will_have: &'a dyn Fn(&str, &str) -> bool) -> Self {
+        let mut holders: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        for (name, user) in &current.users {
+            for role in &user.roles {
+                holders.entry(role).or_default().push(name);
+            }
+        }
+        Self { current, holders, will_have }
+    }
+
     /// Sorts the changes so that each follows the ones it waits for. A cycle is broken at a grant,
     /// because a grant removes no access.
     pub(super) fn sort(&self, changes: Vec<Change>) -> Sorted {
@@ -75,10 +88,10 @@ impl Order<'_> {
 
     /// Whether `change` gives access to a user that currently has `role`.
     fn gives_access_to_holder(&self, change: &Change, role: &str) -> bool {
-        self.current
-            .users
-            .iter()
-            .any(|(name, user)| user.roles.contains(role) && self.gives_access(change, name))
+        let Some(holders) = self.holders.get(role) else {
+            return false;
+        };
+        holders.iter().any(|user| self.gives_access(change, user))
     }
 
     fn gives_access(&self, change: &Change, user: &str) -> bool {

@@ -108,9 +108,8 @@ impl Planner<'_> {
         if self.prunes {
             self.prune(&mut changes);
         }
-        let order =
-            Order { current: self.current, will_have: &|user, role| self.will_have(user, role) };
-        let Sorted { mut changes, has_cycle } = order.sort(changes);
+        let will_have = |user: &str, role: &str| self.will_have(user, role);
+        let Sorted { mut changes, has_cycle } = Order::new(self.current, &will_have).sort(changes);
         if has_cycle {
             warnings.push(Warning::MixedPermissions);
         }

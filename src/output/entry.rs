@@ -1,8 +1,9 @@
-//! A key and its whole value as text. On a terminal, the key is a headline, with the value beside
+//! A key and its value as text. On a terminal, the key is a headline, with the value beside
 //! or below it.
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::printable::is_binary;
 use etcdtool_client::kv::Pair;
 use unicode_width::UnicodeWidthStr;
@@ -15,6 +16,18 @@ use crate::settings::options::OutputChoice;
 const INDENT: &str = "  ";
 /// Begins each line of a value that has line breaks, so that no line looks like a key or an event.
 const BAR: &str = "│";
+/// A binary value with more bytes is large: its escapes would fill more than a screen.
+const MAX_WHOLE_BINARY: usize = 512;
+/// How many bytes of a large binary value are shown.
+const SHOWN_BEGINNING: usize = 64;
+
+/// How much of a large binary value a terminal shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LargeBinary {
+    Beginning,
+    /// For values that the command may have overwritten or deleted, so that `get` cannot read them.
+    Whole,
+}
 
 /// Whether a value is text of one line, which a table or a headline can show as well as a block.
 pub(crate) fn is_one_line(value: &[u8]) -> bool {
@@ -24,7 +37,12 @@ pub(crate) fn is_one_line(value: &[u8]) -> bool {
 
 /// Ends a headline that is `used` columns wide: with the value if it fits, and otherwise with the
 /// value on the following lines.
-pub(crate) fn write_value(out: &mut Text<'_>, used: usize, kv: Pair<'_>) -> io::Result<()> {
+pub(crate) fn write_value(
+    out: &mut Text<'_>,
+    used: usize,
+    kv: Pair<'_>,
+    large: LargeBinary,
+) -> io::Result<()> {
     if is_one_line(kv.value) {
         let value = literal::value(kv.value);
         if used + INDENT.len() + value.width() <= out.columns() {
@@ -32,11 +50,15 @@ pub(crate) fn write_value(out: &mut Text<'_>, used: usize, kv: Pair<'_>) -> io::
         }
     }
     writeln!(out)?;
-    write_block(out, INDENT, kv)
+    write_block(out, INDENT, kv, large)
 }
 
 /// Writes a previous value below a headline.
-pub(crate) fn write_previous(out: &mut Text<'_>, kv: Pair<'_>) -> io::Result<()> {
+pub(crate) fn write_previous(
+    out: &mut Text<'_>,
+    kv: Pair<'_>,
+    large: LargeBinary,
+) -> io::Result<()> {
     let label = format!("{INDENT}was:");
     if is_one_line(kv.value) {
         let line = format!("{label} {}", literal::value(kv.value));
@@ -45,16 +67,21 @@ pub(crate) fn write_previous(out: &mut Text<'_>, kv: Pair<'_>) -> io::Result<()>
         }
     }
     writeln!(out, "{label}")?;
-    write_block(out, &INDENT.repeat(2), kv)
+    write_block(out, &INDENT.repeat(2), kv, large)
 }
 
 /// Writes a value on the lines below its key.
 pub(crate) fn write_below(out: &mut Text<'_>, kv: Pair<'_>) -> io::Result<()> {
-    write_block(out, INDENT, kv)
+    write_block(out, INDENT, kv, LargeBinary::Beginning)
 }
 
-/// Writes a whole value with `indent` before each line, and a Kubernetes object as YAML.
-fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()> {
+/// Writes a value with `indent` before each line, and a Kubernetes object as YAML.
+fn write_block(
+    out: &mut Text<'_>,
+    indent: &str,
+    kv: Pair<'_>,
+    large: LargeBinary,
+) -> io::Result<()> {
     if let Some(yaml) = object_as_yaml(kv.value, kv.mod_revision) {
         for line in yaml.lines() {
             writeln!(out, "{indent}{line}")?;
@@ -63,8 +90,7 @@ fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()>
     }
 
     if is_binary(kv.value) {
-        let label = literal::binary_label(kv.value.len());
-        return writeln!(out, "{indent}{label} {}", literal::value(kv.value));
+        return write_binary(out, indent, kv.value, large);
     }
 
     let text = String::from_utf8_lossy(kv.value);
@@ -79,6 +105,24 @@ fn write_block(out: &mut Text<'_>, indent: &str, kv: Pair<'_>) -> io::Result<()>
         return write_stored_spacing(out, indent, &text);
     }
     write_text(out, indent, &text)
+}
+
+fn write_binary(
+    out: &mut Text<'_>,
+    indent: &str,
+    value: &[u8],
+    large: LargeBinary,
+) -> io::Result<()> {
+    let label = literal::binary_label(value.len());
+    if large == LargeBinary::Whole || value.len() <= MAX_WHOLE_BINARY {
+        return writeln!(out, "{indent}{label} {}", literal::value(value));
+    }
+
+    let beginning = value.get(..SHOWN_BEGINNING).unwrap_or(value);
+    writeln!(out, "{indent}{label} {}…", quote(beginning))?;
+    let remark = format!("(the first {SHOWN_BEGINNING} bytes; `get KEY --raw > FILE` saves all)");
+    out.in_tone(Tone::Dim, |out| write!(out, "{indent}{remark}"))?;
+    writeln!(out)
 }
 
 /// Mentions the stored size of JSON that is not compact, because indenting hides its white space.
@@ -124,7 +168,7 @@ pub(crate) fn write_key_value<'a>(
         out.key(kv.key)?;
         out.write_all(b"\n")?;
         if out.audience().is_person_with(&[OutputChoice::Auto]) && !out.hex {
-            return write_block(out, "", kv);
+            return write_block(out, "", kv, LargeBinary::Beginning);
         }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::screens::screen;
-use crate::support::{Cluster, Running, newest, put, tool, words};
+use crate::support::{Cluster, Running, newest, put, stdout_of, tool, words};
 
 const VALUES: [&str; 15] = [
     "",
@@ -86,4 +86,27 @@ fn text_with_tabs_can_be_copied_from_the_screen() {
     let text = "server {\n\troot \"/srv\";\n}";
     put(&server, "site", text);
     assert_eq!(screen(tool(&server, ["get", "site"]), 80), format!("site\n{text}\n"));
+}
+
+#[test]
+fn large_binary_value_is_shortened_unless_the_command_removes_it() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let blob = format!("begin{}end", "\x01".repeat(10_000));
+    for value in [&blob, &blob] {
+        put(&server, "app/blob", value);
+    }
+    put(&server, "app/last", "1");
+
+    let watch = tool(&server, words("watch app/ --prefix --rev 3 --prev-kv --force-tty"));
+    let mut watch = Running::start(watch);
+    let events: Vec<_> =
+        std::iter::repeat_with(|| watch.line()).take_while(|it| !it.contains("app/last")).collect();
+    let show = |line| screen(tool(&server, words(line)), 80);
+    for shown in [show("get app/ --prefix"), show("get app/blob"), events.join("\n")] {
+        assert!(shown.len() < 1000, "{shown}");
+        assert!(shown.contains(r#"B) "begin\x01"#) && shown.contains("--raw"), "{shown}");
+    }
+
+    assert_eq!(stdout_of(&server, "get app/blob"), format!("app/blob\n{blob}\n"));
+    assert!(show("del app/blob --prev-kv").contains(r#"\x01end""#));
 }

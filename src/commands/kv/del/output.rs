@@ -7,7 +7,7 @@ use etcdtool_client::base::counted;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::output::entry::{write_key_value, write_previous};
+use crate::output::entry::{LargeBinary, write_key_value, write_previous};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, OwnedKeyValue, Values};
 use crate::output::{Header, Output, Table, Text, Tone, literal, table};
@@ -56,7 +56,7 @@ impl Output for DelOutput {
         for OwnedKeyValue(kv) in &self.prev_kvs {
             out.in_tone(Tone::Heading, |out| write!(out, "{}", literal::key(&kv.key)))?;
             writeln!(out)?;
-            write_previous(out, kv.into())?;
+            write_previous(out, kv.into(), LargeBinary::Whole)?;
         }
         Ok(())
     }

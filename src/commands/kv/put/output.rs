@@ -6,7 +6,7 @@ use etcd_client::proto::{PbKeyValue, PbPutResponse, PbResponseHeader};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::output::entry::write_key_value;
+use crate::output::entry::{LargeBinary, write_key_value};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, OwnedKeyValue, Values};
 use crate::output::{Cell, Header, Output, Table, Text, entry, table};
@@ -84,7 +84,7 @@ impl Output for PutOutput {
         match &self.prev_kv {
             Some(previous) if self.written => {
                 writeln!(out, "OK")?;
-                entry::write_previous(out, (&previous.0).into())
+                entry::write_previous(out, (&previous.0).into(), LargeBinary::Whole)
             }
             _ => self.plain(out),
         }

@@ -9,6 +9,7 @@ use etcdtool_client::base::counted;
 use etcdtool_client::kv::{GetRequest, KeyRange, Operation, Pair, TxnRequest};
 use unicode_width::UnicodeWidthStr;
 
+use crate::output::entry::LargeBinary;
 use crate::output::{Cell, Printer, Table, Text, Tone, entry, literal, table};
 use crate::settings::options::OutputChoice;
 
@@ -167,7 +168,9 @@ impl<'a> Line<'a> {
             LineResult::Sentence(sentence) => {
                 writeln!(out, "  ({})", sentence.trim_matches(['(', ')']))
             }
-            LineResult::Value(kv) => entry::write_value(out, headline.width(), Pair::from(*kv)),
+            LineResult::Value(kv) => {
+                entry::write_value(out, headline.width(), Pair::from(*kv), LargeBinary::Whole)
+            }
         }
     }
 }

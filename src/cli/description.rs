@@ -84,6 +84,7 @@ impl Command {
             Self::Mirror(args) if args.once => (Cluster, Finite),
             Self::Mirror(_) | Self::MakeMirror(_) => (Cluster, Endless),
 
+            Self::Watch(args) if args.timeout.is_some() => (Cluster, LongRead),
             Self::Watch(_) | Self::Elect(_) => (Cluster, Endless),
             Self::Wait(_) | Self::Lock(_) => (Cluster, Finite),
             Self::Lease(command) => of_lease(command),

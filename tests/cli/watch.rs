@@ -7,6 +7,7 @@ mod lost_events;
 mod resume;
 mod resync;
 mod timeout;
+mod timestamps;
 mod wait;
 
 use rustix::process::Signal;

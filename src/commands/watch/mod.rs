@@ -38,6 +38,7 @@ Examples:
   etcdtool watch jobs/ --prefix --match 'jobs/*/state'
   etcdtool watch services/ --prefix --only delete  # also expired keys
   etcdtool watch jobs/ --prefix --timeout 30s      # then exits
+  etcdtool watch jobs/ --prefix --timestamps -o jsonl >> events.log
   etcdtool watch config --rev 4711 -o jsonl        # from that revision on
   etcdtool watch config -- sh -c 'systemctl reload app'
   etcdtool watch config/ --prefix --debounce 1s -- systemctl reload app
@@ -82,13 +83,19 @@ pub struct WatchArgs {
     exit_on_compaction: bool,
     /// Exit after DURATION: with code 0, or 3 if no member serves the watch then
     #[arg(long, value_name = "DURATION", value_parser = positive, conflicts_with = "interactive")]
-    timeout: Option<Duration>,
+    pub(crate) timeout: Option<Duration>,
     /// Exit with code 3 after DURATION without any reachable member [default: never]
     #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
     give_up_after: Option<Duration>,
     /// Print Kubernetes objects as YAML, as on a terminal
     #[arg(long)]
     decode: bool,
+    /// Show when each event was received, in RFC 3339 and UTC
+    ///
+    /// etcd stores no times, so events that --rev, --cursor or a reconnection replays get the time
+    /// of the replay. JSON gets the field `time`.
+    #[arg(long)]
+    timestamps: bool,
 }
 
 /// The arguments that a line of `watch -i` may have, too.
@@ -158,8 +165,13 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     process::check_command(&watch.command)?;
     let retry_policy = RetryPolicy::Native { give_up_after: args.give_up_after };
 
+    if args.timestamps && matches!(printer.requested_format(), Format::Etcdctl(_)) {
+        return Err(Error::usage("etcdctl's formats (-w) have no place for --timestamps: use -o"));
+    }
+
     if watch.interactive {
-        let watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
+        let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
+        watches.shows_times = args.timestamps;
         return interactive::run(watches, &watch.command, cx).await;
     }
 
@@ -185,6 +197,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     watches.deadline = deadline;
     watches.filter = args.filter.patterns();
     watches.is_filtered = is_filtered;
+    watches.shows_times = args.timestamps;
     watches.burst = args.debounce.map(Burst::new);
     if args.cursor.is_some() || args.resync {
         let tracked = start_trackers(args, std::mem::take(&mut requests), deadline, cx).await?;

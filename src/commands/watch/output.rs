@@ -6,11 +6,12 @@ use std::io::{self, Write};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{DELETE, Event, PUT, WatchResponse};
 use etcdtool_keys::watch::Gap;
+use jiff::Timestamp;
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
 use unicode_width::UnicodeWidthStr;
 
-use crate::output::entry::write_key_value;
+use crate::output::entry::{LargeBinary, write_key_value};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::KeyValue;
 use crate::output::{Cell, Header, Lines, Output, Table, Text, Tone, View, entry, literal};
@@ -26,17 +27,32 @@ pub struct WatchOutput {
     pub synthetic: bool,
     /// Revisions missing before the next response.
     pub gap: Option<Gap>,
+    /// When the response was received, with `--timestamps`.
+    pub time: Option<Timestamp>,
 }
 
 impl WatchOutput {
     pub fn seen(response: WatchResponse) -> Self {
-        Self { response, synthetic: false, gap: None }
+        Self { response, synthetic: false, gap: None, time: None }
+    }
+
+    /// The time with a fixed width, so that lines sort by it.
+    fn time_text(&self) -> Option<String> {
+        self.time.map(|time| format!("{time:.3}"))
+    }
+
+    /// The time and a space before the first line of an event; empty without `--timestamps`.
+    fn time_prefix(&self) -> String {
+        self.time_text().map(|time| time + " ").unwrap_or_default()
     }
 }
 
 /// A response to `watch`. With jsonl each event is a line.
 #[derive(Serialize, JsonSchema)]
 pub struct WatchDocument<'a> {
+    /// When the response was received, in RFC 3339. Present only with `--timestamps`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    time: Option<String>,
     /// Response header.
     header: Header,
     /// The events, in their order; none for a progress notification or a gap. Synthetic events are
@@ -53,6 +69,7 @@ struct Events<'a>(&'a WatchOutput);
 impl WatchOutput {
     fn event_views(&self) -> impl Iterator<Item = EventView<'_>> {
         self.response.events.iter().map(|event| EventView {
+            time: self.time_text(),
             r#type: match event.r#type {
                 PUT => "put".into(),
                 DELETE => "delete".into(),
@@ -74,6 +91,9 @@ impl Serialize for Events<'_> {
 /// An event.
 #[derive(Serialize, JsonSchema)]
 struct EventView<'a> {
+    /// When the event was received, in RFC 3339. Present only with `--timestamps`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    time: Option<String>,
     /// `put` or `delete`.
     r#type: Cow<'static, str>,
     /// Whether the event is the result of a list after a gap, rather than an actual change. A put
@@ -87,8 +107,16 @@ struct EventView<'a> {
 
 /// A line of jsonl that is not an event.
 #[derive(Serialize)]
+struct Line {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    time: Option<String>,
+    #[serde(flatten)]
+    notice: Notice,
+}
+
+#[derive(Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
-enum Line {
+enum Notice {
     Gap(Gap),
     Progress { revision: i64 },
 }
@@ -117,6 +145,7 @@ impl WatchOutput {
 impl View for WatchOutput {
     fn view(&self) -> WatchDocument<'_> {
         WatchDocument {
+            time: self.time_text(),
             header: (&self.response.header).into(),
             events: Events(self),
             gap: self.gap,
@@ -129,14 +158,15 @@ impl Output for WatchOutput {
     const HAS_STREAMED_TABLE: bool = true;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        let time = self.time_prefix();
         if let Some(gap) = self.gap {
-            return writeln!(out, "gap: {}", describe_gap(gap));
+            return writeln!(out, "{time}gap: {}", describe_gap(gap));
         }
         if self.response.events.is_empty() {
-            return writeln!(out, "progress notify: {}", self.revision());
+            return writeln!(out, "{time}progress notify: {}", self.revision());
         }
         let mark = if self.synthetic { " (synthetic)" } else { "" };
-        write_events(out, &self.response.events, mark)
+        write_events(out, &self.response.events, &time, mark)
     }
 
     /// Writes a headline for each event.
@@ -144,12 +174,14 @@ impl Output for WatchOutput {
         if self.gap.is_some() {
             return self.plain(out);
         }
+
+        let time = self.time_prefix();
         if self.response.events.is_empty() {
-            return writeln!(out, "rev {}  progress", self.revision());
+            return writeln!(out, "{time}rev {}  progress", self.revision());
         }
         for event in &self.response.events {
             let kv = event.kv.as_ref().map(Pair::from).unwrap_or_default();
-            let revision = format!("rev {}  ", kv.mod_revision);
+            let revision = format!("{time}rev {}  ", kv.mod_revision);
             let change = format!("{:6}", self.change(event));
             let key = format!("  {}", literal::key(kv.key));
             out.in_tone(Tone::Dim, |out| write!(out, "{revision}"))?;
@@ -158,10 +190,11 @@ impl Output for WatchOutput {
             if event.r#type == DELETE {
                 writeln!(out)?;
             } else {
-                entry::write_value(out, revision.len() + change.len() + key.width(), kv)?;
+                let used = revision.len() + change.len() + key.width();
+                entry::write_value(out, used, kv, LargeBinary::Beginning)?;
             }
             if let Some(previous) = &event.prev_kv {
-                entry::write_previous(out, previous.into())?;
+                entry::write_previous(out, previous.into(), LargeBinary::Beginning)?;
             }
         }
         Ok(())
@@ -169,21 +202,20 @@ impl Output for WatchOutput {
 
     /// A row for each event, and another one for its previous value.
     fn table(&self) -> Table {
-        let mut table = Table::new(&["REVISION", "CHANGE", "KEY", "VALUE"]);
+        let time = self.time_text();
+        let mut header = vec!["REVISION", "CHANGE", "KEY", "VALUE"];
+        if time.is_some() {
+            header.insert(0, "TIME");
+        }
+        let mut table = Table::new(&header);
+        let mut add_row = |cells: [Cell; 4]| {
+            table.row(time.iter().map(Cell::unwrapped).chain(cells));
+        };
+
         if let Some(gap) = self.gap {
-            table.row([
-                Cell::from(""),
-                "gap".into(),
-                Cell::unwrapped(""),
-                describe_gap(gap).into(),
-            ]);
+            add_row(["".into(), "gap".into(), Cell::unwrapped(""), describe_gap(gap).into()]);
         } else if self.response.events.is_empty() {
-            table.row([
-                Cell::from(self.revision()),
-                "progress".into(),
-                Cell::unwrapped(""),
-                "".into(),
-            ]);
+            add_row([self.revision().into(), "progress".into(), Cell::unwrapped(""), "".into()]);
         }
 
         for event in &self.response.events {
@@ -193,10 +225,9 @@ impl Output for WatchOutput {
                 _ => Cell::value(kv.value),
             };
             let change = Cell::new(self.change(event), tone(event));
-            table.row([kv.mod_revision.into(), change, Cell::key(kv.key), value]);
+            add_row([kv.mod_revision.into(), change, Cell::key(kv.key), value]);
             if let Some(previous) = &event.prev_kv {
-                let value = Cell::value(&previous.value);
-                table.row([Cell::blank(), "was".into(), Cell::blank(), value]);
+                add_row([Cell::blank(), "was".into(), Cell::blank(), Cell::value(&previous.value)]);
             }
         }
         table.renamed("REVISION", "REV")
@@ -204,11 +235,11 @@ impl Output for WatchOutput {
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
         if let Some(gap) = self.gap {
-            return out.line(&Line::Gap(gap));
+            return out.line(&Line { time: self.time_text(), notice: Notice::Gap(gap) });
         }
         if self.response.events.is_empty() {
-            let revision = self.revision();
-            return out.line(&Line::Progress { revision });
+            let notice = Notice::Progress { revision: self.revision() };
+            return out.line(&Line { time: self.time_text(), notice });
         }
         self.event_views().try_for_each(|event| out.list_item(&event))
     }
@@ -220,7 +251,7 @@ impl Output for WatchOutput {
             writeln!(out, "progress notify: {}", self.revision())?;
         }
         match format {
-            WriteOut::Simple => write_events(out, &response.events, ""),
+            WriteOut::Simple => write_events(out, &response.events, "", ""),
             WriteOut::Fields => write_fields(out, response),
             WriteOut::Protobuf => {
                 // etcdctl copies only these fields.
@@ -257,10 +288,10 @@ pub(crate) fn event_type(event: &Event) -> Cow<'static, str> {
     }
 }
 
-/// Writes events as text, with `mark` after their types.
-fn write_events(out: &mut Text<'_>, events: &[Event], mark: &str) -> io::Result<()> {
+/// Writes events as text, with `time` before their types and `mark` after them.
+fn write_events(out: &mut Text<'_>, events: &[Event], time: &str, mark: &str) -> io::Result<()> {
     for event in events {
-        writeln!(out, "{}{mark}", event_type(event))?;
+        writeln!(out, "{time}{}{mark}", event_type(event))?;
         for kv in event.prev_kv.iter().chain(&event.kv) {
             write_key_value(out, kv, false)?;
         }

@@ -131,7 +131,7 @@ fn endless_json_in_a_pipe_names_jsonl_once() {
     let watch =
         |flags| tool(server, words(&format!("watch array --rev {revision} -o json {flags}")));
 
-    for (flags, count) in [("", 1), ("--quiet", 0)] {
+    for (flags, count) in [("", 1), ("--quiet", 0), ("--timeout 1h", 0)] {
         let mut piped = Running::start(watch(flags));
         assert_eq!(piped.line(), "[");
         // Only a second response ends the line of the first one.

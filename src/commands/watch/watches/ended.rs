@@ -4,6 +4,7 @@ use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::watch::{Message, WatchNumber, WatchRequest};
 use etcdtool_client::{Error, Result, denied_keys, identify, refusal};
 use etcdtool_keys::watch::{Gap, Missing, Resync};
+use jiff::Timestamp;
 
 use super::{Canceled, End, Watches};
 use crate::commands::watch::exec;
@@ -31,10 +32,12 @@ impl Watches<'_> {
         let resync = Resync { connector: cx.connector(), retry_policy, missing };
         let stopper = &self.stopper;
         let sentinel = &self.sentinel;
+        let shows_times = self.shows_times;
         let report = async |response, gap: Option<Gap>| {
             let stop = stopper.subscribe();
             exec::check_not_stopped(&stop)?;
-            let output = WatchOutput { response, synthetic: gap.is_none(), gap };
+            let time = shows_times.then(Timestamp::now);
+            let output = WatchOutput { response, synthetic: gap.is_none(), gap, time };
             show.next(&output)?;
             if gap.is_some() {
                 return Ok(None);

@@ -40,12 +40,12 @@ impl Watches<'_> {
             && self.stopper.borrow().is_none()
             && let Some(watch) = self.watches.get_mut(number)
             && !watch.is_command_running
-            && let Some(mut message) = watch.waiting.take_next()
+            && let Some((mut message, received)) = watch.waiting.take_next()
         {
             if message.response.canceled {
                 // Run the command for the collected events before handling the end of the watch.
                 if self.burst.as_ref().is_some_and(|burst| !burst.is_empty()) {
-                    watch.waiting.put_back(message);
+                    watch.waiting.put_back(message, received);
                     return self.end_burst().map(|()| None);
                 }
                 return self.watch_ended(message);
@@ -58,10 +58,11 @@ impl Watches<'_> {
             });
             let has_events = !events.is_empty();
 
+            let time = self.shows_times.then_some(received);
             let shown = Shown {
                 watch: message.watch,
                 next_revision: message.next_after,
-                output: WatchOutput::seen(message.response),
+                output: WatchOutput { time, ..WatchOutput::seen(message.response) },
             };
             let is_printed = if is_notification {
                 self.trackers.get(shown.watch).is_none_or(|it| it.shows_progress)

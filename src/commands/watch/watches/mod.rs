@@ -55,6 +55,8 @@ pub(crate) struct Watches<'a> {
     pub(super) filter: KeyFilter,
     /// Whether this filter or the server leaves out events, which rules out `--resync`.
     pub(super) is_filtered: bool,
+    /// `--timestamps`.
+    pub(super) shows_times: bool,
     /// With `--debounce`, the events that wait for the command. All watches use the first queue
     /// then.
     pub(super) burst: Option<Burst>,
@@ -115,6 +117,7 @@ impl<'a> Watches<'a> {
             trackers: Vec::new(),
             filter: KeyFilter::default(),
             is_filtered: false,
+            shows_times: false,
             burst: None,
             deadline: Deadline::never(),
             oldest_received: None,

@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 
 use etcdtool_client::watch::Message;
+use jiff::Timestamp;
 
 /// Maximum number of the server's messages that wait before reading stops.
 const MAX_WAITING: usize = 16;
@@ -17,6 +18,7 @@ pub(super) struct Queue {
 
 struct Part {
     message: Message,
+    received: Timestamp,
     /// Whether this is the last part of a message from the server.
     is_last: bool,
 }
@@ -28,9 +30,10 @@ impl Queue {
         self.messages >= MAX_WAITING
     }
 
-    /// Adds the parts of one message. A part goes before the newer events of other watches, but
-    /// stays behind its own watch.
+    /// Adds the parts of a message that has just arrived. A part goes before the newer events of
+    /// other watches, but stays behind its own watch.
     pub(super) fn add(&mut self, parts: impl IntoIterator<Item = Message>) {
+        let received = Timestamp::now();
         let mut parts = parts.into_iter().peekable();
         while let Some(message) = parts.next() {
             let is_last = parts.peek().is_none();
@@ -42,19 +45,20 @@ impl Queue {
                 (_, None) => true,
             };
             let index = self.parts.iter().rposition(stays_ahead).map_or(0, |it| it + 1);
-            self.parts.insert(index, Part { message, is_last });
+            self.parts.insert(index, Part { message, received, is_last });
         }
     }
 
-    pub(super) fn take_next(&mut self) -> Option<Message> {
-        let Part { message, is_last } = self.parts.pop_front()?;
+    /// Returns the next message, and the time of its arrival.
+    pub(super) fn take_next(&mut self) -> Option<(Message, Timestamp)> {
+        let Part { message, received, is_last } = self.parts.pop_front()?;
         self.messages -= usize::from(is_last);
-        Some(message)
+        Some((message, received))
     }
 
     /// Returns a message that was just taken to the front.
-    pub(super) fn put_back(&mut self, message: Message) {
-        self.parts.push_front(Part { message, is_last: false });
+    pub(super) fn put_back(&mut self, message: Message, received: Timestamp) {
+        self.parts.push_front(Part { message, received, is_last: false });
     }
 
     pub(super) fn drain(&mut self) -> impl Iterator<Item = Message> {

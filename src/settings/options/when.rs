@@ -11,6 +11,7 @@ use etcdtool_backups::{Address, Storage};
 use etcdtool_client::Result;
 use etcdtool_client::base::golang::integer::hex_form;
 use etcdtool_client::base::typed_time::TypedTime;
+use etcdtool_client::base::{Suggestion, time};
 use etcdtool_keys::past::When;
 use etcdtool_keys::past::backups::Backups;
 use etcdtool_keys::past::wal::{LogPaths, LoggedHistory, WriteAheadLog};
@@ -105,6 +106,48 @@ impl WhenOptions {
     pub fn get(&self) -> When {
         self.given().unwrap_or(When::NOW)
     }
+
+    /// These options with `revision` in place of the selected revision or time.
+    pub fn at_revision(&self, revision: i64) -> Self {
+        let mut options = self.clone();
+        options.rev = Some(revision);
+        options.time.at = None;
+        options
+    }
+
+    /// Appends the flags that select the same state to a suggested command.
+    pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
+        let TimeOptions { at, backups, timeline } = &self.time;
+        if let Some(revision) = self.rev.filter(|revision| *revision > 0) {
+            command = command.words("--rev").arg(revision);
+        }
+        if let Some(at) = at {
+            // Print an absolute time, because a relative one would select another state later.
+            let time = at.name.clone().unwrap_or_else(|| time::date_and_time(at.seconds));
+            command = command.words("--at").arg(time);
+        }
+        command = add_source(command, self.from.as_ref());
+        if let Some(location) = backups {
+            command = command.words("--backups").arg(location);
+        }
+        if let Some(id) = timeline.cluster_id {
+            command = command.words("--cluster-id").arg(format!("{id:x}"));
+        }
+        match timeline.last_file {
+            Some(LastFile::Changes(id)) => command.words("--last-file").arg(format!("{id:x}")),
+            Some(LastFile::Backup(name)) => command.words("--last-file").arg(name),
+            None => command,
+        }
+    }
+}
+
+/// Appends `--from`. Standard input becomes a placeholder, because it cannot be read again.
+fn add_source(command: Suggestion, from: Option<&Address>) -> Suggestion {
+    match from {
+        Some(Address::Stdin) => command.words("--from FILE"),
+        Some(address) => command.words("--from").arg(address),
+        None => command,
+    }
 }
 
 #[derive(Args, Clone, Debug)]
@@ -162,6 +205,18 @@ pub struct LogOptions {
 impl LogOptions {
     pub fn has_base(&self) -> bool {
         self.base.is_some()
+    }
+
+    /// Appends the flags that read the same write-ahead log to a suggested command.
+    pub fn add_to(&self, command: Suggestion, from: Option<&Address>) -> Suggestion {
+        let mut command = add_source(command, from).words("--wal");
+        if let Some(directory) = &self.wal_dir {
+            command = command.words("--wal-dir").arg(directory.display());
+        }
+        if let Some(base) = &self.base {
+            command = command.words("--base").arg(base);
+        }
+        command
     }
 
     /// Opens the write-ahead log. `None` without `--wal`.

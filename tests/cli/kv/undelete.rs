@@ -1,6 +1,9 @@
 //! `undelete`: finding the last deletion, and restoring its keys.
 
+use serde_json::json;
+
 use super::revert::{SERVERS, content};
+use crate::recovery::Logged;
 use crate::support::{
     Cluster, count_keys, deployments, file, newest, put, run, stdout_of, write_keys,
     write_revisions,
@@ -25,19 +28,65 @@ fn undelete_restores_the_last_deletion() {
         let done = run(server, "undelete u/ --prefix").expect(0);
         assert!(done.stdout_text().starts_with("written 3 "), "{done}");
         let (_, earlier) = done.stderr_text().split_once("previous one is revision ").unwrap();
-        let (deletion, _) = earlier.split_once(':').unwrap();
+        let (deletion, advice) = earlier.split_once(':').unwrap();
+        assert!(advice.starts_with(" its keys were created again"), "{done}");
         let now = "u/1 old u/2 new u/3 old u/again new ";
         assert_eq!(content(server, "u/"), now);
         let line = format!("undelete u/ --prefix --rev {deletion}");
         let nothing = run(server, &line);
         let reason = "no key of that state is missing\n";
-        assert_eq!(nothing.expect(0).stderr_text(), reason);
+        assert!(nothing.expect(0).stderr_text().starts_with(reason));
         run(server, "undelete u/leased").expect(0);
         run(server, "undelete u/early").expect(0);
         assert_eq!(count_keys(server, "u/"), 6);
         let none = run(server, "undelete u/none").expect(4);
         assert!(none.stderr_text().contains("no deletion of 'u/none'"), "{none}");
     });
+}
+
+#[test]
+fn keys_that_were_created_again_are_reported_from_every_source() {
+    let logged = Logged::start(&newest());
+    let write = |key: &str, value| put(&logged.server, &format!("db/{key}"), value);
+    write("updated", "old");
+    write("equal", "old");
+    write("gone", "old");
+    let revision = write("settings", "tuned");
+    std::fs::create_dir(logged.path("b")).unwrap();
+    logged.run("backup create b");
+    let index = logged.mark();
+    logged.copy_log("before", 0);
+    logged.run("del db/e db/t --range --yes");
+    write("updated", "new");
+    write("equal", "old");
+    write("settings", "default");
+
+    let warning = "1 key that was deleted and created again with another value: db/settings";
+    for source in [
+        String::new(),
+        format!("--rev {revision}"),
+        "--from b".to_owned(),
+        "--at 2100-01-01 --backups b".to_owned(),
+        "--from m1 --wal".to_owned(),
+        format!("--from m1 --wal --until-index {index}"),
+        format!("--from before --wal --until-index {index}"),
+    ] {
+        let planned = logged.run(&format!("undelete db/ --prefix --dry-run --quiet {source}"));
+        assert_eq!(planned.stdout_text(), "+ db/gone\n    +old\n");
+        let (_, advice) = planned.stderr_text().split_once(warning).expect(&source);
+        if source.contains("--wal") {
+            assert_eq!(advice, "\n");
+            continue;
+        }
+        let revert = advice.split('`').nth(1).unwrap().strip_prefix("etcdtool ").unwrap();
+        let reverted = logged.run(&format!("{revert} --dry-run"));
+        assert_eq!(reverted.stdout_text(), "~ db/settings\n    -default\n    +tuned\n");
+    }
+
+    let done = logged.run("undelete db/ --prefix -o json").json();
+    assert_eq!(done["recreated"], json!([{"key": "db/settings"}]));
+    let now = "db/equal old db/gone old db/settings default db/updated new ";
+    assert_eq!(content(&logged.server, "db/"), now);
 }
 
 /// `del --match` deletes many keys in several transactions.

@@ -240,6 +240,11 @@ impl Model {
         self.revision.contains(revision)
     }
 
+    /// The highest revision that the cluster may have after the requests applied so far.
+    pub fn max_revision(&self) -> i64 {
+        self.revision.max
+    }
+
     /// Narrows the origin's revision, given the revision of a member's database after the last
     /// request.
     pub fn learn_revision(&mut self, revision: i64) {

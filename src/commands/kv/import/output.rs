@@ -59,6 +59,10 @@ pub struct ImportDocument<'a> {
     /// Only for `undelete --wal`: the selected keys whose state cannot be determined from the log.
     #[serde(skip_serializing_if = "Option::is_none")]
     undecided: Option<&'a [UndecidedKey]>,
+    /// Only for `undelete`: the keys that were not restored, because they were deleted and created
+    /// again with another value.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    recreated: Option<Vec<Key<'a>>>,
 }
 
 /// Why a line was not written. The key is text if it is UTF-8, else base64; both fields are absent
@@ -98,6 +102,7 @@ fn names(formats: &[RecordFormat]) -> Vec<String> {
 impl View for ImportOutput {
     fn view(&self) -> ImportDocument<'_> {
         let tally = &self.tally;
+        let recreated = self.restored.as_ref().and_then(|it| it.recreated.as_ref());
         ImportDocument {
             complete: self.is_complete,
             written: tally.written,
@@ -113,6 +118,7 @@ impl View for ImportOutput {
             formats: names(&self.formats),
             warnings: &self.warnings,
             undecided: self.restored.as_ref().and_then(|it| it.undecided.as_deref()),
+            recreated: recreated.map(|keys| keys.iter().map(Key::from).collect()),
         }
     }
 }

@@ -22,6 +22,9 @@ pub struct RestoredKeys {
     get_command: Option<String>,
     /// The keys whose state the write-ahead log leaves uncertain; `None` for other sources.
     pub undecided: Option<Vec<UndecidedKey>>,
+    /// The keys that `undelete` leaves out because they were created again; `None` for other
+    /// commands.
+    pub recreated: Option<Vec<Vec<u8>>>,
 }
 
 impl RestoredKeys {
@@ -45,6 +48,7 @@ impl RestoredKeys {
             lines: lines.collect(),
             get_command: has_values.then(|| get_command(range).render(flags)),
             undecided,
+            recreated: None,
         }
     }
 

@@ -224,7 +224,9 @@ async fn write(
 ) -> Result<()> {
     let differences = restoration.differences;
     let undo = start_undo_log(options.undo.as_deref(), cx).await?;
-    let keys = RestoredKeys::new(&differences, undecided, &options.range(), cx.connection_flags());
+    let range = options.range();
+    let mut keys = RestoredKeys::new(&differences, undecided, &range, cx.connection_flags());
+    keys.recreated = restoration.recreated;
     let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);
     let bulk =
         BulkOptions { repeats_lost: true, stop: Some(stop.clone()), ..BulkOptions::default() };

@@ -7,10 +7,12 @@ use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::cluster;
 use etcdtool_client::maintenance;
+use etcdtool_keys::Notice;
 use etcdtool_keys::past::When;
 use etcdtool_keys::past::deletion::Deletion;
-use etcdtool_keys::past::undelete::accept;
+use etcdtool_keys::past::restoration::Restoration;
 use etcdtool_keys::past::undelete::log::{LOG, LogState, check_is_last, plan, refusal_warning};
+use etcdtool_keys::past::undelete::{accept, recreated};
 use etcdtool_keys::past::wal::{Doubts, LoggedHistory, WriteAheadLog};
 
 use super::UndeleteArgs;
@@ -52,7 +54,12 @@ pub(super) async fn run(
     let (plan, undecided) = plan(&args.selection(), facts, args.wal.certain)?;
     report_notices(&plan.notices, cx);
 
-    let restoration = options.plan(plan.differences, &state, cx).await?;
+    let restoration = Restoration {
+        // Suggest no command, because `revert` cannot read a write-ahead log.
+        risk: recreated::describe(&plan.recreated).map(Notice::Risk),
+        recreated: Some(plan.recreated),
+        ..options.plan(plan.differences, &state, cx).await?
+    };
     let undecided = undecided
         .into_iter()
         .map(|(key, undecided)| UndecidedKey::new(key, &undecided.candidates))

@@ -4,11 +4,13 @@ mod log;
 
 use clap::Args;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, Unit};
+use etcdtool_client::base::{Outcome, Suggestion, Unit};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Error, Result};
+use etcdtool_keys::Notice;
 use etcdtool_keys::past::deletion::{Deletion, LastDeletion, last_deletion};
-use etcdtool_keys::past::undelete::{self, HISTORY, Selection};
+use etcdtool_keys::past::restoration::Restoration;
+use etcdtool_keys::past::undelete::{self, HISTORY, Selection, recreated};
 use etcdtool_keys::past::{State, When};
 
 use super::import::output::ImportOutput;
@@ -17,7 +19,7 @@ use super::revert::restore::{RestoreOptions, restore};
 use super::shared::missing;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{FilterOptions, WalOptions};
+use crate::settings::options::{FilterOptions, WalOptions, WhenOptions};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -83,10 +85,28 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     }
     let selection = args.selection();
     let flag = format!("--rev {}", state.revision);
-    let plan = undelete::plan(&selection, changes.differences, deletion.as_ref(), &flag);
+    let plan = undelete::plan(&selection, changes.differences, deletion.as_ref(), None, &flag);
     report_notices(&plan.notices, cx);
-    let restoration = options.plan(plan.differences, &state, cx).await?;
+
+    let source = match deletion {
+        Some(_) => options.when.at_revision(state.revision),
+        None => options.when.clone(),
+    };
+    let restoration = Restoration {
+        risk: recreated_warning(&plan.recreated, &source, cx),
+        recreated: Some(plan.recreated),
+        ..options.plan(plan.differences, &state, cx).await?
+    };
     restore(options, restoration, None, cx, printer).await
+}
+
+/// The warning about keys that were created again. It suggests the `revert` of a single key,
+/// because reverting the prefix would also undo other writes.
+fn recreated_warning(keys: &[Vec<u8>], source: &WhenOptions, cx: &Context) -> Option<Notice> {
+    let problem = recreated::describe(keys)?;
+    let revert = source.add_to(Suggestion::on_cluster("revert").operand(keys.first()?));
+    let revert = revert.render(cx.connection_flags());
+    Some(Notice::Risk(format!("{problem}; `{revert}` restores the earlier value of one key")))
 }
 
 async fn nothing_to_restore(options: &RestoreOptions, state: State, cx: &Context) -> Error {

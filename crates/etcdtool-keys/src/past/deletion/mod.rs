@@ -98,9 +98,17 @@ pub struct Deletion {
     /// The deletion's first and last revision.
     pub revisions: (i64, i64),
     pub keys: HashSet<Vec<u8>>,
-    /// The first and last revision of the previous run of consecutive deletions, if the searched
-    /// history has one.
-    pub previous: Option<(i64, i64)>,
+    /// Set if the searched history has an earlier deletion.
+    pub previous: Option<PreviousDeletion>,
+}
+
+/// The last run of consecutive deletions before a [`Deletion`].
+#[derive(Debug, PartialEq, Eq)]
+pub struct PreviousDeletion {
+    /// The run's first and last revision.
+    pub revisions: (i64, i64),
+    /// Whether the later deletion removed all keys of this one again.
+    pub is_repeated: bool,
 }
 
 /// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision
@@ -138,11 +146,9 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     } else if is_clear {
         let own_parts = deletions.split_off(deletions.len() - parts.len());
         let earlier = deletions;
-        LastDeletion::Found(Deletion {
-            revisions: (earliest, latest),
-            keys: own_parts.into_iter().flat_map(|part| part.keys).collect(),
-            previous: last_consecutive_run(&earlier),
-        })
+        let keys = own_parts.into_iter().flat_map(|part| part.keys).collect();
+        let previous = previous_deletion(&earlier, &keys);
+        LastDeletion::Found(Deletion { revisions: (earliest, latest), keys, previous })
     } else {
         LastDeletion::Unclear { earliest, last: latest }
     };
@@ -158,10 +164,19 @@ fn drop_expiries(deletions: &mut Vec<Deleted>) {
     deletions.retain(|deleted| deleted.is_deliberate || deleted.is_marked());
 }
 
-/// The first and last revision of the last run of deletions with consecutive revisions.
-fn last_consecutive_run(deletions: &[Deleted]) -> Option<(i64, i64)> {
-    let run = deletions.chunk_by(|one, next| one.revision + 1 == next.revision).next_back()?;
-    Some((run.first()?.revision, run.last()?.revision))
+/// The last run of `earlier` with consecutive revisions. `last_keys` are the keys of the deletion
+/// that follows.
+fn previous_deletion(
+    earlier: &[Deleted],
+    last_keys: &HashSet<Vec<u8>>,
+) -> Option<PreviousDeletion> {
+    let run = earlier.chunk_by(|one, next| one.revision + 1 == next.revision).next_back()?;
+    let revisions = (run.first()?.revision, run.last()?.revision);
+    // A write-ahead log can have a deletion without the names of its keys.
+    let is_repeated = run
+        .iter()
+        .all(|part| !part.keys.is_empty() && part.keys.iter().all(|key| last_keys.contains(key)));
+    Some(PreviousDeletion { revisions, is_repeated })
 }
 
 /// The transactions that may belong to the same command as the last one, and whether that is
@@ -378,7 +393,19 @@ mod tests {
         let history =
             vec![deleted(5, "x"), deleted(10, "ghf"), deleted(11, "ed"), deleted(500, "ba")];
         let deletion = clear_deletion(history);
-        assert_eq!((deletion.revisions, deletion.previous), ((500, 500), Some((10, 11))));
+        let previous = PreviousDeletion { revisions: (10, 11), is_repeated: false };
+        assert_eq!((deletion.revisions, deletion.previous), ((500, 500), Some(previous)));
+    }
+
+    #[test]
+    fn previous_deletion_is_repeated_only_if_all_its_keys_were_deleted_again() {
+        for (first, second, is_repeated) in
+            [("a", "b", true), ("a", "bx", false), ("x", "b", false), ("a", "", false)]
+        {
+            let history = vec![deleted(10, first), deleted(11, second), deleted(500, "abc")];
+            let previous = clear_deletion(history).previous.unwrap();
+            assert_eq!(previous.is_repeated, is_repeated, "{first} {second}");
+        }
     }
 
     #[test]

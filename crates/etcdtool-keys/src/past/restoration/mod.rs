@@ -28,6 +28,8 @@ pub struct Restoration {
     pub differences: Vec<KeyDifference>,
     /// The keys to skip because other clients have changed them.
     pub conflicts: Vec<KeyDifference>,
+    /// The keys that `undelete` leaves out because they were created again; `None` for `revert`.
+    pub recreated: Option<Vec<Vec<u8>>>,
     /// The TTL of each ended lease that is replaced by a new one.
     pub renewals: HashMap<i64, i64>,
     pub notice: Option<Notice>,
@@ -110,5 +112,5 @@ pub fn plan(
 
     differences.extend(unleased);
     differences.sort_by(|one, other| one.key().cmp(other.key()));
-    Restoration { differences, conflicts: Vec::new(), renewals, notice, risk: None }
+    Restoration { differences, renewals, notice, ..Restoration::default() }
 }

@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
+use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
 
-use super::{Selection, Terms, UndeletePlan, describe_keys, is_part_of};
+use super::{Selection, Terms, UndeletePlan, describe_keys, is_part_of, list_keys};
 use crate::Notice;
 use crate::diff::KeyDifference;
 use crate::past::deletion::Deletion;
@@ -111,7 +111,7 @@ pub fn plan<'a>(
     let existing: Vec<_> =
         differences.iter().filter(|key| key.old.is_none()).map(|key| key.key().to_vec()).collect();
     let state_flag = format!("--until-index {index}");
-    let mut plan = super::plan(selection, differences, deletion, &state_flag);
+    let mut plan = super::plan(selection, differences, deletion, Some(doubts), &state_flag);
 
     let has_unnamed_keys = deletion.is_none() || state.last_incomplete > index;
     if doubts.may_lack && has_unnamed_keys && !selection.range.is_single() {
@@ -172,11 +172,9 @@ fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> V
         if count == 0 {
             continue;
         }
-        let names: Vec<_> = keys.take(MAX_LISTED_KEYS).map(|(key, _)| printable(key)).collect();
-        let listed = names.join(", ");
-        let more = if count > MAX_LISTED_KEYS { ", …" } else { "" };
+        let listed = list_keys(keys.map(|(key, _)| *key));
         let total = counted(count, "key", "keys");
-        notices.push(Notice::Risk(format!("{problem} {total}: {listed}{more}")));
+        notices.push(Notice::Risk(format!("{problem} {total}: {listed}")));
     }
     if !undecided.is_empty() {
         notices.push(Notice::Status(

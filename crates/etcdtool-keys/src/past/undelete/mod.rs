@@ -1,17 +1,19 @@
 //! The rules of `undelete`: which deletion to undo, and which keys to restore.
 
 pub mod log;
+pub mod recreated;
 #[cfg(test)]
 mod tests;
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{counted, printable};
+use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
 use etcdtool_client::kv::{KeyRange, Pair};
 use etcdtool_client::{Error, Result};
 
 use super::deletion::{Deletion, LastDeletion};
 use super::earlier::Changes;
 use super::restoration::EndedLeases;
+use super::wal::Doubts;
 use crate::diff::KeyDifference;
 use crate::{KeyFilter, Notice};
 
@@ -22,10 +24,20 @@ pub struct Selection {
     pub ended_leases: Option<EndedLeases>,
 }
 
+impl Selection {
+    /// Whether the user has asked for keys with a lease, by name or with `--ended-leases`.
+    fn asks_for_leased_keys(&self) -> bool {
+        self.range.is_single()
+            || matches!(self.ended_leases, Some(EndedLeases::Renew | EndedLeases::Permanent))
+    }
+}
+
 /// The keys to restore. In each difference, `old` is the state to write.
 #[derive(Debug)]
 pub struct UndeletePlan {
     pub differences: Vec<KeyDifference>,
+    /// The keys that are left out because they were created again with another value.
+    pub recreated: Vec<Vec<u8>>,
     pub notices: Vec<Notice>,
 }
 
@@ -103,11 +115,15 @@ fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
     } else {
         format!("last deletion: {step} {last}")
     };
-    if let Some((previous_first, previous_last)) = deletion.previous {
+    if let Some(previous) = &deletion.previous {
+        let (previous_first, previous_last) = previous.revisions;
         let before = previous_first - 1;
-        message += &format!(
-            "; the previous one is {step} {previous_last}: {flag} {before} also restores that"
-        );
+        let advice = if previous.is_repeated {
+            format!("its keys were created again, and {flag} {before} has their older values")
+        } else {
+            format!("afterwards, {flag} {before} restores its missing keys")
+        };
+        message += &format!("; the previous one is {step} {previous_last}: {advice}");
     }
     Notice::Status(message)
 }
@@ -115,6 +131,13 @@ fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
 pub fn describe_keys(range: &KeyRange) -> String {
     let key = printable(range.key());
     if range.is_single() { format!("'{key}'") } else { format!("keys with the prefix '{key}'") }
+}
+
+/// The first keys, separated by commas.
+fn list_keys<'a>(mut keys: impl Iterator<Item = &'a [u8]>) -> String {
+    let names: Vec<_> = keys.by_ref().take(MAX_LISTED_KEYS).map(printable).collect();
+    let more = if keys.next().is_some() { ", …" } else { "" };
+    format!("{}{more}", names.join(", "))
 }
 
 /// Whether `undelete` must fail because none of the requested keys existed in the earlier state. A
@@ -126,14 +149,17 @@ pub fn lacks_keys(range: &KeyRange, changes: &Changes) -> bool {
 }
 
 /// Plans to restore the selected keys that are missing now; with a `deletion`, only the keys that
-/// it deleted. `state_flag` is the flag and value that would restore the whole earlier state, for a
-/// warning.
+/// it deleted. `log` is set if the earlier state comes from a write-ahead log. `state_flag` is the
+/// flag and value that would restore the whole earlier state, for a warning.
 pub fn plan(
     selection: &Selection,
     mut differences: Vec<KeyDifference>,
     deletion: Option<&Deletion>,
+    log: Option<&Doubts>,
     state_flag: &str,
 ) -> UndeletePlan {
+    let recreated = recreated::find(selection, &differences, deletion, log);
+
     let filter = &selection.filter;
     let mut notices = Vec::new();
     differences.retain(|difference| match (&difference.old, &difference.new) {
@@ -148,19 +174,17 @@ pub fn plan(
         notices.push(Notice::Status(message));
     }
 
-    let restores_leased =
-        matches!(selection.ended_leases, Some(EndedLeases::Renew | EndedLeases::Permanent));
     // Skip leased keys, because they belong to a running process such as a lock holder.
-    if deletion.is_some() && !selection.range.is_single() && !restores_leased {
+    if deletion.is_some() && !selection.asks_for_leased_keys() {
         differences.retain(|key| key.old.as_ref().is_none_or(|old| old.lease == 0));
     }
     if differences.len() < missing {
         let keys = counted(missing - differences.len(), "key", "keys");
         notices.push(Notice::Warning(format!(
-            "leaving out {keys} with a lease: {state_flag} restores all keys"
+            "leaving out {keys} with a lease: {state_flag} restores all missing keys"
         )));
     }
-    UndeletePlan { differences, notices }
+    UndeletePlan { differences, recreated, notices }
 }
 
 /// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores

@@ -5,6 +5,7 @@ use etcdtool_client::base::pattern::{Glob, Pattern};
 
 use super::log::{LOG, LogState, check_is_last, refusal_warning};
 use super::*;
+use crate::past::deletion::PreviousDeletion;
 use crate::past::fixtures::{assert_fails, changes, differences};
 use crate::past::wal::{Chosen, Doubts, Undecided};
 
@@ -36,7 +37,7 @@ fn restored(plan: &UndeletePlan) -> String {
 }
 
 fn undelete(selection: &Selection, lines: &[&str], deletion: Option<&Deletion>) -> UndeletePlan {
-    plan(selection, differences(lines), deletion, "--rev 9")
+    plan(selection, differences(lines), deletion, None, "--rev 9")
 }
 
 #[test]
@@ -83,7 +84,7 @@ fn deletion_of_a_prefix_returns_keys_with_a_lease_only_on_request() {
     let with = |ended_leases| Selection { ended_leases, ..all_keys() };
     for choice in [None, Some(EndedLeases::Skip)] {
         let plan = undelete(&with(choice), &keys, Some(&last));
-        let warning = "leaving out 1 key with a lease: --rev 9 restores all keys";
+        let warning = "leaving out 1 key with a lease: --rev 9 restores all missing keys";
         assert_eq!(restored(&plan), "b");
         assert_eq!(plan.notices, [Notice::Warning(warning.into())]);
     }
@@ -123,10 +124,100 @@ fn only_a_clear_deletion_is_accepted() {
     for (found, kind, text) in cases {
         assert_fails(accept(found, &range, &HISTORY), kind, text);
     }
-    let found = LastDeletion::Found(Deletion { previous: Some((5, 7)), ..deletion("a/1") });
-    let status = "last deletion: entries 10 to 12; the previous one is entry 7: --until-index 4 also restores that";
-    let (_, notice) = accept(found, &range, &LOG).unwrap();
-    assert_eq!(notice, Notice::Status(status.into()));
+}
+
+#[test]
+fn previous_deletion_is_offered_only_if_it_has_other_keys() {
+    for (is_repeated, advice) in [
+        (false, "afterwards, --until-index 4 restores its missing keys"),
+        (true, "its keys were created again, and --until-index 4 has their older values"),
+    ] {
+        let previous = Some(PreviousDeletion { revisions: (5, 7), is_repeated });
+        let found = LastDeletion::Found(Deletion { previous, ..deletion("a/1") });
+        let (_, notice) = accept(found, &KeyRange::prefix("a/"), &LOG).unwrap();
+        let status =
+            format!("last deletion: entries 10 to 12; the previous one is entry 7: {advice}");
+        assert_eq!(notice, Notice::Status(status));
+    }
+}
+
+/// The differences of keys that were created in revision 5. Each line comes with the key's current
+/// create revision.
+fn created_in(lines: &[(&str, i64)]) -> Vec<KeyDifference> {
+    let mut all = Vec::new();
+    for (line, revision) in lines {
+        let mut difference = differences(&[*line]).remove(0);
+        difference.old.iter_mut().for_each(|old| old.create_revision = 5);
+        difference.new.iter_mut().for_each(|new| new.create_revision = *revision);
+        all.push(difference);
+    }
+    all
+}
+
+fn recreated_keys(plan: &UndeletePlan) -> String {
+    names(plan.recreated.iter().map(Vec::as_slice))
+}
+
+#[test]
+fn only_keys_that_were_created_again_with_another_value_are_reported() {
+    let keys = created_in(&[
+        ("again 1 2", 20),
+        ("equal 1 1@7", 20),
+        ("in-rebuilt-cluster 1 2", 2),
+        ("missing 1 -", 0),
+        ("new - 2", 20),
+        ("updated 1 2", 5),
+    ]);
+    let last = deletion("again equal missing");
+    for (selection, deletion, expected) in [
+        (all_keys(), None, "again in-rebuilt-cluster"),
+        (all_keys(), Some(&last), "again"),
+        (matching("in*"), None, "in-rebuilt-cluster"),
+    ] {
+        let plan = plan(&selection, keys.clone(), deletion, None, "--rev 9");
+        assert_eq!(recreated_keys(&plan), expected);
+    }
+}
+
+#[test]
+fn lock_with_a_new_holder_is_reported_only_on_request() {
+    let with = |ended_leases| Selection { ended_leases, ..all_keys() };
+    for (selection, expected) in [
+        (with(None), ""),
+        (with(Some(EndedLeases::Skip)), ""),
+        (with(Some(EndedLeases::Renew)), "a"),
+        (single_key(), "a"),
+    ] {
+        let plan = plan(&selection, created_in(&[("a 1@5 2@6", 20)]), None, None, "--rev 9");
+        assert_eq!(recreated_keys(&plan), expected);
+    }
+}
+
+#[test]
+fn key_was_created_again_if_the_log_deletes_it_or_ends_before_its_creation() {
+    let deleted_later = [Vec::from("deleted")].into();
+    let doubts = Doubts { deleted_later, max_revision: 20, ..Doubts::default() };
+    let mut state = log_state(&["a 1 -"], &doubts);
+    state.changes.differences = created_in(&[
+        ("after-the-end 1 2", 21),
+        ("deleted 1 2", 15),
+        ("updated 1 2", 3),
+        ("updated-after-the-end 1 2", 20),
+    ]);
+    let (plan, _) = log::plan(&all_keys(), state, false).unwrap();
+    assert_eq!(recreated_keys(&plan), "after-the-end deleted");
+}
+
+#[test]
+fn warning_counts_the_recreated_keys_and_names_the_first() {
+    let keys = Vec::from_iter((10..21).map(|number| number.to_string().into_bytes()));
+    let warning = |count: usize| recreated::describe(&keys[..count]);
+    assert_eq!(warning(0), None);
+    let one = "leaving out 1 key that was deleted and created again with another value: 10";
+    assert_eq!(warning(1).unwrap(), one);
+    assert!(warning(10).unwrap().ends_with("18, 19"));
+    let many = warning(11).unwrap();
+    assert!(many.contains("11 keys that were") && many.ends_with("18, 19, …"), "{many}");
 }
 
 fn doubts(keys: &[(&str, Chosen)]) -> Doubts {

@@ -1,6 +1,6 @@
 //! Reconstructs the keys at a log entry, and records what is uncertain about them.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::fmt::Display;
 use std::sync::Arc;
 
@@ -23,6 +23,10 @@ pub struct Doubts {
     pub may_lack: bool,
     /// The time to live of each known lease.
     pub ttls: HashMap<i64, i64>,
+    /// The keys that a later entry has deleted, or has probably deleted.
+    pub deleted_later: HashSet<Vec<u8>>,
+    /// The highest revision that the cluster may have had at the end of the log.
+    pub max_revision: i64,
 }
 
 /// A key whose state cannot be determined from the log.
@@ -97,12 +101,16 @@ impl LoggedHistory {
         // its key.
         let mut frozen = HashMap::new();
         let mut lacks_keys = None;
+        let mut deleted_later = HashSet::new();
         let end = self.log().content.last_index;
         let model = self.each_write_from(range, end, at_backup, &mut |write| {
             if write.index <= index || write.verdict.applied == Truth::No {
                 return Ok(());
             }
             lacks_keys.get_or_insert_with(|| may_lack(write.before, range));
+            if write.deletes_key() {
+                deleted_later.extend(write.keys.iter().map(|key| key.to_vec()));
+            }
             let is_late = |key: &&&[u8]| write.index > index_of(key).unwrap_or(index);
             for key in write.keys.iter().filter(is_late) {
                 let old = frozen.entry(key.to_vec()).or_insert_with(|| Frozen {
@@ -122,6 +130,8 @@ impl LoggedHistory {
             undecided: BTreeMap::new(),
             may_lack: lacks_keys.unwrap_or_else(|| may_lack(model.keys(), range)),
             ttls: model.ttls().clone(),
+            deleted_later,
+            max_revision: model.max_revision(),
         };
         let mut database = TemporaryDatabase::new().map_err(unwritable)?;
         for key in model.keys().named(range.key(), range.end().unwrap_or_default()) {

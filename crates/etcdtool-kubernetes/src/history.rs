@@ -11,7 +11,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
 use serde_json::Value;
 
-use crate::{ObjectRange, ObjectReader, StoredObject};
+use crate::{Decryptor, ObjectRange, ObjectReader, StoredObject};
 
 /// The placeholder revision in a [`History`] for a deletion whose real revision was compacted. It
 /// sorts after all others.
@@ -24,9 +24,12 @@ pub type History = BTreeMap<i64, Option<Value>>;
 pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
     let name = object.name.to_string();
     let content = object.content.map_err(|error| {
-        Error::failed(format!("{name} could not be decoded"))
-            .local_cause(error.to_string())
-            .hint("pass the file with the API server's keys to --encryption-config")
+        let failure =
+            Error::failed(format!("{name} could not be decoded")).local_cause(error.to_string());
+        match Decryptor::needed_for(&error) {
+            Some(decryptor) => failure.hint(decryptor.hint()),
+            None => failure,
+        }
     })?;
     history.insert(object.revision, Some(content));
     Ok(())

@@ -23,6 +23,7 @@ pub(crate) mod api_server;
 pub mod check;
 pub mod conflicts;
 mod consequences;
+mod decryptor;
 pub mod deletion;
 mod earlier_deletions;
 mod encryption;
@@ -46,6 +47,7 @@ pub mod wal;
 pub mod wording;
 pub mod writers;
 
+pub use decryptor::Decryptor;
 pub use encryption::KeyRing;
 pub use key_names::KeyNames;
 pub use key_resource::KeyResource;

@@ -7,7 +7,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
-use etcdtool_kubernetes::{ObjectRange, ObjectReader, StoredObject};
+use etcdtool_kubernetes::{Decryptor, ObjectRange, ObjectReader, StoredObject};
 use kube_objects::{LeftOut, changes};
 
 use super::changes::{KubeDiffOutput, ObjectChange};
@@ -161,6 +161,7 @@ pub(super) async fn run(
     let mut diff = KeyDiff::start(&old, &new, &options).await?.with_progress(progress);
     let mut differ = 0_u64;
     let mut undecoded = 0_u64;
+    let mut of_plugin = 0_u64;
     while let Some(difference) = diff.next().await? {
         if range.as_ref().is_some_and(|range| !range.may_contain(difference.key())) {
             continue;
@@ -172,6 +173,7 @@ pub(super) async fn run(
             && (old.content.is_err() || new.content.is_err())
         {
             undecoded += 1;
+            of_plugin += u64::from(needs_plugin(old) || needs_plugin(new));
         }
         if let Some(output) = args.difference(old, new) {
             differ += 1;
@@ -183,8 +185,13 @@ pub(super) async fn run(
     drop(diff);
     if undecoded > 0 {
         let objects = counted(undecoded, "object is", "objects are");
+        let hint = if of_plugin == undecoded {
+            Decryptor::Plugin.hint()
+        } else {
+            "check that each side has its encryption keys, in the encryption-config of its context or in --encryption-config"
+        };
         cx.reporter().warn(&format!(
-            "{objects} shown as changed without being decoded, because the stored bytes differ: check that each side has its encryption keys, in the encryption-config of its context or in --encryption-config"
+            "{objects} shown as changed without being decoded, because the stored bytes differ: {hint}"
         ));
     }
     if stats.equal + stats.different() == 0 {
@@ -205,4 +212,8 @@ pub(super) async fn run(
     }
     let failure = (differ > 0).then_some(Kind::ConditionNotMet);
     Outcome::unless(failure)
+}
+
+fn needs_plugin(object: &StoredObject) -> bool {
+    object.content.as_ref().err().and_then(Decryptor::needed_for) == Some(Decryptor::Plugin)
 }

@@ -29,7 +29,10 @@ Examples:
   etcdtool kube encryption --check --current-key key2
 
 Before an old key is removed from the API server's configuration, no object may need it.
-The current key is the first one of that configuration. The values are never shown.";
+The current key is the first one of that configuration. The values are never shown.
+With KMS v1, --check cannot detect a rotation inside the plugin.";
+
+const KMS_V1: &str = "values of KMS v1 do not name the plugin's key, so this check cannot detect a rotation inside the plugin: keep the plugin's old keys until all objects are rewritten with KMS v2, or with a provider that has a new name";
 
 const HISTORY: &str = "earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key";
 
@@ -182,6 +185,9 @@ pub(super) async fn run(args: &KubeEncryptionArgs, cx: &Context) -> Result<KubeE
     if args.check && !has_outdated {
         require_proof(&groups)?;
     }
+    if args.check && relies_on_kms_v1(&groups) {
+        cx.reporter().warn_always(KMS_V1);
+    }
     let rewrite = rewrite(&groups);
     report(&groups, rewrite.as_deref(), cx);
     if rewrite.is_some() && args.source.file().is_none() {
@@ -206,6 +212,14 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
         return Err(Error::failed("the current key is unknown").hint(hint));
     }
     Ok(())
+}
+
+/// Whether a value of KMS v1, which has no key ID, counts as having the current key.
+fn relies_on_kms_v1(groups: &BTreeMap<GroupName, Group>) -> bool {
+    groups.iter().any(|((_, key, id), group)| {
+        let is_kms = key.as_ref().is_some_and(|(provider, _)| provider == "kms");
+        is_kms && id.is_none() && group.outdated.count < group.objects
+    })
 }
 
 /// Warns of each kind that a rewrite would not encrypt with the current key.

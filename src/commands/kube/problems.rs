@@ -1,10 +1,11 @@
 //! Collects the objects that cannot be decoded, so that a command can still show the others and
 //! fail at the end.
 
-use etcdtool_client::base::{Reporter, counted, printable};
+use std::collections::BTreeSet;
+
+use etcdtool_client::base::{Message, Reporter, Suggestion, counted, message, printable};
 use etcdtool_client::{Error, Result};
-use etcdtool_kubernetes::StoredObject;
-use kube_objects::Error as DecodeError;
+use etcdtool_kubernetes::{Decryptor, StoredObject};
 
 /// How many problems are described; the rest are only counted.
 const MAX_REPORTED: u64 = 10;
@@ -15,7 +16,10 @@ pub(super) struct Problems<'a> {
     unreadable: u64,
     /// The decoding errors of the first unreadable objects.
     reasons: Vec<String>,
-    encrypted: u64,
+    /// What the encrypted objects need.
+    decryptors: BTreeSet<Decryptor>,
+    /// The command that brings back one object of a KMS plugin.
+    restore_command: Option<Suggestion>,
     incomplete: u64,
 }
 
@@ -26,7 +30,8 @@ impl<'a> Problems<'a> {
             max_reported: MAX_REPORTED,
             unreadable: 0,
             reasons: Vec::new(),
-            encrypted: 0,
+            decryptors: BTreeSet::new(),
+            restore_command: None,
             incomplete: 0,
         }
     }
@@ -47,7 +52,7 @@ impl<'a> Problems<'a> {
         let name = printable(name.as_bytes());
         if let Err(error) = &object.content {
             self.unreadable += 1;
-            self.encrypted += u64::from(matches!(error, DecodeError::Encrypted { .. }));
+            self.decryptors.extend(Decryptor::needed_for(error));
             if self.unreadable <= self.max_reported {
                 let reason = error.to_string();
                 self.reasons.push(format!("{name}: {}", printable(reason.as_bytes())));
@@ -63,6 +68,11 @@ impl<'a> Problems<'a> {
         }
     }
 
+    /// Adds a command to the hint that brings back an object of a KMS plugin without decoding it.
+    pub(super) fn suggest_restore(&mut self, command: Suggestion) {
+        self.restore_command = Some(command);
+    }
+
     /// Fails if any object could not be decoded.
     pub(super) fn end(self) -> Result<()> {
         if self.unreadable == 0 {
@@ -71,10 +81,17 @@ impl<'a> Problems<'a> {
         let objects = counted(self.unreadable, "object", "objects");
         let error = Error::failed(format!("{objects} could not be decoded"));
         let error = self.reasons.into_iter().fold(error, |error, reason| error.local_cause(reason));
-        Err(if self.encrypted > 0 {
-            error.hint("use --encryption-config to specify the file with the API server's keys")
-        } else {
-            error
-        })
+        if self.decryptors.is_empty() {
+            return Err(error);
+        }
+
+        let mut hint = Message::join(self.decryptors.into_iter().map(Decryptor::hint), "; ");
+        if let Some(command) = self.restore_command {
+            hint.push(message!(
+                "; for each deleted object, a command like `{}` brings it back, while the plugin still has its key",
+                command
+            ));
+        }
+        Err(error.hint(hint))
     }
 }

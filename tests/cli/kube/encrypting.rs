@@ -1,7 +1,8 @@
 //! The API server's `EncryptionConfiguration` in `kube check` and `kube encryption`.
 
 use super::{KEYS, Kubernetes};
-use crate::support::{Finished, offline, put, run, tool, words};
+use crate::recovery::Logged;
+use crate::support::{Finished, newest, offline, put, run, tool, words};
 
 const CONFIG: &str = include_str!("encryption.yaml");
 const KEY1: &str = "Zmlyc3Qta2V5LTMyLWJ5dGVzLWxvbmctMDEyMzQ1Njc=";
@@ -194,13 +195,50 @@ resources: [{resources: [secrets], providers: [kms: {apiVersion: v2, name: vault
     assert_has(&found, "1 object with the kms key vault (ID kek-1)\n");
     assert_has(&found, "secret with an old key: shop/a\n");
     put("a", 2);
-    run(line, 0);
+    assert!(!run(line, 0).stderr_text().contains("KMS v1"));
     run("kube encryption --check", 1);
 
     assert_has(&run("kube check", 0), "not checked, because their key is unknown: 2");
     let removed = config.replace("vault", "other");
     let found = kubernetes.with_config("kube check --allow-unchecked", &removed);
     assert_has(&found.expect(6), "which the configuration lacks");
+
+    kubernetes.put_secret("a", b"k8s:enc:kms:v1:vault:data");
+    assert!(!run(line, 6).stderr_text().contains("KMS v1"));
+    kubernetes.put_secret("b", b"k8s:enc:kms:v1:vault:data");
+    let v1 = |line| kubernetes.with_config(line, &config.replace("v2", "v1")).expect(0);
+    assert_has(&v1("kube encryption --check --quiet"), "cannot detect a rotation inside");
+    assert!(!v1("kube encryption").stderr_text().contains("KMS v1"));
+}
+
+#[test]
+fn secret_of_a_kms_plugin_gets_hints_that_work() {
+    let logged = Logged::start(&newest());
+    let key = "/registry/secrets/shop/db";
+    let value = "k8s:enc:kms:v1:vault:data";
+    put(&logged.server, key, value);
+    logged.run("snapshot save old.db");
+    put(&logged.server, key, "k8s:enc:kms:v1:vault:other");
+    for line in ["get secret/db -n shop -o json", "log secret/db -n shop", "diff old.db"] {
+        let finished = logged.tool(&format!("kube {line}")).run();
+        assert_has(&finished, "read existing objects with kubectl");
+        assert!(!finished.stderr_text().contains("--encryption-config"), "{finished}");
+    }
+
+    let deleted = put(&logged.server, key, value) + 1;
+    for (source, command) in [
+        (format!("--rev {deleted}"), "revert"),
+        ("--from old.db".to_owned(), "revert"),
+        ("--from m1 --wal --base old.db".to_owned(), "undelete"),
+    ] {
+        logged.run(&format!("del {key}"));
+        let line = format!("kube restore secret/db -n shop {source}");
+        let failed = logged.tool(&line).run().expect(1);
+        assert_has(&failed, &format!("`etcdtool {command} {key} "));
+        let (_, hint) = failed.stderr_text().split_once("like `etcdtool ").unwrap();
+        logged.run(hint.split_once('`').unwrap().0);
+        assert_eq!(logged.run(&format!("get {key} --raw")).stdout_text(), value);
+    }
 }
 
 #[test]

@@ -17,17 +17,18 @@ use crate::wording::naming;
 use crate::{ObjectRange, ObjectReader, Selected, StoredObject, other_prefixes};
 
 impl KubeRestorePlan {
-    /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one. The
-    /// `later` objects are read in a newer version than the rest, so their `deletionTimestamp` does
-    /// not mean that contents are missing. `is_revision_chosen` is whether the user gave a
-    /// revision, which may be in the middle of a deletion.
+    /// Builds the plan, and calls `inspect` with each selected object, even an undecodable one, and
+    /// the revision at which it was read. The `later` objects are read in a newer version than the
+    /// rest, so their `deletionTimestamp` does not mean that contents are missing.
+    /// `is_revision_chosen` is whether the user gave a revision, which may be in the middle of a
+    /// deletion.
     pub async fn read(
         earlier: &mut ObjectReader,
         mut parts: Vec<Part>,
         with_resources: bool,
         is_revision_chosen: bool,
         later: &[ObjectName],
-        mut inspect: impl FnMut(&StoredObject),
+        mut inspect: impl FnMut(&StoredObject, i64),
     ) -> Result<Self> {
         let mut plan = Self::default();
         let asked = earlier.revision();
@@ -44,7 +45,7 @@ impl KubeRestorePlan {
             let revision = part.revision;
             earlier.move_to(revision);
             let read = earlier.each(range, |object| {
-                inspect(&object);
+                inspect(&object, revision);
                 if is_losing_objects(&object) && !later.contains(&object.name) {
                     let name = arguments(&object.name);
                     plan.warnings.push(format!(

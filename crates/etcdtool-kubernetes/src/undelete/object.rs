@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use kube_objects::{Error as DecodeError, LeftOut, ObjectName, Resource};
+use kube_objects::{LeftOut, ObjectName, Resource};
 use serde_json::Value;
 
 use super::facts::{Facts, Object, Reference, Scale, is_claim, is_volume, parents_of};
-use crate::StoredObject;
 use crate::deletion::is_terminating;
 use crate::fields::{list, text};
 use crate::volumes::destructive_policy;
+use crate::{Decryptor, StoredObject};
 
 /// The kinds of a cluster that are not built in.
 #[derive(Default)]
@@ -29,11 +29,9 @@ impl Kinds {
         let json = match &stored.content {
             Ok(json) => json,
             Err(error) => {
-                let hint = match error {
-                    DecodeError::Encrypted { provider, .. } if provider != "kms" => {
-                        "; pass --encryption-config"
-                    }
-                    _ => "",
+                let hint = match Decryptor::needed_for(error) {
+                    Some(Decryptor::Configuration) => "; pass --encryption-config",
+                    Some(Decryptor::Plugin) | None => "",
                 };
                 return Object {
                     parents,

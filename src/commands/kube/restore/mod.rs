@@ -14,7 +14,7 @@ use etcdtool_kubernetes::conflicts::{self, Conflicts};
 use etcdtool_kubernetes::deletion::{self, Part};
 use etcdtool_kubernetes::kubectl::KubectlPlan;
 use etcdtool_kubernetes::plan::KubeRestorePlan;
-use etcdtool_kubernetes::{ObjectReader, Selected, Selection, StoredObject, handover};
+use etcdtool_kubernetes::{Decryptor, ObjectReader, Selected, Selection, StoredObject, handover};
 use kube_objects::ObjectName;
 
 use self::report::Report;
@@ -101,7 +101,15 @@ pub(super) async fn run(
         report::name_revisions(&parts, revision, cx.reporter());
     }
     let mut problems = Problems::new(cx.reporter()).naming_all();
-    let inspect = |object: &StoredObject| problems.check(object);
+    // The key and the revision of the first object that only a KMS plugin can decrypt.
+    let mut of_plugin = None;
+    let inspect = |object: &StoredObject, read_at: i64| {
+        problems.check(object);
+        let decryptor = object.content.as_ref().err().and_then(Decryptor::needed_for);
+        if decryptor == Some(Decryptor::Plugin) && of_plugin.is_none() {
+            of_plugin = Some((object.key.clone(), read_at));
+        }
+    };
     let has_revision = args.when.rev.is_some() && !is_log;
     let read = KubeRestorePlan::read(
         &mut reader,
@@ -115,6 +123,11 @@ pub(super) async fn run(
         Ok(plan) => plan,
         Err(error) => return Err(empty::explain(error, &reader).await),
     };
+    if let Some((key, read_at)) = of_plugin {
+        let when =
+            if read_at == revision { args.when.clone() } else { args.when.at_revision(read_at) };
+        problems.suggest_restore(stored_value_command(&reader.full_key(&key), &when, &args.wal));
+    }
 
     let conflicts = conflicts(args, &mut plan, log_end, cx).await;
     plan.complete(&conflicts);
@@ -159,6 +172,16 @@ pub(super) async fn run(
     }
     log::check_complete(args, lacking)?;
     Ok(Outcome::DONE)
+}
+
+/// The command that writes the earlier value of a key to etcd as it was stored.
+fn stored_value_command(key: &str, when: &WhenOptions, wal: &WalOptions) -> Suggestion {
+    if wal.log.wal {
+        // `revert` cannot read a write-ahead log.
+        wal.log.add_to(Suggestion::on_cluster("undelete").operand(key), when.from.as_ref())
+    } else {
+        when.add_to(Suggestion::on_cluster("revert").operand(key))
+    }
 }
 
 /// The objects before their deletion.

@@ -153,7 +153,7 @@ const SECTIONS: &[(&str, &[Setting])] = &[
         setting("hex", Switch, "false", NO_FILE, "Print byte strings as hex in etcdctl's formats"),
         setting("color", Choice("WHEN", values::choices::<ColorChoice>), "auto", OURS, "Colour the output: auto, always or never"),
         setting("force-tty", Switch, "false", OURS_NO_FILE, "Format the output as on a terminal, for watch(1) or a pager\nThe width comes from COLUMNS, or else from the terminal. Colours stay off by default."),
-        setting("debug", Switch, "false", NO_FILE, "Log all calls to stderr, as in etcdctl"),
+        setting("debug", Switch, "false", NO_FILE, "Log all calls to stderr, without their data"),
     ]),
 ];
 

@@ -1,6 +1,10 @@
 //! Colour, `-v` and `--quiet`.
 
-use crate::support::{Cluster, Program, Servers, offline_line, stderr_of, tool, words};
+use rustix::process::Signal;
+
+use crate::support::{
+    Cluster, Program, Running, Servers, drop_in, newest, offline_line, stderr_of, tool, words,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -55,10 +59,16 @@ fn verbose_adds_and_quiet_removes_messages() {
     let server: &Cluster = SERVERS.newest();
     assert_eq!(stderr_of(tool(server, words("get a")), 0), "");
     let connected = format!("etcdtool: connected to {}\n", server.endpoints[0]);
-    for more in ["-v", "-vv", "--verbose", "--debug", "--debug=true"] {
+    for more in ["-v", "--verbose"] {
         assert_eq!(stderr_of(tool(server, words(&format!("get a {more}"))), 0), connected);
     }
-    assert_eq!(stderr_of(tool(server, words("get a")).env("ETCDCTL_DEBUG", "true"), 0), connected);
+    let with_call = format!("{connected}etcdtool: KV/Range at {}: OK (", server.endpoints[0]);
+    for more in ["-vv", "--debug", "--debug=true"] {
+        let log = stderr_of(tool(server, words(&format!("get a {more}"))), 0);
+        assert!(log.starts_with(&with_call), "{log}");
+    }
+    let log = stderr_of(tool(server, words("get a")).env("ETCDCTL_DEBUG", "true"), 0);
+    assert!(log.starts_with(&with_call), "{log}");
     assert_eq!(
         stderr_of(tool(server, words("get a --debug=false")).env("ETCDCTL_DEBUG", "true"), 0),
         ""
@@ -71,4 +81,33 @@ fn verbose_adds_and_quiet_removes_messages() {
             ""
         );
     }
+}
+
+#[test]
+fn debug_logs_each_call_without_its_data() {
+    let server = Cluster::start(&newest(), 1, &["--auth"]);
+    let url = &server.endpoints[0];
+    let password = &server.environment["ETCDTOOL_PASSWORD"];
+    // With several endpoints, a command can use the connection with which it has probed them.
+    let both = format!("--endpoints {url},127.0.0.1:1");
+    for (line, code, method, result) in [
+        ("put k hunter2", 0, "KV/Put", "OK ("),
+        ("get k", 0, "Auth/Authenticate", "OK ("),
+        (&format!("put k hunter2 {both}"), 0, "KV/Put", "OK ("),
+        ("put k hunter2 --lease 7", 4, "KV/Put", "failed: etcdserver: requested lease not found ("),
+    ] {
+        let log = stderr_of(tool(&server, words(&format!("{line} --debug"))), code);
+        let call = format!("etcdtool: {method} at {url}: {result}");
+        assert_eq!(log.matches(&call).count(), 1, "{line}: {log}");
+        assert!(!log.contains("hunter2") && !log.contains(password), "{log}");
+    }
+
+    let mut watch = Running::start(tool(&server, words("watch k --rev 1 --debug")));
+    assert_eq!(watch.line(), "PUT");
+    let (_, _, log) = watch.signal(Signal::TERM);
+    assert!(log.contains(&format!("Watch/Watch at {url}: stream opened (")), "{log}");
+    assert!(!log.contains("hunter2"), "{log}");
+
+    let log = stderr_of(drop_in(&server, words("put k v --debug")), 0);
+    assert!(!log.contains("KV/Put"), "{log}");
 }

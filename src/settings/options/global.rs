@@ -43,7 +43,7 @@ pub struct GlobalOptions {
     /// Print only errors on stderr
     #[arg(short, long, global = true, help_heading = OUTPUT)]
     pub quiet: bool,
-    /// Log connection attempts and retries to stderr; -vv logs more
+    /// Log connection attempts and retries to stderr; -vv also logs all calls
     #[arg(short, long, global = true, action = ArgAction::Count, help_heading = OUTPUT)]
     pub verbose: u8,
 }

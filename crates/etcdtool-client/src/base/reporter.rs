@@ -34,6 +34,8 @@ pub struct Reporter {
     bar: Arc<Mutex<WeakProgressBar>>,
     is_silent: Arc<AtomicBool>,
     warnings: Arc<Mutex<Vec<String>>>,
+    /// The reporter that logs the calls of a silent one.
+    call_logger: Option<Box<Self>>,
 }
 
 impl std::fmt::Debug for Reporter {
@@ -60,12 +62,26 @@ impl Reporter {
             bar: Arc::default(),
             is_silent: Arc::default(),
             warnings: Arc::default(),
+            call_logger: None,
         }
     }
 
     /// Prints nothing.
     pub fn silent() -> Self {
         Self::new(Box::new(std::io::sink()), "", true, 0)
+    }
+
+    /// A reporter that prints nothing but this one's log of calls.
+    pub(crate) fn silent_except_calls(&self) -> Self {
+        Self { call_logger: self.call_logger().map(Box::new), ..Self::silent() }
+    }
+
+    /// The reporter that logs each call, with `--debug` or `-vv`. The drop-ins log no calls.
+    pub(crate) fn call_logger(&self) -> Option<Self> {
+        if self.verbose > 1 && self.program == Mode::Native.program() {
+            return Some(self.clone());
+        }
+        self.call_logger.as_deref().cloned()
     }
 
     #[must_use]

@@ -93,7 +93,11 @@ impl Connection {
         });
         let mut probes = FuturesUnordered::new();
         for endpoint in &self.shared.endpoints {
-            probes.push(ask(endpoint, Arc::clone(&settings)));
+            probes.push(ask(
+                endpoint,
+                Arc::clone(&settings),
+                self.reporter().silent_except_calls(),
+            ));
         }
 
         // On a near cluster, use at most half of the command timeout. If no endpoint responds, the
@@ -130,9 +134,13 @@ async fn next_answer<T>(
     }
 }
 
-async fn ask(endpoint: &Endpoint, settings: Arc<ConnectionSettings>) -> Option<Answer<'_>> {
+async fn ask(
+    endpoint: &Endpoint,
+    settings: Arc<ConnectionSettings>,
+    reporter: Reporter,
+) -> Option<Answer<'_>> {
     let endpoints = vec![endpoint.clone()];
-    let member = Connection::new(endpoints, settings, Deadline::never(), Reporter::silent());
+    let member = Connection::new(endpoints, settings, Deadline::never(), reporter);
     if maintenance::status(&member).await.is_err() && member.is_open() {
         // The status may require a user, so fall back to a watch: even a refused watch has a header
         // with the cluster ID.

@@ -5,13 +5,14 @@
 //!    failures are retried.
 //! 2. `connect.rs` provides the session: `dial/` dials the endpoints, and `login/` logs in.
 //! 3. `session.rs` sends the call over HTTP/2, and checks that the response is from the expected
-//!    cluster and member.
+//!    cluster and member. `call_log.rs` logs it for `--debug`.
 //! 4. `call/classify.rs` turns a failure into the error for the user. `call/slow_call.rs` and
 //!    `auth/permission.rs` add why a call is not answered or not allowed.
 //!
 //! `rpc.rs` lists the properties of each RPC that these steps need.
 
 pub(crate) mod call;
+pub(crate) mod call_log;
 pub(crate) mod cluster_id;
 pub(crate) mod connect;
 pub(crate) mod connector;

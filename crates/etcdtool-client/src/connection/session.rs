@@ -21,8 +21,10 @@ use tonic::body::Body as TonicBody;
 use tower::Service;
 
 use crate::Error;
+use crate::base::Reporter;
 use crate::base::error::Stage;
 use crate::connection::call::call_error::{CallError, Failure};
+use crate::connection::call_log::CallLog;
 use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;
 use crate::connection::http_status::HttpStatus;
@@ -56,6 +58,8 @@ pub(crate) struct Session {
     member: Option<MemberId>,
     is_checked: Arc<AtomicBool>,
     round_trip: Arc<RoundTrip>,
+    /// Logs each call, with `--debug`.
+    logger: Option<Arc<Reporter>>,
     pub(crate) transfer: Transfer,
     /// The server's certificate chain.
     pub(crate) certificates: Arc<[CertificateDer<'static>]>,
@@ -78,9 +82,14 @@ impl Session {
             cluster,
             is_checked: Arc::default(),
             round_trip,
+            logger: None,
             transfer,
             certificates: Arc::default(),
         }
+    }
+
+    pub(crate) fn logging_to(self, logger: Option<Reporter>) -> Self {
+        Self { logger: logger.map(Arc::new), ..self }
     }
 
     /// Whether the member belongs to the expected cluster, or none is expected yet.
@@ -130,6 +139,32 @@ impl Session {
             headers.insert(REQUIRE_LEADER, HeaderValue::from_static("true"));
         }
 
+        let mut log = self.start_log(rpc);
+        let response = self.send(request, rpc, deadline).await;
+        match response.and_then(|response| self.accept(response, rpc)) {
+            Ok(response) => Ok(self.watch(response, rpc, whole, log)),
+            Err(error) => {
+                if let Some(log) = &mut log {
+                    log.failed(&error.failure);
+                }
+                Err(error)
+            }
+        }
+    }
+
+    /// Boxed, so that calls without `--debug` stay small.
+    fn start_log(&self, rpc: Rpc) -> Option<Box<CallLog>> {
+        let logger = self.logger.as_deref()?;
+        Some(Box::new(CallLog::start(logger.clone(), rpc, &self.endpoint)))
+    }
+
+    /// Sends the request, and waits for the headers of the response.
+    async fn send(
+        &self,
+        request: Request<TonicBody>,
+        rpc: Rpc,
+        deadline: Deadline,
+    ) -> Result<Response<Incoming>, CallError> {
         let mut sender = self.sender.clone();
         let start = Instant::now();
         let Some(sent) = deadline.limit(sender.try_send_request(request)).await else {
@@ -140,7 +175,7 @@ impl Session {
             self.lost(rpc, error.error(), is_unsent)
         })?;
         self.round_trip.record_call(start.elapsed());
-        self.watch(response, rpc, whole)
+        Ok(response)
     }
 
     fn lost(&self, rpc: Rpc, error: &hyper::Error, is_unsent: bool) -> CallError {
@@ -173,19 +208,28 @@ impl Session {
         }
     }
 
-    fn watch(
+    /// Fails if the headers of the response report an error.
+    fn accept(
         &self,
-        mut response: Response<Incoming>,
+        response: Response<Incoming>,
         rpc: Rpc,
-        deadline: Deadline,
-    ) -> Result<Response<TonicBody>, CallError> {
+    ) -> Result<Response<Incoming>, CallError> {
         if let Some(status) = error_status(response.headers()) {
             return Err(self.error(rpc, Failure::Status(status)));
         }
         if let Some(status) = HttpStatus::of(&response) {
             return Err(self.error(rpc, Failure::Http(status)));
         }
+        Ok(response)
+    }
 
+    fn watch(
+        &self,
+        mut response: Response<Incoming>,
+        rpc: Rpc,
+        deadline: Deadline,
+        log: Option<Box<CallLog>>,
+    ) -> Response<TonicBody> {
         // Put the call and the endpoint into the headers, because tonic's own errors carry only the
         // response headers.
         let headers = response.headers_mut();
@@ -194,7 +238,7 @@ impl Session {
             headers.insert(ENDPOINT, endpoint);
         }
 
-        Ok(response.map(|body| {
+        response.map(|body| {
             TonicBody::new(Answer {
                 body,
                 is_first: true,
@@ -202,8 +246,9 @@ impl Session {
                 session: self.clone(),
                 time_up: None,
                 deadline,
+                log,
             })
-        }))
+        })
     }
 
     /// Fails unless a response is from the expected member and cluster.
@@ -270,6 +315,7 @@ struct Answer {
     /// Starts when the body first has to wait.
     time_up: Option<Pin<Box<dyn Future<Output = ()> + Send>>>,
     deadline: Deadline,
+    log: Option<Box<CallLog>>,
 }
 
 impl Answer {
@@ -319,6 +365,12 @@ impl Body for Answer {
                 Err(this.session.timeout(this.rpc, this.deadline, true))
             }
         };
+        if let Some(log) = &mut this.log {
+            match &result {
+                Ok(_) => log.responded(),
+                Err(error) => log.failed(&error.failure),
+            }
+        }
         Poll::Ready(Some(result))
     }
 

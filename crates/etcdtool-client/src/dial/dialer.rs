@@ -260,7 +260,8 @@ impl Dialer {
                 let round_trip = Arc::clone(&self.settings.round_trip);
                 round_trip.record_preface(start.elapsed());
                 let cluster = Arc::clone(&self.cluster);
-                return Ok(Session::new(endpoint, origin, sender, cluster, round_trip, transfer));
+                let session = Session::new(endpoint, origin, sender, cluster, round_trip, transfer);
+                return Ok(session.logging_to(self.reporter.call_logger()));
             }
             Ok(Ok(false)) => {
                 let message = "this is not etcd: it does not speak HTTP/2";

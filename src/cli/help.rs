@@ -30,16 +30,17 @@ Keys, watches and leases:
   etcdtool lease grant 60             Create a lease; also put --ttl, lock
 
 Cluster, users and maintenance:
-  etcdtool member list                Show the members; add -o json for jq
+  etcdtool member list                Show the members; also endpoint status
   etcdtool user add app --read app/   Add a user; also role, auth
-  etcdtool defrag --cluster           Free disk space; also alarm, snapshot
+  etcdtool backup create backups/     Back up the cluster; also snapshot
+  etcdtool space reclaim --dry-run    Free disk space; also defrag, alarm
   etcdtool health                     Check the cluster; diagnose finds causes
   etcdtool kube get pods -A           Read Kubernetes objects
 
 More:
-  etcdtool --help                     All commands, and the topics of the manual
+  etcdtool help                       All commands, and the topics of the manual
   etcdtool help tutorial              Ten minutes on a local cluster
-  etcdtool options                    Flags for TLS, log-in and output
+  etcdtool options                    TLS, log-in and -o json; also config
 ";
 const WIDTH: usize = 80;
 /// The line budget of a command's `-h`. It shows as many examples as fit, but at least one.

@@ -117,6 +117,9 @@ fn first_help_fits_one_screen_and_its_examples_can_be_run() {
     let examples = text.lines().filter_map(|line| line.strip_prefix("  etcdtool "));
     let examples: Vec<_> = examples.filter_map(|it| it.split("  ").next()).collect();
     assert!(examples.len() > 10);
+    for next_step in ["space reclaim --dry-run", "endpoint status", "backup", "config", "help  "] {
+        assert!(text.contains(next_step), "{next_step}: {text}");
+    }
     for example in examples {
         assert!(super::flags::is_accepted(example), "{example}");
     }

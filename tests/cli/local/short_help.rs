@@ -55,6 +55,17 @@ fn short_help_of_the_first_commands_mentions_json_and_endpoints() {
 }
 
 #[test]
+fn short_help_of_get_shows_how_to_detect_a_missing_key() {
+    assert!(flags(&help("get -h", Mode::Native)).contains(&"exit-code"));
+}
+
+#[test]
+fn help_of_put_warns_that_a_failed_condition_prints_the_value() {
+    let text = help("put --help", Mode::Native).replace('\n', " ");
+    assert!(text.contains("the stored value is printed") && text.contains(">/dev/null"), "{text}");
+}
+
+#[test]
 fn short_help_of_watch_points_to_wait() {
     let text = help("watch -h", Mode::Native);
     assert!(text.contains("etcdtool wait -h"), "{text}");

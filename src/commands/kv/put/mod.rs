@@ -39,6 +39,9 @@ Examples:
   etcdtool put flags -- --verbose        # a value that looks like a flag
   etcdtool put services/web-1 10.0.0.5:80 --ttl 10s --keep-alive -- ./web
 
+If a condition does not hold, the stored value is printed, even if it is a secret. Add >/dev/null
+to discard it.
+
 With --keep-alive, the words after -- are a COMMAND. The key exists until COMMAND ends, or without
 one until a signal. The exit code is that of COMMAND. SIGHUP is only passed on to COMMAND.
 If the key disappears, it is written again.

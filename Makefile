@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help build-tools tools etcd minio slow-servers servers build demo playground test-docs-and-release test test-plain test-slow test-full test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
+.PHONY: help build-tools tools etcd minio slow-servers servers build demo playground test-docs test-release test test-plain test-slow test-full test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -36,11 +36,13 @@ demo: ## Show etcdtool on a local cluster of three members
 playground: ## Open a shell with etcdtool and a local cluster of three members
 	scripts/demo shell
 
-test-docs-and-release: tools
-	scripts/test-release
+test-docs: tools
 	cargo test --quiet --workspace --doc
 
-test: test-docs-and-release ## Run the quick tests, on the newest etcd
+test-release: tools ## Test the script that publishes a release
+	scripts/test-release
+
+test: test-docs ## Run the quick tests, on the newest etcd
 	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)
 	scripts/test quick
 
@@ -51,13 +53,16 @@ test-plain: tools ## Run the quick tests as an ordinary user, on the distributio
 test-slow: test slow-servers ## After make test: the slow tests that CI runs, on the oldest and the newest etcd
 	scripts/test slow
 
-test-full: demo lint lint-workflows check-oldest-rust check-platforms test-docs-and-release servers ## Run all checks for a release
-	scripts/test full
+# The tier of scripts/test that test-full runs.
+FULL_TIER = full
+
+test-full: demo lint lint-workflows check-oldest-rust check-platforms test-docs test-release servers ## Run all checks for a release
+	scripts/test $(FULL_TIER)
 	scripts/get-etcd distribution
 	scripts/test plain-full
 
-test-all: tools servers ## Run all tests on all versions of etcd, and test the packages
-	scripts/test all
+test-all: ## Run test-full on all versions of etcd and with long soak tests, and test the packages
+	$(MAKE) test-full FULL_TIER=all
 	$(MAKE) test-packages
 
 packages: ## Build packages for all platforms in target/packages

@@ -25,7 +25,7 @@ jobs:
       fail-fast: false
       matrix:
         # test-slow runs test first.
-        target: [lint, lint-workflows, check-oldest-rust, demo, test-plain, test-slow]
+        target: [lint, lint-workflows, check-oldest-rust, demo, test-release, test-plain, test-slow]
         # Without an input, this names an existing job, and so adds none.
         include:
           - target: ${{ inputs.target || 'test-slow' }}

@@ -5,8 +5,9 @@
 //! `kv/`, `lease/`, `watch/`, `auth/` and `maintenance/`, plus `kube/` and `local/`. A command
 //! returns its result to `output/`, which prints it as text, a table, JSON or YAML.
 //!
-//! The *drop-in* is this program under the name `etcdctl` or `etcdutl`; the folders with those
-//! names have what differs there.
+//! The *drop-in* is this program under the name `etcdctl` or `etcdutl`. The folders with those
+//! names have its own commands and error messages. Parsing, settings and the connection ask for the
+//! `Mode` instead, as ARCHITECTURE.md describes.
 //!
 //! The rules and the client are in the crates `etcdtool-*`. ARCHITECTURE.md describes them, and
 //! which of them may use which.

@@ -32,7 +32,7 @@ Before an old key is removed from the API server's configuration, no object may 
 The current key is the first one of that configuration. The values are never shown.
 With KMS v1, --check cannot detect a rotation inside the plugin.";
 
-const KMS_V1: &str = "values of KMS v1 do not name the plugin's key, so this check cannot detect a rotation inside the plugin: keep the plugin's old keys until all objects are rewritten with KMS v2, or with a provider that has a new name";
+const KMS_V1: &str = "values of KMS v1 do not name the plugin's key, so this check cannot detect a rotation inside the plugin: keep the plugin's old keys, unless you have rewritten all objects under a new provider name since the rotation";
 
 const HISTORY: &str = "earlier values, unencrypted or with old keys, stay in backups and in each member's write-ahead log: change the secrets that were stored unencrypted or with a leaked key";
 

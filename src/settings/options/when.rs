@@ -12,6 +12,7 @@ use etcdtool_client::Result;
 use etcdtool_client::base::golang::integer::hex_form;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Suggestion, time};
+use etcdtool_keys::KeySource;
 use etcdtool_keys::past::When;
 use etcdtool_keys::past::backups::Backups;
 use etcdtool_keys::past::wal::{LogPaths, LoggedHistory, WriteAheadLog};
@@ -115,6 +116,20 @@ impl WhenOptions {
         options
     }
 
+    /// These options with the backup that `keys` reads in place of its directory, whose newest
+    /// backup can change before a suggested command is run.
+    pub fn pinned_to(&self, keys: &KeySource) -> Self {
+        let mut options = self.clone();
+        if let (Some(from), KeySource::File(file)) = (&mut options.from, keys) {
+            let address = file.snapshot().address();
+            let name = address.as_written().file_name().and_then(|name| name.to_str());
+            if name.and_then(BackupName::of_argument).is_some() {
+                *from = address.clone();
+            }
+        }
+        options
+    }
+
     /// Appends the flags that select the same state to a suggested command.
     pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
         let TimeOptions { at, backups, timeline } = &self.time;
@@ -126,7 +141,12 @@ impl WhenOptions {
             let time = at.name.clone().unwrap_or_else(|| time::date_and_time(at.seconds));
             command = command.words("--at").arg(time);
         }
-        command = add_source(command, self.from.as_ref());
+        command = match &self.from {
+            // Print a placeholder, because standard input cannot be read again.
+            Some(Address::Stdin) => command.words("--from FILE"),
+            Some(address) => command.words("--from").arg(address),
+            None => command,
+        };
         if let Some(location) = backups {
             command = command.words("--backups").arg(location);
         }
@@ -138,15 +158,6 @@ impl WhenOptions {
             Some(LastFile::Backup(name)) => command.words("--last-file").arg(name),
             None => command,
         }
-    }
-}
-
-/// Appends `--from`. Standard input becomes a placeholder, because it cannot be read again.
-fn add_source(command: Suggestion, from: Option<&Address>) -> Suggestion {
-    match from {
-        Some(Address::Stdin) => command.words("--from FILE"),
-        Some(address) => command.words("--from").arg(address),
-        None => command,
     }
 }
 
@@ -207,18 +218,6 @@ impl LogOptions {
         self.base.is_some()
     }
 
-    /// Appends the flags that read the same write-ahead log to a suggested command.
-    pub fn add_to(&self, command: Suggestion, from: Option<&Address>) -> Suggestion {
-        let mut command = add_source(command, from).words("--wal");
-        if let Some(directory) = &self.wal_dir {
-            command = command.words("--wal-dir").arg(directory.display());
-        }
-        if let Some(base) = &self.base {
-            command = command.words("--base").arg(base);
-        }
-        command
-    }
-
     /// Opens the write-ahead log. `None` without `--wal`.
     pub fn open(&self, from: Option<&Address>, storage: &Storage) -> Result<Option<LoggedHistory>> {
         if !self.wal {
@@ -254,6 +253,23 @@ pub struct WalOptions {
 }
 
 impl WalOptions {
+    /// Appends the given flags that select the log and its entry to a suggested command.
+    pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
+        if self.log.wal {
+            command = command.words("--wal");
+        }
+        if let Some(directory) = &self.log.wal_dir {
+            command = command.words("--wal-dir").arg(directory.display());
+        }
+        if let Some(base) = &self.log.base {
+            command = command.words("--base").arg(base);
+        }
+        if let Some(index) = self.until_index {
+            command = command.words("--until-index").arg(index);
+        }
+        command
+    }
+
     /// Whether the flags select an entry of the log.
     pub fn has_end(&self, others: &WhenOptions) -> bool {
         self.until_index.is_some() || others.time.at.is_some()

@@ -225,19 +225,25 @@ fn secret_of_a_kms_plugin_gets_hints_that_work() {
         assert!(!finished.stderr_text().contains("--encryption-config"), "{finished}");
     }
 
+    put(&logged.server, key, value);
+    let index = logged.mark();
     let deleted = put(&logged.server, key, value) + 1;
-    for (source, command) in [
-        (format!("--rev {deleted}"), "revert"),
-        ("--from old.db".to_owned(), "revert"),
-        ("--from m1 --wal --base old.db".to_owned(), "undelete"),
+    for source in [
+        format!("--rev {deleted}"),
+        "--from old.db".to_owned(),
+        "--from m1 --wal --base old.db".to_owned(),
+        format!("--from m1 --wal --until-index {index}"),
     ] {
+        if source.contains("--until-index") {
+            put(&logged.server, key, "k8s:enc:kms:v1:vault:later");
+        }
         logged.run(&format!("del {key}"));
         let line = format!("kube restore secret/db -n shop {source}");
         let failed = logged.tool(&line).run().expect(1);
-        assert_has(&failed, &format!("`etcdtool {command} {key} "));
+        assert_has(&failed, &format!("`etcdtool undelete {key} "));
         let (_, hint) = failed.stderr_text().split_once("like `etcdtool ").unwrap();
         logged.run(hint.split_once('`').unwrap().0);
-        assert_eq!(logged.run(&format!("get {key} --raw")).stdout_text(), value);
+        assert_eq!(logged.run(&format!("get {key} --raw")).stdout_text(), value, "{source}");
     }
 }
 

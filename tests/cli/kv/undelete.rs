@@ -79,6 +79,10 @@ fn keys_that_were_created_again_are_reported_from_every_source() {
             continue;
         }
         let revert = advice.split('`').nth(1).unwrap().strip_prefix("etcdtool ").unwrap();
+        if source == "--from b" {
+            // The next backup would change the meaning of the directory.
+            assert!(revert.contains("--from b/etcd-"), "{revert}");
+        }
         let reverted = logged.run(&format!("{revert} --dry-run"));
         assert_eq!(reverted.stdout_text(), "~ db/settings\n    -default\n    +tuned\n");
     }

@@ -140,7 +140,7 @@ pub(super) async fn earlier(
         selected.retain(|it| it.range.key != key);
         selected.push(Selected { range, named: None });
     }
-    Ok(Earlier { reader, selected, lacking, later })
+    Ok(Earlier { reader, source: args.when.clone(), selected, lacking, later })
 }
 
 /// The entry to read an object from. As with `--rev`, that is the entry before the deletion if

@@ -87,7 +87,7 @@ pub(super) async fn run(
         Some(When::Wal { index, .. }) if !args.wal.has_end(&args.when) => Some(*index),
         _ => None,
     };
-    let Earlier { mut reader, selected, lacking, later } = match when.unwrap_or(When::NOW) {
+    let Earlier { mut reader, source, selected, lacking, later } = match when.unwrap_or(When::NOW) {
         When::Wal { log, index, .. } => {
             Box::pin(log::earlier(args, &log, index, &selection, cx)).await?
         }
@@ -124,9 +124,11 @@ pub(super) async fn run(
         Err(error) => return Err(empty::explain(error, &reader).await),
     };
     if let Some((key, read_at)) = of_plugin {
-        let when =
-            if read_at == revision { args.when.clone() } else { args.when.at_revision(read_at) };
-        problems.suggest_restore(stored_value_command(&reader.full_key(&key), &when, &args.wal));
+        let source = if read_at == revision { source } else { source.at_revision(read_at) };
+        // Suggest `undelete` instead of `revert`, because the object may still exist with a newer
+        // value.
+        let undelete = Suggestion::on_cluster("undelete").operand(reader.full_key(&key));
+        problems.suggest_restore(args.wal.add_to(source.add_to(undelete)));
     }
 
     let conflicts = conflicts(args, &mut plan, log_end, cx).await;
@@ -174,19 +176,11 @@ pub(super) async fn run(
     Ok(Outcome::DONE)
 }
 
-/// The command that writes the earlier value of a key to etcd as it was stored.
-fn stored_value_command(key: &str, when: &WhenOptions, wal: &WalOptions) -> Suggestion {
-    if wal.log.wal {
-        // `revert` cannot read a write-ahead log.
-        wal.log.add_to(Suggestion::on_cluster("undelete").operand(key), when.from.as_ref())
-    } else {
-        when.add_to(Suggestion::on_cluster("revert").operand(key))
-    }
-}
-
 /// The objects before their deletion.
 struct Earlier {
     reader: ObjectReader,
+    /// The flags with which a suggested command reads the same source.
+    source: WhenOptions,
     selected: Vec<Selected>,
     /// Number of selected objects that are known to have existed, but that the reader lacks.
     lacking: usize,
@@ -201,10 +195,11 @@ async fn earlier(
     cx: &Context,
 ) -> Result<Earlier> {
     let state = when.open(&KeyRange::prefix(""), Purpose::Restore, &cx.access()).await?;
+    let source = args.when.pinned_to(&state.keys);
     let reader = args.reader.open(state.keys, false, cx).await?;
     let reader = reader.at(state.revision);
     let selected = selection.resolve(&reader).await?;
-    Ok(Earlier { reader, selected, lacking: 0, later: Vec::new() })
+    Ok(Earlier { reader, source, selected, lacking: 0, later: Vec::new() })
 }
 
 /// Finds conflicts with the current cluster. That cluster may be lost, so a failure is only a

@@ -90,7 +90,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
 
     let source = match deletion {
         Some(_) => options.when.at_revision(state.revision),
-        None => options.when.clone(),
+        None => options.when.pinned_to(&state.keys),
     };
     let restoration = Restoration {
         risk: recreated_warning(&plan.recreated, &source, cx),
@@ -106,7 +106,9 @@ fn recreated_warning(keys: &[Vec<u8>], source: &WhenOptions, cx: &Context) -> Op
     let problem = recreated::describe(keys)?;
     let revert = source.add_to(Suggestion::on_cluster("revert").operand(keys.first()?));
     let revert = revert.render(cx.connection_flags());
-    Some(Notice::Risk(format!("{problem}; `{revert}` restores the earlier value of one key")))
+    Some(Notice::Risk(format!(
+        "{problem}; to overwrite one key with its earlier value, run `{revert}`"
+    )))
 }
 
 async fn nothing_to_restore(options: &RestoreOptions, state: State, cx: &Context) -> Error {

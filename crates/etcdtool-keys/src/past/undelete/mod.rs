@@ -121,7 +121,7 @@ fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {
         let advice = if previous.is_repeated {
             format!("its keys were created again, and {flag} {before} has their older values")
         } else {
-            format!("afterwards, {flag} {before} restores its missing keys")
+            format!("to restore its missing keys too, run again with {flag} {before}")
         };
         message += &format!("; the previous one is {step} {previous_last}: {advice}");
     }

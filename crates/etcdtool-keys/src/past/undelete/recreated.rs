@@ -36,8 +36,9 @@ pub(super) fn find(
 /// Whether the key was deleted between its two states, and not only updated.
 fn was_deleted(old: &PbKeyValue, new: &PbKeyValue, log: Option<&Doubts>) -> bool {
     match log {
-        // The new revision can be the lower one, because a rebuilt cluster counts from 1 again.
-        None => old.create_revision != new.create_revision,
+        // A rebuilt cluster counts from 1 again, so it can create the key in the same revision. An
+        // update would have raised the revision of the last write.
+        None => old.create_revision != new.create_revision || new.mod_revision <= old.mod_revision,
         // A state from a log has no revisions, so look for a deletion in the log or after its end.
         Some(log) => {
             log.deleted_later.contains(old.key.as_slice()) || new.create_revision > log.max_revision

@@ -129,7 +129,7 @@ fn only_a_clear_deletion_is_accepted() {
 #[test]
 fn previous_deletion_is_offered_only_if_it_has_other_keys() {
     for (is_repeated, advice) in [
-        (false, "afterwards, --until-index 4 restores its missing keys"),
+        (false, "to restore its missing keys too, run again with --until-index 4"),
         (true, "its keys were created again, and --until-index 4 has their older values"),
     ] {
         let previous = Some(PreviousDeletion { revisions: (5, 7), is_repeated });
@@ -142,13 +142,16 @@ fn previous_deletion_is_offered_only_if_it_has_other_keys() {
 }
 
 /// The differences of keys that were created in revision 5. Each line comes with the key's current
-/// create revision.
+/// create revision, and its current value is from revision 30.
 fn created_in(lines: &[(&str, i64)]) -> Vec<KeyDifference> {
     let mut all = Vec::new();
     for (line, revision) in lines {
         let mut difference = differences(&[*line]).remove(0);
         difference.old.iter_mut().for_each(|old| old.create_revision = 5);
-        difference.new.iter_mut().for_each(|new| new.create_revision = *revision);
+        if let Some(new) = &mut difference.new {
+            new.create_revision = *revision;
+            new.mod_revision = 30;
+        }
         all.push(difference);
     }
     all
@@ -176,6 +179,15 @@ fn only_keys_that_were_created_again_with_another_value_are_reported() {
     ] {
         let plan = plan(&selection, keys.clone(), deletion, None, "--rev 9");
         assert_eq!(recreated_keys(&plan), expected);
+    }
+}
+
+#[test]
+fn rebuilt_cluster_can_create_a_key_in_the_same_revision() {
+    for (last_write, expected) in [(29, ""), (30, "a"), (31, "a")] {
+        let mut keys = created_in(&[("a tuned default", 5)]);
+        keys[0].old.as_mut().unwrap().mod_revision = last_write;
+        assert_eq!(recreated_keys(&plan(&all_keys(), keys, None, None, "--rev 9")), expected);
     }
 }
 

@@ -92,6 +92,7 @@ fn debug_logs_each_call_without_its_data() {
     let both = format!("--endpoints {url},127.0.0.1:1");
     for (line, code, method, result) in [
         ("put k hunter2", 0, "KV/Put", "OK ("),
+        ("ping", 0, "Maintenance/Status", "OK ("),
         ("get k", 0, "Auth/Authenticate", "OK ("),
         (&format!("put k hunter2 {both}"), 0, "KV/Put", "OK ("),
         ("put k hunter2 --lease 7", 4, "KV/Put", "failed: etcdserver: requested lease not found ("),

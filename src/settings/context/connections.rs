@@ -40,9 +40,9 @@ impl Context {
         connector.connection_within(connector.fresh_deadline())
     }
 
-    /// A connection for one attempt, which neither logs in nor prints anything.
+    /// A connection for one attempt, which neither logs in nor prints messages.
     pub fn silent_connection(&self) -> Connection {
-        Connection::silent(&self.settings.connection)
+        Connection::silent(&self.settings.connection, self.reporter())
     }
 
     pub fn command_timeout(&self) -> Duration {

@@ -346,13 +346,12 @@ impl Connection {
         }
     }
 
-    /// A connection for one attempt, which neither logs in nor prints anything.
-    pub fn silent(settings: &ConnectionSettings) -> Self {
+    /// A connection for one attempt, which neither logs in nor prints messages.
+    pub fn silent(settings: &ConnectionSettings, reporter: &Reporter) -> Self {
         let settings = ConnectionSettings { identity: None, retries: Some(0), ..settings.clone() };
-        let reporter = Reporter::new(Box::new(std::io::sink()), "etcdtool", true, 0);
         let endpoints = settings.endpoints.clone();
         let deadline = Deadline::after(settings.command_timeout);
-        Self::new(endpoints, Arc::new(settings), deadline, reporter)
+        Self::new(endpoints, Arc::new(settings), deadline, reporter.silent_except_calls())
     }
 
     pub(crate) fn max_recv_bytes(&self) -> usize {

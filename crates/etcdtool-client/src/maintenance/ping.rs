@@ -1,7 +1,6 @@
 //! `ping`: connects to one member step by step, without retries, and reports each step.
 
 use std::collections::HashMap;
-use std::io;
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -11,7 +10,7 @@ use etcd_client::proto::{PbRangeResponse, PbStatusResponse};
 use tokio::time::Instant;
 
 use crate::base::error::{Kind, ServerError, Stage};
-use crate::base::{Reporter, counted, no_response_within};
+use crate::base::{counted, no_response_within};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::call::denied::DeniedUser;
@@ -140,7 +139,7 @@ async fn ping_at(
         vec![endpoint.clone()],
         Arc::new(settings),
         connection.deadline_of_step(),
-        Reporter::new(Box::new(io::sink()), "etcdtool", true, 0),
+        connection.reporter().silent_except_calls(),
     );
 
     let mut dialer = connection.dialer()?;

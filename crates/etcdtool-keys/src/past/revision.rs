@@ -53,7 +53,8 @@ impl Request<'_> {
     }
 
     fn brief_connection(&self) -> Connection {
-        Connection::silent(self.access.connector.settings()).with_capped_timeout(BRIEFLY)
+        let connector = self.access.connector;
+        Connection::silent(connector.settings(), connector.reporter()).with_capped_timeout(BRIEFLY)
     }
 
     async fn ask_briefly(&self) -> Result<CurrentCluster> {

@@ -113,7 +113,8 @@ pub(super) async fn warn_of_other_timeline(
     let connection = match purpose {
         Purpose::Restore => connector.endless_connection().with_command_timeout(),
         Purpose::Show | Purpose::History => {
-            Connection::silent(connector.settings()).with_capped_timeout(BRIEFLY)
+            Connection::silent(connector.settings(), connector.reporter())
+                .with_capped_timeout(BRIEFLY)
         }
     };
     if let Ok(current) = CurrentCluster::ask(&connection).await

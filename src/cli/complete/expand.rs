@@ -5,6 +5,9 @@ use std::ffi::OsString;
 
 use etcdtool_client::base::env::Environment;
 
+/// Flags whose value is often a variable, and never selects a cluster.
+const HARMLESS_FLAGS: [&str; 4] = ["--lease", "--limit", "--rev", "--ttl"];
+
 /// The syntax of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shell {
@@ -18,7 +21,7 @@ pub(super) enum Shell {
 pub(super) struct Words {
     /// The words before the one at the cursor.
     pub(super) earlier: Vec<OsString>,
-    /// Whether only the shell could expand one of them, which might then select any cluster.
+    /// Whether only the shell could expand one of them, and that word might select a cluster.
     pub(super) has_unexpanded: bool,
 }
 
@@ -51,7 +54,7 @@ struct Splitter<'a> {
     parentheses: usize,
     /// The word so far; `None` between words.
     word: Option<String>,
-    /// Whether the line so far has something that only the shell could expand.
+    /// Like [`Words::has_unexpanded`], but including the word so far.
     is_unexpanded: bool,
     words: Words,
 }
@@ -161,8 +164,21 @@ impl Splitter<'_> {
     }
 
     fn push_unexpanded(&mut self, c: char) {
-        self.is_unexpanded = true;
+        self.is_unexpanded |= self.may_select_cluster();
         self.push(c);
+    }
+
+    /// Whether an unknown text at this place of the line could be a connection flag or its value.
+    fn may_select_cluster(&self) -> bool {
+        let word = self.word.as_deref().unwrap_or_default();
+        let previous = self.words.earlier.last().and_then(|it| it.to_str()).unwrap_or_default();
+        let flag = word.split_once('=').map_or(previous, |(flag, _)| flag);
+        if HARMLESS_FLAGS.contains(&flag) {
+            return false;
+        }
+
+        let is_operand = !word.is_empty() && !word.starts_with('-') && !previous.starts_with('-');
+        !is_operand
     }
 
     fn end_word(&mut self) {
@@ -171,7 +187,8 @@ impl Splitter<'_> {
     }
 }
 
-#[cfg(all(test, unix))]
+#[cfg(test)]
+#[cfg(unix)]
 mod tests {
     use etcdtool_client::base::mode::Mode;
 
@@ -206,10 +223,26 @@ mod tests {
 
     #[test]
     fn other_expansions_are_left_to_the_shell() {
-        for word in ["$UNSET", "$EMPTY", "$(a b)", "\"$(a)\"", "<(a)", "${A:-b}", "~ann/pw", "$1"] {
+        for word in ["$UNSET", "$EMPTY", "$(a b)", "\"$(a)\"", "${A:-b}", "~ann/pw", "$1"] {
             for shell in [Bash, Zsh, Fish] {
                 assert_eq!(split(&format!("e {word} get "), shell), None, "{shell:?}: {word}");
             }
+        }
+    }
+
+    #[test]
+    fn expansion_that_cannot_select_a_cluster_is_ignored() {
+        for (words, is_ignored) in [
+            ("--lease $UNSET", true),
+            ("--rev=$(a b)", true),
+            ("jobs/$UNSET", true),
+            ("--endpoints host:$UNSET", false),
+            ("--endpoints=host:$UNSET", false),
+            ("--config <(a)", false),
+            ("--rev 1 $UNSET", false),
+            ("$UNSET --rev $UNSET", false),
+        ] {
+            assert_eq!(split(&format!("e get {words} "), Bash).is_some(), is_ignored, "{words}");
         }
     }
 

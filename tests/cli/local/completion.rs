@@ -94,6 +94,7 @@ fn tab_completes_names(command: &str, load: &str) {
         complete(&format!("etcdtool {flags} get {typed}\t"), &["get", &key]);
     }
     complete(&format!("etcdtool --user 'root:$x' get {typed}\t"), &["get", &key]);
+    complete(&format!("etcdtool get --rev $(echo 1) {typed}\t"), &["1", &key]);
     // The default cluster has the key, but these words might select another cluster.
     for word in ["$UNSET", "$(true)"] {
         complete(

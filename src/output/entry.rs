@@ -17,7 +17,7 @@ const INDENT: &str = "  ";
 /// Begins each line of a value that has line breaks, so that no line looks like a key or an event.
 const BAR: &str = "│";
 /// A binary value with more bytes is large: its escapes would fill more than a screen.
-const MAX_WHOLE_BINARY: usize = 512;
+const MAX_WHOLE_BINARY: usize = 2048;
 /// How many bytes of a large binary value are shown.
 const SHOWN_BEGINNING: usize = 64;
 
@@ -25,6 +25,8 @@ const SHOWN_BEGINNING: usize = 64;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum LargeBinary {
     Beginning,
+    /// Like `Beginning`, for a value that a later write may have replaced.
+    BeginningOfEvent,
     /// For values that the command may have overwritten or deleted, so that `get` cannot read them.
     Whole,
 }
@@ -90,7 +92,7 @@ fn write_block(
     }
 
     if is_binary(kv.value) {
-        return write_binary(out, indent, kv.value, large);
+        return write_binary(out, indent, kv, large);
     }
 
     let text = String::from_utf8_lossy(kv.value);
@@ -110,9 +112,10 @@ fn write_block(
 fn write_binary(
     out: &mut Text<'_>,
     indent: &str,
-    value: &[u8],
+    kv: Pair<'_>,
     large: LargeBinary,
 ) -> io::Result<()> {
+    let value = kv.value;
     let label = literal::binary_label(value.len());
     if large == LargeBinary::Whole || value.len() <= MAX_WHOLE_BINARY {
         return writeln!(out, "{indent}{label} {}", literal::value(value));
@@ -120,7 +123,12 @@ fn write_binary(
 
     let beginning = value.get(..SHOWN_BEGINNING).unwrap_or(value);
     writeln!(out, "{indent}{label} {}…", quote(beginning))?;
-    let remark = format!("(the first {SHOWN_BEGINNING} bytes; `get KEY --raw > FILE` saves all)");
+    let advice = if large == LargeBinary::BeginningOfEvent {
+        format!("`get KEY --rev {} --raw` prints all", kv.mod_revision)
+    } else {
+        "add --raw to a `get` of this key to print all".to_owned()
+    };
+    let remark = format!("(the first {SHOWN_BEGINNING} bytes; {advice})");
     out.in_tone(Tone::Dim, |out| write!(out, "{indent}{remark}"))?;
     writeln!(out)
 }

@@ -191,10 +191,10 @@ impl Output for WatchOutput {
                 writeln!(out)?;
             } else {
                 let used = revision.len() + change.len() + key.width();
-                entry::write_value(out, used, kv, LargeBinary::Beginning)?;
+                entry::write_value(out, used, kv, LargeBinary::BeginningOfEvent)?;
             }
             if let Some(previous) = &event.prev_kv {
-                entry::write_previous(out, previous.into(), LargeBinary::Beginning)?;
+                entry::write_previous(out, previous.into(), LargeBinary::BeginningOfEvent)?;
             }
         }
         Ok(())

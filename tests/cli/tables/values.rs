@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::screens::screen;
-use crate::support::{Cluster, Running, newest, put, stdout_of, tool, words};
+use crate::support::{Cluster, Running, file, newest, put, stdout_of, tool, words};
 
 const VALUES: [&str; 15] = [
     "",
@@ -101,8 +101,12 @@ fn large_binary_value_is_shortened_unless_the_command_removes_it() {
     let mut watch = Running::start(watch);
     let events: Vec<_> =
         std::iter::repeat_with(|| watch.line()).take_while(|it| !it.contains("app/last")).collect();
-    let show = |line| screen(tool(&server, words(line)), 80);
-    for shown in [show("get app/ --prefix"), show("get app/blob"), events.join("\n")] {
+    let show = |line: &str| screen(tool(&server, words(line)), 80);
+    let events = events.join("\n");
+    assert!(events.contains("--rev 3 --raw") && events.contains("--rev 2 --raw"), "{events}");
+    let transaction = file("binary-read.txt", "\nget app/blob\n");
+    let read = show(&format!("txn --file {}", transaction.display()));
+    for shown in [show("get app/ --prefix"), show("get app/blob"), events, read] {
         assert!(shown.len() < 1000, "{shown}");
         assert!(shown.contains(r#"B) "begin\x01"#) && shown.contains("--raw"), "{shown}");
     }

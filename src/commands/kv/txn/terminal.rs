@@ -33,7 +33,9 @@ pub(super) fn show(
     let lines = lines(request, response);
     // Running a transaction again with `-o wide` would repeat its writes, so its values are cut
     // only if it has none.
-    let table = table_of(&lines, !request.has_writes());
+    let may_cut = !request.has_writes();
+    let table = table_of(&lines, may_cut);
+    let large = if may_cut { LargeBinary::Beginning } else { LargeBinary::Whole };
     printer.text(|out| write_headline(request, response, out))?;
     if printer.audience().is_person_with(&[OutputChoice::Table]) {
         return printer.table(table);
@@ -42,7 +44,7 @@ pub(super) fn show(
         if lines.iter().all(Line::is_one_line) && out.fits_whole(&table) {
             out.table(table)
         } else {
-            lines.iter().try_for_each(|line| line.write(out))
+            lines.iter().try_for_each(|line| line.write(out, large))
         }
     })
 }
@@ -160,7 +162,7 @@ impl<'a> Line<'a> {
     }
 
     /// Writes a headline, with a long value below it.
-    fn write(&self, out: &mut Text<'_>) -> io::Result<()> {
+    fn write(&self, out: &mut Text<'_>, large: LargeBinary) -> io::Result<()> {
         let headline = format!("{}  {}", self.request, self.keys);
         out.in_tone(Tone::Heading, |out| write!(out, "{headline}"))?;
         match &self.result {
@@ -169,7 +171,7 @@ impl<'a> Line<'a> {
                 writeln!(out, "  ({})", sentence.trim_matches(['(', ')']))
             }
             LineResult::Value(kv) => {
-                entry::write_value(out, headline.width(), Pair::from(*kv), LargeBinary::Whole)
+                entry::write_value(out, headline.width(), Pair::from(*kv), large)
             }
         }
     }

@@ -32,7 +32,7 @@ Keys, watches and leases:
 Cluster, users and maintenance:
   etcdtool member list                Show the members; also endpoint status
   etcdtool user add app --read app/   Add a user; also role, auth
-  etcdtool backup create backups/     Back up the cluster; also snapshot
+  etcdtool backup create DIRECTORY    Back up the cluster; also snapshot
   etcdtool space reclaim --dry-run    Free disk space; also defrag, alarm
   etcdtool health                     Check the cluster; diagnose finds causes
   etcdtool kube get pods -A           Read Kubernetes objects
@@ -40,7 +40,7 @@ Cluster, users and maintenance:
 More:
   etcdtool help                       All commands, and the topics of the manual
   etcdtool help tutorial              Ten minutes on a local cluster
-  etcdtool options                    TLS, log-in and -o json; also config
+  etcdtool options                    Flags for TLS, log-in, JSON; also config
 ";
 const WIDTH: usize = 80;
 /// The line budget of a command's `-h`. It shows as many examples as fit, but at least one.

@@ -94,6 +94,8 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("put --no-overwrite k v", "did you mean --if-absent?"),
         ("put k v --frobnicate", "--help shows the flags"),
         ("put k --ttl 5s -o json --frobnicate", "write -- before a value"),
+        ("put k --file f --frobnicate", "--help shows the flags"),
+        ("lock a --ttl 5 job --t", "write -- before a command"),
         ("lock a --no-wait -- job", "--wait 0"),
         ("lock a --tttl 5 -- job", "did you mean --ttl?"),
         ("lock a --ttl 5 --frobnicate -- job", "--help shows the flags"),

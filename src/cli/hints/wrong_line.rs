@@ -136,12 +136,14 @@ impl<'a> Typed<'a> {
     /// Whether the line lacks an argument, so that an unknown flag may have been meant as one.
     fn lacks_argument(&self) -> bool {
         let expected = self.command.get_positionals().filter(|it| !it.is_last_set());
-        self.count_arguments(&self.words) < expected.count()
+        // The flag `--file` of `put` takes the place of the value.
+        let files = self.words.iter().filter(|word| is_flag(word, "--file")).count();
+        self.count_arguments(&self.words) + files < expected.count()
     }
 
     /// Whether the flag comes after the NAME and the COMMAND of `lock`.
     fn follows_locked_command(&self, flag: &str) -> bool {
-        let before = self.words.split(|word| word.starts_with(flag)).next().unwrap_or_default();
+        let before = self.words.split(|word| is_flag(word, flag)).next().unwrap_or_default();
         self.path == "lock" && self.count_arguments(before) > 1
     }
 
@@ -314,4 +316,12 @@ fn listed(commands: &[(String, &Grammar)], conjunction: &str) -> Option<String> 
         }
         _ => None,
     }
+}
+
+/// Whether the word is this flag, with or without an attached value.
+fn is_flag(word: &str, flag: &str) -> bool {
+    let Some(rest) = word.strip_prefix(flag) else {
+        return false;
+    };
+    rest.is_empty() || rest.starts_with('=') || !flag.starts_with("--")
 }

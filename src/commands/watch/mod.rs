@@ -166,7 +166,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     let retry_policy = RetryPolicy::Native { give_up_after: args.give_up_after };
 
     if args.timestamps && matches!(printer.requested_format(), Format::Etcdctl(_)) {
-        return Err(Error::usage("etcdctl's formats (-w) have no place for --timestamps: use -o"));
+        return Err(Error::usage("--timestamps cannot be used with -w: use -o instead"));
     }
 
     if watch.interactive {

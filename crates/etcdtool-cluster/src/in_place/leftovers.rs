@@ -1,10 +1,11 @@
 //! Recognises the directories that earlier restores have left. Nothing here removes them.
 
-use std::path::{Path, PathBuf};
+use std::path::{Path, PathBuf, absolute};
 
 use etcd_files::LogContent;
 
-use super::plan::Layout;
+use super::plan::{Content, Layout, undo_command};
+use super::swap::{exists, log_files};
 
 /// How the temporary directories of a restore begin: in a data directory, in the directory of
 /// `--into`, and in that of `--wal-dir`. Six random characters and `.part` follow.
@@ -12,19 +13,43 @@ const DRAFTS: [&str; 3] = [".member", ".restore", ".0000000000000000-00000000000
 
 /// Whether the path has the name of a restore's temporary directory.
 pub(super) fn is_unfinished_restore(path: &Path) -> bool {
+    DRAFTS.iter().any(|start| is_draft(path, start))
+}
+
+fn is_draft(path: &Path, start: &str) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let Some(name) = name.strip_suffix(".part") else {
-        return false;
-    };
-    let mut random_parts = DRAFTS.iter().filter_map(|start| name.strip_prefix(start));
-    random_parts.any(|it| it.len() == 6 && it.bytes().all(|byte| byte.is_ascii_alphanumeric()))
+    let random = name.strip_prefix(start).and_then(|it| it.strip_suffix(".part"));
+    random.is_some_and(|it| it.len() == 6 && it.bytes().all(|byte| byte.is_ascii_alphanumeric()))
 }
 
 /// A hint that names the unfinished restores in `directory`, if there are any.
 pub fn unfinished_restore_hint(directory: &Path) -> Option<String> {
     let mut found = subdirectories(directory);
     found.retain(|path| is_unfinished_restore(path) && path.is_dir());
-    let found = joined(&found)?;
+    describe_unfinished(&found)
+}
+
+/// A note that names the unfinished restores beside `targets`, if there are any. A restore into a
+/// missing directory writes beside the first missing part of its path.
+pub fn unfinished_restore_note<'a>(targets: impl IntoIterator<Item = &'a Path>) -> Option<String> {
+    let mut found = Vec::new();
+    for target in targets.into_iter().flat_map(absolute) {
+        let first = target.ancestors().take_while(|it| !it.exists()).last().unwrap_or(&target);
+        let (Some(parent), Some(name)) = (first.parent(), first.file_name()) else {
+            continue;
+        };
+        let start = format!(".{}", name.to_string_lossy());
+        let mut beside = subdirectories(parent);
+        beside.retain(|it| (is_draft(it, &start) || is_unfinished_restore(it)) && it.is_dir());
+        found.extend(beside);
+    }
+    found.sort();
+    found.dedup();
+    Some(format!("note: {}", describe_unfinished(&found)?))
+}
+
+fn describe_unfinished(found: &[PathBuf]) -> Option<String> {
+    let found = joined(found)?;
     Some(format!(
         "an unfinished restore has left {found}, which you can delete unless a restore or an etcd still uses it"
     ))
@@ -35,22 +60,39 @@ pub(super) fn has_never_run(wal_dir: &Path) -> bool {
     LogContent::read(wal_dir).is_ok_and(|log| log.restore_index() == Some(log.last_index))
 }
 
-/// The note for replacing data that has never run. It names all older data that may have run,
+/// The notes for replacing data that has never run. They name all older data that may have run,
 /// because the numbers of the directories are reused, and so do not prove their order.
-pub(super) fn repetition_note(layout: &Layout) -> String {
-    let mut older = set_aside(&layout.data_dir, "member.old");
-    older.retain(|path| path.join("snap").is_dir() && !has_never_run(&path.join("wal")));
+pub(super) fn repetition_notes(layout: &Layout) -> Vec<String> {
+    let mut members = set_aside(&layout.data_dir, "member.old");
+    members.retain(|path| path.join("snap").is_dir() && !has_never_run(&path.join("wal")));
     let mut logs = set_aside(&layout.wal_dir, "wal.old");
     logs.retain(|path| !has_never_run(path) && !subdirectories(path).is_empty());
-    older.extend(logs);
 
-    let note = "the replaced data is that of an earlier restore, and has never run";
-    match joined(&older) {
-        Some(older) => format!(
-            "{note}; older data is in {older}: to go back to it, use the line that the earlier run has printed"
-        ),
+    let note = "the replaced data is that of an earlier restore or recovery, and has never run";
+    let mut notes = vec![match joined(&[members.as_slice(), &logs].concat()) {
+        Some(older) => format!("{note}; older data is in {older}"),
         None => note.to_owned(),
+    }];
+    for aside in &members {
+        if let Some(undo) = undo_command_for(layout, aside) {
+            notes.push(format!("to go back to {}, stop etcd, and run: {undo}", aside.display()));
+        }
     }
+    notes
+}
+
+/// The command that brings back the data in `aside`; `None` unless its log is known. A log on
+/// another disk is known only if a single database and a single log have been set aside.
+fn undo_command_for(layout: &Layout, aside: &Path) -> Option<String> {
+    let mut logs = aside.join("wal");
+    let is_on_one_mount = exists(&logs);
+    if !is_on_one_mount {
+        let [_] = set_aside(&layout.data_dir, "member.old").try_into().ok()?;
+        [logs] = set_aside(&layout.wal_dir, "wal.old").try_into().ok()?;
+    }
+    let log_files = log_files(&logs).ok().filter(|files| !files.is_empty())?;
+    let content = Content { has_snap_dir: true, log_files, is_on_one_mount };
+    Some(undo_command(layout, &content, aside, &logs))
 }
 
 fn set_aside(directory: &Path, name: &str) -> Vec<PathBuf> {

@@ -16,8 +16,8 @@ use etcd_files::{Backend, MappedFile, Member, NewCluster};
 
 use self::checks::{check_layout, check_unopened, check_unused};
 pub use self::checks::{inside_data_dir, wrong_level};
-pub use self::leftovers::unfinished_restore_hint;
-use self::leftovers::{has_never_run, repetition_note};
+use self::leftovers::{has_never_run, joined, repetition_notes};
+pub use self::leftovers::{unfinished_restore_hint, unfinished_restore_note};
 use self::plan::Layout;
 pub use self::plan::OldData;
 use etcdtool_client::base::Reporter;
@@ -86,9 +86,16 @@ impl InPlace {
         Backend::parse(&file).ok()?.revision().ok()
     }
 
-    /// Fails if writing member `name` here would break the cluster. May return a note on how to get
-    /// the earlier data back.
-    pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<Option<String>> {
+    /// Notes on how to get older data back, if the current data has never run.
+    pub fn repetition_notes(&self) -> Vec<String> {
+        if !has_never_run(&self.layout.wal_dir) {
+            return Vec::new();
+        }
+        repetition_notes(&self.layout)
+    }
+
+    /// Fails if writing member `name` here would break the cluster.
+    pub fn check_new(&self, cluster: &NewCluster, name: &str) -> Result<()> {
         let data_dir = self.layout.data_dir.display();
         let wal_dir = &self.layout.wal_dir;
         let old_name = self.member.as_ref().map(|it| it.name.as_str());
@@ -104,14 +111,14 @@ impl InPlace {
         }
 
         if has_never_run(wal_dir) {
-            return Ok(Some(repetition_note(&self.layout)));
+            return Ok(());
         }
 
         // Refuse to reuse the cluster ID, because the member would rejoin the others with a
         // different timeline.
         let is_same = read_ids(wal_dir).is_some_and(|ids| ids.cluster == cluster.id());
         if !is_same || cluster.members().len() == 1 {
-            return Ok(None);
+            return Ok(());
         }
         let message = format!(
             "{data_dir} has already run as a member of the cluster {:x}; nothing was changed",
@@ -182,7 +189,14 @@ impl InPlace {
         if exists(&plan.layout.block().from) && !exists(&plan.layout.new_data().snap_dir()) {
             let message =
                 format!("{} has the new data, which may not be on the disk", data_dir.display());
-            return Err(Error::failed(message).local_cause(system_reason(&error)));
+            let mut error = Error::failed(message).local_cause(system_reason(&error));
+            if let Some(OldData { directories, undo }) = &plan.old {
+                let old = joined(directories).unwrap_or_default();
+                error = error.hint(format!(
+                    "the old data is now in {old}; to go back, stop etcd, and run `{undo}`"
+                ));
+            }
+            return Err(error);
         }
         swap::roll_back(&plan, &mut swap::rename).map_err(|it| blocked(data_dir, &it))?;
         Err(refusal(data_dir, &error))

@@ -160,7 +160,12 @@ fn plan_set_aside(
 }
 
 /// Builds [`OldData::undo`]. `aside` holds the old `snap`, and `logs` the old log files.
-fn undo_command(layout: &Layout, content: &Content, aside: &Path, logs: &Path) -> String {
+pub(super) fn undo_command(
+    layout: &Layout,
+    content: &Content,
+    aside: &Path,
+    logs: &Path,
+) -> String {
     let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
     let snap = word(&layout.snap_dir());
     let wal = word(&layout.wal_dir);

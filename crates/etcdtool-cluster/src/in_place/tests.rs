@@ -8,6 +8,7 @@ use std::{fs, io};
 use etcdtool_client::base::simulation::for_each_seed;
 use fastrand::Rng;
 
+use super::leftovers::repetition_notes;
 use super::plan::{Content, Layout, Plan};
 use super::swap::{self, exists, log_files};
 
@@ -112,6 +113,40 @@ fn simulation_of_kills_leaves_old_or_new_data_or_a_blocker() {
         let left = contents(root.path());
         assert!(kept.iter().all(|content| left.contains(content)));
     });
+}
+
+#[test]
+fn older_data_gets_an_undo_command_only_if_its_log_is_known() {
+    for (databases, logs, commands) in [
+        (&["old"][..], &["data/member.old/wal"][..], 1),
+        (&["old", "old2"], &["data/member.old/wal", "data/member.old2/wal"], 2),
+        (&["old"], &["log/wal.old2"], 1),
+        (&["old"], &[], 0),
+        (&["old"], &["log/wal.old", "log/wal.old2"], 0),
+        (&["old", "old2"], &["log/wal.old"], 0),
+    ] {
+        let root = tempfile::tempdir().unwrap();
+        let path = |name: &str| root.path().join(name);
+        let layout = Layout { data_dir: path("data"), wal_dir: path("log") };
+        write(&layout.snap_dir().join("db"), "new database");
+        write(&layout.wal_dir.join(log_name(0)), "new log");
+        for name in databases {
+            write(&path(&format!("data/member.{name}/snap/db")), name);
+        }
+        for name in logs {
+            write(&path(name).join(log_name(0)), name);
+        }
+
+        let notes = repetition_notes(&layout);
+        let undos = Vec::from_iter(notes.iter().filter_map(|it| it.split_once("run: ")));
+        assert_eq!(undos.len(), commands, "{notes:?}");
+        for (place, (_, undo)) in undos.iter().enumerate() {
+            let shell = std::process::Command::new("sh").args(["-c", undo]).status();
+            assert!(shell.unwrap().success(), "{undo}");
+            let seen = Vec::from_iter(seen_by_etcd(&layout).unwrap().into_values());
+            assert_eq!(seen, [databases[place], logs[place]]);
+        }
+    }
 }
 
 #[test]

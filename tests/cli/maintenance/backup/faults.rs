@@ -113,8 +113,23 @@ fn failures_after_the_upload_are_reported() {
     let without_record = minio.relay(move |head| is_record(head).then_some(Reply::Disconnect));
     let failed = stderr_of(at(&without_record, "create --keep-last 1"), 3);
     assert_eq!(problems(), [None, None, Some("the JSON file is missing".to_owned())]);
-    let left = format!("{} was stored and remains", minio.names("late").last().unwrap());
-    assert!(failed.contains(&left), "{failed}");
+    let left = format!(
+        "{} was stored, but its JSON file may be missing",
+        minio.names("late").last().unwrap()
+    );
+    assert!(failed.contains(&left) && failed.contains("list s3://backups/late"), "{failed}");
+
+    let is_completion = |head: &str| head.starts_with("POST") && head.contains("uploadId=");
+    let stalled = minio.relay(move |head| is_completion(head).then_some(Reply::Silence));
+    let running = Running::start(at(&stalled, "create"));
+    wait_for("the completion", || stalled.has_seen(&["POST ", "uploadId="]));
+    let (code, _, stderr) = running.signal(Signal::TERM);
+    assert!(code == 143 && stderr.contains(".db may have been stored"), "{stderr}");
+
+    let refusing =
+        minio.relay(move |head| is_completion(head).then(|| Reply::error(403, "AccessDenied")));
+    let refused = stderr_of(at(&refusing, "create"), 7);
+    assert!(!refused.contains("been stored"), "{refused}");
 }
 
 #[test]

@@ -193,5 +193,10 @@ fn backup_records_an_alarm_that_only_its_snapshot_has() {
         let line = format!("backup create . -o json --endpoints {} {flags}", proxy.endpoint());
         let created = tool(&cluster, words(&line)).in_folder(folder.path()).run().expect(0);
         assert_eq!(created.json()["backup"]["corrupt_alarm"], true, "{created}");
+        assert_eq!(
+            created.stderr_text().matches("alarm CORRUPT is raised").count(),
+            1,
+            "{created}"
+        );
     }
 }

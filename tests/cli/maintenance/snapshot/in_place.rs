@@ -57,6 +57,13 @@ fn undo_command(restored: &Finished) -> String {
     undo.as_str().unwrap().to_owned()
 }
 
+/// The command with which a repetition leads back to `member.old`.
+fn older_undo_command(repeated: &Finished) -> &str {
+    let mut lines = repeated.stdout_text().lines();
+    let note = lines.find_map(|it| it.split_once("/member.old, stop etcd, and run: "));
+    note.unwrap_or_else(|| panic!("{repeated}")).1
+}
+
 #[test]
 #[ignore = "slow, plain: takes several seconds"]
 fn member_keeps_its_name_and_owner_and_can_go_back() {
@@ -88,20 +95,22 @@ fn original_data_is_named_after_a_failed_output_and_by_each_repetition() {
     stopped.sh("cp -a --sparse=always m1 copy").expect(0);
     let failed = stopped.sh(&format!("{RESTORE} >/dev/full")).expect(1);
     assert!(failed.stderr_text().contains("/m1/member.old; to go back"), "{failed}");
+    let undo = failed.stderr_text().lines().find_map(|it| it.strip_prefix("undo: ")).unwrap();
     for _ in 0..2 {
         let repeated = stopped.sh(RESTORE).expect(0);
-        let note = repeated.stdout_text().lines().find(|it| it.contains("an earlier restore"));
-        assert!(note.unwrap().contains("/m1/member.old: to go back"), "{repeated}");
+        assert_eq!(older_undo_command(&repeated), undo);
         assert!(!repeated.stderr_text().contains("warning"), "{repeated}");
     }
-    let undo = failed.stderr_text().lines().find_map(|it| it.strip_prefix("undo: "));
-    stopped.sh(undo.unwrap()).expect(0);
+    stopped.sh(undo).expect(0);
     stopped.sh("cmp m1/member/snap/db copy/member/snap/db").expect(0);
 
     let recover = "etcdtool member recover copy --in-place --force --yes --etcd";
     let etcd = stopped.version.program("etcd");
     let failed = stopped.sh(&format!("{recover} {} >/dev/full", etcd.display())).expect(1);
     assert!(failed.stderr_text().contains("/copy/member.old; to go back"), "{failed}");
+    let repeated = stopped.sh(&format!("{recover} {}", etcd.display())).expect(0);
+    stopped.sh(older_undo_command(&repeated)).expect(0);
+    stopped.sh("cmp m1/member/snap/db copy/member/snap/db").expect(0);
 }
 
 #[test]

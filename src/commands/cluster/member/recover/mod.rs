@@ -14,7 +14,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, printable};
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::in_place::InPlace;
+use etcdtool_cluster::in_place::{InPlace, unfinished_restore_note};
 use etcdtool_cluster::peer_urls;
 use etcdtool_cluster::recovery::{self, Directories, Sighting, Survivor, SurvivorFiles};
 use serde::Deserialize;
@@ -180,7 +180,7 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
     let cluster = new_cluster(args, &files)?;
     let target = match in_place {
         Some(in_place) => Target::InPlace(Box::new(in_place)),
-        None => Target::New(new_directory(args, &cluster)?),
+        None => Target::New(new_directory(args, &cluster, reporter)?),
     };
     let etcd = write::etcd_if_needed(&files, end, &args.etcd, reporter).await?;
     confirm(args, &files, cx)?;
@@ -340,12 +340,15 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
     NewCluster::new([member], &token).ok_or_else(|| Error::usage("a peer URL is listed twice"))
 }
 
-fn new_directory(args: &RecoverArgs, cluster: &NewCluster) -> Result<PathBuf> {
+fn new_directory(args: &RecoverArgs, cluster: &NewCluster, reporter: &Reporter) -> Result<PathBuf> {
     let name = cluster.members().first().map_or("", |member| &member.name);
     let default = || format!("{}.etcd", name.replace(['/', '\\'], "_")).into();
     let path = absolute(args.data_dir.clone().unwrap_or_else(default))
         .context("cannot make --data-dir absolute")?;
     check_empty(&path)?;
+    if let Some(note) = unfinished_restore_note([path.as_path()]) {
+        reporter.status(&note);
+    }
     Ok(path)
 }
 

@@ -121,6 +121,10 @@ pub(super) async fn run(
         );
     }
 
+    if let Target::InPlace(in_place) = &target {
+        notes.extend(in_place.repetition_notes().into_iter().map(Message::from));
+    }
+
     let cluster_id = Id(cluster.id());
     let name = member.name.clone();
     let path = data_dir.clone();

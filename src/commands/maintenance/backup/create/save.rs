@@ -1,6 +1,5 @@
 //! Saves one backup: chooses its name and timeline, and stores the snapshot and its JSON file.
 
-use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context as _;
@@ -128,6 +127,9 @@ async fn back_up(
     }
     record.last_writes = Some(samples.own);
 
+    if record.corrupt_alarm == Some(true) {
+        source.warn_of_alarm_in_snapshot(cx);
+    }
     source.warn_if_old(cx);
     if let Some(position) = &position {
         record.set_position(position);
@@ -159,10 +161,11 @@ async fn back_up(
             Some(_) => format!("{name} from --pipe"),
             None => location.address_of(&name.snapshot(encoding.form())).to_string(),
         };
-        let mut warning = LeftoverWarning { snapshot: Some(snapshot), reporter: cx.reporter() };
+        let state = format!("{snapshot} was stored, but its JSON file may be missing");
+        let mut warning = LeftoverWarning { state: Some(state), location, reporter: cx.reporter() };
         let record = record.clone();
         in_thread(location, move |it| it.write_record(name, &record)).await?;
-        warning.snapshot = None;
+        warning.state = None;
     }
 
     // Print the reminder only for a location's first backup. Without a location, print it only for
@@ -173,25 +176,25 @@ async fn back_up(
     Ok((name, record))
 }
 
-/// Names a stored snapshot whose JSON file is not confirmed. It warns when it is dropped, so that
+/// Names the snapshot of a backup that is not confirmed. It warns when it is dropped, so that
 /// neither a signal nor a retry can skip the warning.
 struct LeftoverWarning<'a> {
-    snapshot: Option<String>,
+    /// The snapshot's name and what is known about it; `None` cancels the warning.
+    state: Option<String>,
+    location: &'a Location,
     reporter: &'a Reporter,
 }
 
 impl Drop for LeftoverWarning<'_> {
     fn drop(&mut self) {
-        if let Some(snapshot) = &self.snapshot {
-            warn_of_leftover(snapshot, self.reporter);
+        if let Some(state) = &self.state {
+            let list = Suggestion::local("backup list").operand(self.location.to_string());
+            self.reporter.warn_always(&message!(
+                "the snapshot {state}; `{}` shows whether the backup is complete",
+                list
+            ));
         }
     }
-}
-
-fn warn_of_leftover(snapshot: &str, reporter: &Reporter) {
-    reporter.warn_always(&format!(
-        "the snapshot {snapshot} was stored and remains; without its JSON file, it does not count as a backup"
-    ));
 }
 
 /// Waits for the member to catch up. Returns the saved changes and the cluster's position, or
@@ -253,11 +256,20 @@ async fn store(
         }
     };
 
-    let finished = destination.finish().await;
-    // The file already has its name if only the sync of the directory has failed.
     let address = location.address_of(&file);
-    if finished.is_err() && address.file().is_some_and(Path::exists) {
-        warn_of_leftover(&address.to_string(), cx.reporter());
+    let state = format!("{address} may have been stored, without its JSON file");
+    let mut warning = LeftoverWarning { state: Some(state), location, reporter: cx.reporter() };
+    let finished = destination.finish().await;
+    let is_settled = match (&finished, address.file()) {
+        (Ok(()), _) => true,
+        // The file already has its name if only the sync of the directory has failed.
+        (Err(_), Some(path)) => !path.exists(),
+        (Err(error), None) => {
+            matches!(error.kind(), Kind::Refused | Kind::ConditionNotMet | Kind::Usage)
+        }
+    };
+    if is_settled {
+        warning.state = None;
     }
     finished.map(|()| record)
 }

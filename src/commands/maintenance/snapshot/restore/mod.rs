@@ -14,6 +14,7 @@ use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::Result;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, is_shell_pipe, message};
+use etcdtool_cluster::in_place::unfinished_restore_note;
 
 use self::backup::{Backup, notes};
 use self::options::{DEFAULT_NAME, reusable_name};
@@ -104,6 +105,10 @@ pub(in crate::commands) async fn restore(
         (None, None)
     } else {
         let (directory, in_place) = args.check_directories(reporter)?;
+        let targets = [directory.as_path()].into_iter().chain(args.wal_dir.as_deref());
+        if let Some(note) = unfinished_restore_note(targets) {
+            reporter.status(&note);
+        }
         (Some(directory), in_place)
     };
     let args = &args.with_defaults_of(in_place.as_ref().and_then(|it| it.member.as_ref()));

@@ -61,8 +61,8 @@ impl OldDataView {
         writeln!(out, "#   {}", self.undo_command)
     }
 
-    /// Prints the undo instructions on stderr if writing the output has failed, because no later
-    /// run can print them.
+    /// Prints the undo instructions on stderr if writing the output has failed, because they would
+    /// otherwise be lost.
     pub fn warn_if_unprinted(&self, printer: &mut Printer, reporter: &Reporter) {
         if printer.require_written().is_ok() {
             return;

@@ -110,8 +110,8 @@ impl Target {
     /// Checks the member `name` of this cluster against the data that it replaces, and returns
     /// notes for the user.
     pub(super) fn check_old_data(&self, in_place: &InPlace, name: &str) -> Result<Vec<String>> {
-        let mut notes = Vec::new();
-        notes.extend(in_place.check_new(&self.cluster, name)?);
+        in_place.check_new(&self.cluster, name)?;
+        let mut notes = in_place.repetition_notes();
         notes.extend(in_place.doubt.clone());
         if let Some(old) = in_place.old_revision()
             && self.bump.revisions > 0

@@ -9,7 +9,7 @@ use etcd_files::{EarlyCopy, MappedFile, NewCluster, Restore, RestoreError};
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::files::sync_folder_of;
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_client::base::{Message, Reporter, Unit};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::{InPlace, OldData, unfinished_restore_hint, wrong_level};
 
@@ -130,13 +130,18 @@ pub fn explain(error: RestoreError, data_dir: &Path) -> Error {
 
 fn not_empty(directory: &Path) -> Error {
     let mut error = Error::usage(format!("{} exists and is not empty", directory.display()));
-    if let Some(hint) = unfinished_restore_hint(directory) {
+    let unfinished = unfinished_restore_hint(directory).map(Message::from);
+    let wrong = wrong_level(directory);
+    // Without other data below, `wrong_level` names the unfinished restore, so skip that duplicate.
+    let level = wrong.as_ref().and_then(Error::hint_message);
+    let level = level.filter(|it| Some(*it) != unfinished.as_ref());
+    if let Some(hint) = unfinished {
         error = error.hint(hint);
-        if !directory.join("member").exists() {
+        if level.is_none() && !directory.join("member").exists() {
             return error;
         }
     }
-    match wrong_level(directory).as_ref().and_then(Error::hint_message) {
+    match level {
         Some(level) => {
             error.add_hint(level).add_hint("to replace its data, stop etcd and add --in-place")
         }

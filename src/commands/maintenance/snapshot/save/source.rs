@@ -99,6 +99,17 @@ impl Source {
         position.inspect_err(|error| self.doubt = Some(error.reason()))
     }
 
+    /// Warns of the alarm CORRUPT in the snapshot, unless [`Source::choose`] has already warned.
+    pub(in crate::commands) fn warn_of_alarm_in_snapshot(&self, cx: &Context) {
+        if !self.has_corrupt_alarm {
+            let endpoint = &self.endpoint;
+            cx.reporter().warn_always(&message!(
+                "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised; copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
+                compare_members()
+            ));
+        }
+    }
+
     /// Warns if the member may be behind. Call it after the snapshot, because a snapshot failure is
     /// the more useful message.
     pub(in crate::commands) fn warn_if_old(&self, cx: &Context) {

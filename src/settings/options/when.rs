@@ -130,8 +130,8 @@ impl WhenOptions {
         options
     }
 
-    /// Appends the flags that select the same state to a suggested command.
-    pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
+    /// Appends the flags that select and decrypt the same state to a suggested command.
+    pub fn add_to(&self, mut command: Suggestion, storage: &Storage) -> Suggestion {
         let TimeOptions { at, backups, timeline } = &self.time;
         if let Some(revision) = self.rev.filter(|revision| *revision > 0) {
             command = command.words("--rev").arg(revision);
@@ -149,6 +149,11 @@ impl WhenOptions {
         };
         if let Some(location) = backups {
             command = command.words("--backups").arg(location);
+        }
+        if self.from.is_some() || backups.is_some() {
+            for file in storage.identity_files() {
+                command = command.words("--identity").arg(file.display());
+            }
         }
         if let Some(id) = timeline.cluster_id {
             command = command.words("--cluster-id").arg(format!("{id:x}"));
@@ -253,8 +258,8 @@ pub struct WalOptions {
 }
 
 impl WalOptions {
-    /// Appends the given flags that select the log and its entry to a suggested command.
-    pub fn add_to(&self, mut command: Suggestion) -> Suggestion {
+    /// Appends the flags that read the same log, as of the entry `index`, to a suggested command.
+    pub fn add_to(&self, mut command: Suggestion, index: Option<u64>) -> Suggestion {
         if self.log.wal {
             command = command.words("--wal");
         }
@@ -264,7 +269,7 @@ impl WalOptions {
         if let Some(base) = &self.log.base {
             command = command.words("--base").arg(base);
         }
-        if let Some(index) = self.until_index {
+        if let Some(index) = index {
             command = command.words("--until-index").arg(index);
         }
         command

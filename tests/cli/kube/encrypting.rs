@@ -241,6 +241,7 @@ fn secret_of_a_kms_plugin_gets_hints_that_work() {
         let line = format!("kube restore secret/db -n shop {source}");
         let failed = logged.tool(&line).run().expect(1);
         assert_has(&failed, &format!("`etcdtool undelete {key} "));
+        assert_eq!(failed.stderr_text().contains(" --until-index "), source.contains("--wal"));
         let (_, hint) = failed.stderr_text().split_once("like `etcdtool ").unwrap();
         logged.run(hint.split_once('`').unwrap().0);
         assert_eq!(logged.run(&format!("get {key} --raw")).stdout_text(), value, "{source}");

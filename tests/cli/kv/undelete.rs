@@ -1,5 +1,6 @@
 //! `undelete`: finding the last deletion, and restoring its keys.
 
+use age::secrecy::ExposeSecret;
 use serde_json::json;
 
 use super::revert::{SERVERS, content};
@@ -53,7 +54,9 @@ fn keys_that_were_created_again_are_reported_from_every_source() {
     write("gone", "old");
     let revision = write("settings", "tuned");
     std::fs::create_dir(logged.path("b")).unwrap();
-    logged.run("backup create b");
+    let key = age::pq::Identity::generate();
+    std::fs::write(logged.path("key.txt"), key.to_string().expose_secret()).unwrap();
+    logged.run(&format!("backup create b --encrypt-to {}", key.to_public()));
     let index = logged.mark();
     logged.copy_log("before", 0);
     logged.run("del db/e db/t --range --yes");
@@ -61,12 +64,12 @@ fn keys_that_were_created_again_are_reported_from_every_source() {
     write("equal", "old");
     write("settings", "default");
 
-    let warning = "1 key that was deleted and created again with another value: db/settings";
+    let warning = "1 key that has another value since a deletion or a restore: db/settings";
     for source in [
         String::new(),
         format!("--rev {revision}"),
-        "--from b".to_owned(),
-        "--at 2100-01-01 --backups b".to_owned(),
+        "--from b --identity key.txt".to_owned(),
+        "--at 2100-01-01 --backups b --identity key.txt".to_owned(),
         "--from m1 --wal".to_owned(),
         format!("--from m1 --wal --until-index {index}"),
         format!("--from before --wal --until-index {index}"),
@@ -79,7 +82,7 @@ fn keys_that_were_created_again_are_reported_from_every_source() {
             continue;
         }
         let revert = advice.split('`').nth(1).unwrap().strip_prefix("etcdtool ").unwrap();
-        if source == "--from b" {
+        if source.starts_with("--from b ") {
             // The next backup would change the meaning of the directory.
             assert!(revert.contains("--from b/etcd-"), "{revert}");
         }

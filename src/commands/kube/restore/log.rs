@@ -140,7 +140,11 @@ pub(super) async fn earlier(
         selected.retain(|it| it.range.key != key);
         selected.push(Selected { range, named: None });
     }
-    Ok(Earlier { reader, source: args.when.clone(), selected, lacking, later })
+
+    // A suggested command gets the entry instead of the time.
+    let mut source = args.when.clone();
+    source.time.at = None;
+    Ok(Earlier { reader, source, log_rules: Some(objects), selected, lacking, later })
 }
 
 /// The entry to read an object from. As with `--rev`, that is the entry before the deletion if

@@ -3,12 +3,15 @@
 mod log;
 mod report;
 
+use std::sync::Arc;
+
 use clap::Args;
 use etcdtool_client::base::{Outcome, Suggestion, counted, message};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::When;
+use etcdtool_keys::past::wal::KeyRules;
 use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::conflicts::{self, Conflicts};
 use etcdtool_kubernetes::deletion::{self, Part};
@@ -87,12 +90,13 @@ pub(super) async fn run(
         Some(When::Wal { index, .. }) if !args.wal.has_end(&args.when) => Some(*index),
         _ => None,
     };
-    let Earlier { mut reader, source, selected, lacking, later } = match when.unwrap_or(When::NOW) {
-        When::Wal { log, index, .. } => {
-            Box::pin(log::earlier(args, &log, index, &selection, cx)).await?
-        }
-        when => earlier(args, &when, &selection, cx).await?,
-    };
+    let Earlier { mut reader, source, log_rules, selected, lacking, later } =
+        match when.unwrap_or(When::NOW) {
+            When::Wal { log, index, .. } => {
+                Box::pin(log::earlier(args, &log, index, &selection, cx)).await?
+            }
+            when => earlier(args, &when, &selection, cx).await?,
+        };
     let revision = reader.revision();
     let mut parts: Vec<_> =
         selected.into_iter().map(|selected| Part { selected, revision }).collect();
@@ -127,8 +131,11 @@ pub(super) async fn run(
         let source = if read_at == revision { source } else { source.at_revision(read_at) };
         // Suggest `undelete` instead of `revert`, because the object may still exist with a newer
         // value.
-        let undelete = Suggestion::on_cluster("undelete").operand(reader.full_key(&key));
-        problems.suggest_restore(args.wal.add_to(source.add_to(undelete)));
+        let key = reader.full_key(&key);
+        let undelete =
+            source.add_to(Suggestion::on_cluster("undelete").operand(&key), &cx.storage());
+        let index = log_rules.and_then(|rules| rules.index(key.as_bytes()));
+        problems.suggest_restore(args.wal.add_to(undelete, index));
     }
 
     let conflicts = conflicts(args, &mut plan, log_end, cx).await;
@@ -181,6 +188,8 @@ struct Earlier {
     reader: ObjectReader,
     /// The flags with which a suggested command reads the same source.
     source: WhenOptions,
+    /// For a write-ahead log, the entry at which each key is read.
+    log_rules: Option<Arc<dyn KeyRules>>,
     selected: Vec<Selected>,
     /// Number of selected objects that are known to have existed, but that the reader lacks.
     lacking: usize,
@@ -199,7 +208,7 @@ async fn earlier(
     let reader = args.reader.open(state.keys, false, cx).await?;
     let reader = reader.at(state.revision);
     let selected = selection.resolve(&reader).await?;
-    Ok(Earlier { reader, source, selected, lacking: 0, later: Vec::new() })
+    Ok(Earlier { reader, source, log_rules: None, selected, lacking: 0, later: Vec::new() })
 }
 
 /// Finds conflicts with the current cluster. That cluster may be lost, so a failure is only a

@@ -56,8 +56,8 @@ pub(super) async fn run(
 
     let restoration = Restoration {
         // Suggest no command, because `revert` cannot read a write-ahead log.
-        risk: recreated::describe(&plan.recreated).map(Notice::Risk),
-        recreated: Some(plan.recreated),
+        risk: recreated::describe(&plan.recreated.keys).map(Notice::Risk),
+        recreated: Some(plan.recreated.keys),
         ..options.plan(plan.differences, &state, cx).await?
     };
     let undecided = undecided

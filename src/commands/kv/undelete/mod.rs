@@ -10,7 +10,8 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::Notice;
 use etcdtool_keys::past::deletion::{Deletion, LastDeletion, last_deletion};
 use etcdtool_keys::past::restoration::Restoration;
-use etcdtool_keys::past::undelete::{self, HISTORY, Selection, recreated};
+use etcdtool_keys::past::undelete::recreated::{self, Recreated};
+use etcdtool_keys::past::undelete::{self, HISTORY, Selection};
 use etcdtool_keys::past::{State, When};
 
 use super::import::output::ImportOutput;
@@ -94,7 +95,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     };
     let restoration = Restoration {
         risk: recreated_warning(&plan.recreated, &source, cx),
-        recreated: Some(plan.recreated),
+        recreated: Some(plan.recreated.keys),
         ..options.plan(plan.differences, &state, cx).await?
     };
     restore(options, restoration, None, cx, printer).await
@@ -102,9 +103,13 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
 
 /// The warning about keys that were created again. It suggests the `revert` of a single key,
 /// because reverting the prefix would also undo other writes.
-fn recreated_warning(keys: &[Vec<u8>], source: &WhenOptions, cx: &Context) -> Option<Notice> {
-    let problem = recreated::describe(keys)?;
-    let revert = source.add_to(Suggestion::on_cluster("revert").operand(keys.first()?));
+fn recreated_warning(found: &Recreated, source: &WhenOptions, cx: &Context) -> Option<Notice> {
+    let problem = recreated::describe(&found.keys)?;
+    let Some(key) = &found.revertible else {
+        return Some(Notice::Risk(problem));
+    };
+
+    let revert = source.add_to(Suggestion::on_cluster("revert").operand(key), &cx.storage());
     let revert = revert.render(cx.connection_flags());
     Some(Notice::Risk(format!(
         "{problem}; to overwrite one key with its earlier value, run `{revert}`"

@@ -10,6 +10,7 @@ use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
 use etcdtool_client::kv::{KeyRange, Pair};
 use etcdtool_client::{Error, Result};
 
+use self::recreated::Recreated;
 use super::deletion::{Deletion, LastDeletion};
 use super::earlier::Changes;
 use super::restoration::EndedLeases;
@@ -37,7 +38,7 @@ impl Selection {
 pub struct UndeletePlan {
     pub differences: Vec<KeyDifference>,
     /// The keys that are left out because they were created again with another value.
-    pub recreated: Vec<Vec<u8>>,
+    pub recreated: Recreated,
     pub notices: Vec<Notice>,
 }
 

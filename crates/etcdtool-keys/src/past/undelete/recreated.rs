@@ -10,30 +10,44 @@ use crate::past::deletion::Deletion;
 use crate::past::wal::Doubts;
 
 /// The selected keys that were deleted, and now exist with another value.
+#[derive(Debug, Default)]
+pub struct Recreated {
+    pub keys: Vec<Vec<u8>>,
+    /// The first key without a lease. A key with a lease belongs to a running process, such as an
+    /// elected leader, so no hint may suggest overwriting it.
+    pub revertible: Option<Vec<u8>>,
+}
+
 pub(super) fn find(
     selection: &Selection,
     differences: &[KeyDifference],
     deletion: Option<&Deletion>,
     log: Option<&Doubts>,
-) -> Vec<Vec<u8>> {
-    let mut keys = Vec::new();
+) -> Recreated {
+    let mut found = Recreated::default();
     for difference in differences {
         let (Some(old), Some(new)) = (&difference.old, &difference.new) else {
             continue;
         };
-        // Ignore leased keys by default, because locks and registrations expire and return in
-        // ordinary use.
-        let is_selected = (old.lease == 0 || selection.asks_for_leased_keys())
+        // Ignore keys that always have a lease by default, because locks and registrations expire
+        // and return in ordinary use.
+        let is_always_leased = old.lease != 0 && new.lease != 0;
+        let is_selected = (!is_always_leased || selection.asks_for_leased_keys())
             && selection.filter.accepts(&Pair::from(old))
             && is_part_of(deletion, &old.key);
-        if is_selected && old.value != new.value && was_deleted(old, new, log) {
-            keys.push(old.key.to_vec());
+        if !is_selected || old.value == new.value || !was_deleted(old, new, log) {
+            continue;
+        }
+
+        found.keys.push(old.key.to_vec());
+        if new.lease == 0 {
+            found.revertible.get_or_insert_with(|| old.key.to_vec());
         }
     }
-    keys
+    found
 }
 
-/// Whether the key was deleted between its two states, and not only updated.
+/// Whether a deletion or a restore lies between the key's two states, and not only updates.
 fn was_deleted(old: &PbKeyValue, new: &PbKeyValue, log: Option<&Doubts>) -> bool {
     match log {
         // A rebuilt cluster counts from 1 again, so it can create the key in the same revision. An
@@ -51,7 +65,7 @@ pub fn describe(keys: &[Vec<u8>]) -> Option<String> {
     if keys.is_empty() {
         return None;
     }
-    let count = counted(keys.len(), "key that was", "keys that were");
+    let count = counted(keys.len(), "key that has", "keys that have");
     let names = list_keys(keys.iter().map(Vec::as_slice));
-    Some(format!("leaving out {count} deleted and created again with another value: {names}"))
+    Some(format!("leaving out {count} another value since a deletion or a restore: {names}"))
 }

@@ -158,7 +158,7 @@ fn created_in(lines: &[(&str, i64)]) -> Vec<KeyDifference> {
 }
 
 fn recreated_keys(plan: &UndeletePlan) -> String {
-    names(plan.recreated.iter().map(Vec::as_slice))
+    names(plan.recreated.keys.iter().map(Vec::as_slice))
 }
 
 #[test]
@@ -206,6 +206,14 @@ fn lock_with_a_new_holder_is_reported_only_on_request() {
 }
 
 #[test]
+fn only_a_key_without_a_lease_is_offered_for_a_revert() {
+    let keys = created_in(&[("a 1 2@6", 20), ("b 1@5 2", 20), ("c 1 2", 20)]);
+    let plan = plan(&all_keys(), keys, None, None, "--rev 9");
+    assert_eq!(recreated_keys(&plan), "a b c");
+    assert_eq!(plan.recreated.revertible.unwrap(), b"b");
+}
+
+#[test]
 fn key_was_created_again_if_the_log_deletes_it_or_ends_before_its_creation() {
     let deleted_later = [Vec::from("deleted")].into();
     let doubts = Doubts { deleted_later, max_revision: 20, ..Doubts::default() };
@@ -225,11 +233,11 @@ fn warning_counts_the_recreated_keys_and_names_the_first() {
     let keys = Vec::from_iter((10..21).map(|number| number.to_string().into_bytes()));
     let warning = |count: usize| recreated::describe(&keys[..count]);
     assert_eq!(warning(0), None);
-    let one = "leaving out 1 key that was deleted and created again with another value: 10";
+    let one = "leaving out 1 key that has another value since a deletion or a restore: 10";
     assert_eq!(warning(1).unwrap(), one);
     assert!(warning(10).unwrap().ends_with("18, 19"));
     let many = warning(11).unwrap();
-    assert!(many.contains("11 keys that were") && many.ends_with("18, 19, …"), "{many}");
+    assert!(many.contains("11 keys that have") && many.ends_with("18, 19, …"), "{many}");
 }
 
 fn doubts(keys: &[(&str, Chosen)]) -> Doubts {

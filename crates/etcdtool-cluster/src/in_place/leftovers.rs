@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf, absolute};
 
-use etcd_files::LogContent;
+use etcd_files::{Backend, LogContent, MappedFile};
 
 use super::plan::{Content, Layout, undo_command};
 use super::swap::{exists, log_files};
@@ -70,12 +70,18 @@ pub(super) fn repetition_notes(layout: &Layout) -> Vec<String> {
 
     let note = "the replaced data is that of an earlier restore or recovery, and has never run";
     let mut notes = vec![match joined(&[members.as_slice(), &logs].concat()) {
-        Some(older) => format!("{note}; older data is in {older}"),
+        Some(older) => format!(
+            "{note}, so the command under 'To go back' only returns to it; older data is in {older}"
+        ),
         None => note.to_owned(),
     }];
     for aside in &members {
         if let Some(undo) = undo_command_for(layout, aside) {
-            notes.push(format!("to go back to {}, stop etcd, and run: {undo}", aside.display()));
+            let mut name = aside.display().to_string();
+            if let Some(revision) = revision_of(&aside.join("snap")) {
+                name = format!("revision {revision} in {name}");
+            }
+            notes.push(format!("to go back to {name} instead, stop etcd, and run only: {undo}"));
         }
     }
     notes
@@ -93,6 +99,12 @@ fn undo_command_for(layout: &Layout, aside: &Path) -> Option<String> {
     let log_files = log_files(&logs).ok().filter(|files| !files.is_empty())?;
     let content = Content { has_snap_dir: true, log_files, is_on_one_mount };
     Some(undo_command(layout, &content, aside, &logs))
+}
+
+/// The revision of the database in `snap_dir`, if that can be read.
+pub(super) fn revision_of(snap_dir: &Path) -> Option<i64> {
+    let file = MappedFile::open(snap_dir.join("db")).ok()?;
+    Backend::parse(&file).ok()?.revision().ok()
 }
 
 fn set_aside(directory: &Path, name: &str) -> Vec<PathBuf> {

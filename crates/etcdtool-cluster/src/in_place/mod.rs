@@ -16,7 +16,7 @@ use etcd_files::{Backend, MappedFile, Member, NewCluster};
 
 use self::checks::{check_layout, check_unopened, check_unused};
 pub use self::checks::{inside_data_dir, wrong_level};
-use self::leftovers::{has_never_run, joined, repetition_notes};
+use self::leftovers::{has_never_run, joined, repetition_notes, revision_of};
 pub use self::leftovers::{unfinished_restore_hint, unfinished_restore_note};
 use self::plan::Layout;
 pub use self::plan::OldData;
@@ -82,8 +82,7 @@ impl InPlace {
 
     /// The revision of the old database, if that can be read.
     pub fn old_revision(&self) -> Option<i64> {
-        let file = MappedFile::open(self.layout.snap_dir().join("db")).ok()?;
-        Backend::parse(&file).ok()?.revision().ok()
+        revision_of(&self.layout.snap_dir())
     }
 
     /// Notes on how to get older data back, if the current data has never run.

@@ -138,7 +138,7 @@ fn older_data_gets_an_undo_command_only_if_its_log_is_known() {
         }
 
         let notes = repetition_notes(&layout);
-        let undos = Vec::from_iter(notes.iter().filter_map(|it| it.split_once("run: ")));
+        let undos = Vec::from_iter(notes.iter().filter_map(|it| it.split_once("run only: ")));
         assert_eq!(undos.len(), commands, "{notes:?}");
         for (place, (_, undo)) in undos.iter().enumerate() {
             let shell = std::process::Command::new("sh").args(["-c", undo]).status();

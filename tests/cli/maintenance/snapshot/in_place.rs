@@ -60,7 +60,7 @@ fn undo_command(restored: &Finished) -> String {
 /// The command with which a repetition leads back to `member.old`.
 fn older_undo_command(repeated: &Finished) -> &str {
     let mut lines = repeated.stdout_text().lines();
-    let note = lines.find_map(|it| it.split_once("/member.old, stop etcd, and run: "));
+    let note = lines.find_map(|it| it.split_once("/member.old instead, stop etcd, and run only: "));
     note.unwrap_or_else(|| panic!("{repeated}")).1
 }
 
@@ -99,6 +99,9 @@ fn original_data_is_named_after_a_failed_output_and_by_each_repetition() {
     for _ in 0..2 {
         let repeated = stopped.sh(RESTORE).expect(0);
         assert_eq!(older_undo_command(&repeated), undo);
+        for text in ["'To go back' only returns to it", "to go back to revision "] {
+            assert!(repeated.stdout_text().contains(text), "{repeated}");
+        }
         assert!(!repeated.stderr_text().contains("warning"), "{repeated}");
     }
     stopped.sh(undo).expect(0);

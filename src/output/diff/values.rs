@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::printable::is_binary;
@@ -10,7 +10,8 @@ use etcdtool_client::lease::hex_id;
 use etcdtool_keys::diff::KeyDifference;
 use serde::Serialize;
 use serde_json::value::RawValue;
-use similar::{ChangeTag, TextDiff};
+use similar::udiff::UnifiedHunkHeader;
+use similar::{Algorithm, ChangeTag, DiffableStr, capture_diff_slices_deadline, group_diff_ops};
 
 use crate::output::key_value::object_as_yaml;
 use crate::output::{Text, Tone, entry, literal, readable_size};
@@ -122,14 +123,17 @@ fn write_lines(old: &str, new: &str, out: &mut Text<'_>) -> io::Result<()> {
     let is_change = !old.is_empty() && !new.is_empty();
     let marks_missing_end = if is_change { has_other_end } else { is_for_person };
 
-    let diff = TextDiff::configure().timeout(TIMEOUT).diff_lines(old, new);
-    let mut unified = diff.unified_diff();
-    for hunk in unified.context_radius(CONTEXT).iter_hunks() {
+    // Avoid `TextDiff`, which would compile all of the crate's algorithms seven more times.
+    let [old, new] = [old, new].map(str::tokenize_lines);
+    let deadline = Some(Instant::now() + TIMEOUT);
+    let operations = capture_diff_slices_deadline(Algorithm::Myers, &old, &new, deadline);
+
+    for hunk in group_diff_ops(operations, CONTEXT) {
         // The header is needed only if lines are left out before the hunk.
-        if hunk.ops().first().is_some_and(|op| op.old_range().start > 0) {
-            writeln!(out, "{INDENT}{}", hunk.header())?;
+        if hunk.first().is_some_and(|op| op.old_range().start > 0) {
+            writeln!(out, "{INDENT}{}", UnifiedHunkHeader::new(&hunk))?;
         }
-        for change in hunk.iter_changes() {
+        for change in hunk.iter().flat_map(|op| op.iter_changes(&old, &new)) {
             let line = change.value().strip_suffix('\n').unwrap_or(change.value());
             let line = if is_for_person { literal::line(line) } else { line.into() };
             write_line(change.tag(), &line, out)?;

@@ -11,7 +11,7 @@ mod transfer;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Once, OnceLock};
-use std::thread;
+use std::thread::{self, Scope};
 use std::time::SystemTime;
 
 use etcd_files::{Backend, Checksum, Damage, MappedFile, Record, Summary};
@@ -289,7 +289,7 @@ impl Snapshot {
             let mut checksum = Checksum::Missing;
             let content = thread::scope(|scope| {
                 if verify == Verify::Checksum {
-                    scope.spawn(|| checksum = self.checksum(&file));
+                    self.spawn_checksum(scope, &file, &mut checksum);
                 }
                 read(backend.as_ref().map_err(Clone::clone)?)
             });
@@ -319,6 +319,17 @@ impl Snapshot {
             "make a copy with `{}`, and read that",
             Suggestion::on_cluster("snapshot save")
         )))
+    }
+
+    /// Verifies the checksum on another thread. This is a function of its own, because the code of
+    /// a thread would otherwise be compiled for each kind of read.
+    fn spawn_checksum<'a>(
+        &'a self,
+        scope: &'a Scope<'a, '_>,
+        file: &'a MappedFile,
+        result: &'a mut Checksum,
+    ) {
+        scope.spawn(|| *result = self.checksum(file));
     }
 }
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use etcd_client::proto::PbStatusResponse;
 use futures_util::StreamExt;
+use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::time::{Instant, sleep};
@@ -66,17 +67,26 @@ impl Connection {
             Deadline::never()
         };
 
-        // Boxed to keep the future small, because most calls find an open session.
-        let remaining = match head_start.limit(Box::pin(self.open_any(rpc, &first))).await {
+        let remaining = match head_start.limit(self.open_any(rpc, &first)).await {
             Some(Err(error)) if error.is_unreachable() && !last.is_empty() => last,
             Some(opened) => return opened,
             None => [first, last].concat(),
         };
-        Box::pin(self.open_any(rpc, &remaining)).await
+        self.open_any(rpc, &remaining).await
+    }
+
+    /// Boxes [`Self::open_fastest`], so that it is compiled only in this crate, and calls that find
+    /// an open session keep a small future.
+    fn open_any<'a>(
+        &'a self,
+        rpc: Rpc,
+        endpoints: &'a [&'a Endpoint],
+    ) -> BoxFuture<'a, std::result::Result<OpenSession, CallError>> {
+        Box::pin(self.open_fastest(rpc, endpoints))
     }
 
     /// Connects to all of these endpoints at the same time, and returns the first that is ready.
-    async fn open_any(
+    async fn open_fastest(
         &self,
         rpc: Rpc,
         endpoints: &[&Endpoint],

@@ -157,7 +157,7 @@ impl Connection {
         let service = tower::service_fn(move |request| {
             let this = this.clone();
             async move {
-                let answer = Box::pin(this.send(request)).await;
+                let answer = this.send(request).await;
                 answer.map_err(tower::BoxError::from)
             }
         });

@@ -6,6 +6,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use bytes::Bytes;
 use flate2::bufread::GzDecoder;
+use futures_util::future::BoxFuture;
 use http::header::{ACCEPT_ENCODING, DATE, HOST};
 use http::{HeaderValue, Method, Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Empty, LengthLimitError, Limited};
@@ -130,7 +131,16 @@ impl Connection {
         self.http_get(endpoint, METRICS).await
     }
 
-    async fn http_get(&self, endpoint: &Endpoint, path: &str) -> Result<MetricsResponse> {
+    /// Boxes [`Self::send_http_get`], so that dialling is compiled only in this crate.
+    fn http_get<'a>(
+        &'a self,
+        endpoint: &'a Endpoint,
+        path: &'a str,
+    ) -> BoxFuture<'a, Result<MetricsResponse>> {
+        Box::pin(self.send_http_get(endpoint, path))
+    }
+
+    async fn send_http_get(&self, endpoint: &Endpoint, path: &str) -> Result<MetricsResponse> {
         let unread = |stage, reason| unread(endpoint, stage, reason);
         let mut dialer = self.dialer()?;
         if let Some(tls) = dialer.tls.as_mut() {

@@ -13,6 +13,7 @@ use std::task::Poll;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use futures_util::{StreamExt, stream};
 use http::request::Parts;
 use http::{HeaderValue, Request, Response};
@@ -53,17 +54,20 @@ impl Connection {
         &self,
     ) -> impl Service<Request<Body>, Response = Response<Body>, Error = CallError, Future: Send>
     {
-        // Boxed to keep the futures of callers small.
-        tower::service_fn(|request| Box::pin(self.send(request)))
+        tower::service_fn(|request| self.send(request))
     }
 
-    pub(crate) async fn send(&self, request: Request<Body>) -> Outcome {
-        let rpc = rpc::of_request(&request);
-        let confirmed = self.confirmed(rpc).await;
-        let mut confirmed =
-            confirmed.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
-        confirmed.deadline = confirmed.deadline.renewed();
-        Box::pin(confirmed.send_confirmed(request, rpc)).await
+    /// Sends a request. Returns a boxed future, because each crate that awaits an `async fn`
+    /// compiles it again, with everything that it calls.
+    pub(crate) fn send(&self, request: Request<Body>) -> BoxFuture<'_, Outcome> {
+        Box::pin(async move {
+            let rpc = rpc::of_request(&request);
+            let confirmed = self.confirmed(rpc).await;
+            let mut confirmed =
+                confirmed.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
+            confirmed.deadline = confirmed.deadline.renewed();
+            Box::pin(confirmed.send_confirmed(request, rpc)).await
+        })
     }
 
     /// Requests the confirmation of a protected context before a write. If the user was prompted,

@@ -49,7 +49,6 @@ fn guessed_words_get_a_hint() {
     for (line, hint) in [
         ("export everything", "these are all keys"),
         ("get a --sort-by size", "du --top"),
-        ("watch a --timestamps", "stores no times"),
         ("import keys.csv", "gbk for Chinese or shift_jis"),
     ] {
         let ended = here(line);

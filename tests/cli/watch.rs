@@ -202,7 +202,7 @@ fn watch_prints_progress_notifications() {
         let line = watch(&server, "watch progress --progress-notify").line();
         assert_eq!(line, format!("progress notify: {first}"));
         let line = watch(&server, "watch progress --progress-notify -o jsonl").line();
-        assert_eq!(line, format!("{{\"type\":\"progress\",\"revision\":{first}}}"));
+        assert_eq!(line, format!("{{\"type\":\"progress\",\"revision\":{first},\"time\":null}}"));
     }
 }
 

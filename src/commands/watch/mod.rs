@@ -93,7 +93,7 @@ pub struct WatchArgs {
     /// Show when each event was received, in RFC 3339 and UTC
     ///
     /// etcd stores no times, so events that --rev, --cursor or a reconnection replays get the time
-    /// of the replay. JSON gets the field `time`.
+    /// of the replay. In JSON, the field is `time`.
     #[arg(long)]
     timestamps: bool,
 }

@@ -50,9 +50,6 @@ impl WatchOutput {
 /// A response to `watch`. With jsonl each event is a line.
 #[derive(Serialize, JsonSchema)]
 pub struct WatchDocument<'a> {
-    /// When the response was received, in RFC 3339. Present only with `--timestamps`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    time: Option<String>,
     /// Response header.
     header: Header,
     /// The events, in their order; none for a progress notification or a gap. Synthetic events are
@@ -61,6 +58,8 @@ pub struct WatchDocument<'a> {
     events: Events<'a>,
     /// The missing revisions, for a gap.
     gap: Option<Gap>,
+    /// When the response was received, in RFC 3339; null without `--timestamps`.
+    time: Option<String>,
 }
 
 /// Serializes the events one at a time, to save memory.
@@ -91,9 +90,6 @@ impl Serialize for Events<'_> {
 /// An event.
 #[derive(Serialize, JsonSchema)]
 struct EventView<'a> {
-    /// When the event was received, in RFC 3339. Present only with `--timestamps`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    time: Option<String>,
     /// `put` or `delete`.
     r#type: Cow<'static, str>,
     /// Whether the event is the result of a list after a gap, rather than an actual change. A put
@@ -103,15 +99,16 @@ struct EventView<'a> {
     kv: Option<KeyValue<'a>>,
     /// The previous key and value, with `--prev-kv` and if they are not compacted.
     prev_kv: Option<KeyValue<'a>>,
+    /// When the event was received, in RFC 3339; null without `--timestamps`.
+    time: Option<String>,
 }
 
 /// A line of jsonl that is not an event.
 #[derive(Serialize)]
 struct Line {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    time: Option<String>,
     #[serde(flatten)]
     notice: Notice,
+    time: Option<String>,
 }
 
 #[derive(Serialize)]

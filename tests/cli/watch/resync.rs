@@ -102,7 +102,7 @@ fn resync_reports_changes_since_the_cursor() {
             json(&mut running),
             json!({
                 "type": "gap", "from_revision": stopped.next, "to_revision": now,
-                "compact_revision": now, "deletes_known": true,
+                "compact_revision": now, "deletes_known": true, "time": null,
             })
         );
         let deleted = json(&mut running);

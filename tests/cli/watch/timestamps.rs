@@ -41,7 +41,7 @@ fn each_format_has_the_time_at_which_an_event_was_received() {
     }
 
     let without_flag = watch(server, &format!("watch timed --rev {revision} -o jsonl")).line();
-    assert!(without_flag.starts_with(r#"{"type":"put""#), "{without_flag}");
+    assert!(without_flag.ends_with(r#""time":null}"#), "{without_flag}");
     assert!(run(server, &format!("{line} -w json")).expect(2).stderr_text().contains("use -o"));
 }
 

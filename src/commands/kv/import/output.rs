@@ -59,9 +59,8 @@ pub struct ImportDocument<'a> {
     /// Only for `undelete --wal`: the selected keys whose state cannot be determined from the log.
     #[serde(skip_serializing_if = "Option::is_none")]
     undecided: Option<&'a [UndecidedKey]>,
-    /// Only for `undelete`: the keys that were not restored, because they exist with another
-    /// value since a deletion or a restore.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The keys that `undelete` has not restored, because they exist with another value since a
+    /// deletion or a restore; null for other commands.
     recreated: Option<Vec<Key<'a>>>,
 }
 

@@ -154,7 +154,7 @@ fn resync_lists_a_restored_cluster() {
         json(&mut running),
         json!({
             "type": "gap", "from_revision": 1, "to_revision": 4,
-            "compact_revision": 0, "deletes_known": true,
+            "compact_revision": 0, "deletes_known": true, "time": null,
         })
     );
     for (kind, key, value) in [("put", "s/a", "1"), ("put", "s/b", "1"), ("delete", "s/lost", "")] {

@@ -7,8 +7,8 @@ use etcd_files::{Backend, LogContent, MappedFile};
 use super::plan::{Content, Layout, undo_command};
 use super::swap::{exists, log_files};
 
-/// How the temporary directories of a restore begin: in a data directory, in the directory of
-/// `--into`, and in that of `--wal-dir`. Six random characters and `.part` follow.
+/// How the temporary directories of a restore begin: in a data directory, in the `--into`
+/// directory, and in the `--wal-dir` directory. Six random characters and `.part` follow.
 const DRAFTS: [&str; 3] = [".member", ".restore", ".0000000000000000-0000000000000000.wal"];
 
 /// Whether the path has the name of a restore's temporary directory.

@@ -1,4 +1,4 @@
-//! What can decrypt a value that was not decoded, and the hint for the user.
+//! Chooses the hint for an encrypted value by its provider.
 
 use kube_objects::Error as DecodeError;
 
@@ -11,7 +11,7 @@ pub enum Decryptor {
 }
 
 impl Decryptor {
-    /// What the value needs; `None` if the error is not about encryption.
+    /// The decryptor that the value needs; `None` if the error is not about encryption.
     pub fn needed_for(error: &DecodeError) -> Option<Self> {
         match error {
             DecodeError::Encrypted { provider, .. } if provider == "kms" => Some(Self::Plugin),

@@ -16,7 +16,7 @@ pub(super) struct Problems<'a> {
     unreadable: u64,
     /// The decoding errors of the first unreadable objects.
     reasons: Vec<String>,
-    /// What the encrypted objects need.
+    /// The decryptors that the encrypted objects need.
     decryptors: BTreeSet<Decryptor>,
     /// The command that brings back one object of a KMS plugin.
     restore_command: Option<Suggestion>,

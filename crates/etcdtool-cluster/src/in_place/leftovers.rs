@@ -68,7 +68,7 @@ pub(super) fn repetition_notes(layout: &Layout) -> Vec<String> {
     let mut logs = set_aside(&layout.wal_dir, "wal.old");
     logs.retain(|path| !has_never_run(path) && !subdirectories(path).is_empty());
 
-    let note = "the replaced data is that of an earlier restore or recovery, and has never run";
+    let note = "the replaced data comes from an earlier restore or recovery, and has never run";
     let mut notes = vec![match joined(&[members.as_slice(), &logs].concat()) {
         Some(older) => format!(
             "{note}, so the command under 'To go back' only returns to it; older data is in {older}"

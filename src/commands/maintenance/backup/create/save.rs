@@ -179,7 +179,7 @@ async fn back_up(
 /// Names the snapshot of a backup that is not confirmed. It warns when it is dropped, so that
 /// neither a signal nor a retry can skip the warning.
 struct LeftoverWarning<'a> {
-    /// The snapshot's name and what is known about it; `None` cancels the warning.
+    /// The snapshot's name and its known state; `None` cancels the warning.
     state: Option<String>,
     location: &'a Location,
     reporter: &'a Reporter,

@@ -1,5 +1,6 @@
-//! Links the debug program at a fixed address. The tests start it more than 10,000 times, and
-//! without that, each start relocates 290,000 addresses. Optimised programs are left alone.
+//! Links unoptimised programs at a fixed address, because each start would otherwise relocate
+//! 290,000 addresses. That speeds up the tests, which start the program more than 10,000 times, and
+//! the short commands of the profile `quick`, for which Cargo also sets `PROFILE` to `debug`.
 
 use std::env;
 

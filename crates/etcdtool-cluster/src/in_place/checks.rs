@@ -2,7 +2,7 @@
 
 use std::fs::{self, File, TryLockError};
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use etcd_files::is_member_dir;
 use etcdtool_client::{Error, Result};
@@ -150,6 +150,7 @@ pub(super) fn check_unopened(database: &Path) -> io::Result<()> {
     #[cfg(target_os = "linux")]
     if let Ok(wanted) = database.metadata() {
         use std::os::unix::fs::MetadataExt;
+        use std::path::PathBuf;
 
         let mut descriptors = subdirectories(Path::new("/proc"))
             .into_iter()

@@ -32,8 +32,9 @@ use crate::connection::member_id::{MemberId, WrongMember};
 use crate::connection::round_trip::RoundTrip;
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::root_cause;
+use crate::dial::reset::UnansweredWrites;
 use crate::dial::transfer::Transfer;
-use crate::rpc::{self, Rpc};
+use crate::rpc::{self, Access, Rpc};
 
 /// Headers that this module adds to a response: its RPC and its endpoint.
 pub(crate) const CALL: &str = "etcdtool-call";
@@ -61,6 +62,7 @@ pub(crate) struct Session {
     /// Logs each call, with `--debug`.
     logger: Option<Arc<Reporter>>,
     pub(crate) transfer: Transfer,
+    pub(crate) unanswered_writes: UnansweredWrites,
     /// The server's certificate chain.
     pub(crate) certificates: Arc<[CertificateDer<'static>]>,
 }
@@ -84,6 +86,7 @@ impl Session {
             round_trip,
             logger: None,
             transfer,
+            unanswered_writes: UnansweredWrites::default(),
             certificates: Arc::default(),
         }
     }
@@ -140,7 +143,16 @@ impl Session {
         }
 
         let mut log = self.start_log(rpc);
+        let is_write = rpc.access == Access::Write;
+        if is_write {
+            self.unanswered_writes.add();
+        }
         let response = self.send(request, rpc, deadline).await;
+        // A write that is lost, late or cancelled stays counted until the connection is closed.
+        if is_write && !response.as_ref().is_err_and(CallError::is_unanswered) {
+            self.unanswered_writes.remove();
+        }
+
         match response.and_then(|response| self.accept(response, rpc)) {
             Ok(response) => Ok(self.watch(response, rpc, whole, log)),
             Err(error) => {

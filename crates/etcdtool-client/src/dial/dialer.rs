@@ -142,6 +142,7 @@ impl Dialer {
         let http2 = Box::pin(self.http2(endpoint, origin, socket, tls.is_some()));
         let mut session = socket::wait(limit, Stage::Connect, http2).await?;
         session.certificates = trace.tls.iter().flat_map(|tls| tls.chain.clone()).collect();
+        session.unanswered_writes = trace.unanswered_writes.clone();
         Ok(session)
     }
 

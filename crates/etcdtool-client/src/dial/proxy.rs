@@ -10,7 +10,6 @@ use http::header::{HOST, HeaderValue, PROXY_AUTHORIZATION};
 use http_body_util::Empty;
 use hyper_util::rt::TokioIo;
 use percent_encoding::percent_decode_str;
-use tokio::net::TcpStream;
 use url::{Position, Url};
 
 use super::no_proxy::{entry_for_subdomains, is_exempt};
@@ -132,7 +131,7 @@ impl Route {
     /// Opens a tunnel to `host` through the proxy at the other end of `stream`.
     pub(crate) async fn tunnel(
         &self,
-        stream: TcpStream,
+        stream: impl Stream + 'static,
         host: &str,
         port: u16,
     ) -> Result<impl Stream + 'static, DialError> {

@@ -3,10 +3,9 @@
 use std::net::{Ipv6Addr, SocketAddr};
 use std::pin::pin;
 
-use tokio::net::TcpStream;
-
 use super::addresses::connect_to_any;
 use super::proxy::{Proxy, Route};
+use super::reset::ResettingStream;
 use super::stream::Stream;
 use super::trace::{ConnectionStep, Trace};
 use crate::ConnectionSettings;
@@ -171,7 +170,7 @@ async fn tcp(
     port: u16,
     limit: Deadline,
     trace: &mut Trace,
-) -> Result<TcpStream, DialError> {
+) -> Result<ResettingStream, DialError> {
     trace.begin(ConnectionStep::Dns);
     let lookup = async {
         if let Some(name) = absolute_name
@@ -194,6 +193,9 @@ async fn tcp(
     trace.address = stream.peer_addr().ok();
     // Disable Nagle's algorithm, because requests are small and each waits for its response.
     let _ = stream.set_nodelay(true);
+
+    let (stream, unanswered_writes) = ResettingStream::new(stream);
+    trace.unanswered_writes = unanswered_writes;
     Ok(stream)
 }
 

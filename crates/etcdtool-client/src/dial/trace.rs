@@ -11,6 +11,7 @@ use tokio_rustls::rustls::{ClientConnection, ProtocolVersion};
 use crate::base::printable;
 use crate::base::process::Log;
 use crate::connection::deadline::Deadline;
+use crate::dial::reset::UnansweredWrites;
 
 /// Part of kubectl's message for a socket that has failed inside the pod.
 const FORWARDING_ERROR: &str = "error occurred forwarding";
@@ -96,6 +97,7 @@ pub(crate) struct Trace {
     current: Option<(ConnectionStep, Instant)>,
     pub(crate) addresses: Vec<SocketAddr>,
     pub(crate) address: Option<SocketAddr>,
+    pub(crate) unanswered_writes: UnansweredWrites,
     pub(crate) tls: Option<TlsSession>,
     /// Whether a tunnel has opened the socket, which then has no `address`.
     pub(crate) is_tunneled: bool,

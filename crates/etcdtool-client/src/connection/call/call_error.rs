@@ -106,6 +106,14 @@ impl CallError {
             || self.is(ServerError::Kine)
     }
 
+    /// Whether the request may have been sent, and its response is missing.
+    pub(crate) fn is_unanswered(&self) -> bool {
+        matches!(
+            self.failure,
+            Failure::Lost { sent: true, .. } | Failure::Deadline { sent: true, .. }
+        )
+    }
+
     /// The endpoint that failed, also if it failed in the log-in.
     pub(crate) fn endpoint(&self) -> Option<&str> {
         match &self.failure {

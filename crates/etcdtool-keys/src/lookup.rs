@@ -12,7 +12,7 @@ use etcdtool_client::{Connection, Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use tokio::time::Instant;
 
-use crate::retry::{can_retry, report_and_wait};
+use crate::retry::{is_unreachable, report_and_wait};
 use crate::scan::{Scan, ScanOptions, count_keys_with};
 
 /// The number of concurrent transactions.
@@ -164,8 +164,7 @@ async fn read_group(
 
         let error = Error::from(error);
         let failing_for = failing_since.get_or_insert_with(Instant::now).elapsed();
-        if can_retry(&error, false) && options.retry_policy.is_some_and(|it| it.allows(failing_for))
-        {
+        if is_unreachable(&error) && options.retry_policy.is_some_and(|it| it.allows(failing_for)) {
             connection.log_waiting(&format!("{}: trying again", error.message()));
             report_and_wait(connection, &error).await;
             rest.push(group);

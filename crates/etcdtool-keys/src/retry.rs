@@ -10,14 +10,40 @@ use tokio::time::{Instant, sleep};
 
 pub(super) const RETRY_DELAY: Duration = Duration::from_millis(100);
 
-/// Whether a retry can help and is safe: no member was reached, or the response to a repeatable
-/// write was lost.
-pub(super) fn can_retry(error: &Error, is_repeatable: bool) -> bool {
-    match error.kind() {
-        Kind::Unreachable => true,
-        Kind::OutcomeUnknown => is_repeatable,
-        _ => false,
+const LATE_COPY: &str = "repeating a write that got no response: its first copy can still arrive later, and then undo newer changes or bring back deleted keys. Once all members and tunnels have worked for a minute, check the keys, for example with the command diff";
+
+/// Whether a write that got no response is repeated.
+///
+/// The first copy of such a write can still be waiting in a frozen member, in a follower that is
+/// cut off, or in a tunnel, and be applied after later writes. A condition on the written key does
+/// not prevent all harm, because a deleted key looks unchanged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Repetition {
+    Never,
+    /// A late copy changes no key, because a checkpoint key fences it or it only grants a lease.
+    Harmless,
+    WithWarning,
+}
+
+impl Repetition {
+    /// Whether the write may be sent again after this error.
+    pub(crate) fn allows(self, error: &Error) -> bool {
+        is_unreachable(error) || self != Self::Never && error.kind() == Kind::OutcomeUnknown
     }
+
+    /// Reports the error, and waits before the write is sent again. Warns once if the failed
+    /// attempt can still do harm.
+    pub(crate) async fn prepare(self, connection: &Connection, error: &Error) {
+        if self == Self::WithWarning && error.kind() == Kind::OutcomeUnknown {
+            connection.reporter().warn_always_once(LATE_COPY);
+        }
+        report_and_wait(connection, error).await;
+    }
+}
+
+/// Whether a call has changed nothing, and can succeed once a member responds.
+pub(super) fn is_unreachable(error: &Error) -> bool {
+    error.kind() == Kind::Unreachable
 }
 
 /// Prints the new causes of the error, and waits before the retry.
@@ -34,7 +60,7 @@ pub async fn retry_unreachable<T>(
     call: impl AsyncFnMut() -> Result<T>,
 ) -> Result<T> {
     let should_retry = |error: &Error, elapsed| {
-        let should_retry = can_retry(error, false) && retry_policy.allows(elapsed);
+        let should_retry = is_unreachable(error) && retry_policy.allows(elapsed);
         if should_retry {
             connection.report_wait(error);
         }
@@ -43,13 +69,14 @@ pub async fn retry_unreachable<T>(
     retry_while(should_retry, call).await
 }
 
-/// Silently retries a write that is safe to apply twice, until a member answers or `timeout` has
+/// Silently retries a write whose late copy is harmless, until a member answers or `timeout` has
 /// passed.
 pub(crate) async fn retry_repeatable<T>(
     timeout: Duration,
     call: impl AsyncFnMut() -> Result<T>,
 ) -> Result<T> {
-    retry_while(|error, elapsed| can_retry(error, true) && elapsed < timeout, call).await
+    retry_while(|error, elapsed| Repetition::Harmless.allows(error) && elapsed < timeout, call)
+        .await
 }
 
 /// `should_retry` receives each error, and the time since the first attempt.

@@ -26,6 +26,7 @@ mod process;
 mod program;
 pub(crate) mod prometheus;
 mod proxy;
+mod relay;
 mod runner;
 mod screen;
 mod shorthand;
@@ -71,6 +72,7 @@ pub(crate) use program::{
     tool_as,
 };
 pub(crate) use proxy::{Action, Proxy, Requests};
+pub(crate) use relay::Relay;
 pub(crate) use runner::skip;
 pub(crate) use screen::Screen;
 pub(crate) use shorthand::{

@@ -165,6 +165,24 @@ impl Proxy {
         })
     }
 
+    /// Calls `on_request` before the member gets a request that contains the text.
+    pub(crate) fn before_request_with(
+        endpoint: &str,
+        text: &'static str,
+        on_request: impl Fn() + Clone + Send + 'static,
+    ) -> Self {
+        Self::start(endpoint, move |_| {
+            let on_request = on_request.clone();
+            let filter = move |chunk: &mut [u8]| {
+                if memchr::memmem::find(chunk, text.as_bytes()).is_some() {
+                    on_request();
+                }
+                Action::Forward
+            };
+            (Box::new(filter), forward_all())
+        })
+    }
+
     /// Applies `action` once: when a connection has sent this number of complete requests.
     pub(crate) fn on_complete_request(endpoint: &str, number: usize, action: Action) -> Self {
         let is_first = Arc::new(AtomicBool::new(true));

@@ -10,7 +10,7 @@ use etcdtool_client::{CallError, Connection, Error, Result};
 use tokio::time::Instant;
 
 use super::{Stop, WriteResult};
-use crate::retry::{can_retry, report_and_wait};
+use crate::retry::Repetition;
 
 /// The entries' results, in entry order. After an error, the remaining entries have no result.
 pub(super) struct Delivered {
@@ -59,7 +59,7 @@ impl Limits {
 pub(super) struct Delivery {
     pub(super) connection: Connection,
     pub(super) limits: Arc<Mutex<Limits>>,
-    pub(super) repeats_lost: bool,
+    pub(super) repetition: Repetition,
     /// Whether the batch has conditions that apply to all entries.
     pub(super) is_guarded: bool,
     pub(super) give_up_after: Option<Duration>,
@@ -152,7 +152,7 @@ impl Delivery {
             }
             let message = format!("{}: trying again", shown.message());
             self.connection.log_waiting(&message);
-            report_and_wait(&self.connection, &shown).await;
+            self.repetition.prepare(&self.connection, &shown).await;
         }
     }
 
@@ -160,7 +160,7 @@ impl Delivery {
         if error.is_request_too_large() || is_invalid_entry(error) {
             return false;
         }
-        can_retry(shown, self.repeats_lost) || error.is(ServerError::TooManyRequests)
+        self.repetition.allows(shown) || error.is(ServerError::TooManyRequests)
     }
 
     fn lower_limits(&self, batch: &Batch, error: &CallError) {

@@ -16,6 +16,7 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use self::delivery::{Delivered, Delivery, Limits};
+use crate::retry::Repetition;
 
 /// The maximum total size of concurrent transactions, in bytes. Enough for any network; note that
 /// each transaction is in memory twice, once for sending and once for retries.
@@ -38,8 +39,8 @@ pub struct BulkOptions {
     pub max_entries: Option<usize>,
     /// The maximum number of entries per second.
     pub rate: Option<u32>,
-    /// Whether to retry a transaction whose response was lost. Otherwise a lost response is an
-    /// error.
+    /// Whether to repeat a transaction whose response was lost, with a warning that its first copy
+    /// can still arrive. Otherwise a lost response is an error.
     pub repeats_lost: bool,
     /// Maximum time to wait for an unreachable member; none for no limit.
     pub give_up_after: Option<Duration>,
@@ -242,10 +243,12 @@ impl<T: Send + 'static> BulkWriter<T> {
             self.next_send = self.next_send.max(Instant::now()) + Duration::from_secs_f64(seconds);
         }
 
+        let repetition =
+            if self.options.repeats_lost { Repetition::WithWarning } else { Repetition::Never };
         let delivery = Delivery {
             connection: self.connection.clone(),
             limits: Arc::clone(&self.limits),
-            repeats_lost: self.options.repeats_lost,
+            repetition,
             is_guarded: !self.options.guard.is_empty(),
             give_up_after: self.options.give_up_after,
             stop: self.options.stop.clone(),

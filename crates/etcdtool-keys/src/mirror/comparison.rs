@@ -66,7 +66,7 @@ pub(super) struct Comparison<'a> {
     pub(super) rewrite: &'a PrefixRewrite,
     pub(super) delete: Delete,
     /// Whether to write a key only if it is unchanged since it was read. Set with a checkpoint
-    /// file, where no checkpoint key guards the transactions, so a retried or delayed one could
+    /// file, where no checkpoint key guards the transactions, so a late copy of one could
     /// otherwise overwrite a newer value.
     pub(super) is_conditional: bool,
     /// The newest write among the keys of the source.

@@ -6,14 +6,16 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::base::{Reporter, Unit};
-use etcdtool_client::kv::{DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest};
+use etcdtool_client::kv::{
+    Compare, DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest,
+};
 use etcdtool_client::watch::{DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher};
 use etcdtool_client::{Connection, Error, Result};
 use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
 use tokio::time::Instant;
 
 use super::{SharedStats, source_error, write_error};
-use crate::retry::{can_retry, report_and_wait};
+use crate::retry::Repetition;
 use crate::{PrefixRewrite, Scan, ScanOptions};
 
 /// The number of concurrent transactions of the first copy.
@@ -23,6 +25,9 @@ const IN_FLIGHT: usize = 8;
 const MAX_BYTES: usize = 1 << 20;
 /// How long to wait for a destination that was reachable at the start.
 const RESTART_TIMEOUT: Duration = Duration::from_secs(300);
+/// How often a transaction is sent with a guard. A second writer can make every guard fail, and must
+/// not stall the mirror.
+const GUARDED_ATTEMPTS: usize = 2;
 
 #[derive(Clone, Debug)]
 pub struct MakeMirrorOptions {
@@ -52,6 +57,8 @@ pub struct ConfirmedWrites {
     revision: Cell<i64>,
     /// Whether the revision has gone back, so that earlier writes are lost.
     are_lost: Cell<bool>,
+    /// Whether the user may write but not read, so that every guard would be denied.
+    is_write_only: Cell<bool>,
 }
 
 impl MakeMirror<'_> {
@@ -156,7 +163,7 @@ impl MakeMirror<'_> {
 
     fn put(&self, key: &[u8], value: Vec<u8>) -> Operation {
         let key = self.options.rewrite.apply(key);
-        if self.options.retry_policy != RetryPolicy::Etcdctl {
+        if self.is_native() {
             self.options.rewrite.warn_if_undecryptable(&key, &value, self.reporter);
         }
         Operation::Put(PutRequest { key, value, ..PutRequest::default() })
@@ -201,8 +208,38 @@ impl MakeMirror<'_> {
         batches
     }
 
-    /// Sends a transaction, and repeats it while the destination restarts.
-    async fn send(&self, request: &TxnRequest) -> Result<()> {
+    /// Writes a transaction. Its keys must be unchanged since the last response, so that a late
+    /// copy neither overwrites nor deletes a newer value. If that guard keeps failing or is refused,
+    /// the transaction is written without it.
+    async fn send(&self, request: &mut TxnRequest) -> Result<()> {
+        let is_guarded = self.is_native() && !self.confirmed.is_write_only.get();
+        let guarded_attempts = if is_guarded { GUARDED_ATTEMPTS } else { 0 };
+        let mut is_denied = false;
+        for _ in 0..guarded_attempts {
+            request.compares = guard(&request.success, self.confirmed.revision.get());
+            match self.send_until_answered(request).await {
+                Ok(true) => return Ok(()),
+                Ok(false) => {}
+                Err(error) if error.is(ServerError::PermissionDenied) => {
+                    is_denied = true;
+                    break;
+                }
+                Err(error) if is_too_large(&error) => break,
+                Err(error) => return Err(error),
+            }
+        }
+
+        request.compares.clear();
+        self.send_until_answered(request).await?;
+        if is_denied {
+            self.confirmed.is_write_only.set(true);
+        }
+        Ok(())
+    }
+
+    /// Sends a transaction, and repeats it while the destination restarts. Returns whether its
+    /// conditions held.
+    async fn send_until_answered(&self, request: &TxnRequest) -> Result<bool> {
         let start = Instant::now();
         // Take the revision before sending, because concurrent writes respond in any order.
         let before = self.confirmed.revision.get();
@@ -210,27 +247,27 @@ impl MakeMirror<'_> {
             let sent = async { Ok(self.destination.kv().await?.txn(request.into()).await?) };
             match sent.await {
                 Ok(response) => {
-                    return match response.header() {
-                        Some(header) => self.check_revision(request, before, header.revision()),
-                        None => Ok(()),
-                    };
+                    let has_put = response.succeeded() && request.success.iter().any(is_put);
+                    if let Some(header) = response.header() {
+                        self.check_revision(has_put, before, header.revision())?;
+                    }
+                    return Ok(response.succeeded());
                 }
                 Err(error) if self.should_retry(&error, start.elapsed()) => {
-                    report_and_wait(self.destination, &error).await;
+                    self.repetition().prepare(self.destination, &error).await;
                 }
                 Err(error) => return Err(error),
             }
         }
     }
 
-    /// Fails if a write's `revision` shows that the destination has lost the revision `before`.
-    fn check_revision(&self, request: &TxnRequest, before: i64, revision: i64) -> Result<()> {
+    /// Fails if a response's `revision` shows that the destination has lost the revision `before`.
+    fn check_revision(&self, has_put: bool, before: i64, revision: i64) -> Result<()> {
         self.confirmed.revision.set(self.confirmed.revision.get().max(revision));
 
         // Deleting a missing key creates no revision, but a put always does.
-        let has_put = request.success.iter().any(|it| matches!(it, Operation::Put(_)));
         let is_continued = if has_put { revision > before } else { revision >= before };
-        if is_continued || self.options.retry_policy == RetryPolicy::Etcdctl {
+        if is_continued || !self.is_native() {
             return Ok(());
         }
 
@@ -243,27 +280,30 @@ impl MakeMirror<'_> {
         ))
     }
 
-    fn should_retry(&self, error: &Error, elapsed: Duration) -> bool {
-        if self.options.retry_policy == RetryPolicy::Etcdctl {
-            return can_retry(error, false);
-        }
+    fn is_native(&self) -> bool {
+        self.options.retry_policy != RetryPolicy::Etcdctl
+    }
 
-        // Retry after a lost response too, because the same puts and deletes give the same state.
+    fn repetition(&self) -> Repetition {
+        if self.is_native() { Repetition::WithWarning } else { Repetition::Never }
+    }
+
+    fn should_retry(&self, error: &Error, elapsed: Duration) -> bool {
         let has_written = self.stats.get().puts + self.stats.get().deletes > 0;
-        (self.was_reached || has_written) && can_retry(error, true) && elapsed < RESTART_TIMEOUT
+        let is_in_time = (self.was_reached || has_written) && elapsed < RESTART_TIMEOUT;
+        self.repetition().allows(error) && (is_in_time || !self.is_native())
     }
 
     /// Writes the operations in one transaction, or in several if the server refuses its size.
     async fn write(&self, operations: Vec<Operation>) -> Result<()> {
         let mut rest = vec![operations];
         while let Some(operations) = rest.pop() {
-            let request = TxnRequest { success: operations, ..TxnRequest::default() };
-            let written = self.send(&request).await;
+            let mut request = TxnRequest { success: operations, ..TxnRequest::default() };
+            let written = self.send(&mut request).await;
             let mut operations = request.success;
             match written {
                 Ok(_) => {
-                    let is_put = |operation: &&Operation| matches!(operation, Operation::Put(_));
-                    let puts = operations.iter().filter(is_put).count();
+                    let puts = operations.iter().filter(|it| is_put(it)).count();
                     self.stats.update(|stats| {
                         stats.puts += puts as u64;
                         stats.deletes += (operations.len() - puts) as u64;
@@ -281,6 +321,26 @@ impl MakeMirror<'_> {
         }
         Ok(())
     }
+}
+
+/// The conditions that the keys of the operations were not written after `revision`.
+fn guard(operations: &[Operation], revision: i64) -> Vec<Compare> {
+    let keys = operations.iter().map(|operation| match operation {
+        Operation::Put(put) => put.key.as_slice(),
+        Operation::Get(get) => get.range.key(),
+        Operation::Delete(delete) => delete.range.key(),
+    });
+    keys.map(|key| Compare::unchanged_since(key, revision)).collect()
+}
+
+fn is_put(operation: &Operation) -> bool {
+    matches!(operation, Operation::Put(_))
+}
+
+/// Whether a request exceeds the server's limits, or `--max-request-bytes`.
+fn is_too_large(error: &Error) -> bool {
+    let exceeds_own_limit = error.causes().iter().any(|cause| cause.stage == Stage::Settings);
+    exceeds_own_limit || error.server_error().is_some_and(ServerError::is_about_size)
 }
 
 fn revision_of(event: &Event) -> i64 {

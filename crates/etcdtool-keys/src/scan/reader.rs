@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep};
 
 use super::room::STALLED_READ_AHEAD;
 use super::{Part, ReadMode, ScanOptions, Sink};
-use crate::retry::{RETRY_DELAY, can_retry};
+use crate::retry::{RETRY_DELAY, is_unreachable};
 
 /// The maximum delay between retries while no member is reachable.
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -277,7 +277,7 @@ impl Reader {
         let since = self.failing_since.get_or_insert_with(Instant::now).elapsed();
         let is_safe = self.keys == 0 || self.can_continue() || self.rest.range.is_single();
         let is_in_time = self.options.retry_policy.is_some_and(|it| it.allows(since));
-        let waits_for_members = is_in_time && can_retry(&error.clone().into(), false);
+        let waits_for_members = is_in_time && is_unreachable(&error.clone().into());
         if !is_safe || !(waits_for_members || self.is_transient(&error, since)) {
             return Err(error);
         }

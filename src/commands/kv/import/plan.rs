@@ -64,8 +64,8 @@ impl ImportArgs {
         }
     }
 
-    /// The options for the bulk writer. A write whose response was lost is retried, because
-    /// repeating it gives the same state.
+    /// The options for the bulk writer. A write whose response was lost is repeated without a
+    /// condition, which would slow down every import and leave its keys undecided for `--wal`.
     pub(super) fn bulk(&self, stop: &Stop) -> BulkOptions {
         BulkOptions {
             in_flight: usize::from(self.in_flight),

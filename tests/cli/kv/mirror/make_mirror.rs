@@ -4,8 +4,8 @@ use rustix::process::Signal;
 
 use super::{Keys, Pair, keys};
 use crate::support::{
-    Cluster, Member, Running, Servers, Terminal, drop_in, etcdctl, newest, put, run, tool,
-    versions, wait_for, words,
+    Cluster, Member, Proxy, Running, Servers, Terminal, calls_with_code, drop_in, etcdctl, newest,
+    put, revision, run, tool, versions, wait_for, words,
 };
 
 pub(super) static SOURCES: Servers = Servers::new();
@@ -316,4 +316,60 @@ fn make_mirror_fails_if_its_destination_restarts_empty() {
     let (code, _, stderr) = running.end();
     assert!(code == 1 && stderr.contains("start again without --rev"), "{stderr}");
     assert!(!stderr.contains("with --rev"), "{stderr}");
+}
+
+#[test]
+fn make_mirror_writes_beside_a_second_writer_that_makes_every_guard_fail() {
+    let server = SOURCES.newest();
+    write_last(server, "contested/key");
+    // The second writer changes the key before each request of the mirror.
+    let proxy = Proxy::before_request_with(&server.endpoints[0], "contest/key", || {
+        put(server, "contest/key", "other");
+    });
+    let line = format!("make-mirror {} --prefix contested/ --dest-prefix contest/", proxy.url());
+    let _running = Running::start(tool(server, words(&line)));
+
+    wait_for_key(server, "contest/key");
+    let written = run(server, "get contest/key -o json").expect(0).json();
+    assert_eq!(written["kvs"][0]["version"], 4, "two guarded attempts, and a plain one");
+}
+
+#[test]
+fn make_mirror_keeps_a_revision_whole_if_only_its_guard_is_too_large() {
+    let source = SOURCES.newest();
+    let prefix = format!("long/{}", "k".repeat(3_000));
+    puts(source, &prefix, 0..2, "v");
+    let limited = Cluster::start(&newest(), 1, &["--etcd-arg=--max-request-bytes=10000"]);
+
+    for (destination, flags) in [(&limited, ""), (source, "--max-request-bytes 10000")] {
+        let _running =
+            mirror(source, destination, &format!("--prefix long/ --dest-prefix whole/ {flags}"));
+        wait_for("the first copy", || keys(destination, "whole/").len() == 2);
+        let written = |number| revision(destination, &format!("whole/{}{number:05}", &prefix[5..]));
+        assert_eq!(written(0), written(1), "{flags}");
+    }
+}
+
+#[test]
+fn make_mirror_works_for_a_user_who_may_only_write() {
+    let source = SOURCES.newest();
+    let destination = Cluster::start(&newest(), 1, &["--auth"]);
+    for line in [
+        "role add writer",
+        "role grant-permission writer write blind/ --prefix",
+        "user add writer:secret --role writer",
+    ] {
+        run(&destination, line).expect(0);
+    }
+
+    let _running = mirror(
+        source,
+        &destination,
+        "--prefix seen/ --dest-prefix blind/ --dest-user writer:secret",
+    );
+    for key in 1..=3 {
+        write_last(source, &format!("seen/{key}"));
+        wait_for_key(&destination, &format!("blind/{key}"));
+    }
+    assert_eq!(calls_with_code(&destination, "Txn", "PermissionDenied"), 1);
 }

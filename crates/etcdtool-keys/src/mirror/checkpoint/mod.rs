@@ -22,7 +22,7 @@ use etcdtool_client::kv::{Batch, Compare, KeyRange, NESTED_OPERATIONS, OPERATION
 use etcdtool_client::{Error, Result};
 
 use super::{CHECKPOINT_PREFIX, write_error};
-use crate::retry::{can_retry, report_and_wait};
+use crate::retry::Repetition;
 use crate::{PrefixRewrite, at_revision};
 
 /// Where the checkpoint is saved.
@@ -62,8 +62,8 @@ enum Storage {
     },
     /// A checkpoint file, written after each transaction. No checkpoint key shows whether a
     /// transaction was applied, so the transaction is retried if its response is lost. Each write
-    /// requires its key to be unchanged since the last response, so a delayed duplicate has no
-    /// effect.
+    /// requires its key to be unchanged since the last response, so a late copy cannot overwrite or
+    /// delete a newer value. It can still bring back a deleted key, which looks unchanged.
     File {
         file: Arc<CheckpointFile>,
         /// The destination's last known position.
@@ -313,8 +313,6 @@ impl Checkpoint {
                     }
                 }
                 Err(error) if error.is_request_too_large() => return Ok(Committed::TooLarge),
-                // Retrying is safe, because the conditions ensure that the transaction is applied
-                // only once.
                 Err(error) => {
                     self.wait_for_retry(error.into(), start).await?;
                     has_reconnected = true;
@@ -378,7 +376,9 @@ impl Checkpoint {
     }
 
     async fn wait_for_retry(&self, error: Error, start: Instant) -> Result<()> {
-        if !can_retry(&error, true) {
+        let repetition =
+            if self.is_in_file() { Repetition::WithWarning } else { Repetition::Harmless };
+        if !repetition.allows(&error) {
             return Err(write_error(error));
         }
         if !self.destination.retry_policy.allows(start.elapsed()) {
@@ -390,7 +390,7 @@ impl Checkpoint {
                 write_error(error)
             });
         }
-        report_and_wait(&self.destination.connection, &error).await;
+        repetition.prepare(&self.destination.connection, &error).await;
         Ok(())
     }
 

@@ -21,7 +21,7 @@ use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
 use crate::bulk::{BulkOptions, BulkWriter};
 use crate::pruning::empties_target;
-use crate::retry::{RETRY_DELAY, can_retry, retry_unreachable};
+use crate::retry::{RETRY_DELAY, Repetition, retry_unreachable};
 
 #[derive(Clone, Debug)]
 pub struct MirrorOptions {
@@ -481,7 +481,8 @@ impl ContinuousMirror {
     }
 }
 
-/// Whether repeating the comparison may succeed.
+/// Whether repeating the comparison may succeed. The new claim of a checkpoint key fences the
+/// writes without a response. With a checkpoint file, the bulk writer has repeated them and warned.
 fn is_transient(error: &Error) -> bool {
-    can_retry(error, true) || error.is(ServerError::Compacted)
+    Repetition::Harmless.allows(error) || error.is(ServerError::Compacted)
 }

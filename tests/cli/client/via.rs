@@ -4,6 +4,7 @@ mod closed_port;
 mod kube;
 mod kubelet;
 mod node;
+mod one_pod;
 mod outages;
 mod settings;
 mod ssh;

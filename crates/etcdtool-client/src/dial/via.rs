@@ -49,6 +49,16 @@ impl Via {
         matches!(self.target, Target::Kube(_))
     }
 
+    /// The value for a service in the same namespace, if this one reaches only one pod.
+    pub fn service_instead_of_pod(&self) -> Option<String> {
+        match &self.target {
+            Target::Kube(object) if object.is_pod => {
+                Some(format!("kube://{}/SERVICE", object.namespace))
+            }
+            _ => None,
+        }
+    }
+
     /// Whether both lead to the same host or namespace, perhaps as different users or through
     /// different objects.
     pub fn is_same_site(&self, other: &Self) -> bool {

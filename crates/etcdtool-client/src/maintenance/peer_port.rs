@@ -1,6 +1,7 @@
 //! Probes the port at which a member serves the other members. Only the start of a TLS handshake is
 //! sent: it needs no certificate, and a port without TLS answers it, too.
 
+use tokio::time::Instant;
 use tokio_rustls::rustls::pki_types::ServerName;
 
 use crate::base::error::Kind;
@@ -38,10 +39,11 @@ enum Probe {
 impl Connection {
     /// Probes the first endpoint as a peer port.
     pub async fn peer_port(&self) -> PeerPort {
-        match self.socket(&mut Trace::default()).await {
+        let this = self.with_open_tunnel().await;
+        match this.socket(&mut Trace::default()).await {
             Err(error) if error.message() == socket::REFUSED => PeerPort::Closed,
             Err(error) => PeerPort::Silent(error.message().to_owned()),
-            Ok(_) => match self.probe().await {
+            Ok(_) => match this.probe().await {
                 Probe::Responds { .. } => PeerPort::Responds,
                 Probe::Silent => PeerPort::Silent(no_response_within(self.deadline.allowed())),
                 Probe::Closed => PeerPort::Closed,
@@ -54,7 +56,7 @@ impl Connection {
         let Ok(endpoint) = self.first_endpoint() else {
             return false;
         };
-        match self.probe().await {
+        match self.with_open_tunnel().await.probe().await {
             Probe::Closed => false,
             Probe::Silent => true,
             Probe::Responds { uses_tls } => uses_tls == endpoint.is_tls(),
@@ -79,12 +81,25 @@ impl Connection {
     /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing
     /// is verified. The member logs this probe as a rejected connection.
     pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
-        let (socket, name) = self.socket(&mut Trace::default()).await?;
-        let presented = self.shared.settings.tls.presented_by(socket, name);
-        let chain = self.deadline.limit(presented).await;
+        let this = self.with_open_tunnel().await;
+        let (socket, name) = this.socket(&mut Trace::default()).await?;
+        let presented = self.shared.settings.tls.presented_by(socket, name, None);
+        let chain = this.deadline.limit(presented).await;
         chain.ok_or_else(|| {
             Error::new(Kind::Unreachable, no_response_within(self.deadline.allowed()))
         })
+    }
+
+    /// Opens the tunnel to the first endpoint's port, and restarts the deadline, so that the start
+    /// of kubectl does not count against the member.
+    async fn with_open_tunnel(&self) -> Self {
+        let mut this = self.clone();
+        if let (Some(tunnel), Ok(endpoint)) = (&self.shared.settings.tunnel, self.first_endpoint())
+            && Box::pin(tunnel.open_port(endpoint)).await
+        {
+            this.deadline = self.deadline.restarted_at(Instant::now());
+        }
+        this
     }
 
     async fn socket(&self, trace: &mut Trace) -> Result<(Box<dyn Stream>, ServerName<'static>)> {

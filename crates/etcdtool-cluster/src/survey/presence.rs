@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::kv;
-use etcdtool_client::{Connection, Connector, Deadline, Error, Result};
+use etcdtool_client::{Connection, Connector, Deadline, Error, Result, Via};
 use tokio::time::sleep;
 
 use super::traffic::{RECEIVED, Traffic};
@@ -83,6 +83,11 @@ pub(super) async fn find(
     if !urls.iter().any(|url| is_shared(*url)) {
         let map: Vec<_> = urls.iter().map(|url| format!("{url}=HOST:PORT")).collect();
         remedy += &format!(", or use --endpoint-map {}", map.join(","));
+    }
+    // A tunnel to one pod refuses every other address.
+    let via = connector.settings().tunnel.as_ref().map(|tunnel| tunnel.via());
+    if let Some(service) = via.and_then(Via::service_instead_of_pod) {
+        remedy = format!("name a service that has the pods of all members: --via {service}");
     }
 
     let missing = members.iter_mut().filter(|it| it.is_unreached());

@@ -7,7 +7,9 @@ use rustix::process::{Pid, Signal, kill_process};
 
 use super::processes_with;
 use super::ssh::{Site, append};
-use crate::support::{Program, Running, Terminal, lines, signal, stderr_of, wait_for, words};
+use crate::support::{
+    Program, Running, Terminal, lines, signal, stderr_of, wait_for, words, write_script,
+};
 
 /// Adds the host `relayed`, whose connection passes through `cat` after these commands have
 /// succeeded.
@@ -124,4 +126,42 @@ fn recovery_looks_for_the_old_cluster_only_after_the_log_in() {
     let line = "member recover m3 --data-dir second --yes --via ssh://relayed --command-timeout 5s";
     let refused = stderr_of(site.tool(line), 5);
     assert!(refused.contains("has a quorum") || refused.contains("is running"), "{refused}");
+}
+
+#[test]
+#[ignore = "full: sshd"]
+fn slow_start_of_the_session_does_not_count_against_the_member() {
+    let site = Site::start(1);
+    // No channel opens during the first 3 seconds after the first request for one.
+    let ssh = site.bastion.file("bin/ssh");
+    let delay =
+        "\ncase \"$*\" in *-W*) [ -e \"$0.ready\" ] || { sleep 3; : >\"$0.ready\"; } esac\n";
+    write_script(&ssh, &fs::read_to_string(&ssh).unwrap().replacen('\n', delay, 1));
+
+    site.tool("get k --dial-timeout 2s --retries 0").run().expect(0);
+}
+
+#[test]
+#[ignore = "full: sshd"]
+fn login_on_a_terminal_has_a_minute_and_a_silent_connection_is_still_replaced() {
+    let site = Site::start(1);
+    add_relay(&site, "true");
+    site.inside("put k first").run().expect(0);
+    let watch = site.tool("watch k --rev 1 --via ssh://relayed --dial-timeout 3s");
+    let mut terminal = Terminal::start(watch);
+    terminal.wait_for("first");
+    let mut processes = processes_with(site.bastion.file("tmp"));
+    let keepalive = "-oServerAliveInterval=2 -oServerAliveCountMax=30";
+    assert!(processes.iter().any(|(_, line)| line.contains(keepalive)), "{processes:?}");
+
+    processes.retain(|(_, line)| line == "cat ");
+    processes.iter().for_each(|(id, _)| signal(*id, Signal::STOP));
+    let start = Instant::now();
+    site.inside("put k second").run().expect(0);
+    terminal.wait_for("second");
+    assert!(start.elapsed() < Duration::from_secs(55), "only the keepalive has noticed it");
+    for (id, _) in processes {
+        // ssh can have ended it.
+        let _ = kill_process(Pid::from_raw(id).unwrap(), Signal::KILL);
+    }
 }

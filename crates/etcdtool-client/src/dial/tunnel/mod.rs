@@ -185,6 +185,17 @@ impl Tunnel {
         }
     }
 
+    /// Starts kubectl for a port other than the pods' client port. Returns whether the tunnel needs
+    /// such a start. Waits about as long as the tunnel has needed to open, because kubectl can hang
+    /// for a pod on a dead node.
+    pub(crate) async fn open_port(&self, endpoint: &Endpoint) -> bool {
+        let Transport::Kube(kube) = &self.transport else {
+            return false;
+        };
+        kube.open_port(endpoint, self.opened_in.get().copied().unwrap_or_default()).await;
+        true
+    }
+
     pub(super) async fn connect(
         &self,
         endpoint: &Endpoint,

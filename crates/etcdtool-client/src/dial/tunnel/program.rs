@@ -27,7 +27,7 @@ const SHOWN_LINES: usize = 4;
 /// A program that keeps running.
 pub(super) trait Daemon {
     /// The address for connecting through the program.
-    type Address: Clone;
+    type Address: Clone + PartialEq;
     const NAME: &'static str;
 
     /// Returns the process, and the time that it has to become ready.
@@ -76,6 +76,14 @@ impl<D: Daemon> Supervisor<D> {
                 return result;
             }
             sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    /// Ends the process with this address, so that the next dial starts another one.
+    pub(super) fn stop(&self, address: &D::Address) {
+        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        if matches!(&*state, State::Ready(_, current) if current == address) {
+            *state = State::Stopped;
         }
     }
 

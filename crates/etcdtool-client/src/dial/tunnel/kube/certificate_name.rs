@@ -26,14 +26,18 @@ impl Kube {
         }
     }
 
-    /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but the start of
-    /// a handshake, and each connection then verifies the certificate for the chosen name.
+    /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but a handshake,
+    /// and each connection then verifies the certificate for the chosen name.
     async fn find_certificate_name(&self, tls: &Tls) -> Option<usize> {
+        // Present the client certificate, because etcd would otherwise log a rejected connection. If
+        // the key still needs its passphrase, the first dial calls this again.
+        let identity = tls.config().ok()?;
         let probe = async |pod: Pod| {
             let (port, _) = self.forward(&pod.name, pod.port).ready().await.ok()?;
             let socket = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.ok()?;
             // Use an IP address, so that the handshake sends no server name.
-            let chain = tls.presented_by(Box::new(socket), tls::server_name("127.0.0.1")?).await;
+            let name = tls::server_name("127.0.0.1")?;
+            let chain = tls.presented_by(Box::new(socket), name, Some(&identity)).await;
             let names = &chain.first()?.contents.as_ref().ok()?.names;
             Some(pod.name_among(names))
         };

@@ -13,6 +13,11 @@ use crate::dial::via::SshHost;
 const SOCKET: &str = "socket";
 /// Timeout for a log-in that may prompt. Servers allow less.
 const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
+/// How many keepalive probes in a row may stay unanswered.
+const ALIVE_COUNT: u64 = 3;
+/// The keepalive's tolerance in seconds where ssh may prompt. ssh applies it to the login too, and
+/// a server is silent while the user approves a second factor.
+const SECOND_FACTOR_SECONDS: u64 = 60;
 /// A long delay after a refused login, because servers ban addresses with many failed logins.
 const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
 /// An askpass script that kills a jump host's ssh at its first password prompt. Otherwise ssh would
@@ -28,10 +33,28 @@ exit 1
 pub(super) struct Master {
     pub(super) host: SshHost,
     pub(super) options: Vec<String>,
+    /// The keepalive interval in seconds, at least 1.
+    pub(super) alive_seconds: u64,
     pub(super) can_prompt: AtomicBool,
+    /// Whether the latest process has the long keepalive, so that it notices a dead connection late.
+    pub(super) has_long_keepalive: AtomicBool,
 }
 
 impl Master {
+    /// How long the connection may be silent with the usual keepalive.
+    pub(super) fn max_silence(&self) -> Duration {
+        Duration::from_secs(self.alive_seconds * (ALIVE_COUNT + 1))
+    }
+
+    fn keepalive_options(&self, may_prompt: bool) -> [String; 2] {
+        let for_prompt = if may_prompt { SECOND_FACTOR_SECONDS / self.alive_seconds } else { 0 };
+        self.has_long_keepalive.store(for_prompt > ALIVE_COUNT, Ordering::Relaxed);
+        [
+            format!("-oServerAliveInterval={}", self.alive_seconds),
+            format!("-oServerAliveCountMax={}", for_prompt.max(ALIVE_COUNT)),
+        ]
+    }
+
     fn can_prompt(&self) -> bool {
         self.can_prompt.load(Ordering::Relaxed)
     }
@@ -45,7 +68,8 @@ impl Daemon for Master {
         let folder = socket_folder()?;
         // Do not prompt during a full-screen view, because the view reads the keyboard itself.
         let is_in_view = crossterm::terminal::is_raw_mode_enabled().unwrap_or(false);
-        let (mut command, allowed) = if self.can_prompt() && !is_in_view {
+        let may_prompt = self.can_prompt() && !is_in_view;
+        let (mut command, allowed) = if may_prompt {
             (with_prompts(), PROMPT_TIMEOUT)
         } else {
             let mut command = without_prompts();
@@ -58,6 +82,7 @@ impl Daemon for Master {
         // sets `ControlPersist`.
         command.args(["-N", "-oControlMaster=yes", "-oControlPersist=no"]);
         command.args(["-oClearAllForwardings=yes", "-oLogLevel=INFO"]);
+        command.args(self.keepalive_options(may_prompt));
         command.args(&self.options).arg("-S").arg(folder.path().join(SOCKET));
         command.args(destination(&self.host));
         Ok((BoundChild::spawn(command, Some(folder))?, allowed))

@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 use self::command::{SSH, destination, shown_destination, through};
 use self::forward::forward;
 use self::master::Master;
-use super::program::{self, RETRY_DELAY, Supervisor};
+use super::program::{self, RETRY_DELAY, START_TIMEOUT, Supervisor};
 use crate::base::process::Log;
 use crate::base::{Reporter, no_response_within};
 use crate::connection::deadline::Deadline;
@@ -46,7 +46,7 @@ pub(super) struct Ssh {
     keepalive_time: Option<Duration>,
     /// The master process, set up from the user's configuration. `None` if the system cannot share
     /// connections.
-    master: OnceLock<Result<Option<Supervisor<Master>>, DialError>>,
+    master: OnceLock<Result<Option<Arc<Supervisor<Master>>>, DialError>>,
     /// Whether the user's own master runs, and is used instead.
     is_shared: Arc<AtomicBool>,
     /// The user at the host, according to the configuration.
@@ -75,7 +75,11 @@ impl Ssh {
 
     pub(super) async fn open(&self, reporter: &Reporter) -> Result<(), DialError> {
         if let Some(master) = self.master(reporter.is_terminal()).await? {
-            master.ready_with(Some(reporter)).await?;
+            let (socket, _) = master.ready_with(Some(reporter)).await?;
+            // A host can need seconds after the login to set up the session, which would count
+            // against the first member. Go on without a response, because a firewall may drop only
+            // the probe.
+            responds(self.forwarding(Some(&socket), PROBE_ADDRESS), START_TIMEOUT).await;
         }
         Ok(())
     }
@@ -108,7 +112,10 @@ impl Ssh {
 
     /// Reads the user's ssh configuration, and prepares the master. A connect timeout is added only
     /// if none is configured.
-    async fn configure(&self, can_prompt: bool) -> Result<Option<Supervisor<Master>>, DialError> {
+    async fn configure(
+        &self,
+        can_prompt: bool,
+    ) -> Result<Option<Arc<Supervisor<Master>>>, DialError> {
         let config = ask(&self.host, &PRINT_CONFIG).await?;
         let config: HashMap<_, _> =
             config.lines().filter_map(|line| line.split_once(' ')).collect();
@@ -125,7 +132,7 @@ impl Ssh {
             is_set("controlpath") && !is_set("stdinnull") && ask(&self.host, &CHECK).await.is_ok();
         self.is_shared.store(is_shared, Ordering::Relaxed);
 
-        let seconds = |time: Duration| time.as_millis().div_ceil(1000).min(3600);
+        let seconds = |time: Duration| time.as_millis().div_ceil(1000).clamp(1, 3600) as u64;
         let mut options = Vec::new();
         // Keep the user's own timeout. Add none for a jump host or proxy command, because their
         // prompts would count against it.
@@ -133,18 +140,19 @@ impl Ssh {
             let timeout = self.dial_timeout.max(MIN_CONNECT_TIMEOUT);
             options.push(format!("-oConnectTimeout={}", seconds(timeout)));
         }
-        let interval = seconds(self.keepalive_time.unwrap_or(ALIVE_INTERVAL));
-        options.extend([
-            format!("-oServerAliveInterval={interval}"),
-            "-oServerAliveCountMax=3".to_owned(),
-        ]);
         // Pass this option only if it is set, because older versions reject it.
         if is_set("forkafterauthentication") {
             options.push("-oForkAfterAuthentication=no".to_owned());
         }
 
-        let host = self.host.clone();
-        Ok(Some(Supervisor::new(Master { host, options, can_prompt: can_prompt.into() })))
+        let master = Master {
+            host: self.host.clone(),
+            options,
+            alive_seconds: seconds(self.keepalive_time.unwrap_or(ALIVE_INTERVAL)),
+            can_prompt: can_prompt.into(),
+            has_long_keepalive: AtomicBool::default(),
+        };
+        Ok(Some(Arc::new(Supervisor::new(master))))
     }
 
     pub(super) fn end_prompts(&self) {
@@ -193,10 +201,10 @@ impl Ssh {
         let limit = Deadline::after(PROBE_TIMEOUT);
         let late = || program::still_starting(SSH, limit);
         let master = limit.limit(self.ready()).await.ok_or_else(late)??;
-        let probe =
-            self.forwarding(master.as_ref().map(|(socket, _)| socket.as_path()), PROBE_ADDRESS);
-        if !responds(probe).await {
+        let socket = master.as_ref().map(|(socket, _)| socket.as_path());
+        if !responds(self.forwarding(socket, PROBE_ADDRESS), PROBE_TIMEOUT).await {
             self.is_shared.store(false, Ordering::Relaxed);
+            self.test_own(socket);
             return Err(program::failure(SSH, [no_response_within(PROBE_TIMEOUT)]));
         }
         // Check that the master is still the same, because the probe also returns when the master
@@ -216,9 +224,27 @@ impl Ssh {
         if self.is_shared.load(Ordering::Relaxed) {
             let probe = self.forwarding(None, PROBE_ADDRESS);
             let is_shared = Arc::clone(&self.is_shared);
-            tokio::spawn(
-                async move { is_shared.fetch_and(responds(probe).await, Ordering::Relaxed) },
-            );
+            tokio::spawn(async move {
+                is_shared.fetch_and(responds(probe, PROBE_TIMEOUT).await, Ordering::Relaxed)
+            });
+        }
+    }
+
+    /// Like [`Ssh::test_shared`] for our own master, if it has the long keepalive for prompts. A
+    /// running ssh cannot change its keepalive, so the master is replaced if the probe is silent for
+    /// as long as the usual keepalive allows.
+    fn test_own(&self, socket: Option<&Path>) {
+        if let (Some(Ok(Some(master))), Some(socket)) = (self.master.get(), socket)
+            && master.daemon.has_long_keepalive.load(Ordering::Relaxed)
+        {
+            let probe = self.forwarding(Some(socket), PROBE_ADDRESS);
+            let master = Arc::clone(master);
+            let socket = socket.to_owned();
+            tokio::spawn(async move {
+                if !responds(probe, master.daemon.max_silence()).await {
+                    master.stop(&socket);
+                }
+            });
         }
     }
 
@@ -236,7 +262,6 @@ impl Ssh {
         let socket = master.as_ref().map(|(socket, _)| socket.as_path());
         let command = self.forwarding(socket, &format!("[{host}]:{port}"));
         let since = Instant::now();
-        let late = || Err(program::failure(SSH, [no_response_within(limit.allowed())]));
         let opening = async {
             let mut opening = std::pin::pin!(forward(command, master.is_some()));
             if let Some(opened) = Deadline::after(RETRY_DELAY / 2).limit(&mut opening).await {
@@ -246,24 +271,29 @@ impl Ssh {
             opening.await
         };
 
-        match limit.limit(opening).await.unwrap_or_else(late) {
-            Ok(stream) => {
+        let error = match limit.limit(opening).await {
+            Some(Ok(stream)) => {
                 trace.is_tunneled = true;
-                Ok(stream)
+                return Ok(stream);
             }
-            Err(error) => {
-                let hint = if self.is_shared.load(Ordering::Relaxed) {
-                    format!("your ControlMaster has lost its connection, or {UNREACHED}")
-                } else {
-                    UNREACHED.to_owned()
-                };
-                let reason = match &master {
-                    Some((_, log)) => limit.limit(host_reason(log, since)).await.flatten(),
-                    None => None,
-                };
-                Err(reason.unwrap_or(error).hint(&hint))
+            Some(Err(error)) => match &master {
+                Some((_, log)) => {
+                    limit.limit(host_reason(log, since)).await.flatten().unwrap_or(error)
+                }
+                None => error,
+            },
+            None => {
+                self.test_own(socket);
+                program::failure(SSH, [no_response_within(limit.allowed())])
             }
-        }
+        };
+
+        let hint = if self.is_shared.load(Ordering::Relaxed) {
+            format!("your ControlMaster has lost its connection, or {UNREACHED}")
+        } else {
+            UNREACHED.to_owned()
+        };
+        Err(error.hint(&hint))
     }
 }
 
@@ -290,6 +320,6 @@ pub(super) async fn host_name(host: &SshHost) -> Option<String> {
 }
 
 /// Whether the SSH host responds to the probe in time. A refusal counts as a response.
-async fn responds(probe: Command) -> bool {
-    Deadline::after(PROBE_TIMEOUT).limit(forward(probe, true)).await.is_some()
+async fn responds(probe: Command, within: Duration) -> bool {
+    Deadline::after(within).limit(forward(probe, true)).await.is_some()
 }

@@ -10,7 +10,7 @@ pub(super) fn run(bytes: &[u8]) {
     let (&code, words) = bytes.split_first().unwrap_or((&0, b""));
     let message = String::from_utf8_lossy(words).into_owned();
     let status = Status::new(Code::from_i32(i32::from(code % 20)), &*message);
-    is_reported(&Error::from(status.clone()));
+    is_reported(&Error::from(etcd_client::Error::GRpcStatus(status.clone())));
     is_reported(&etcdtool_client::refusal("the watch ended", None, &message));
     for failure in [
         Failure::Status(status),

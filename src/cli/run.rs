@@ -360,7 +360,7 @@ fn wait_for_server(cli: &Cli, context: &Context) -> Result<()> {
     }
     // etcdctl logs in within --dial-timeout, even if the command itself has no timeout.
     let has_timeout = settings.identity.is_some()
-        || settings.long_timeout.is_some()
+        || settings.has_explicit_timeout
         || !super::etcdctl::has_no_timeout(&cli.command);
     if settings.redials && !has_timeout {
         // Ignore an error here, because the command itself will report it.

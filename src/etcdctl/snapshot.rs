@@ -28,7 +28,7 @@ async fn fetch(args: &SaveArgs, cx: &Context) -> Result<SnapshotSaveOutput> {
     let draft = Draft::instead_of(args.file.as_written())?;
     let start = Instant::now();
     let endpoint = only_endpoint(cx)?;
-    let timeout = cx.settings().connection.long_timeout;
+    let timeout = cx.settings().connection.explicit_timeout();
     let deadline = timeout.map_or(Deadline::never(), Deadline::in_real_time);
     let connection = cx.connector().endless_connection_to(endpoint);
     let fetched = deadline

@@ -84,7 +84,7 @@ pub(super) fn connection(
         dial_timeout,
         has_default_dial_timeout: values.rank("dial-timeout") == Rank::Default,
         command_timeout,
-        long_timeout: is_given.then_some(command_timeout),
+        has_explicit_timeout: is_given,
         wait_for_server: values.duration("wait-for-server"),
         retries: values.text("retries").and_then(|text| text.parse().ok()),
         keepalive_time,

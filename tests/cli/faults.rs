@@ -1,5 +1,6 @@
 //! Endpoints that refuse connections, drop packets, freeze, die or are slow.
 
+mod endless;
 pub(crate) mod endpoints;
 mod failover;
 mod fake_server;
@@ -15,9 +16,11 @@ mod members;
 mod network;
 mod one_of_three;
 mod outdated;
+mod proxies;
 mod raft_snapshot;
 mod soak;
 mod sockets;
+mod waiting_once;
 mod watch;
 mod watch_failover;
 mod writer;

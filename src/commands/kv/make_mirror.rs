@@ -8,7 +8,9 @@ use etcdtool_client::base::golang::integer;
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::mirror::{ConfirmedWrites, MakeMirror, MakeMirrorOptions, SharedStats};
+use etcdtool_keys::mirror::{
+    ConfirmedWrites, MakeMirror, MakeMirrorOptions, RESTART_TIMEOUT, SharedStats,
+};
 
 use super::mirror::destination::{connect, is_same_cluster, loop_error};
 use super::mirror::output::MirrorOutput;
@@ -26,7 +28,7 @@ Examples:
 It copies all keys as of one revision, then every later change, with a transaction for each
 revision. It runs until interrupted, and prints every 30 seconds how many keys it has written and
 deleted. Leases are not mirrored. Other keys at the destination stay. It waits up to 5 minutes
-for a destination that restarts.";
+for a source or a destination that restarts.";
 
 /// Copy changes of keys to another cluster, as etcdctl does
 #[derive(Args, Clone, Debug)]
@@ -96,7 +98,8 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
     flags.warn_of_visible_password(cx.reporter());
     let settings = cx.settings().destination(&args.destination, flags, environment)?;
     let destination = connect(settings, cx).await?;
-    let options = args.options(false, RetryPolicy::BRIEFLY)?;
+    let retry_policy = RetryPolicy::Native { give_up_after: Some(RESTART_TIMEOUT) };
+    let options = args.options(false, retry_policy)?;
     destination.confirm("mirroring").await?;
     let source = cx.endless_connection();
     let rewrite = &options.rewrite;

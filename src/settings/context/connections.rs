@@ -1,10 +1,10 @@
 //! The connections of a command.
 //!
-//! Connections differ in their deadline:
+//! Connections differ in their deadline. The client's `connection/deadline.rs` lists the limits.
 //!
 //! | connection | right for |
 //! |---|---|
-//! | `cx.connection()` | the calls of a short command, which share its deadline |
+//! | `cx.connection()` | the calls of a short command |
 //! | `cx.connection_after_prompt()` | the same calls after a prompt, with a new deadline |
 //! | `cx.endless_connection()` | streams and long work; `.with_command_timeout()` limits a single call |
 //! | `connector.connection_within(deadline)` | a step with a deadline of its own |

@@ -6,8 +6,8 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::{
-    Cluster, Member, Program, Running, Servers, count_keys, drop_in, etcdctl, newest, offline, run,
-    signal, stderr_of, stdout_of, tool, wait_for, words,
+    AUTO_TLS, Cluster, Member, Program, Running, Servers, count_keys, drop_in, etcdctl, newest,
+    offline, run, signal, stderr_of, stdout_of, tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -271,4 +271,23 @@ fn elect_listen_continues_after_a_restart() {
     let _leader = Running::start(member.tool(["elect", "late", "first"]));
     assert!(listener.line().starts_with("late/"));
     assert_eq!(listener.line(), "first");
+}
+
+#[test]
+fn elect_listen_says_that_it_waits_and_ends_only_at_an_explicit_timeout() {
+    let mut member = Member::start(&newest(), &[AUTO_TLS]);
+    member.tool(words("put outage/1 first")).run().expect(0);
+    let listen = || member.tool(words("elect outage --listen"));
+    let mut patient = Running::start(listen());
+    let mut limited = Running::start(listen().env("ETCDTOOL_COMMAND_TIMEOUT", "2s"));
+    for listener in [&mut patient, &mut limited] {
+        assert_eq!(listener.line(), "outage/1");
+    }
+
+    member.end(Signal::TERM);
+    let (code, _, stderr) = limited.end();
+    assert!(code == 3 && !stderr.contains("applied"), "{stderr}");
+    patient.wait_for_stderr("still waiting: ");
+    member.restart();
+    patient.wait_for_stderr("observing the election again");
 }

@@ -7,7 +7,6 @@ mod writer;
 
 use bytes::Bytes;
 use etcd_client::proto::PbStatusResponse;
-use tonic::Streaming;
 
 use self::checksum::{Checksum, Damage};
 pub use self::encoded::{Check, Destination, Encoded, Stored, damaged_database, encode};
@@ -16,7 +15,7 @@ use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Progress, Reporter, Unit};
 use etcdtool_client::maintenance::{self, SnapshotChunk};
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::{Connection, Error, Messages, Result};
 
 use self::writer::Writer;
 
@@ -66,7 +65,7 @@ pub async fn save(connection: &Connection, reporter: &Reporter, draft: &Draft) -
 }
 
 struct Stream {
-    chunks: Streaming<SnapshotChunk>,
+    chunks: Messages<SnapshotChunk>,
     reporter: Reporter,
     progress: Option<Progress>,
     version: String,

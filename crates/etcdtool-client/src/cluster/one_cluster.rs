@@ -1,6 +1,7 @@
 //! Checks that all endpoints belong to one cluster before a lock is used. Otherwise each cluster
 //! would have its own holder.
 
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -14,7 +15,9 @@ use crate::connection::cluster_id::check_ids;
 use crate::connection::login::Token;
 use crate::connection::open_session::OpenSession;
 use crate::connection::session::Session;
-use crate::{Connection, ConnectionSettings, Deadline, Endpoint, Result, maintenance, rpc, watch};
+use crate::{
+    Connection, ConnectionSettings, Deadline, Endpoint, Failure, Result, maintenance, rpc, watch,
+};
 
 /// After the first response, the other endpoints get this long, plus twice the time that the first
 /// one took.
@@ -57,15 +60,15 @@ impl Connection {
     /// endpoints are dialled as well, because its member may be unable to finish it.
     async fn adopt(&self, session: Session) -> Result<()> {
         let no_token = Token::default();
-        let connect_anywhere = async {
+        let mut connect_anywhere = pin!(async {
             Deadline::after(self.side_timeout(self.interval())).over().await;
             self.connect().await
-        };
+        });
         let token = tokio::select! {
             biased;
             token = self.log_in(&no_token, &session) => token,
             // The command's own call retries a failed connection, and reports the reason.
-            _ = connect_anywhere => return Ok(()),
+            _ = &mut connect_anywhere => return Ok(()),
         };
 
         match token {
@@ -75,6 +78,11 @@ impl Connection {
             }
             Err(error) if retry::after(rpc::AUTHENTICATE, &error) == Retry::Never => {
                 return Err(error.into());
+            }
+            // Fail unless another login succeeds, because the command's own call would wait just as
+            // long once more.
+            Err(error) if matches!(error.failure, Failure::Deadline { .. }) => {
+                return connect_anywhere.await;
             }
             Err(_) => {}
         }

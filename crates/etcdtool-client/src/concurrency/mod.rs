@@ -9,9 +9,11 @@
 //! after a lost response the name is held until the lease expires.
 
 mod election;
+mod observer;
 mod queue;
 mod session;
 
-pub use election::{leader, observe, proclaim};
+pub use election::{leader, proclaim};
+pub use observer::Observer;
 pub use queue::{QueueEntry, join, lease_of_key};
 pub use session::{DEFAULT_TTL, Session};

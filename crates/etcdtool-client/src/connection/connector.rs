@@ -1,5 +1,5 @@
-//! Makes the connections of a command. They share the log-in, the expected cluster and the
-//! deadline.
+//! Makes the connections of a command. They share the log-in and the expected cluster.
+//! `deadline.rs` lists their time limits.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -43,7 +43,8 @@ impl Connector {
         *self.deadline.get_or_init(|| self.settings.deadline())
     }
 
-    /// A connection for a short command, whose calls all share the command's deadline.
+    /// A connection for a short command. Its calls share the command's deadline only if that is
+    /// fixed; a soft one restarts for each call.
     pub fn connection(&self) -> Connection {
         self.connection_within(self.deadline())
     }

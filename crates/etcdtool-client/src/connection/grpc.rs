@@ -25,6 +25,7 @@ use crate::Result;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
+use crate::connection::response_end::ENDED_EARLY;
 use crate::connection::session::{self, Session};
 use crate::rpc::{self, Rpc};
 
@@ -60,7 +61,7 @@ impl Connection {
         requests: impl Stream<Item = Q> + Send + 'static,
         max_message_bytes: usize,
         adapt: impl FnOnce(Body) -> Body + Clone + Send,
-    ) -> std::result::Result<Streaming<A>, CallError>
+    ) -> std::result::Result<Messages<A>, CallError>
     where
         Q: Message + 'static,
         A: Message + Default + 'static,
@@ -73,7 +74,20 @@ impl Connection {
         requests.extensions_mut().insert(rpc);
         let answer = grpc.streaming(requests, path, ProstBytes::<Q, A>::default()).await;
         let answer = answer.map_err(|status| CallError::from_status(rpc, status))?;
-        Ok(answer.into_inner())
+        Ok(Messages { rpc, stream: answer.into_inner() })
+    }
+}
+
+/// The responses of a stream. It keeps the RPC, which decides what an error means.
+pub struct Messages<A> {
+    rpc: Rpc,
+    stream: Streaming<A>,
+}
+
+impl<A> Messages<A> {
+    /// The next message; `None` if the server has ended the stream.
+    pub async fn message(&mut self) -> std::result::Result<Option<A>, CallError> {
+        self.stream.message().await.map_err(|status| CallError::from_status(self.rpc, status))
     }
 }
 
@@ -110,8 +124,8 @@ where
     Ok(answer.into_inner())
 }
 
-/// tonic's message for a response that ends without a gRPC status. A member with TLS ends its
-/// streams this way when it stops.
+/// tonic's message for a response that ends without a status. It arises only for a response without
+/// gRPC's content type, because the session recognises the end of the others.
 const WITHOUT_END: &str = "missing grpc-status trailer";
 
 /// Like tonic's codec, but decodes a message from one buffer, so that its `Bytes` fields are not
@@ -170,10 +184,7 @@ impl CallError {
         }
         let header = |name| status.metadata().get(name)?.to_str().ok();
         let failure = if status.message().contains(WITHOUT_END) {
-            Failure::Lost {
-                sent: true,
-                message: "the server has ended the response too early".to_owned(),
-            }
+            Failure::Lost { sent: true, message: ENDED_EARLY.to_owned() }
         } else {
             Failure::Unreadable(status.message().to_owned())
         };

@@ -5,11 +5,13 @@
 //!    failures are retried.
 //! 2. `connect.rs` provides the session: `dial/` dials the endpoints, and `login/` logs in.
 //! 3. `session.rs` sends the call over HTTP/2, and checks that the response is from the expected
-//!    cluster and member. `call_log.rs` logs it for `--debug`.
+//!    cluster and member. `response_end.rs` recognises a response that breaks off, and
+//!    `call_log.rs` logs the call for `--debug`.
 //! 4. `call/classify.rs` turns a failure into the error for the user. `call/slow_call.rs` and
 //!    `auth/permission.rs` add why a call is not answered or not allowed.
 //!
-//! `rpc.rs` lists the properties of each RPC that these steps need.
+//! `rpc.rs` lists the properties of each RPC that these steps need, and `deadline.rs` the time
+//! limits.
 
 pub(crate) mod call;
 pub(crate) mod call_log;
@@ -24,9 +26,11 @@ pub(crate) mod login;
 pub(crate) mod member_id;
 pub(crate) mod member_state;
 pub(crate) mod open_session;
+mod probe;
 pub(crate) mod protected;
 pub(crate) mod protection;
 pub(crate) mod refusals;
+pub(crate) mod response_end;
 pub(crate) mod round_trip;
 pub mod rpc;
 pub(crate) mod second_cluster;

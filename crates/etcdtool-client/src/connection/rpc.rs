@@ -153,6 +153,9 @@ pub(crate) const MEMBER_LIST: Rpc = read("/etcdserverpb.Cluster/MemberList", "li
 pub(crate) const STATUS_WITH_LEADER: Rpc =
     read("/etcdserverpb.Maintenance/Status", "reading the status").needing_a_leader();
 pub const WATCH: Rpc = read("/etcdserverpb.Watch/Watch", "watching").endless().needing_a_leader();
+pub(crate) const LEADER: Rpc = read("/v3electionpb.Election/Leader", "reading the leader");
+pub(crate) const OBSERVE: Rpc =
+    read("/v3electionpb.Election/Observe", "observing the election").endless().needing_a_leader();
 /// Has the same path as [`ALARM`]. A request to that path without an explicit RPC is treated as
 /// [`ALARM`].
 pub(crate) const ALARM_LIST: Rpc =
@@ -213,8 +216,8 @@ pub const KNOWN: &[Rpc] = &[
     write("/v3lockpb.Lock/Unlock", "unlocking"),
     write("/v3electionpb.Election/Campaign", "campaigning"),
     write("/v3electionpb.Election/Proclaim", "proclaiming the value"),
-    read("/v3electionpb.Election/Leader", "reading the leader"),
-    read("/v3electionpb.Election/Observe", "observing the election").endless().needing_a_leader(),
+    LEADER,
+    OBSERVE,
     write("/v3electionpb.Election/Resign", "resigning"),
 ];
 

@@ -29,6 +29,7 @@ use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;
 use crate::connection::http_status::HttpStatus;
 use crate::connection::member_id::{MemberId, WrongMember};
+use crate::connection::response_end::ResponseEnd;
 use crate::connection::round_trip::RoundTrip;
 use crate::dial::endpoint::Endpoint;
 use crate::dial::error::root_cause;
@@ -250,10 +251,12 @@ impl Session {
             headers.insert(ENDPOINT, endpoint);
         }
 
+        let end = ResponseEnd::new(response.headers());
         response.map(|body| {
             TonicBody::new(Answer {
                 body,
                 is_first: true,
+                end,
                 rpc,
                 session: self.clone(),
                 time_up: None,
@@ -322,6 +325,7 @@ fn error_status(headers: &HeaderMap) -> Option<Status> {
 struct Answer {
     body: Incoming,
     is_first: bool,
+    end: ResponseEnd,
     rpc: Rpc,
     session: Session,
     /// Starts when the body first has to wait.
@@ -336,9 +340,13 @@ impl Answer {
         if let Some(status) = frame.trailers_ref().and_then(error_status) {
             return Err(session.error(self.rpc, Failure::Status(status)));
         }
-        if let Some(bytes) = frame.data_ref()
-            && std::mem::take(&mut self.is_first)
-        {
+        let Some(bytes) = frame.data_ref() else {
+            self.finish(frame.trailers_ref())?;
+            return Ok(frame);
+        };
+
+        self.end.read(bytes);
+        if std::mem::take(&mut self.is_first) {
             let depth = if self.rpc.path == rpc::RANGE_STREAM.path { 2 } else { 1 };
             if let Some(found) = MemberId::in_response(bytes, depth) {
                 let checked = session.check(found);
@@ -346,6 +354,10 @@ impl Answer {
             }
         }
         Ok(frame)
+    }
+
+    fn finish(&mut self, trailers: Option<&HeaderMap>) -> Result<(), CallError> {
+        self.end.finish(trailers).map_err(|failure| self.session.error(self.rpc, failure))
     }
 }
 
@@ -359,7 +371,10 @@ impl Body for Answer {
     ) -> Poll<Option<Result<Frame<Bytes>, CallError>>> {
         let this = self.get_mut();
         let result = match Pin::new(&mut this.body).poll_frame(cx) {
-            Poll::Ready(None) => return Poll::Ready(None),
+            Poll::Ready(None) => match this.finish(None) {
+                Ok(()) => return Poll::Ready(None),
+                Err(error) => Err(error),
+            },
             Poll::Ready(Some(Ok(frame))) => this.check(frame),
             Poll::Ready(Some(Err(error))) => {
                 let sent = true;
@@ -387,6 +402,6 @@ impl Body for Answer {
     }
 
     fn is_end_stream(&self) -> bool {
-        self.body.is_end_stream()
+        self.body.is_end_stream() && !self.end.expects_status()
     }
 }

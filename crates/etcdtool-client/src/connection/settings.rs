@@ -25,8 +25,8 @@ pub struct ConnectionSettings {
     /// Whether no setting has chosen `dial_timeout`.
     pub has_default_dial_timeout: bool,
     pub command_timeout: Duration,
-    /// Timeout for long-running work, which has no limit by default.
-    pub long_timeout: Option<Duration>,
+    /// Whether a flag, a variable or the config file has set `command_timeout`.
+    pub has_explicit_timeout: bool,
     /// Maximum time to wait for a starting server, before `command_timeout` begins.
     pub wait_for_server: Duration,
     /// Maximum number of retries; `None` for any number until the deadline.
@@ -134,6 +134,12 @@ impl ConnectionSettings {
         may_refuse && self.endpoints.iter().all(Endpoint::is_tls)
     }
 
+    /// The command timeout if the user has set it. It then also limits work that has another
+    /// default, or none.
+    pub fn explicit_timeout(&self) -> Option<Duration> {
+        self.has_explicit_timeout.then_some(self.command_timeout)
+    }
+
     /// A new command deadline. It is soft, unless the user set the timeout or this is drop-in mode.
     pub fn deadline(&self) -> Deadline {
         self.deadline_after(self.command_timeout)
@@ -142,7 +148,7 @@ impl ConnectionSettings {
     /// Like `deadline`, with a custom timeout. A timeout shorter than the command timeout is never
     /// soft.
     pub(crate) fn deadline_after(&self, allowed: Duration) -> Deadline {
-        let is_default = self.is_native && self.long_timeout.is_none();
+        let is_default = self.is_native && !self.has_explicit_timeout;
         if is_default && allowed >= self.command_timeout {
             Deadline::soft(allowed)
         } else {

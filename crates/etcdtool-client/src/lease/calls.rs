@@ -10,10 +10,10 @@ use etcd_client::proto::{
 use futures_util::stream;
 use prost::Message;
 use tokio::sync::mpsc::Receiver;
-use tonic::Streaming;
 
 use crate::Result;
 use crate::connection::Connection;
+use crate::connection::grpc::Messages;
 use crate::rpc;
 
 impl Connection {
@@ -109,7 +109,7 @@ pub async fn list_leases(connection: &Connection) -> Result<PbLeaseLeasesRespons
 pub(crate) async fn keep_leases(
     connection: &Connection,
     mut ids: Receiver<i64>,
-) -> Result<Streaming<PbLeaseKeepAliveResponse>> {
+) -> Result<Messages<PbLeaseKeepAliveResponse>> {
     // Bypasses etcd-client, which keeps the first response to itself, and turns a TTL of 0 in it
     // into an error.
     let requests = stream::poll_fn(move |cx| ids.poll_recv(cx));

@@ -5,12 +5,11 @@ use std::time::Duration;
 use etcd_client::proto::PbLeaseKeepAliveResponse;
 use tokio::sync::mpsc;
 use tokio::time;
-use tonic::Streaming;
 
 use super::{hex_id, time_to_live};
 use crate::base::error::{Kind, Stage};
 use crate::base::no_response_within;
-use crate::{Connection, Error, Result};
+use crate::{Connection, Error, Messages, Result};
 
 const PROXY_LIMIT: &str = "with authentication, `etcd grpc-proxy` does not renew leases: if the endpoint is such a proxy, connect to the members instead";
 
@@ -64,7 +63,7 @@ pub(super) fn require_full_ttl(
 pub struct Renewals {
     id: i64,
     requests: mpsc::Sender<i64>,
-    answers: Streaming<PbLeaseKeepAliveResponse>,
+    answers: Messages<PbLeaseKeepAliveResponse>,
 }
 
 impl Renewals {

@@ -13,13 +13,13 @@ use bytes::Bytes;
 use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbDowngradeResponse, PbStatusResponse};
 use futures_util::stream;
 use prost::Message;
-use tonic::Streaming;
 
 pub use self::alarm::AlarmKind;
 pub use self::peer_port::PeerPort;
 pub use self::ping::{PingReport, StepOutcome, StepReport, TlsReport, Trust, ping};
 use crate::Result;
 use crate::connection::Connection;
+use crate::connection::grpc::Messages;
 use crate::rpc::{self, Rpc};
 
 impl Connection {
@@ -42,7 +42,7 @@ pub struct SnapshotChunk {
 }
 
 /// The member's database, followed by its SHA-256.
-pub async fn snapshot(connection: &Connection) -> Result<Streaming<SnapshotChunk>> {
+pub async fn snapshot(connection: &Connection) -> Result<Messages<SnapshotChunk>> {
     // Bypasses etcd-client, which would copy each chunk of the database.
     let opened = connection.open_messages(rpc::SNAPSHOT, stream::iter([()]), usize::MAX, identity);
     Ok(opened.await?)

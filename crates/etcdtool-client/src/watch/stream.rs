@@ -7,11 +7,11 @@ use http_body_util::BodyExt;
 use prost::Message;
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tonic::body::Body;
-use tonic::{Status, Streaming};
 
 use super::splitter::Splitter;
 use crate::connection::Connection;
 use crate::connection::call::call_error::CallError;
+use crate::connection::grpc::Messages;
 use crate::kv::KeyValue;
 use crate::rpc;
 use crate::watch::{EventKind, WatchRequest};
@@ -109,7 +109,7 @@ impl StreamRequest {
 
 pub struct WatchStream {
     requests: UnboundedSender<StreamRequest>,
-    answers: Streaming<WatchResponse>,
+    answers: Messages<WatchResponse>,
 }
 
 impl Connection {
@@ -154,7 +154,6 @@ impl WatchStream {
 
     /// The next message; `None` if the server has ended the stream.
     pub async fn next(&mut self) -> Result<Option<WatchResponse>, CallError> {
-        let failed = |status: Status| CallError::from_status(rpc::WATCH, status);
-        self.answers.message().await.map_err(failed)
+        self.answers.message().await
     }
 }

@@ -9,13 +9,15 @@ use etcdtool_client::base::{Reporter, Unit};
 use etcdtool_client::kv::{
     Compare, DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest,
 };
-use etcdtool_client::watch::{DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher};
+use etcdtool_client::watch::{
+    self, DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher,
+};
 use etcdtool_client::{Connection, Error, Result};
 use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
 use tokio::time::Instant;
 
 use super::{SharedStats, source_error, write_error};
-use crate::retry::Repetition;
+use crate::retry::{Repetition, is_unreachable};
 use crate::{PrefixRewrite, Scan, ScanOptions};
 
 /// The number of concurrent transactions of the first copy.
@@ -23,8 +25,8 @@ const IN_FLIGHT: usize = 8;
 /// The maximum size of a transaction, unless a single key is larger. Servers allow 1.5 MiB by
 /// default.
 const MAX_BYTES: usize = 1 << 20;
-/// How long to wait for a destination that was reachable at the start.
-const RESTART_TIMEOUT: Duration = Duration::from_secs(300);
+/// How long to wait for a source or a destination that has responded before.
+pub const RESTART_TIMEOUT: Duration = Duration::from_secs(300);
 /// How often a transaction is sent with a guard. A second writer can make every guard fail, and must
 /// not stall the mirror.
 const GUARDED_ATTEMPTS: usize = 2;
@@ -71,6 +73,9 @@ impl MakeMirror<'_> {
 
         let retry_policy = self.options.retry_policy;
         let mut watcher = Watcher::new(self.source.clone(), self.reporter.clone(), retry_policy);
+        if self.options.from_revision.is_none() {
+            watcher.expect_member();
+        }
         watcher.add(WatchRequest {
             range: KeyRange::prefix(self.options.rewrite.from()),
             revision,
@@ -122,8 +127,9 @@ impl MakeMirror<'_> {
     async fn copy_all(&self) -> Result<i64> {
         let progress = self.reporter.progress("copying keys", None, Unit::Items);
         let request = GetRequest::of(KeyRange::prefix(self.options.rewrite.from()).for_reading());
+        self.require_source(&request.range).await?;
         let options = ScanOptions {
-            retry_policy: Some(self.call_retry_policy()),
+            retry_policy: Some(self.options.retry_policy),
             ..ScanOptions::relaxed(self.source)
         };
         let scan = Scan::start(self.source.clone(), request, options).await;
@@ -153,11 +159,16 @@ impl MakeMirror<'_> {
         Ok(revision)
     }
 
-    /// The retry policy for reading the source: unlimited when imitating etcdctl, otherwise none.
-    fn call_retry_policy(&self) -> RetryPolicy {
-        match self.options.retry_policy {
-            RetryPolicy::Etcdctl => RetryPolicy::Etcdctl,
-            RetryPolicy::Native { .. } => RetryPolicy::NEVER,
+    /// Fails if the source is unreachable at the start, because its address may be wrong. etcdctl
+    /// waits for it.
+    async fn require_source(&self, range: &KeyRange) -> Result<()> {
+        if !self.is_native() {
+            return Ok(());
+        }
+        let timeout = ScanOptions::relaxed(self.source).timeout;
+        match watch::now(&self.source.with_stall_timeout(timeout), range).await {
+            Err(error) if is_unreachable(&error) => Err(source_error(error)),
+            _ => Ok(()),
         }
     }
 

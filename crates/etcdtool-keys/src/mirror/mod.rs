@@ -11,7 +11,7 @@ pub(super) use self::checkpoint::is_checkpoint;
 pub use self::checkpoint::{CheckpointFile, CheckpointLocation};
 pub use self::comparison::Differences;
 pub use self::continuous::{ContinuousMirror, MirrorOptions};
-pub use self::make_mirror::{ConfirmedWrites, MakeMirror, MakeMirrorOptions};
+pub use self::make_mirror::{ConfirmedWrites, MakeMirror, MakeMirrorOptions, RESTART_TIMEOUT};
 pub use self::stats::{Phase, SharedStats};
 use etcdtool_client::Error;
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::kv::{Chunk, GetRequest, KeyRange, RangeCall, RangeSummary};
-use etcdtool_client::{CallError, Connection, Error, Failure};
+use etcdtool_client::{CallError, Connection, Cuts, Error, Failure};
 use tokio::time::{Instant, sleep};
 
 use super::room::STALLED_READ_AHEAD;
@@ -43,6 +43,7 @@ pub(super) struct Reader {
     has_changed_revision: bool,
     /// The number of retries since the last key arrived.
     retries: u32,
+    cuts: Cuts,
     failing_since: Option<Instant>,
     last_message: String,
 }
@@ -66,6 +67,7 @@ impl Reader {
             has_header: false,
             has_changed_revision: false,
             retries: 0,
+            cuts: Cuts::default(),
             failing_since: None,
             last_message: String::new(),
         }
@@ -254,6 +256,7 @@ impl Reader {
 
     async fn send_keys(&mut self, chunk: Chunk) {
         self.retries = 0;
+        self.cuts = Cuts::default();
         self.failing_since = None;
         self.keys += i64::try_from(chunk.len()).unwrap_or(i64::MAX);
         self.bytes += chunk.wire().len();
@@ -274,6 +277,7 @@ impl Reader {
 
     /// Waits before a retry, or returns the error if a retry cannot help.
     async fn prepare_retry(&mut self, error: CallError) -> Result<()> {
+        let error = self.cuts.count(error);
         let since = self.failing_since.get_or_insert_with(Instant::now).elapsed();
         let is_safe = self.keys == 0 || self.can_continue() || self.rest.range.is_single();
         let is_in_time = self.options.retry_policy.is_some_and(|it| it.allows(since));

@@ -45,7 +45,7 @@ impl Waiting {
         if !plan.is_acceptable() {
             return Self::off();
         }
-        let limit = cx.settings().connection.long_timeout.unwrap_or(SETTLING_TIME);
+        let limit = cx.settings().connection.explicit_timeout().unwrap_or(SETTLING_TIME);
         Self::up_to(Some(limit))
     }
 

@@ -10,7 +10,8 @@ use etcd_client::{CompareOp, TxnOp};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{MAX_LISTED_KEYS, Outcome, counted};
 use etcdtool_client::kv::{Compare, CompareTarget, DeleteRequest, GetRequest, KeyRange};
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::rpc::{self, Rpc};
+use etcdtool_client::{CallError, Connection, Error, Result};
 use etcdtool_keys::{Scan, ScanOptions};
 
 use self::danger::{Danger, Intent, find_danger};
@@ -199,9 +200,7 @@ async fn delete_range(
 ) -> Result<DelOutput> {
     let mut kv = connection.kv().await?;
     let key = request.range.key();
-    // Note the revision, to count the deleted keys if the response is lost. Ignore errors: the user
-    // may not be allowed to read.
-    let before = kv.get(key, None).await.ok().and_then(|found| Some(found.header()?.revision()));
+    let before = revision_before(connection, key).await?;
     let sent = kv.delete(key, Some(request.options())).await;
     let answer = sent.map(|response| response.0).map_err(Error::from);
 
@@ -231,6 +230,22 @@ async fn delete_range(
 
     let response = lost_response::recover(cx, connection, answer, find_applied).await?;
     Ok(response.into())
+}
+
+/// The current revision, to count the deleted keys if the response is lost. Most errors are ignored,
+/// because the user may not be allowed to read.
+async fn revision_before(connection: &Connection, key: &[u8]) -> Result<Option<i64>> {
+    let error = match connection.kv().await?.get(key, None).await {
+        Ok(found) => return Ok(found.header().map(|header| header.revision())),
+        Err(error) => CallError::of(rpc::RANGE, error),
+    };
+    if !error.blocks_all_calls() {
+        return Ok(None);
+    }
+
+    // The RPC stays a read, because the deletion has not been sent.
+    let rpc = Rpc { doing: "deleting keys", ..rpc::RANGE };
+    Err(CallError { rpc, ..error }.into())
 }
 
 /// Deletes a key, unless it has changed since this revision.

@@ -1,25 +1,21 @@
 //! `elect` without campaigning: shows the leader, or changes its proposal.
 
 use std::pin::pin;
-use std::time::{Duration, Instant};
 
 use etcd_client::LeaderKey;
 use etcd_client::proto::{PbLeaderResponse, PbPutResponse, PbRangeResponse};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, env};
-use etcdtool_client::concurrency;
+use etcdtool_client::concurrency::{self, Observer};
 use etcdtool_client::lease::lease_id;
+use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Error, Result};
-use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;
 use crate::commands::kv::put::output::PutOutput;
 use crate::output::{Printer, Show, reader_gone};
 use crate::settings::context::Context;
-
-/// The delay between two attempts to reach a member.
-const PAUSE: Duration = Duration::from_millis(250);
 
 pub(super) async fn leader(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<GetOutput>()?;
@@ -46,51 +42,24 @@ pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> 
     outcome
 }
 
-/// Shows each new leader, failing over to another member if necessary. Returns the error if the
-/// first connection fails, if no member responds within the command timeout, or if the failure is
-/// not about reaching a member.
+/// Shows each new leader until an error. Once connected, it waits for a cluster that is down, at
+/// most for a `--command-timeout` that the user has set. etcdctl ignores that timeout.
 pub(crate) async fn show_leaders(
     name: &[u8],
-    mut connection: Connection,
+    connection: Connection,
     cx: &Context,
     show: &mut Show<'_, GetOutput>,
 ) -> Error {
-    let mut last = None;
-    let mut was_connected = false;
-    let mut last_answer = Instant::now();
+    let timeout = cx.settings().connection.explicit_timeout();
+    let give_up_after = if connection.is_native() { timeout } else { None };
+    let policy = RetryPolicy::Native { give_up_after };
+    let mut observer = Observer::new(cx.connector(), connection, name, policy);
 
     loop {
-        let begun = Instant::now();
-        let show_new = |leader: PbLeaderResponse| {
-            last_answer = Instant::now();
-            let this = leader.kv.as_ref().map(|kv| (kv.key.clone(), kv.mod_revision));
-            // Skip a repeated leader, because after a failover the new member sends the current one
-            // again.
-            if last == this {
-                return Ok(());
-            }
-            last = this;
-            show.next(&got(leader))
-        };
-        let error = match concurrency::observe(&connection, name, show_new).await {
-            Err(error) => error,
-            Ok(never) => match never {},
-        };
-
-        let failed = connection.endpoint();
-        was_connected |= failed.is_some();
-        if failed.is_some() && begun.elapsed() > PAUSE {
-            // The stream stayed open for a while, so count that as a response even though the
-            // leader did not change.
-            last_answer = Instant::now();
-        }
-        let is_over = last_answer.elapsed() > connection.command_timeout();
-        if error.kind() != Kind::Unreachable || !was_connected || is_over {
+        let leader = observer.next_leader().await;
+        if let Err(error) = leader.and_then(|leader| show.next(&got(leader))) {
             return error.etcdctl_message("elect: observer lost");
         }
-
-        time::sleep(PAUSE).await;
-        connection = cx.endless_connection().elsewhere(failed.as_deref());
     }
 }
 

@@ -4,8 +4,8 @@ use rustix::process::Signal;
 
 use super::{Keys, Pair, keys};
 use crate::support::{
-    Cluster, Member, Proxy, Running, Servers, Terminal, calls_with_code, drop_in, etcdctl, newest,
-    put, revision, run, tool, versions, wait_for, words,
+    Cluster, Member, Proxy, Relay, Running, Servers, Terminal, calls_with_code, count_keys,
+    drop_in, etcdctl, newest, put, revision, run, tool, versions, wait_for, words,
 };
 
 pub(super) static SOURCES: Servers = Servers::new();
@@ -372,4 +372,31 @@ fn make_mirror_works_for_a_user_who_may_only_write() {
         wait_for_key(&destination, &format!("blind/{key}"));
     }
     assert_eq!(calls_with_code(&destination, "Txn", "PermissionDenied"), 1);
+}
+
+#[test]
+#[ignore = "full: large values"]
+fn make_mirror_waits_for_a_source_that_fails_during_the_first_copy() {
+    let mut source = Member::start(&newest(), &[]);
+    let value = "v".repeat(100_000);
+    for number in 0..30 {
+        source.tool(["put", &format!("halfway/{number}"), &value]).run().expect(0);
+    }
+    let destination = SOURCES.newest();
+    let relay = Relay::new(&source.url);
+    relay.cut("halfway/25", 1);
+    let (proxy, resume) = Proxy::pausing(&relay.url());
+    let line = format!(
+        "make-mirror {} --prefix halfway/ --endpoints {}",
+        destination.endpoints[0],
+        proxy.url()
+    );
+    let mut running = Running::start(source.tool(words(&line)));
+    wait_for("the first keys", || count_keys(destination, "halfway/") > 0);
+
+    source.end(Signal::KILL);
+    resume();
+    running.wait_for_stderr("still waiting: connect");
+    source.restart();
+    wait_for("all keys", || count_keys(destination, "halfway/") == 30);
 }

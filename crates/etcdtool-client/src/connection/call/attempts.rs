@@ -18,6 +18,7 @@ use super::retry::{self, Retry};
 use crate::Error;
 use crate::base::error::{Kind, ServerError};
 use crate::connection::deadline::Deadline;
+use crate::connection::response_end::Cuts;
 use crate::rpc::Rpc;
 
 /// Minimum time between two attempts at the same member.
@@ -103,6 +104,7 @@ impl<'a, M: Members> Attempts<'a, M> {
     /// The first answer, or the most helpful error.
     pub(crate) async fn run(mut self) -> Result<M::Answer, CallError> {
         let mut earlier: Option<CallError> = None;
+        let mut cuts = Cuts::default();
         loop {
             while self.may_ask()
                 && let Some((endpoint, session)) = self.ready.pop_front()
@@ -130,7 +132,7 @@ impl<'a, M: Members> Attempts<'a, M> {
                     self.ready.push_back((endpoint, session));
                     continue;
                 }
-                Event::Answered(Err(error)) => (error, true),
+                Event::Answered(Err(error)) => (cuts.count(error), true),
                 Event::Connected(Err(error)) => (error, false),
             };
 

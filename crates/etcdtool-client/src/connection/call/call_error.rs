@@ -114,6 +114,18 @@ impl CallError {
         )
     }
 
+    /// Whether no member has accepted the connection or the login, or the member has no leader. The
+    /// command's next call would wait for the same failure again.
+    pub fn blocks_all_calls(&self) -> bool {
+        self.is(ServerError::NoLeader)
+            || matches!(
+                self.failure,
+                Failure::Dial(_)
+                    | Failure::LogIn(_)
+                    | Failure::Deadline { state: Some(MemberState::NoLeader), .. }
+            )
+    }
+
     /// The endpoint that failed, also if it failed in the log-in.
     pub(crate) fn endpoint(&self) -> Option<&str> {
         match &self.failure {

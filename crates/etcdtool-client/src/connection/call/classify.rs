@@ -24,18 +24,14 @@ fn show_state_hint() -> Message {
     )
 }
 
+/// For etcd-client's unary calls, whose errors name their RPC. An error in a stream can lack the
+/// RPC and would count as an unanswered write, so pass it to [`CallError::of`] instead.
 impl From<etcd_client::Error> for Error {
     fn from(error: etcd_client::Error) -> Self {
         match error {
-            etcd_client::Error::GRpcStatus(status) => status.into(),
+            etcd_client::Error::GRpcStatus(_) => CallError::of(rpc::of_path(""), error).into(),
             other => Self::failed("the call failed").local_cause(other.to_string()),
         }
-    }
-}
-
-impl From<Status> for Error {
-    fn from(status: Status) -> Self {
-        CallError::from_status(rpc::of_path(""), status).into()
     }
 }
 

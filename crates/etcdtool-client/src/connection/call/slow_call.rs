@@ -10,7 +10,7 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use etcd_client::proto::{PbMemberListResponse, PbRangeResponse, PbStatusResponse};
+use etcd_client::proto::{PbMemberListResponse, PbRangeResponse};
 use futures_util::future::join;
 use http::HeaderValue;
 use tokio::time::Instant;
@@ -189,58 +189,5 @@ impl Connection {
     pub(crate) fn slow_call_threshold(&self) -> Duration {
         let third = self.deadline.left().map_or(Duration::MAX, |left| left / 3);
         (self.dial_timeout() / 2).min(third)
-    }
-
-    /// Whether the connected member answers a status request within this time; `None` without a
-    /// connection.
-    pub async fn is_answering(&self, within: Duration) -> Option<bool> {
-        let is_late = |error: Box<CallError>| matches!(error.failure, Failure::Deadline { .. });
-        Some(!self.ask_status(within).await?.is_err_and(is_late))
-    }
-
-    /// Whether the connected server responds in time, and does not report that it has no leader.
-    pub(crate) async fn has_leader(&self, within: Duration) -> bool {
-        match self.ask_status(within).await {
-            // kine reports neither a leader nor a term, so accept term 0.
-            Some(Ok(status)) => status.leader != 0 || status.raft_term == 0,
-            // Newer versions return the status only to some users, so accept a refusal.
-            Some(Err(error)) => error.is_refusal(),
-            None => false,
-        }
-    }
-
-    /// The status of the connected member, without a retry, a log-in or a message.
-    pub async fn status_of_member(&self, within: Duration) -> Option<PbStatusResponse> {
-        self.ask_status(within).await?.ok()
-    }
-
-    /// Whether the connected server is certainly a member, and not etcd's gRPC proxy, whose member
-    /// list has no header.
-    pub async fn is_member(&self, within: Duration) -> bool {
-        let list = self.ask_members(within).await;
-        list.is_some_and(|list| list.header.is_some())
-    }
-
-    /// Whether the connected server is certainly etcd's gRPC proxy.
-    pub async fn is_proxy(&self, within: Duration) -> bool {
-        let list = self.ask_members(within).await;
-        list.is_some_and(|list| is_of_proxy(&list))
-    }
-
-    async fn ask_members(&self, within: Duration) -> Option<PbMemberListResponse> {
-        let live = self.current()?;
-        let token = live.token.value;
-        let deadline = Deadline::after(within);
-        live.session.ask(rpc::MEMBER_LIST, (), token, deadline).await.ok()
-    }
-
-    async fn ask_status(
-        &self,
-        within: Duration,
-    ) -> Option<Result<PbStatusResponse, Box<CallError>>> {
-        let live = self.current()?;
-        let token = live.token.value;
-        let deadline = Deadline::after(within);
-        Some(live.session.ask(rpc::STATUS, (), token, deadline).await)
     }
 }

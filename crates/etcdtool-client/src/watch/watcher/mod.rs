@@ -30,7 +30,7 @@ use crate::base::Reporter;
 use crate::cluster::{Position, Witness};
 use crate::kv::KeyRange;
 use crate::watch::{MAX_FRAGMENT, WatchRequest, WatchResponse, WatchStream};
-use crate::{CallError, Connection, Failure, Result, rpc};
+use crate::{CallError, Connection, Cuts, Failure, Result, rpc};
 
 /// The number of a watch in its [`Watcher`], from 0.
 pub type WatchNumber = usize;
@@ -82,6 +82,8 @@ pub struct Watcher {
     polling: Option<Polling>,
     ready: VecDeque<Message>,
     loss: Option<Loss>,
+    /// The cuts since the last event.
+    cuts: Cuts,
     last_response: Instant,
     was_connected: bool,
     resumable_at: Option<i64>,
@@ -143,6 +145,7 @@ impl Watcher {
             polling: None,
             ready: VecDeque::new(),
             loss: None,
+            cuts: Cuts::default(),
             last_response: Instant::now(),
             was_connected: false,
             resumable_at: None,
@@ -167,10 +170,14 @@ impl Watcher {
         self.connection.endpoint()
     }
 
-    /// Resumes an earlier watch that saw the cluster at `position`. The first connection is then
-    /// retried like a reconnect.
-    pub fn expect_cluster(&mut self, position: &Position) {
+    /// Retries the first connection like a reconnect, because a member has responded before.
+    pub fn expect_member(&mut self) {
         self.was_connected = true;
+    }
+
+    /// Resumes an earlier watch that saw the cluster at `position`.
+    pub fn expect_cluster(&mut self, position: &Position) {
+        self.expect_member();
         self.furthest.advance(position);
     }
 
@@ -196,6 +203,9 @@ impl Watcher {
     pub async fn next(&mut self) -> Result<Message> {
         loop {
             if let Some(message) = self.ready.pop_front() {
+                if !message.response.events.is_empty() {
+                    self.cuts = Cuts::default();
+                }
                 return Ok(message);
             }
             if self.is_idle() {
@@ -211,7 +221,7 @@ impl Watcher {
                     Err(error) => error,
                 },
                 Ok(None) => reconnect::ended(),
-                Err(error) => error,
+                Err(error) => self.cuts.count(error),
             };
             self.reconnect(error).await?;
         }

@@ -22,7 +22,7 @@ fn watcher(policy: RetryPolicy, revisions: &[i64]) -> Watcher {
         dial_timeout: Duration::from_secs(2),
         has_default_dial_timeout: true,
         command_timeout: Duration::from_millis(50),
-        long_timeout: None,
+        has_explicit_timeout: false,
         wait_for_server: Duration::ZERO,
         retries: None,
         keepalive_time: Duration::from_secs(2),

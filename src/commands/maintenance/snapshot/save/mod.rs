@@ -222,7 +222,7 @@ pub(in crate::commands) async fn within_timeout<T>(
 }
 
 fn snapshot_deadline(cx: &Context) -> Deadline {
-    cx.settings().connection.long_timeout.map_or(Deadline::never(), Deadline::in_real_time)
+    cx.settings().connection.explicit_timeout().map_or(Deadline::never(), Deadline::in_real_time)
 }
 
 fn slow_member(endpoint: &Endpoint, deadline: Deadline) -> Error {

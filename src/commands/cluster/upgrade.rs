@@ -14,7 +14,7 @@ use etcdtool_client::cluster::{Minor, Release};
 use etcdtool_client::{Result, auth, kv};
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::health::{
-    Finding, Level, Member, Observation, Scope, collect, describe_checks, judge,
+    Check, Finding, Level, Member, Observation, Scope, collect, describe_checks, judge,
 };
 use etcdtool_cluster::settings::EtcdSettings;
 use etcdtool_cluster::upgrade::{
@@ -169,7 +169,7 @@ fn unknown_flags(seen: &Observation, local: &[LocalMember]) -> Option<Finding> {
         "the flags of {} were not searched: run this on their machines, or use --flags-from",
         others.join(", ")
     );
-    Some(Finding::new(Level::Unknown, "flags", message))
+    Some(Finding::new(Level::Unknown, Check::Flags, message))
 }
 
 /// Reads the etcd settings in the files. A file without any proves nothing, so it is left out with
@@ -215,7 +215,7 @@ async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
         Ok(true) => "authentication is on, so that members of 3.4 and 3.5 cannot run together: stop all members, then start them with 3.5".to_owned(),
         Err(error) => format!("it is unknown whether authentication is on, which forbids a rolling upgrade: {}", error.reason()),
     };
-    Some(Finding::new(Level::Critical, "authentication", message))
+    Some(Finding::new(Level::Critical, Check::Authentication, message))
 }
 
 /// The output of `upgrade check`.

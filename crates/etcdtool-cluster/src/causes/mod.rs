@@ -13,7 +13,7 @@ use serde::Serialize;
 pub use self::start::Sources;
 use etcdtool_client::base::{Message, Suggestion, message};
 
-use crate::health::{Finding, Level, MEMBERS, Member, Observation, QUORUM};
+use crate::health::{Check, Finding, Level, Member, Observation};
 use crate::quorum::majority;
 
 /// The cause ID for a member that does not respond. Its log or its files can show why.
@@ -167,12 +167,14 @@ impl Diagnosis {
     pub fn further_findings(&self) -> Vec<Finding> {
         let is_named = |finding: &Finding| {
             let restates = |cause: &Cause| match cause.id {
-                NO_QUORUM => [QUORUM, MEMBERS, "leader"].contains(&finding.check),
-                MEMBER_DOWN if finding.check == QUORUM => true,
-                MEMBER_DOWN => finding.check == MEMBERS && finding.member == cause.member,
+                NO_QUORUM => {
+                    [Check::Quorum, Check::Members, Check::Leader].contains(&finding.check)
+                }
+                MEMBER_DOWN if finding.check == Check::Quorum => true,
+                MEMBER_DOWN => finding.check == Check::Members && finding.member == cause.member,
                 separate::ID if cause.member.is_some() => {
-                    finding.check == QUORUM
-                        || (finding.check == MEMBERS && finding.member == cause.member)
+                    finding.check == Check::Quorum
+                        || (finding.check == Check::Members && finding.member == cause.member)
                 }
                 _ => cause.summary == finding.message,
             };

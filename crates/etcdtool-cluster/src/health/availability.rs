@@ -2,7 +2,8 @@
 
 use etcdtool_client::base::{Suggestion, counted, message};
 
-use super::findings::{Finding, LEADER, Level, MEMBERS, QUORUM, login_advice, notable, readable};
+use super::check::Check;
+use super::findings::{Finding, Level, login_advice, notable, readable};
 use super::observation::{Member, Observation, Problem, ProblemKind, count_quorum, has_quorum};
 use super::peers::fault_tolerance;
 use crate::Presence;
@@ -35,17 +36,19 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             seen.other_clusters.join(", ")
         );
         findings.push(
-            Finding::new(Level::Critical, MEMBERS, message).command(Suggestion::on_cluster("ping")),
+            Finding::new(Level::Critical, Check::Members, message)
+                .command(Suggestion::on_cluster("ping")),
         );
     }
     findings.extend(seen.copies.iter().map(|[first, other]| {
-        Finding::new(Level::Critical, MEMBERS, describe_copy(first, other))
+        Finding::new(Level::Critical, Check::Members, describe_copy(first, other))
             .command(Suggestion::on_cluster("endpoint status"))
     }));
     findings.extend(seen.undecided.iter().map(|[first, other]| {
         let message =
             format!("{first} and {other} have the same IDs, and were not shown to be one server");
-        Finding::new(Level::Note, MEMBERS, message).command(Suggestion::on_cluster("health --deep"))
+        Finding::new(Level::Note, Check::Members, message)
+            .command(Suggestion::on_cluster("health --deep"))
     }));
 
     findings.push(leader(members).unwrap_or_else(|| stability(members, seen)));
@@ -60,7 +63,7 @@ pub(super) fn check_voters(seen: &Observation, expected: usize) -> Option<Findin
     if seen.is_kine || seen.proxy.is_some() {
         let server = if seen.is_kine { "kine" } else { "the gRPC proxy" };
         let message = format!("--members cannot be checked, because {server} lists no voters");
-        return Some(Finding::new(Level::Unknown, QUORUM, message));
+        return Some(Finding::new(Level::Unknown, Check::Quorum, message));
     }
 
     let voters = members.iter().filter(|member| !member.is_learner).count();
@@ -71,7 +74,7 @@ pub(super) fn check_voters(seen: &Observation, expected: usize) -> Option<Findin
     let voters = counted(voters, "voter", "voters");
     let message = format!("the cluster has {voters}, but --members expects {expected}");
     Some(
-        Finding::new(Level::Critical, MEMBERS, message)
+        Finding::new(Level::Critical, Check::Members, message)
             .command(Suggestion::on_cluster("member list")),
     )
 }
@@ -82,11 +85,11 @@ fn unlisted(problem: &Problem) -> Finding {
     let finding = match problem.kind {
         ProblemKind::NoQuorum => {
             let message = format!("the cluster has no quorum: {reason}");
-            Finding::new(Level::Critical, QUORUM, message)
+            Finding::new(Level::Critical, Check::Quorum, message)
         }
         _ => {
             let message = format!("the members cannot be listed: {reason}");
-            Finding::new(Level::Unknown, QUORUM, message)
+            Finding::new(Level::Unknown, Check::Quorum, message)
         }
     };
     with_log_in(finding, problem).command(Suggestion::on_cluster("ping"))
@@ -103,20 +106,20 @@ fn with_log_in(finding: Finding, problem: &Problem) -> Finding {
 /// Returns the quorum and member findings when the gRPC proxy hides all members but one.
 fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
     let quorum = match members.iter().find_map(|it| it.read_seconds.as_ref().err()) {
-        None => Finding::new(Level::Ok, QUORUM, "the cluster has a quorum"),
+        None => Finding::new(Level::Ok, Check::Quorum, "the cluster has a quorum"),
         Some(problem) => {
             let level = match problem.kind {
                 ProblemKind::Refused => Level::Unknown,
                 _ => Level::Critical,
             };
             let message = format!("a read through the proxy has failed: {}", problem.reason);
-            with_log_in(Finding::new(level, QUORUM, message), problem)
+            with_log_in(Finding::new(level, Check::Quorum, message), problem)
         }
     };
     let message = format!(
         "{proxy} is etcd's gRPC proxy, which hides the members: set --endpoints to their addresses to check them"
     );
-    [quorum, Finding::new(Level::Unknown, MEMBERS, message)]
+    [quorum, Finding::new(Level::Unknown, Check::Members, message)]
 }
 
 fn quorum(members: &[Member]) -> Finding {
@@ -158,7 +161,7 @@ fn quorum(members: &[Member]) -> Finding {
         };
         let lacks_voter = quorum.healthy + unknown < all || untried > 0;
         let level = if lacks_voter || all == 2 { Level::Warn } else { Level::Ok };
-        return Finding::new(level, QUORUM, message);
+        return Finding::new(level, Check::Quorum, message);
     }
 
     let problems = members
@@ -168,16 +171,16 @@ fn quorum(members: &[Member]) -> Finding {
     match problems {
         Some(problem) if problem.kind == ProblemKind::Refused => {
             let message = format!("a read was refused: {}", problem.reason);
-            with_log_in(Finding::new(Level::Unknown, QUORUM, message), problem)
+            with_log_in(Finding::new(Level::Unknown, Check::Quorum, message), problem)
         }
         Some(problem) if up >= needed => {
             let reason = &problem.reason;
             let message = format!("{respond}, but the cluster confirms no request: {reason}");
-            Finding::new(Level::Critical, QUORUM, message)
+            Finding::new(Level::Critical, Check::Quorum, message)
         }
         _ => {
             let message = format!("the cluster has no quorum: {respond}, and {needed} are needed");
-            Finding::new(Level::Critical, QUORUM, message).advice(message!(
+            Finding::new(Level::Critical, Check::Quorum, message).advice(message!(
                 "if the others are lost for good, `{}` continues from a survivor: see `{}`",
                 Suggestion::local("member recover"),
                 Suggestion::local("help lost-majority")
@@ -202,12 +205,12 @@ fn read(member: &Member) -> Option<(f64, Finding)> {
             (f64::INFINITY, Level::Warn, message)
         }
     };
-    let finding = Finding::of(member, level, "reads", message);
+    let finding = Finding::of(member, level, Check::Reads, message);
     Some((seconds, finding.command(Suggestion::on_cluster("diagnose"))))
 }
 
 fn problem_of(member: &Member) -> Option<Finding> {
-    let finding = |message: &str| Finding::of(member, Level::Warn, MEMBERS, message);
+    let finding = |message: &str| Finding::of(member, Level::Warn, Check::Members, message);
     if member.name.is_empty() && !member.is_up() {
         return Some(finding("has not started yet").command(Suggestion::on_cluster("member list")));
     }
@@ -227,7 +230,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
                 _ => "was not checked",
             };
             let message = format!("{state}: {}", problem.reason);
-            Some(Finding::of(member, Level::Unknown, MEMBERS, message))
+            Some(Finding::of(member, Level::Unknown, Check::Members, message))
         }
         Err(problem) if !member.is_up() => {
             let finding = finding(&format!("does not respond: {}", problem.reason));
@@ -236,7 +239,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
         Err(problem) => {
             let message =
                 format!("does not return its status, which most checks need: {}", problem.reason);
-            Some(Finding::of(member, Level::Unknown, "status", message))
+            Some(Finding::of(member, Level::Unknown, Check::Status, message))
         }
     }
 }
@@ -246,9 +249,9 @@ fn leader(members: &[Member]) -> Option<Finding> {
     let statuses = || members.iter().filter_map(|it| it.status.as_ref().ok());
     if statuses().next().is_none() {
         let message = "the leader is unknown, since no member has returned its status";
-        Some(Finding::new(Level::Unknown, LEADER, message))
+        Some(Finding::new(Level::Unknown, Check::Leader, message))
     } else if statuses().all(|status| status.leader.is_none()) {
-        let finding = Finding::new(Level::Critical, LEADER, "the cluster has no leader");
+        let finding = Finding::new(Level::Critical, Check::Leader, "the cluster has no leader");
         Some(finding.command(Suggestion::on_cluster("endpoint status --cluster")))
     } else {
         None
@@ -263,7 +266,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         let changes = counted(recent as u64, "change", "changes");
         let within = seen.sample_seconds;
         let message = format!("{changes} of the leader within {within:.0} s");
-        return Finding::new(Level::Warn, LEADER, message)
+        return Finding::new(Level::Warn, Check::Leader, message)
             .command(Suggestion::on_cluster("endpoint status --cluster"));
     }
 
@@ -278,7 +281,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     {
         let changes = counted(changes as u64, "change", "changes");
         let message = format!("{changes} of the leader");
-        let finding = Finding::new(Level::Warn, LEADER, message).since(Some(started as i64));
+        let finding = Finding::new(Level::Warn, Check::Leader, message).since(Some(started as i64));
         return finding.command(Suggestion::on_cluster("endpoint status --cluster"));
     }
 
@@ -289,7 +292,7 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
         }
         None => "the leader is not among the members that respond".to_owned(),
     };
-    Finding::new(Level::Ok, LEADER, message)
+    Finding::new(Level::Ok, Check::Leader, message)
 }
 
 /// The changes of the leader that a member has seen since its start, and the Unix time of that

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use etcdtool_client::base::{Suggestion, counted, readable_duration};
 
+use super::check::Check;
 use super::findings::{Finding, Level};
 use super::observation::{Backups, Observation};
 
-pub(crate) const BACKUPS: &str = "backups";
 const HOUR: u64 = 3600;
 const DAY: u64 = 24 * HOUR;
 
@@ -16,7 +16,7 @@ pub(super) fn check(seen: &Observation, max_age: Duration) -> Vec<Finding> {
 }
 
 fn judge(Backups { directory, newest }: &Backups, now: i64, max_age: Duration) -> Finding {
-    let finding = |level, message: &str| Finding::new(level, BACKUPS, message);
+    let finding = |level, message: &str| Finding::new(level, Check::Backups, message);
     let finding = match newest {
         None => finding(Level::Warn, "there is no good backup of this cluster"),
         Some(time) if now.saturating_sub(*time) as f64 > max_age.as_secs_f64() => {

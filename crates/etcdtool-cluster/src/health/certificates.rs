@@ -5,10 +5,10 @@ use std::time::Duration;
 use etcdtool_client::base::{counted, time};
 use etcdtool_client::expires_soon;
 
+use super::check::Check;
 use super::findings::{Finding, Level, notable};
 use super::observation::Observation;
 
-const CERTIFICATES: &str = "certificates";
 const DAY: i64 = 24 * 3600;
 
 /// `limit` is the user's choice of how long before its expiry a certificate is a warning.
@@ -31,7 +31,7 @@ pub(super) fn check(seen: &Observation, limit: Option<Duration>) -> Vec<Finding>
     let unchecked = seen.certificates.iter().filter_map(|certificate| {
         let reason = &certificate.end.as_ref().err()?.reason;
         let message = format!("{} was not checked: {reason}", certificate.name);
-        Some(Finding::new(Level::Unknown, CERTIFICATES, message))
+        Some(Finding::new(Level::Unknown, Check::Certificates, message))
     });
     // Negate the time, so that the certificate that expires first ranks highest.
     let all = of_servers.chain(of_client).chain(others);
@@ -45,7 +45,7 @@ pub(super) fn check(seen: &Observation, limit: Option<Duration>) -> Vec<Finding>
             certificate.name,
             certificate.flaws.join(", and ")
         );
-        findings.push(Finding::new(Level::Note, CERTIFICATES, message).aside());
+        findings.push(Finding::new(Level::Note, Check::Certificates, message).aside());
     }
     findings
 }
@@ -70,7 +70,7 @@ impl Clock {
     fn judge(&self, subject: &str, start: Option<i64>, end: i64) -> Finding {
         if end <= self.now {
             let message = format!("{subject} has expired");
-            return Finding::new(Level::Critical, CERTIFICATES, message).since(Some(end));
+            return Finding::new(Level::Critical, Check::Certificates, message).since(Some(end));
         }
 
         let left = end.saturating_sub(self.now);
@@ -81,6 +81,6 @@ impl Clock {
         let level = if is_soon { Level::Warn } else { Level::Ok };
         let day = time::date(end);
         let days = counted(left / DAY, "day", "days");
-        Finding::new(level, CERTIFICATES, format!("{subject} expires on {day}, in {days}"))
+        Finding::new(level, Check::Certificates, format!("{subject} expires on {day}, in {days}"))
     }
 }

@@ -4,10 +4,10 @@
 //! So each clock is known to about a second, and a difference of more than three seconds is always
 //! found.
 
+use super::check::Check;
 use super::findings::{Finding, Level};
 use super::observation::{Member, Observation};
 
-const CLOCK: &str = "clock";
 /// The largest tolerated difference, in seconds. etcd logs a warning at the same threshold.
 pub(crate) const MAX_CLOCK_DIFFERENCE: f64 = 1.0;
 
@@ -38,11 +38,11 @@ fn compare(clocks: &[(&Member, [f64; 2])]) -> Option<Finding> {
             "the clock of {ahead} is at least {:.0} s ahead of the clock of {behind}",
             least - most
         );
-        return Some(Finding::new(Level::Warn, CLOCK, message));
+        return Some(Finding::new(Level::Warn, Check::Clock, message));
     }
     let (_, highest) = upper_bounds().max_by(by_bound)?;
     let (_, lowest) = lower_bounds().min_by(by_bound)?;
     let limit = highest - lowest;
     let message = format!("the clocks of the members differ by less than {limit:.1} s");
-    Some(Finding::new(Level::Ok, CLOCK, message))
+    Some(Finding::new(Level::Ok, Check::Clock, message))
 }

@@ -8,24 +8,9 @@ use etcdtool_client::identify;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::check::Check;
 use super::observation::Member;
 use crate::thresholds::Severity;
-
-/// The checks without whose results no verdict is possible.
-pub const QUORUM: &str = "quorum";
-pub(super) const LEADER: &str = "leader";
-/// This check runs only on request.
-pub(super) const DATA: &str = "data";
-
-pub const MEMBERS: &str = "members";
-pub const VERSIONS: &str = "versions";
-
-/// The names of all checks.
-#[rustfmt::skip]
-pub const CHECKS: &[&str] = &[
-    QUORUM, MEMBERS, "status", LEADER, "alarms", "space", "fragmentation", "raft_lag", "metrics", "disk", "network", "cpu", "reads",
-    "requests", "certificates", "clock", VERSIONS, "backups", DATA,
-];
 
 /// The remedy for a check that the cluster has refused for this reason.
 pub(crate) fn login_advice(reason: &str) -> &'static str {
@@ -79,8 +64,7 @@ impl Level {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub level: Level,
-    /// Name of the check.
-    pub check: &'static str,
+    pub check: Check,
     /// Name of the member, or its ID; `None` for the whole cluster.
     pub member: Option<String>,
     /// A sentence that names the member.
@@ -98,7 +82,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub fn new(level: Level, check: &'static str, message: impl Into<String>) -> Self {
+    pub fn new(level: Level, check: Check, message: impl Into<String>) -> Self {
         Self {
             level,
             check,
@@ -116,7 +100,7 @@ impl Finding {
     pub(crate) fn of(
         member: &Member,
         level: Level,
-        check: &'static str,
+        check: Check,
         message: impl std::fmt::Display,
     ) -> Self {
         let name = member.shown_name();
@@ -128,7 +112,7 @@ impl Finding {
 
     /// Whether the finding is a note about the release of etcd, which stays until the next upgrade.
     pub fn is_release_note(&self) -> bool {
-        self.level == Level::Note && self.check == VERSIONS
+        self.level == Level::Note && self.check == Check::Versions
     }
 
     /// Keeps a note out of a script's stdout, because a sound cluster can have the note for good,
@@ -214,7 +198,7 @@ pub fn verdict(findings: &[Finding]) -> Verdict {
         Verdict::Unknown
     } else if has(Level::Warn) {
         Verdict::Degraded
-    } else if is_unknown(findings, MEMBERS) {
+    } else if is_unknown(findings, Check::Members) {
         Verdict::Unknown
     } else {
         Verdict::Healthy
@@ -223,12 +207,11 @@ pub fn verdict(findings: &[Finding]) -> Verdict {
 
 /// Whether the cluster was shown to work. Single members may be down, or not reached from here.
 pub fn is_working(findings: &[Finding]) -> bool {
-    let is_open = |check| is_unknown(findings, check);
-    not_excluded(findings).all(|it| it.level < Level::Critical)
-        && ![QUORUM, LEADER, DATA].into_iter().any(is_open)
+    let is_open = |it: &Finding| it.level == Level::Unknown && it.check.is_needed_for_verdict();
+    not_excluded(findings).all(|it| it.level < Level::Critical && !is_open(it))
 }
 
-fn is_unknown(findings: &[Finding], check: &str) -> bool {
+fn is_unknown(findings: &[Finding], check: Check) -> bool {
     not_excluded(findings).any(|it| it.check == check && it.level == Level::Unknown)
 }
 
@@ -244,21 +227,21 @@ mod tests {
     #[test]
     fn verdict_is_that_of_the_worst_finding() {
         let finding = |level, check| Finding::new(level, check, "");
-        let optional = finding(Level::Unknown, "metrics");
-        let open = finding(Level::Unknown, QUORUM);
-        let warning = finding(Level::Warn, "space");
-        let critical = finding(Level::Critical, "alarms");
-        let unreached = finding(Level::Unknown, MEMBERS);
+        let optional = finding(Level::Unknown, Check::Metrics);
+        let open = finding(Level::Unknown, Check::Quorum);
+        let warning = finding(Level::Warn, Check::Space);
+        let critical = finding(Level::Critical, Check::Alarms);
+        let unreached = finding(Level::Unknown, Check::Members);
         for (findings, expected) in [
-            (vec![finding(Level::Note, "disk")], Verdict::Healthy),
-            (vec![finding(Level::Unknown, DATA)], Verdict::Unknown),
+            (vec![finding(Level::Note, Check::Disk)], Verdict::Healthy),
+            (vec![finding(Level::Unknown, Check::Data)], Verdict::Unknown),
             (vec![unreached.clone()], Verdict::Unknown),
             (vec![unreached, warning.clone()], Verdict::Degraded),
             (vec![optional.clone()], Verdict::Healthy),
             (vec![optional, warning.clone()], Verdict::Degraded),
             (vec![open.clone(), warning.clone()], Verdict::Unknown),
             (vec![open, warning, critical], Verdict::Unhealthy),
-            (vec![finding(Level::Unknown, LEADER)], Verdict::Unknown),
+            (vec![finding(Level::Unknown, Check::Leader)], Verdict::Unknown),
         ] {
             assert_eq!(verdict(&findings), expected, "{findings:?}");
         }
@@ -267,9 +250,9 @@ mod tests {
     #[test]
     fn excluded_finding_of_any_level_does_not_count() {
         for level in [Level::Unknown, Level::Warn, Level::Critical] {
-            for check in [MEMBERS, LEADER, DATA] {
+            for check in [Check::Members, Check::Leader, Check::Data] {
                 let excluded = Finding { is_excluded: true, ..Finding::new(level, check, "") };
-                let findings = [excluded, Finding::new(Level::Warn, "space", "")];
+                let findings = [excluded, Finding::new(Level::Warn, Check::Space, "")];
                 assert_eq!(verdict(&findings[..1]), Verdict::Healthy, "{findings:?}");
                 assert_eq!(verdict(&findings), Verdict::Degraded, "{findings:?}");
             }

@@ -6,7 +6,8 @@ use std::time::{Duration, Instant};
 use etcdtool_client::kv;
 use etcdtool_client::{Connector, Error};
 
-use super::findings::{DATA, Finding, Level, readable};
+use super::check::Check;
+use super::findings::{Finding, Level, readable};
 use super::observation::{Data, Member, Observation, Problem};
 use super::timing::Latency;
 use crate::Presence;
@@ -57,17 +58,17 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         Ok(seconds) => {
             let message = format!("needs {} for a read of its database", readable(*seconds));
             let level = READ.severity(kine.own_time(*seconds)).into();
-            Finding::of(kine, level, "reads", message)
+            Finding::of(kine, level, Check::Reads, message)
         }
         Err(problem) => {
             let message = format!("does not serve reads: {}", problem.reason);
-            Finding::of(kine, Level::Critical, "reads", message)
+            Finding::of(kine, Level::Critical, Check::Reads, message)
         }
     });
     let mut findings = Vec::new();
     if seen.data.is_some() {
         let message = format!("the data was not compared: {MISSING}");
-        findings.push(Finding::new(Level::Unknown, DATA, message));
+        findings.push(Finding::new(Level::Unknown, Check::Data, message));
     }
     findings.extend(reads);
     findings

@@ -8,6 +8,7 @@ mod availability;
 mod backups;
 mod bundle;
 mod certificates;
+mod check;
 mod clock;
 mod collect;
 mod expiry;
@@ -27,13 +28,11 @@ mod unreached;
 mod versions;
 mod work;
 
-pub(crate) use backups::BACKUPS;
 pub use bundle::{load, save};
+pub use check::Check;
 pub(crate) use clock::MAX_CLOCK_DIFFERENCE;
 pub use collect::{HealthTarget, Scope, collect};
-pub use findings::{
-    CHECKS, Finding, Level, MEMBERS, QUORUM, VERSIONS, Verdict, is_working, not_excluded, verdict,
-};
+pub use findings::{Finding, Level, Verdict, is_working, not_excluded, verdict};
 pub(crate) use findings::{login_advice, readable};
 pub use metrics::Metrics;
 pub use observation::{
@@ -75,7 +74,6 @@ fn judge_with(seen: &Observation, limits: &Limits) -> Vec<Finding> {
     ]
     .concat();
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.level));
-    debug_assert!(findings.iter().all(|it| CHECKS.contains(&it.check)));
     findings
 }
 
@@ -86,9 +84,9 @@ pub fn judge_excluding(seen: &Observation, limits: &Limits, excluded: &[String])
     let mut findings = judge_with(seen, limits);
     for finding in &mut findings {
         let is_critical = finding.level == Level::Critical;
-        let is_essential =
-            finding.check == QUORUM || (is_critical && (seen.is_kine || finding.check == MEMBERS));
-        finding.is_excluded = !is_essential && excluded.iter().any(|it| it == finding.check);
+        let is_essential = finding.check == Check::Quorum
+            || (is_critical && (seen.is_kine || finding.check == Check::Members));
+        finding.is_excluded = !is_essential && excluded.iter().any(|it| it == finding.check.name());
     }
     findings
 }
@@ -108,8 +106,8 @@ pub fn describe_checks(seen: &Observation, findings: &[Finding]) -> String {
     let is_open = |check| findings.iter().any(|it| it.check == check && it.level == Level::Unknown);
     let mut checks = Vec::new();
     for finding in &findings {
-        if !is_open(finding.check) && !checks.contains(&finding.check) {
-            checks.push(finding.check);
+        if !is_open(finding.check) && !checks.contains(&finding.check.name()) {
+            checks.push(finding.check.name());
         }
     }
     let checks = checks.join(", ").replace('_', " ");

@@ -3,11 +3,10 @@
 
 use etcdtool_client::base::Suggestion;
 
+use super::check::Check;
 use super::findings::{Finding, Level};
 use super::observation::{Member, Observation, count_quorum};
 use crate::links::Links;
-
-const NETWORK: &str = "network";
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
@@ -18,7 +17,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             "and {} cannot connect to each other, so the cluster may not survive the failure of another member",
             other.shown_name()
         );
-        let finding = Finding::of(one, level, NETWORK, message).aside();
+        let finding = Finding::of(one, level, Check::Network, message).aside();
         findings.push(finding.command(Suggestion::on_cluster("diagnose")));
     }
 
@@ -28,7 +27,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
                 "cannot be reached by the other members at its peer URL {}",
                 member.peer_urls.join(",")
             );
-            let finding = Finding::of(member, Level::Note, NETWORK, message).aside();
+            let finding = Finding::of(member, Level::Note, Check::Network, message).aside();
             findings.push(finding.command(Suggestion::on_cluster("diagnose")));
         }
     }

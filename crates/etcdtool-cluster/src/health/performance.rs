@@ -2,6 +2,7 @@
 
 use etcdtool_client::base::Suggestion;
 
+use super::check::Check;
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, has_quorum};
 use crate::activity::Activity;
@@ -9,12 +10,9 @@ use crate::thresholds::{
     BACKEND_COMMIT, FAILED_PROPOSALS, FAILED_REQUESTS_PERCENT, Threshold, WAL_FSYNC,
 };
 
-const METRICS: &str = "metrics";
-const REQUESTS: &str = "requests";
-
 /// A check on a 99th-percentile latency, measured in seconds.
 struct Percentile {
-    check: &'static str,
+    check: Check,
     purpose: &'static str,
     value: fn(&Activity) -> Option<f64>,
     threshold: Threshold,
@@ -23,19 +21,19 @@ struct Percentile {
 fn percentiles(round_trip: Threshold) -> [Percentile; 3] {
     [
         Percentile {
-            check: "disk",
+            check: Check::Disk,
             purpose: "to sync its log to the disk",
             value: |activity| activity.wal_fsync_p99,
             threshold: WAL_FSYNC,
         },
         Percentile {
-            check: "disk",
+            check: Check::Disk,
             purpose: "to commit to its database",
             value: |activity| activity.backend_commit_p99,
             threshold: BACKEND_COMMIT,
         },
         Percentile {
-            check: "network",
+            check: Check::Network,
             purpose: "for a round trip to another member",
             value: |activity| activity.peer_round_trip_p99,
             threshold: round_trip,
@@ -55,7 +53,7 @@ pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
             && seen.proxy.is_none()
         {
             let message = format!("returns no metrics: {}", problem.reason);
-            findings.push(Finding::of(member, Level::Unknown, METRICS, message));
+            findings.push(Finding::of(member, Level::Unknown, Check::Metrics, message));
         }
     }
 
@@ -96,7 +94,7 @@ fn proposals((member, activity): (&Member, &Activity)) -> Option<(f64, Finding)>
     let failed = activity.failed_proposals_per_second?;
     let message = format!("has {failed:.1} failed proposals per second");
     let level = FAILED_PROPOSALS.severity(failed).into();
-    let finding = Finding::of(member, level, REQUESTS, message);
+    let finding = Finding::of(member, level, Check::Requests, message);
     Some((failed, finding.command(Suggestion::on_cluster("diagnose"))))
 }
 
@@ -108,7 +106,7 @@ fn requests(member: &Member, activity: &Activity, seconds: f64) -> Option<(f64, 
         message += &format!(", most often {} with {}", call.method, call.code);
     }
     let level = failure_level(member, activity, seconds);
-    let finding = Finding::of(member, level, REQUESTS, message);
+    let finding = Finding::of(member, level, Check::Requests, message);
     Some((failed / all.max(1.0), finding.command(Suggestion::on_cluster("diagnose"))))
 }
 

@@ -2,11 +2,10 @@
 
 use etcdtool_client::base::{Suggestion, counted};
 
-use super::findings::{DATA, Finding, Level, notable};
+use super::check::Check;
+use super::findings::{Finding, Level, notable};
 use super::observation::{Data, Member, Observation, Status};
 use crate::thresholds::RAFT_LAG;
-
-const LOG: &str = "raft_lag";
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
@@ -38,14 +37,14 @@ fn lags(members: &[Member]) -> Vec<Finding> {
             _ => format!("is {entries} behind the leader"),
         };
         let level = RAFT_LAG.severity(lag as f64).into();
-        let finding = Finding::of(member, level, LOG, message);
+        let finding = Finding::of(member, level, Check::RaftLag, message);
         Some((lag as f64, finding.command(Suggestion::on_cluster("endpoint status --cluster"))))
     };
     notable(members.iter().filter_map(lag))
 }
 
 fn data(data: &Data, members: &[Member]) -> Finding {
-    let finding = |level, message: &str| Finding::new(level, DATA, message);
+    let finding = |level, message: &str| Finding::new(level, Check::Data, message);
     match data {
         Data::Equal if members.iter().any(|it| it.is_learner) => {
             finding(Level::Ok, "all voters have the same data; learners cannot be compared")

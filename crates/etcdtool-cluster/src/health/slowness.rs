@@ -6,6 +6,7 @@
 
 use etcdtool_client::base::Suggestion;
 
+use super::check::Check;
 use super::findings::{Finding, Level, readable};
 use super::observation::{Member, Observation};
 use super::replication;
@@ -93,14 +94,14 @@ impl Compared<'_> {
             let message = format!(
                 "typically delays its responses by {own}, the others by {others} at most: it lacks CPU"
             );
-            return Some(self.outlier("cpu", &message, CPU));
+            return Some(self.outlier(Check::Cpu, &message, CPU));
         }
         if !self.leads() {
             return None;
         }
         let own = readable(CPU(self.member)?);
         let message = format!("leads, and typically delays its responses by {own}");
-        Some(Finding::of(self.member, Level::Ok, "cpu", message))
+        Some(Finding::of(self.member, Level::Ok, Check::Cpu, message))
     }
 
     fn disk(&self) -> Option<Finding> {
@@ -108,9 +109,9 @@ impl Compared<'_> {
         let message = format!("needs {} on average to sync its log to the disk", readable(sync));
         if stands_out && let Some(slowest) = self.slowest_sync_of_others() {
             let message = format!("{message}, the others {} at most", readable(slowest));
-            return Some(self.outlier("disk", &message, DISK));
+            return Some(self.outlier(Check::Disk, &message, DISK));
         }
-        let finding = Finding::of(self.member, Level::Note, "disk", message);
+        let finding = Finding::of(self.member, Level::Note, Check::Disk, message);
         Some(finding.command(Suggestion::on_cluster("diagnose")))
     }
 
@@ -127,7 +128,7 @@ impl Compared<'_> {
             Level::from(limit.severity(own / 2.0 - (own - time))).max(Level::Note)
         };
         let message = format!("needs about {} for a round trip to {partner}", readable(time));
-        let finding = Finding::of(self.member, level, "network", message);
+        let finding = Finding::of(self.member, level, Check::Network, message);
         (time >= limit.warning).then(|| finding.command(Suggestion::on_cluster("diagnose")))
     }
 
@@ -140,7 +141,7 @@ impl Compared<'_> {
         self.others(measure).map(|(_, it)| it).reduce(f64::max)
     }
 
-    fn outlier(&self, check: &'static str, message: &str, measure: Measure) -> Finding {
+    fn outlier(&self, check: Check, message: &str, measure: Measure) -> Finding {
         let fastest = self.others(measure).min_by(|one, other| one.1.total_cmp(&other.1));
         match fastest {
             Some((fastest, _)) if self.leads() => {

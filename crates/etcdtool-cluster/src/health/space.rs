@@ -4,14 +4,11 @@ use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::maintenance::AlarmKind;
 
+use super::check::Check;
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, Status, StrayAlarm};
 use crate::corruption::{Standing, compare_members};
 use crate::thresholds::Threshold;
-
-const ALARMS: &str = "alarms";
-const SPACE: &str = "space";
-const FRAGMENTATION: &str = "fragmentation";
 
 /// The largest acceptable unused fraction of a database file, if more than `SMALL` bytes are in
 /// use.
@@ -42,7 +39,7 @@ pub(super) fn check(seen: &Observation, limit: Threshold) -> Vec<Finding> {
     let mut findings: Vec<_> = members.iter().flat_map(|it| alarms(it, seen)).collect();
     findings.extend(seen.stray_alarms.iter().map(|it| stray_alarm(it, seen)));
     if findings.is_empty() {
-        findings.push(Finding::new(Level::Ok, ALARMS, "no alarm is raised"));
+        findings.push(Finding::new(Level::Ok, Check::Alarms, "no alarm is raised"));
     }
     let sizes = statuses
         .clone()
@@ -73,7 +70,7 @@ fn alarms<'a>(member: &'a Member, seen: &'a Observation) -> impl Iterator<Item =
             AlarmKind::Other(_) => ("", "alarm list"),
         };
         let message = format!("has raised the alarm {alarm}{effect}");
-        Finding::of(member, Level::Critical, ALARMS, message)
+        Finding::of(member, Level::Critical, Check::Alarms, message)
             .command(Suggestion::on_cluster(command))
     })
 }
@@ -104,7 +101,7 @@ fn member_corruption(member: &Member, seen: &Observation) -> Finding {
 }
 
 fn corruption_finding(message: String) -> Finding {
-    Finding::new(Level::Critical, ALARMS, message)
+    Finding::new(Level::Critical, Check::Alarms, message)
         .advice(message!("`{}` has the steps", Suggestion::local("help troubleshooting")))
         .command(compare_members())
 }
@@ -129,7 +126,7 @@ fn stray_alarm(StrayAlarm { member, kind }: &StrayAlarm, seen: &Observation) -> 
     if seen.proxy.is_some() {
         let message =
             format!("{member} has raised the alarm {kind}: the cluster accepts no more writes");
-        return Finding::new(Level::Critical, ALARMS, message)
+        return Finding::new(Level::Critical, Check::Alarms, message)
             .command(Suggestion::on_cluster("alarm list"));
     }
     let message = format!(
@@ -137,7 +134,7 @@ fn stray_alarm(StrayAlarm { member, kind }: &StrayAlarm, seen: &Observation) -> 
     );
     let command = Suggestion::on_cluster("alarm disarm --member").arg(member);
     let command = command.words("--type").arg(kind.name().to_lowercase());
-    Finding::new(Level::Critical, ALARMS, message).command(command)
+    Finding::new(Level::Critical, Check::Alarms, message).command(command)
 }
 
 /// Reports a CORRUPT alarm that names no listed member. etcd uses the ID 0 if it cannot tell which
@@ -188,7 +185,7 @@ fn size(
         let time = readable(seconds.round());
         message += &format!(", and the rest lasts {time} at the current rate of writes");
     }
-    let finding = Finding::of(member, level, SPACE, message);
+    let finding = Finding::of(member, level, Check::Space, message);
     let command = if unused(status) > MAX_UNUSED { "defrag --cluster" } else { "space" };
     Some((used, finding.command(Suggestion::on_cluster(command))))
 }
@@ -209,7 +206,7 @@ fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)>
         unused * 100.0,
         bytes(status.db_size)
     );
-    let finding = Finding::of(member, level, FRAGMENTATION, message).aside();
+    let finding = Finding::of(member, level, Check::Fragmentation, message).aside();
     (status.db_size > 0)
         .then(|| (unused, finding.command(Suggestion::on_cluster("defrag --cluster"))))
 }

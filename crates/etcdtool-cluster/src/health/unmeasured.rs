@@ -1,22 +1,8 @@
 //! The checks that apply to a cluster, but have no measurement.
 
-use super::findings::{Finding, LEADER, VERSIONS};
+use super::check::{Check, Measured};
+use super::findings::Finding;
 use super::observation::Observation;
-
-/// Checks that produce a finding even if all is well.
-const OF_EACH_CLUSTER: [&str; 10] = [
-    LEADER,
-    "alarms",
-    "space",
-    "fragmentation",
-    "raft_lag",
-    "disk",
-    "cpu",
-    "reads",
-    "requests",
-    VERSIONS,
-];
-const OF_SEVERAL_MEMBERS: [&str; 2] = ["network", "clock"];
 
 /// Returns the names of the applicable checks that produced no finding.
 pub fn unmeasured(seen: &Observation, findings: &[Finding]) -> Vec<&'static str> {
@@ -24,10 +10,11 @@ pub fn unmeasured(seen: &Observation, findings: &[Finding]) -> Vec<&'static str>
         return Vec::new();
     }
     let members = seen.members.as_deref().unwrap_or_default();
-    let mut checks = OF_EACH_CLUSTER.to_vec();
+    let of = |measured| Check::all().filter(move |check| check.measured() == measured);
+    let mut checks: Vec<_> = of(Measured::InEachCluster).collect();
     if members.len() > 1 {
-        checks.extend(OF_SEVERAL_MEMBERS);
+        checks.extend(of(Measured::WithSeveralMembers));
     }
     checks.retain(|check| findings.iter().all(|finding| finding.check != *check));
-    checks
+    checks.into_iter().map(Check::name).collect()
 }

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use etcdtool_client::cluster::{has_fix, version_numbers};
 
-use super::findings::{Finding, Level, VERSIONS};
+use super::check::Check;
+use super::findings::{Finding, Level};
 use super::observation::Observation;
 
 /// The date of the newest releases that were searched for faults: 3.5.37, 3.6.18 and 3.7.5.
@@ -72,15 +73,15 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
             .collect::<Vec<_>>()
             .join(", ");
         let message = format!("the members have different versions: {versions}");
-        findings.push(Finding::new(Level::Warn, VERSIONS, message));
+        findings.push(Finding::new(Level::Warn, Check::Versions, message));
     }
     let faults = members.keys().filter_map(|version| fault(version));
-    findings.extend(faults.map(|(level, fault)| Finding::new(level, VERSIONS, fault)));
+    findings.extend(faults.map(|(level, fault)| Finding::new(level, Check::Versions, fault)));
     if findings.is_empty()
         && let Some(version) = members.keys().next()
     {
         let message = format!("etcd {version} has no known fault as of {KNOWN_UNTIL}");
-        findings.push(Finding::new(Level::Ok, VERSIONS, message));
+        findings.push(Finding::new(Level::Ok, Check::Versions, message));
     }
     findings
 }

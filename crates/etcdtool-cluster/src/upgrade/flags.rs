@@ -3,10 +3,8 @@
 use etcdtool_client::cluster::Minor;
 
 use self::Support::{Added, Removed};
-use crate::health::{Finding, Level, Member};
+use crate::health::{Check, Finding, Level, Member};
 use crate::settings::{EtcdSettings, Setting, Syntax};
-
-const FLAGS: &str = "flags";
 
 const V3_5: Minor = Minor::new(3, 5);
 const V3_6: Minor = Minor::new(3, 6);
@@ -60,7 +58,7 @@ pub fn incompatible_flags(settings: &EtcdSettings, from: Minor, to: Minor) -> Ve
     let mut findings = Vec::new();
     for setting in sorted {
         if let Some((level, message)) = judge(setting, settings, from, to) {
-            findings.push(Finding::new(level, FLAGS, format!("{source} sets {message}")));
+            findings.push(Finding::new(level, Check::Flags, format!("{source} sets {message}")));
         }
     }
     findings.dedup_by(|one, other| one.message == other.message);
@@ -69,7 +67,7 @@ pub fn incompatible_flags(settings: &EtcdSettings, from: Minor, to: Minor) -> Ve
         let message = format!(
             "{source} cannot be searched for removed flags: {problem}; name the file as etcd or its service reads it"
         );
-        findings.push(Finding::new(Level::Critical, FLAGS, message));
+        findings.push(Finding::new(Level::Critical, Check::Flags, message));
     }
     findings
 }
@@ -77,7 +75,7 @@ pub fn incompatible_flags(settings: &EtcdSettings, from: Minor, to: Minor) -> Ve
 /// The finding for a member that has answered a v2 request, but whose settings do not show why.
 pub fn serves_v2_api(member: &Member) -> Finding {
     let message = format!("serves the v2 API: {V2_DANGER}; {V2_ADVICE}");
-    Finding::of(member, Level::Critical, FLAGS, message)
+    Finding::of(member, Level::Critical, Check::Flags, message)
 }
 
 /// Describes how version `to` reacts to the setting; `None` if it accepts the setting.

@@ -3,17 +3,11 @@
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::cluster::{Minor, Release, version_numbers};
 
-use crate::health::{
-    BACKUPS, Finding, Level, MEMBERS, Member, Observation, Status, VERSIONS, judge,
-};
+use crate::health::{Check, Finding, Level, Member, Observation, Status, judge};
 
 /// For each target minor version, the oldest release from which a rolling upgrade works.
 const FIRST_PATCHES: &[(Minor, [u32; 3])] =
     &[(Minor::new(3, 6), [3, 5, 32]), (Minor::new(3, 7), [3, 6, 11])];
-
-/// Health checks whose warnings also block an upgrade: restarting another member could cost the
-/// quorum, a member's version is known only from its status, and a failed upgrade needs a backup.
-const NEEDED: &[&str] = &["quorum", MEMBERS, "status", "raft_lag", BACKUPS];
 
 /// The versions of an upgrade.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,10 +78,10 @@ pub fn gates(seen: &Observation, upgrade: Option<Upgrade>) -> Vec<Finding> {
     findings.extend(downgrade(seen));
     for mut finding in judge(seen) {
         // Skip the version findings, because versions were checked above.
-        if finding.level == Level::Ok || finding.check == VERSIONS {
+        if finding.level == Level::Ok || finding.check == Check::Versions {
             continue;
         }
-        if NEEDED.contains(&finding.check) && finding.level > Level::Note {
+        if finding.check.is_needed_for_upgrade() && finding.level > Level::Note {
             finding.level = Level::Critical;
         }
         findings.push(finding);
@@ -98,14 +92,14 @@ pub fn gates(seen: &Observation, upgrade: Option<Upgrade>) -> Vec<Finding> {
 fn path(Upgrade { from, to, .. }: Upgrade) -> Option<Finding> {
     if to < from {
         let message = format!("the members have etcd {from}, so that {to} is a downgrade");
-        let finding = Finding::new(Level::Critical, VERSIONS, message);
+        let finding = Finding::new(Level::Critical, Check::Versions, message);
         return Some(finding.command(Suggestion::on_cluster("downgrade validate").arg(to)));
     }
     if FIRST_PATCHES.iter().all(|(known, _)| *known < to) && to == from.next() {
         let message = format!(
             "this version of etcdtool knows no conditions for an upgrade to {to}: read its release notes"
         );
-        return Some(Finding::new(Level::Critical, VERSIONS, message));
+        return Some(Finding::new(Level::Critical, Check::Versions, message));
     }
     if to <= from.next() {
         return None;
@@ -114,7 +108,7 @@ fn path(Upgrade { from, to, .. }: Upgrade) -> Option<Finding> {
     let message = format!(
         "etcd is upgraded by one minor version at a time: upgrade from {from} to {next} first"
     );
-    let finding = Finding::new(Level::Critical, VERSIONS, message);
+    let finding = Finding::new(Level::Critical, Check::Versions, message);
     Some(finding.command(Suggestion::on_cluster("upgrade check --to").arg(next)))
 }
 
@@ -128,7 +122,7 @@ fn patch(member: &Member, status: &Status, upgrade: Upgrade) -> Option<Finding> 
         "has etcd {}, and the upgrade to {} needs {first} or later: install that first, one member after the other",
         status.version, upgrade.to
     );
-    Some(Finding::of(member, Level::Critical, VERSIONS, message))
+    Some(Finding::of(member, Level::Critical, Check::Versions, message))
 }
 
 fn learner(member: &Member) -> Option<Finding> {
@@ -136,7 +130,7 @@ fn learner(member: &Member) -> Option<Finding> {
         return None;
     }
     let message = "is a learner: promote or remove it first";
-    let finding = Finding::of(member, Level::Critical, MEMBERS, message);
+    let finding = Finding::of(member, Level::Critical, Check::Members, message);
     let promote = Suggestion::on_cluster("member promote").arg(member.shown_name());
     Some(finding.command(promote.words("--wait")))
 }
@@ -151,7 +145,7 @@ fn downgrade(seen: &Observation) -> Option<Finding> {
         .filter(|(_, status)| is_left(status))
         .map(|(member, _)| member.shown_name())
         .collect();
-    let finding = |message| Finding::new(Level::Critical, VERSIONS, message);
+    let finding = |message| Finding::new(Level::Critical, Check::Versions, message);
     if left.is_empty() {
         return Some(finding(format!("a downgrade to {target} ends in a few seconds")));
     }

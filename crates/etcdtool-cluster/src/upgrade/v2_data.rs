@@ -5,10 +5,9 @@ use etcdtool_client::cluster::Minor;
 
 use super::LocalMember;
 use super::gates::{Upgrade, members};
-use crate::health::{Finding, Level, Member, Observation};
+use crate::health::{Check, Finding, Level, Member, Observation};
 use crate::settings::EtcdSettings;
 
-const V2_DATA: &str = "v2_data";
 const SKIP_CHECK: &str = "write-only-skip-check";
 /// The first patch of etcd 3.6 that has that value.
 const SKIP_CHECK_SINCE: u32 = 13;
@@ -67,7 +66,7 @@ pub fn v2_data(
             {
                 let message =
                     format!("uses {SKIP_CHECK}, which needs etcd {to}.{SKIP_CHECK_SINCE} or later");
-                findings.push(Finding::of(member, Level::Critical, V2_DATA, message));
+                findings.push(Finding::of(member, Level::Critical, Check::V2Data, message));
             }
             Some(Ok(data)) if prevents_start(&data, skips_check) => {
                 let preparation = if is_3_7 || skips_check { "" } else { "delete its v2 keys, " };
@@ -80,7 +79,7 @@ pub fn v2_data(
                         "; or install {first} or later, which skips them, and use --to {first}"
                     );
                 }
-                findings.push(Finding::of(member, Level::Critical, V2_DATA, message));
+                findings.push(Finding::of(member, Level::Critical, Check::V2Data, message));
             }
             Some(Ok(_)) => {}
             Some(Err(_)) | None if has_new_log(member) => {}
@@ -93,7 +92,7 @@ pub fn v2_data(
             "the files of {} were not searched for {name}, with which etcd {to} would not start: run this on their machines as root",
             unknown.join(", ")
         );
-        findings.push(Finding::new(Level::Unknown, V2_DATA, message));
+        findings.push(Finding::new(Level::Unknown, Check::V2Data, message));
     }
     findings
 }

@@ -1,7 +1,7 @@
 //! Warnings about `--exclude`: when the flag would help, and what it hides.
 
 use etcdtool_client::base::exit::nagios;
-use etcdtool_cluster::health::{self, BlindSpot, Finding, Level, MEMBERS, Observation, VERSIONS};
+use etcdtool_cluster::health::{self, BlindSpot, Check, Finding, Level, Observation};
 
 use super::HealthArgs;
 use crate::settings::context::Context;
@@ -24,7 +24,8 @@ pub(super) fn suggest_excluding(
         return;
     }
 
-    let mut others: Vec<_> = findings.iter().filter(|it| it.check != VERSIONS).cloned().collect();
+    let mut others: Vec<_> =
+        findings.iter().filter(|it| it.check != Check::Versions).cloned().collect();
     if args.nagios_code(&others) == nagios::OK {
         if !health::has_different_versions(seen) {
             warn_once(EXCLUDE_VERSIONS, cx);
@@ -61,7 +62,7 @@ pub(super) fn warn_of_hidden_voters(seen: &Observation, findings: &[Finding], cx
 }
 
 fn is_unchecked_member(finding: &Finding) -> bool {
-    finding.check == MEMBERS && finding.level == Level::Unknown
+    finding.check == Check::Members && finding.level == Level::Unknown
 }
 
 fn warn_once(warning: &str, cx: &Context) {

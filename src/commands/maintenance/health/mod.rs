@@ -18,7 +18,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::exit::nagios;
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::health::{self, CHECKS, Finding, Level, Observation, QUORUM, Scope, Verdict};
+use etcdtool_cluster::health::{self, Check, Finding, Level, Observation, Scope, Verdict};
 use tokio::time::{Instant, sleep};
 
 use self::output::HealthOutput;
@@ -137,7 +137,7 @@ enum ExitCodes {
 }
 
 fn excludable_check() -> PossibleValuesParser {
-    PossibleValuesParser::new(CHECKS.iter().filter(|check| **check != QUORUM))
+    PossibleValuesParser::new(Check::all().filter(|it| it.is_excludable()).map(Check::name))
 }
 
 impl HealthArgs {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use etcdtool_client::base::{ConnectionFlags, MetricsText, Suggestion, time};
-use etcdtool_cluster::health::{Finding, Level, Observation, QUORUM, Verdict, unmeasured, verdict};
+use etcdtool_cluster::health::{Check, Finding, Level, Observation, Verdict, unmeasured, verdict};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -83,7 +83,7 @@ impl CheckResult {
             is_aside: finding.is_aside,
             label,
             level: finding.level,
-            check: finding.check,
+            check: finding.check.name(),
             member: finding.member,
             message,
             since: finding.since.map(time::date_and_time),
@@ -140,7 +140,8 @@ impl HealthOutput {
 /// If the quorum is lost, suggests only `diagnose`, which has the remedy, because the other
 /// findings are consequences.
 pub(super) fn reduce_commands(findings: &mut [Finding]) {
-    let is_lost = |finding: &Finding| finding.check == QUORUM && finding.level == Level::Critical;
+    let is_lost =
+        |finding: &Finding| finding.check == Check::Quorum && finding.level == Level::Critical;
     // Leave a single finding alone, because its command already fits its cause.
     if findings.len() < 2 || !findings.iter().any(is_lost) {
         return;

@@ -1,7 +1,7 @@
 //! Draws a document and the state as a screen.
 
 use etcdtool_client::base::{ConnectionFlags, printable};
-use etcdtool_cluster::health::{Level, QUORUM};
+use etcdtool_cluster::health::{Check, Level};
 use ratatui::Frame;
 use ratatui::layout::{Alignment, Constraint, Layout, Rect};
 use ratatui::style::{Color, Modifier, Style};
@@ -122,7 +122,7 @@ fn summary(load: &TopOutput, state: &State, styles: Styles) -> Line<'static> {
     let level = load
         .findings
         .iter()
-        .filter(|it| it.check == QUORUM)
+        .filter(|it| it.check == Check::Quorum)
         .map(|it| it.level)
         .max()
         .unwrap_or(Level::Ok);

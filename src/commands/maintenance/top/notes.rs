@@ -1,7 +1,7 @@
 //! Findings about the cluster that the view shows below the members, and those for stderr.
 
 use etcdtool_client::base::{ConnectionFlags, Suggestion, counted, message};
-use etcdtool_cluster::health::{Finding, Level, MEMBERS, QUORUM};
+use etcdtool_cluster::health::{Check, Finding, Level};
 use etcdtool_cluster::thresholds::ELECTIONS;
 
 use super::output::TopOutput;
@@ -14,7 +14,7 @@ pub(super) fn notes(load: &TopOutput, flags: &ConnectionFlags) -> Vec<(Level, St
     let findings = load.findings.iter().filter(|it| it.level > Level::Ok && !it.is_release_note());
     // Hide the quorum finding while there is a quorum, because the summary line already shows the
     // number of voters.
-    let findings = findings.filter(|it| it.check != QUORUM || !load.has_quorum);
+    let findings = findings.filter(|it| it.check != Check::Quorum || !load.has_quorum);
     let mut notes: Vec<_> =
         findings.map(|finding| (finding.level, finding.sentence().render(flags))).collect();
     if load.elections > 0 {
@@ -57,7 +57,8 @@ pub(super) fn warnings(load: &TopOutput) -> Vec<String> {
     load.findings
         .iter()
         .filter(|it| {
-            it.check == MEMBERS && is_uncovered(it) || it.check == QUORUM && load.members.is_empty()
+            it.check == Check::Members && is_uncovered(it)
+                || it.check == Check::Quorum && load.members.is_empty()
         })
         .map(|it| it.message.clone())
         .collect()

@@ -5,12 +5,10 @@ use etcdtool_client::base::{Message, Suggestion, message};
 use super::disk::stalls;
 use super::subject::is_stalled;
 use crate::causes::{Cause, Gap, MEMBER_DOWN, NO_QUORUM};
-use crate::health::{Finding, Level, Member, Observation, ProblemKind, login_advice, readable};
+use crate::health::{
+    Check, Finding, Level, Member, Observation, ProblemKind, login_advice, readable,
+};
 
-/// The `health` checks whose warnings mean that the cluster is slow or broken now. The other checks
-/// warn of future problems.
-const SYMPTOMS: [&str; 9] =
-    ["members", "leader", "reads", "requests", "raft_lag", "disk", "network", "cpu", "clock"];
 /// The duration in seconds at which etcd logs a request as slow.
 const SLOW_REQUEST: f64 = 0.1;
 /// The minimum number of log entries during the sample for judging the disks.
@@ -81,10 +79,10 @@ fn unknown(finding: &Finding) -> Option<Gap> {
         return None;
     }
     let needs = match finding.check {
-        "metrics" => "name the values of --listen-metrics-urls with --metrics-url",
-        "members" => "run the command where it reaches each member",
-        "quorum" | "status" => login_advice(&finding.message),
-        "leader" => LOGS,
+        Check::Metrics => "name the values of --listen-metrics-urls with --metrics-url",
+        Check::Members => "run the command where it reaches each member",
+        Check::Quorum | Check::Status => login_advice(&finding.message),
+        Check::Leader => LOGS,
         _ => return None,
     };
     Some(essential(&finding.message, needs))
@@ -109,7 +107,7 @@ pub(in crate::causes) fn details(cause: &Cause) -> Option<Gap> {
 fn symptoms(members: &[Member], findings: &[Finding]) -> Vec<Gap> {
     let needs = format!("{LOGS}, or measure longer with --sample 30s");
     let is_symptom = |it: &&Finding| {
-        it.level == Level::Critical || it.level == Level::Warn && SYMPTOMS.contains(&it.check)
+        it.level == Level::Critical || it.level == Level::Warn && it.check.is_symptom()
     };
     let mut found: Vec<_> =
         findings.iter().filter(is_symptom).map(|it| it.message.clone()).collect();

@@ -4,7 +4,7 @@ use etcdtool_client::base::{Suggestion, message};
 
 use super::subject::{Subject, receives};
 use crate::causes::{Cause, NO_QUORUM, RemedyAction, separate};
-use crate::health::{Finding, Level, Member, Observation, ProblemKind, has_quorum};
+use crate::health::{Check, Finding, Level, Member, Observation, ProblemKind, has_quorum};
 use crate::quorum::majority;
 
 fn is_down(member: &Member) -> bool {
@@ -115,7 +115,8 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
 /// Turns alarm findings into causes. The findings already name each alarm's type and the command
 /// that fixes it.
 pub(super) fn alarms(findings: &[Finding]) -> impl Iterator<Item = Cause> {
-    let raised = findings.iter().filter(|it| it.check == "alarms" && it.level == Level::Critical);
+    let raised =
+        findings.iter().filter(|it| it.check == Check::Alarms && it.level == Level::Critical);
     raised.map(|finding| Cause {
         now: finding.command.iter().cloned().map(RemedyAction::Tool).collect(),
         then: finding.advice.iter().cloned().map(RemedyAction::Advice).collect(),

@@ -137,7 +137,7 @@ fn messages_without_a_reason_get_the_remedy_of_their_step() {
 fn findings_of_health_are_named_once() {
     let further = |seen: &super::Observation| {
         let findings = Diagnosis::of(seen).further_findings().into_iter();
-        Vec::from_iter(findings.map(|it| it.check))
+        Vec::from_iter(findings.map(|it| it.check.name()))
     };
     let mut seen = observation("member-down");
     let before = further(&seen);

@@ -39,8 +39,8 @@ fn load() -> TopOutput {
         restarted_voters: 0,
         alarms: Vec::new(),
         findings: vec![
-            Finding::new(Level::Warn, QUORUM, "3 of 3 voters respond, 1 more may fail"),
-            Finding::new(Level::Warn, "members", "m3 does not respond: connection refused"),
+            Finding::new(Level::Warn, Check::Quorum, "3 of 3 voters respond, 1 more may fail"),
+            Finding::new(Level::Warn, Check::Members, "m3 does not respond: connection refused"),
         ],
         members: vec![member("m2", "follower", 1.2), member("m1", "leader", 0.004), down],
         writes: Some(Writes {
@@ -155,7 +155,7 @@ fn refused_reads_are_no_lost_quorum() {
     ] {
         let load = TopOutput {
             has_quorum: false,
-            findings: vec![Finding::new(level, QUORUM, "")],
+            findings: vec![Finding::new(level, Check::Quorum, "")],
             leader: None,
             ..load()
         };

@@ -10,7 +10,7 @@ use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
 use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
 
-use crate::metrics::Sample;
+use crate::metrics::{Sample, label};
 
 /// This metric can only show that a connection is closed, because it stays 1 for a frozen member:
 /// for up to 5 seconds with etcd 3.4, and indefinitely with later versions.
@@ -37,9 +37,9 @@ impl Links {
         for sample in first.into_iter().chain([last]) {
             sample.value(CONNECTED)?;
             for (labels, value) in sample.series(CONNECTED) {
-                let (_, rest) = labels.split_once("Remote=\"")?;
+                let peer = label(labels, "Remote")?;
                 if value > 0.0 {
-                    connected.insert(rest.split('"').next()?.to_owned());
+                    connected.insert(peer.to_owned());
                 }
             }
         }

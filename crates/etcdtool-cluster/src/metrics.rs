@@ -63,6 +63,19 @@ impl Sample {
         sum
     }
 
+    /// Sums the series in which the label `key` has this member ID. Returns 0 if there are none.
+    pub(crate) fn value_for_member(&self, name: &str, key: &str, id: u64) -> f64 {
+        let id = format!("{id:x}");
+        self.value_where(name, |labels| label(labels, key) == Some(id.as_str())).unwrap_or(0.0)
+    }
+
+    /// The label `key` of a metric's current series. A gauge such as `etcd_cluster_version` keeps
+    /// its earlier series, with the value 0.
+    pub fn current_label(&self, name: &str, key: &str) -> Option<&str> {
+        let (labels, _) = self.series(name).find(|(_, value)| *value > 0.0)?;
+        label(labels, key)
+    }
+
     /// The labels and the value of each series of a metric.
     pub fn series<'a>(&'a self, name: &str) -> impl Iterator<Item = (&'a str, f64)> {
         self.text.lines().filter_map(move |line| {

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::activity::WAL_FSYNC;
 use crate::failed_calls::REQUESTS;
-use crate::metrics::Sample;
+use crate::metrics::{Sample, label};
 
 /// The minimum sample length in seconds. A shorter sample can fall between two heartbeats.
 const MIN_SECONDS: f64 = 0.9;
@@ -70,9 +70,8 @@ impl Work {
         let rate = |name: &str| last.rate_since(first, name).unwrap_or(0.0);
         let both = |name| [first, last].map(|sample| sample.value(name).unwrap_or(0.0));
         let calls = |name, method: &str| {
-            let label = format!("grpc_method=\"{method}\"");
-            let rate = last.rate_since_where(first, name, |labels| labels.contains(&label));
-            rate.unwrap_or(0.0)
+            let is_method = |labels: &str| label(labels, "grpc_method") == Some(method);
+            last.rate_since_where(first, name, is_method).unwrap_or(0.0)
         };
 
         let writes = ["Put", "DeleteRange", "Txn"].map(|method| calls(REQUESTS, method));
@@ -109,17 +108,22 @@ impl Work {
             ) / 1e3,
             is_defragmenting: both("etcd_disk_defrag_inflight").iter().any(|it| *it > 0.0)
                 || rate("etcd_disk_backend_defrag_duration_seconds_sum") * seconds >= 1.0,
-            received_rates: rates_by_member(first, last, "etcd_network_peer_received_bytes_total"),
-            sent_rates: rates_by_member(first, last, "etcd_network_peer_sent_bytes_total"),
+            received_rates: rates_by_member(
+                first,
+                last,
+                "etcd_network_peer_received_bytes_total",
+                "From",
+            ),
+            sent_rates: rates_by_member(first, last, "etcd_network_peer_sent_bytes_total", "To"),
         })
     }
 }
 
-/// The rates of a counter whose only label is the ID of a member.
-fn rates_by_member(first: &Sample, last: &Sample, name: &str) -> BTreeMap<String, f64> {
+/// The rates of a counter whose label `key` is the ID of a member.
+fn rates_by_member(first: &Sample, last: &Sample, name: &str, key: &str) -> BTreeMap<String, f64> {
     let rates = last.series(name).filter_map(|(labels, value)| {
         let before = first.value_where(name, |it| it == labels).unwrap_or(0.0);
-        let id = labels.split('"').nth(1)?;
+        let id = label(labels, key)?;
         Some((id.to_owned(), (value - before) / last.seconds_since(first)))
     });
     rates.collect()

@@ -125,11 +125,7 @@ impl Witness {
             return Err(Error::failed("these are not the metrics of an etcd member"));
         }
 
-        let of = |sample: &Sample, name, label: &str, id: u64| {
-            let label = format!("{label}=\"{id:x}\"");
-            sample.value_where(name, |it| it.contains(&label)).unwrap_or(0.0)
-        };
-        let is_connected = |id| of(&first, CONNECTED, "Remote", id) > 0.0;
+        let is_connected = |id| first.value_for_member(CONNECTED, "Remote", id) > 0.0;
         let sends = |id| self.leads || id == self.leader;
 
         let mut silent = ids.to_vec();
@@ -141,7 +137,8 @@ impl Witness {
                 let next = Sample::take(&self.connection).await?;
                 has_second_sample = true;
                 silent.retain(|id| {
-                    of(&next, RECEIVED, "From", *id) <= of(&first, RECEIVED, "From", *id)
+                    next.value_for_member(RECEIVED, "From", *id)
+                        <= first.value_for_member(RECEIVED, "From", *id)
                 });
             }
             Ok::<_, Error>(())

@@ -42,16 +42,13 @@ impl Traffic {
         leader: u64,
         listed: impl Iterator<Item = u64>,
     ) -> Self {
-        let value = |name, label: &str, id: u64| {
-            let label = format!("{label}=\"{id:x}\"");
-            sample.value_where(name, |it| it.contains(&label)).unwrap_or(0.0)
-        };
+        let value = |name, key, id| sample.value_for_member(name, key, id);
         let peers: Vec<_> = listed.filter(|id| value(CONNECTED, "Remote", *id) > 0.0).collect();
         let followers = peers.iter().filter(|id| **id != leader);
 
         // The cluster's version is the lowest of its members.
-        let lowest = minor_version(sample, "etcd_cluster_version");
-        let own = minor_version(sample, "etcd_server_version");
+        let lowest = minor_version(sample.current_label("etcd_cluster_version", "cluster_version"));
+        let own = minor_version(sample.current_label("etcd_server_version", "server_version"));
         Self {
             member,
             leader,
@@ -96,11 +93,9 @@ impl Traffic {
     }
 }
 
-/// The version in the label of a metric's current series, such as `("3", "6")`.
-fn minor_version<'a>(sample: &'a Sample, name: &str) -> Option<(&'a str, &'a str)> {
-    let (labels, _) = sample.series(name).find(|(_, value)| *value > 0.0)?;
-    let (_, version) = labels.split_once("_version=\"")?;
-    let mut numbers = version.split(['.', '"']);
+/// The first two numbers of a version, such as `("3", "6")`.
+fn minor_version(version: Option<&str>) -> Option<(&str, &str)> {
+    let mut numbers = version?.split('.');
     Some((numbers.next()?, numbers.next()?))
 }
 

@@ -11,6 +11,7 @@ use etcdtool_client::base::{Suggestion, message, printable, prompt};
 use etcdtool_client::cluster::version_numbers;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::Survey;
+use etcdtool_cluster::metrics::Sample;
 use secrecy::{ExposeSecret, SecretString};
 
 use super::send::random_password;
@@ -217,9 +218,6 @@ async fn cluster_version(survey: &Survey, cx: &Context) -> Option<String> {
     let (endpoint, _) = survey.answers().next()?;
     let connector = cx.connector();
     let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
-    let metrics = connection.metrics().await.ok()?;
-    metrics.text.lines().find_map(|line| {
-        let rest = line.strip_prefix("etcd_cluster_version{cluster_version=\"")?;
-        rest.strip_suffix("\"} 1").map(str::to_owned)
-    })
+    let sample = Sample::take(&connection).await.ok()?;
+    sample.current_label("etcd_cluster_version", "cluster_version").map(str::to_owned)
 }

@@ -23,13 +23,15 @@ const FAILURES: [&str; 7] = [
 ];
 
 /// The services that also use one of those codes for an ordinary answer.
-const ANSWERS: [(&str, &str); 3] = [
+const ANSWERS: [(&str, &str); 4] = [
     // Authentication is off, or a user or a role exists already.
     ("etcdserverpb.Auth", "FailedPrecondition"),
     // A lease with that ID exists already.
     ("etcdserverpb.Lease", "FailedPrecondition"),
     // The election has no leader, or another one.
     ("v3electionpb.Election", "Unknown"),
+    // A client has given up waiting for a lock, on etcd 3.5.
+    ("v3lockpb.Lock", "Unknown"),
 ];
 
 /// A gRPC method, and the code with which it has failed.
@@ -87,12 +89,13 @@ mod tests {
             ("etcdserverpb.Auth", "FailedPrecondition", false),
             ("etcdserverpb.Lease", "FailedPrecondition", false),
             ("v3electionpb.Election", "Unknown", false),
+            ("v3lockpb.Lock", "Unknown", false),
             ("etcdserverpb.KV", "PermissionDenied", false),
             ("etcdserverpb.KV", "FailedPrecondition", true),
             ("etcdserverpb.Auth", "Unknown", true),
             ("etcdserverpb.Lease", "Unavailable", true),
             ("v3electionpb.Election", "FailedPrecondition", true),
-            ("v3lockpb.Lock", "Unknown", true),
+            ("v3lockpb.Lock", "Unavailable", true),
         ] {
             assert_eq!(is_failure(&labels(service, "Call", code)), expected, "{service} {code}");
         }

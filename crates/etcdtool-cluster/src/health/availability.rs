@@ -273,11 +273,11 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     // Metrics have no timestamps, so the rate is known only for a recently started process.
     let young = members
         .iter()
-        .filter_map(|member| unexplained_changes(member, members))
+        .filter_map(changes_since_start)
         .filter(|(_, started)| seen.taken as f64 - started < UNSTABLE_WITHIN);
     let most = young.max_by(|one, other| one.0.total_cmp(&other.0));
     if let Some((changes, started)) = most
-        && changes >= ELECTIONS.warning
+        && changes >= too_many_changes(members)
     {
         let changes = counted(changes as u64, "change", "changes");
         let message = format!("{changes} of the leader");
@@ -295,14 +295,15 @@ fn stability(members: &[Member], seen: &Observation) -> Finding {
     Finding::new(Level::Ok, Check::Leader, message)
 }
 
-/// The changes of the leader that a member has seen since its start, and the Unix time of that
-/// start. Leaves out the member's first leader, and one change for each voter that has started
-/// later, because a leader hands over when it stops.
-fn unexplained_changes(member: &Member, members: &[Member]) -> Option<(f64, f64)> {
+/// The changes that a member has seen after its first leader, and the Unix time of its start.
+fn changes_since_start(member: &Member) -> Option<(f64, f64)> {
     let metrics = member.metrics.as_ref().ok()?;
-    let started = metrics.started?;
-    let voters = members.iter().filter(|it| !it.is_learner);
-    let starts = voters.filter_map(|voter| voter.metrics.as_ref().ok()?.started);
-    let restarts = starts.filter(|start| *start > started).count();
-    Some((metrics.leader_changes? - 1.0 - restarts as f64, started))
+    Some((metrics.leader_changes? - 1.0, metrics.started?))
+}
+
+/// The number of changes from which the leader is unstable. A rolling restart stays below it,
+/// because each voter hands over at most once. Restarts excuse no change, because a leader that
+/// crashes restarts, too.
+fn too_many_changes(members: &[Member]) -> f64 {
+    ELECTIONS.warning.max(count_quorum(members).voters as f64 + 1.0)
 }

@@ -111,13 +111,12 @@ fn note_of_a_sound_cluster_is_on_stderr_in_a_pipe() {
 }
 
 #[test]
-fn each_voter_that_has_started_later_explains_one_change_of_the_leader() {
+fn restarts_excuse_no_change_of_the_leader() {
     // Each member has its age in seconds, and its count, which includes its first leader.
-    for (members, has_learner, expected) in [
-        ([(300, 6), (200, 1), (100, 1)], false, "ok"),
-        ([(300, 7), (200, 1), (100, 1)], false, "warn"),
-        ([(300, 6), (200, 1), (100, 1)], true, "warn"),
-        ([(302, 5), (301, 5), (300, 5)], false, "warn"),
+    for (members, expected) in [
+        ([(300, 4), (200, 1), (100, 1)], "ok"),
+        ([(300, 5), (200, 1), (100, 1)], "warn"),
+        ([(302, 5), (301, 5), (300, 5)], "warn"),
     ] {
         let mut report = Report::new();
         let now = report.now();
@@ -126,7 +125,6 @@ fn each_voter_that_has_started_later_explains_one_change_of_the_leader() {
             metrics["started"] = json!(now - age);
             metrics["leader_changes"] = json!(count);
         }
-        report.member(2)["is_learner"] = json!(has_learner);
         assert_eq!(report.level("leader", ""), expected, "{members:?}");
     }
 }

@@ -17,6 +17,13 @@ pub struct Activity {
     /// Mean sync time. Also `None` if there were fewer than five syncs.
     #[serde(default)]
     pub wal_fsync_mean: Option<f64>,
+    /// A time that at least two, and more than half, of the syncs have exceeded.
+    #[serde(default)]
+    pub wal_fsync_floor: Option<f64>,
+    /// Mean sync time, limited to the histogram's bucket above `wal_fsync_floor`. A single slow
+    /// sync cannot dominate it, so it needs only two syncs. A slow disk completes few more.
+    #[serde(default)]
+    pub wal_fsync_typical: Option<f64>,
     pub backend_commit_p99: Option<f64>,
     /// The member measures round trips only every 30 seconds.
     pub peer_round_trip_p99: Option<f64>,
@@ -32,9 +39,13 @@ impl Activity {
     /// Computes the activity since `earlier`. Without an earlier sample, only the gauges are set.
     pub fn new(sample: &Sample, earlier: Option<&Sample>) -> Self {
         let p99 = |name| sample.p99_since(earlier?, name);
+        let mean = |min_count| sample.mean_since(earlier?, WAL_FSYNC, min_count);
+        let bucket = earlier.and_then(|it| sample.majority_bucket_since(it, WAL_FSYNC));
         Self {
             wal_fsync_p99: p99(WAL_FSYNC),
-            wal_fsync_mean: earlier.and_then(|it| sample.mean_since(it, WAL_FSYNC, MIN_SYNCS)),
+            wal_fsync_mean: mean(MIN_SYNCS),
+            wal_fsync_floor: bucket.map(|[from, _]| from),
+            wal_fsync_typical: bucket.and_then(|[from, to]| Some(mean(1.0)?.max(from).min(to))),
             backend_commit_p99: p99("etcd_disk_backend_commit_duration_seconds"),
             peer_round_trip_p99: p99("etcd_network_peer_round_trip_time_seconds"),
             requests_per_second: earlier

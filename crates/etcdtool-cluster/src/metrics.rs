@@ -186,6 +186,23 @@ impl Sample {
         None
     }
 
+    /// The limits of the highest bucket that at least two, and more than half, of a histogram's
+    /// events since an earlier sample have reached. `None` if there were fewer than two.
+    pub(crate) fn majority_bucket_since(&self, earlier: &Self, name: &str) -> Option<[f64; 2]> {
+        let buckets = self.buckets_since(earlier, name, "");
+        let (_, total) = *buckets.last().filter(|(_, total)| *total >= 2.0)?;
+
+        let mut from = 0.0;
+        for (to, count) in buckets {
+            // More than half of two or more events are at least two.
+            if total - count <= total / 2.0 {
+                return Some([from, to]);
+            }
+            from = to;
+        }
+        None
+    }
+
     /// The number of events in the buckets of a histogram that lie above `limit`.
     pub(crate) fn count_above(&self, name: &str, limit: f64) -> f64 {
         let buckets = self.buckets(name, "");

@@ -44,6 +44,8 @@ pub const WAL_FSYNC: Threshold = threshold(0.5, 1.0);
 pub const RECOMMENDED_WAL_FSYNC: f64 = 0.01;
 /// In seconds: twice what etcd recommends for the 99th percentile.
 pub(crate) const WAL_FSYNC_MEAN: Threshold = threshold(0.02, f64::INFINITY);
+/// The time that most syncs exceed, in seconds.
+pub(crate) const WAL_FSYNC_FLOOR: Threshold = threshold(0.25, f64::INFINITY);
 /// 99th percentile, in seconds.
 pub const BACKEND_COMMIT: Threshold = threshold(0.25, f64::INFINITY);
 /// 99th percentile, in seconds.

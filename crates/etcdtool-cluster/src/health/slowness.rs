@@ -2,7 +2,7 @@
 //! CPU, disk or network. The rules of `diagnose` use the same comparisons.
 //!
 //! Every write waits for the leader, so a slow leader is a warning. A follower slows only its own
-//! clients.
+//! clients, so it is a note unless its disk is very slow.
 
 use etcdtool_client::base::Suggestion;
 
@@ -10,7 +10,7 @@ use super::check::Check;
 use super::findings::{Finding, Level, readable};
 use super::observation::{Member, Observation};
 use super::replication;
-use crate::thresholds::{DELAY, Severity, Threshold, WAL_FSYNC_MEAN};
+use crate::thresholds::{DELAY, Severity, Threshold, WAL_FSYNC_FLOOR, WAL_FSYNC_MEAN};
 
 /// A member is an outlier if it is this many times slower than every other. This is a ratio because
 /// all members are slow if they share a busy machine.
@@ -21,7 +21,10 @@ const MAX_BACKLOG: u64 = 100;
 type Measure = fn(&Member) -> Option<f64>;
 
 const CPU: Measure = |member| member.delay_seconds;
-const DISK: Measure = |member| member.metrics.as_ref().ok()?.activity.wal_fsync_mean;
+const MEAN_SYNC: Measure = |member| member.metrics.as_ref().ok()?.activity.wal_fsync_mean;
+/// The slower a disk is, the fewer syncs it completes, so this also works with too few for a mean.
+const DISK: Measure =
+    |member| MEAN_SYNC(member).or(member.metrics.as_ref().ok()?.activity.wal_fsync_typical);
 
 pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
@@ -33,6 +36,7 @@ pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
         findings.extend(compared.disk());
         findings.extend(compared.network(round_trip));
     }
+    findings.extend(members.iter().filter(|it| it.is_learner).filter_map(very_slow_disk));
     findings
 }
 
@@ -59,7 +63,7 @@ impl Compared<'_> {
         is_short.then_some([delay, others])
     }
 
-    /// Returns the member's mean sync time if it is slow, and whether it is an outlier among the
+    /// Returns the member's sync time if it is slow, and whether it is an outlier among the
     /// members.
     pub(crate) fn slow_syncs(&self) -> Option<(f64, bool)> {
         let sync = DISK(self.member).filter(|it| *it >= WAL_FSYNC_MEAN.warning)?;
@@ -105,14 +109,25 @@ impl Compared<'_> {
     }
 
     fn disk(&self) -> Option<Finding> {
+        // Prefer the comparison's warning, because it names a faster member to move the leader to.
+        match self.compare_disk() {
+            Some(finding) if finding.level == Level::Warn => Some(finding),
+            note => very_slow_disk(self.member).or(note),
+        }
+    }
+
+    fn compare_disk(&self) -> Option<Finding> {
         let (sync, stands_out) = self.slow_syncs()?;
         let message = format!("needs {} on average to sync its log to the disk", readable(sync));
-        if stands_out && let Some(slowest) = self.slowest_sync_of_others() {
+        let finding = if stands_out && let Some(slowest) = self.slowest_sync_of_others() {
             let message = format!("{message}, the others {} at most", readable(slowest));
-            return Some(self.outlier(Check::Disk, &message, DISK));
-        }
-        let finding = Finding::of(self.member, Level::Note, Check::Disk, message);
-        Some(finding.command(Suggestion::on_cluster("diagnose")))
+            self.outlier(Check::Disk, &message, DISK)
+        } else {
+            Finding::of(self.member, Level::Note, Check::Disk, message)
+                .command(Suggestion::on_cluster("diagnose"))
+        };
+        // A quiet cluster on modest disks has few syncs for good.
+        Some(if MEAN_SYNC(self.member).is_none() { finding.aside() } else { finding })
     }
 
     fn network(&self, limit: Threshold) -> Option<Finding> {
@@ -155,6 +170,17 @@ impl Compared<'_> {
     }
 }
 
+/// Warns if most syncs are so slow that neither the member's role nor the other disks matter.
+fn very_slow_disk(member: &Member) -> Option<Finding> {
+    let floor = member.metrics.as_ref().ok()?.activity.wal_fsync_floor?;
+    if WAL_FSYNC_FLOOR.severity(floor) == Severity::Normal {
+        return None;
+    }
+    let message = format!("needs more than {} for most syncs of its log", readable(floor));
+    let finding = Finding::of(member, Level::Warn, Check::Disk, message);
+    Some(finding.command(Suggestion::on_cluster("diagnose")))
+}
+
 /// Whether reads wait for log entries that the member has not applied.
 pub(crate) fn has_backlog(member: &Member) -> bool {
     let status = member.status.as_ref();
@@ -166,5 +192,5 @@ fn is_slow_by_itself(member: &Member) -> bool {
     has_backlog(member)
         || (member.status.is_ok() && member.metrics.is_err())
         || CPU(member).is_some_and(|it| it >= DELAY.warning)
-        || DISK(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning)
+        || MEAN_SYNC(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning)
 }

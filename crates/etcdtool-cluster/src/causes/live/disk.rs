@@ -71,8 +71,8 @@ pub(super) fn slow(subject: &Subject<'_>) -> Option<Cause> {
 /// explains.
 fn slow_syncs(subject: &Subject<'_>) -> Option<(f64, bool)> {
     let work = subject.member.work();
-    // Very slow syncs are too few per sample for the usual mean, so fall back to the mean of just a
-    // few.
+    // Reports of earlier releases have no sync time for fewer than five syncs, so fall back to the
+    // mean of just a few very slow ones.
     let few = work.filter(|it| it.slow_syncs >= 2.0 && it.sync_seconds >= 0.25);
     let (sync, stands_out) = subject.slow_syncs().or(few.map(|it| (it.sync_seconds, false)))?;
     let share = if stands_out { 0.2 } else { 0.5 };

@@ -149,11 +149,32 @@ fn unreachable_cluster_has_an_unknown_health() {
     expect(&unknown, "quorum", "unknown", "the members cannot be listed: connect: ");
     let command = &unknown.json()["findings"][0]["command"];
     assert_eq!(command, "etcdtool --endpoints 127.0.0.1:1 ping");
-    // Every failure is unknown for a monitoring system.
-    let line = "health --endpoints 127.0.0.1:1 --exit-codes nagios";
-    for wrong in ["", "--from /no/such/file", "--endpoints ''"] {
-        offline_line(&format!("{line} {wrong}")).run().expect(3);
+}
+
+#[test]
+fn plugin_is_critical_if_every_endpoint_is_down_and_unknown_after_other_failures() {
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let silent = listener.local_addr().unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let report = folder.path().join("report.json").display().to_string();
+    let line = "health --exit-codes nagios --dial-timeout 300ms";
+    for (flags, code) in [
+        (format!("--endpoints 127.0.0.1:1,{silent} --save {report}"), 2),
+        (format!("--endpoints https://{silent} --insecure-skip-tls-verify"), 2),
+        (format!("--endpoints {silent} --command-timeout 100ms"), 2),
+        (format!("--endpoints unix://{report}.socket --fail-on critical"), 2),
+        ("--endpoints 127.0.0.1:1 --cacert /no/such/file".to_owned(), 3),
+        ("--endpoints ''".to_owned(), 3),
+        ("--from /no/such/file".to_owned(), 3),
+    ] {
+        offline_line(&format!("{line} {flags}")).run().expect(code);
     }
+    offline_line(&format!("health --exit-codes nagios --from {report}")).run().expect(2);
+
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let without_tls = cluster.endpoints[0].replace("http:", "https:");
+    let line = format!("health --exit-codes nagios --endpoints https://127.0.0.1:1,{without_tls}");
+    offline_line(&line).run().expect(3);
     let wrong = offline_line(&format!("{line} --no-such-flag")).run();
     wrong.expect_unknown(3);
 }

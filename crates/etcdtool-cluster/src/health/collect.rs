@@ -17,6 +17,7 @@ use super::observation::{
     Backups, CertificateEnd, Data, Member, Observation, Problem, ProblemKind, Reading, Status,
     has_quorum,
 };
+use super::outage::is_outage;
 use super::scrape::Scrape;
 use super::timing::{Latency, Probes, Timing};
 use super::unreached;
@@ -84,6 +85,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             let causes = error.causes().iter().filter(|it| it.endpoint.is_some());
             return Ok(Observation {
                 connection_failures: causes.map(ToString::to_string).collect(),
+                is_down: is_outage(&error),
                 ..Observation::new(Err(Problem::from(&error)), scope.sample)
             });
         }

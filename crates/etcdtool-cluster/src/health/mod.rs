@@ -16,6 +16,7 @@ mod findings;
 mod kine;
 mod metrics;
 mod observation;
+mod outage;
 pub(crate) mod peers;
 mod performance;
 mod replication;

@@ -56,6 +56,9 @@ pub struct Observation {
     /// If the members could not be listed: the failure at each endpoint, with its address.
     #[serde(skip)]
     pub connection_failures: Vec<String>,
+    /// Whether every endpoint has refused the connection or stayed silent.
+    #[serde(default)]
+    pub is_down: bool,
     /// Alarms of members that the cluster does not have.
     #[serde(default)]
     pub stray_alarms: Vec<StrayAlarm>,
@@ -152,6 +155,7 @@ impl Observation {
             undecided: Vec::new(),
             unanswered: Vec::new(),
             connection_failures: Vec::new(),
+            is_down: false,
             stray_alarms: Vec::new(),
             client_certificate_end: None,
             client_certificate_start: None,

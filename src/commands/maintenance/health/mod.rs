@@ -132,7 +132,7 @@ enum FailOn {
 enum ExitCodes {
     /// 0 healthy, 6 anything else
     Etcdtool,
-    /// 0 healthy, 1 degraded, 2 unhealthy, 3 unknown or any error, as for monitoring plugins
+    /// 0 healthy, 1 degraded, 2 unhealthy or down, 3 unknown or any error, as for monitoring plugins
     Nagios,
 }
 
@@ -250,7 +250,8 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
     advice::warn_of_hidden_voters(&seen, &findings, cx);
 
     if args.exit_codes == ExitCodes::Nagios {
-        return Ok(Outcome::exit_code(code));
+        // For a plugin, UNKNOWN means that the check itself has failed, which often alerts nobody.
+        return Ok(Outcome::exit_code(if seen.is_down { nagios::CRITICAL } else { code }));
     }
     Outcome::unless((code != nagios::OK).then_some(Kind::Unhealthy))
 }

@@ -49,13 +49,17 @@ impl Incident {
     }
 
     fn raise_alarm(&self, named: usize) {
+        self.activate_alarm(named);
+        self.wait_for_reads(&[0, 1, 2]);
+    }
+
+    fn activate_alarm(&self, named: usize) {
         let mut options = AlarmOptions::new();
         options.with_member(self.ids[named]);
         block_on(async {
             let mut client = Client::connect(&self.members.client_urls[..1], None).await.unwrap();
             client.alarm(AlarmAction::Activate, AlarmType::Corrupt, Some(options)).await.unwrap();
         });
-        self.wait_for_reads(&[0, 1, 2]);
     }
 
     fn wait_for_reads(&self, places: &[usize]) {
@@ -149,6 +153,23 @@ fn snapshots_and_backups_come_from_the_majority() {
         assert_eq!(incident.balance_in("c.db"), "EVILVALUE");
         assert_warns(incident.at(&[1], "snapshot save d.db --quiet"), 0, "raised for this member");
     });
+}
+
+#[test]
+fn export_warns_once_during_the_alarm() {
+    let members = Members::start(&newest(), 1, &[]);
+    let incident = Incident { members, version: newest(), ids: vec![7] };
+    for key in ["a", "b"] {
+        incident.run(&format!("put {key} 1")).expect(0);
+    }
+    assert_eq!(incident.run("export --quiet").expect(0).stderr_text(), "");
+
+    incident.activate_alarm(0);
+    for flags in ["", "keys.yaml", "keys.jsonl --jobs 2"] {
+        let export = incident.run(&format!("export --quiet {flags}")).expect(0);
+        assert_eq!(export.stderr_text().matches("may have wrong values").count(), 1, "{export}");
+    }
+    assert_eq!(incident.run("get a").expect(0).stderr_text(), "");
 }
 
 #[test]

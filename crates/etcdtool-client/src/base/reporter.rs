@@ -182,8 +182,8 @@ impl Reporter {
     }
 
     /// Like [`Reporter::warn_always`], unless the same warning was given before.
-    pub fn warn_always_once(&self, message: &str) {
-        if !self.has_warned(message) {
+    pub fn warn_always_once(&self, message: &(impl Render + ?Sized)) {
+        if !self.has_warned(&message.rendered(&self.connection_flags)) {
             self.warn_always(message);
         }
     }

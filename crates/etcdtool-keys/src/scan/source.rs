@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::Address;
 use etcdtool_client::Connection;
 use etcdtool_client::maintenance;
@@ -44,12 +45,11 @@ impl KeySource {
         }
     }
 
-    /// The version of the server, if it is known.
-    pub async fn server_version(&self) -> Option<String> {
+    /// The status of the connected member; `None` for a file, or if the request fails.
+    pub async fn server_status(&self) -> Option<PbStatusResponse> {
         match self {
             Self::Cluster(cluster) => {
-                let status = maintenance::status(&cluster.with_command_timeout()).await;
-                status.ok().map(|status| status.version)
+                maintenance::status(&cluster.with_command_timeout()).await.ok()
             }
             Self::File(_) => None,
         }

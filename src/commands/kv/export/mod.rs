@@ -9,14 +9,18 @@ use std::path::{Path, PathBuf, is_separator};
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
+use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::Address;
 use etcdtool_client::base::files::is_stdout;
 use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::output::while_writing;
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, Progress, counted};
+use etcdtool_client::base::{Outcome, Progress, counted, message};
 use etcdtool_client::kv::GetRequest;
+use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
+use etcdtool_cluster::alarms::alarms;
+use etcdtool_cluster::corruption::compare_members;
 use etcdtool_keys::past::State;
 use etcdtool_keys::records::{FilePart, Header, TreeSyntax, is_yaml_name, unsupported_export_name};
 use etcdtool_keys::{Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions};
@@ -234,13 +238,18 @@ impl Work {
         let scan = Scan::start(self.source.clone(), self.request, options).await?;
         let scan = scan.filtered(&self.filter, 0);
         let answered = *scan.header();
+        let status = self.source.server_status().await;
+        if let Some(status) = &status {
+            warn_of_corrupt_alarm(status, cx);
+        }
+
         let header = Header {
             cluster_id: answered.cluster_id,
             revision: match revision {
                 0 => answered.revision,
                 revision => revision,
             },
-            server_version: self.source.server_version().await,
+            server_version: status.map(|status| status.version),
             tool_version: env!("CARGO_PKG_VERSION").to_owned(),
             range,
             leases: true,
@@ -274,5 +283,16 @@ impl Work {
     async fn progress(&self, cx: &Context) -> Result<Progress> {
         let range = (&self.source, self.request.clone());
         reading::progress("exporting", [range], cx).await
+    }
+}
+
+/// Warns during the alarm CORRUPT, whichever member it names, because that can be a healthy one.
+/// The alarm is read from the status, because listing alarms needs a quorum.
+fn warn_of_corrupt_alarm(status: &PbStatusResponse, cx: &Context) {
+    if alarms(&status.errors).iter().any(|alarm| alarm.kind == AlarmKind::Corrupt) {
+        cx.reporter().warn_always_once(&message!(
+            "the export may have wrong values, because the alarm CORRUPT is raised; compare the members with `{}`, and export from a member of the majority",
+            compare_members()
+        ));
     }
 }

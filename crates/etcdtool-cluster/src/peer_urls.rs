@@ -25,6 +25,16 @@ pub fn parse(list: &str) -> Result<Vec<String>> {
     urls.collect()
 }
 
+/// Whether the member has exactly these peer URLs.
+pub fn is_at(member: &PbMember, urls: &[String]) -> bool {
+    let sorted = |urls: &[String]| {
+        let mut urls = urls.to_vec();
+        urls.sort_unstable();
+        urls
+    };
+    sorted(&member.peer_ur_ls) == sorted(urls)
+}
+
 /// Fails if one of the members has one of the URLs.
 pub fn check_unused<'a>(
     urls: &[String],

@@ -128,6 +128,15 @@ pub struct Assessment {
     pub warnings: Vec<Warning>,
 }
 
+impl Assessment {
+    /// The assessment of an update to the peer URLs that the member already has. Its peers stay
+    /// connected, so the request only needs the present quorum.
+    pub(crate) fn of_unchanged_urls(before: Quorum) -> Self {
+        let refusal = (!before.holds()).then_some(Refusal::NoQuorum);
+        Self { before, after: before, refusal, warnings: Vec::new() }
+    }
+}
+
 /// Predicts how a change affects the quorum. `needs_all` means that etcd adds a member only while
 /// all voters are connected.
 pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> Assessment {

@@ -10,6 +10,7 @@ use etcd_client::proto::{PbMember, PbMemberAddResponse, PbMemberListResponse};
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::{Connection, Result, maintenance};
+use etcdtool_cluster::peer_urls::is_at;
 
 use crate::settings::context::Context;
 
@@ -95,14 +96,4 @@ pub async fn changed(
 ) -> Result<Option<PbMemberListResponse>> {
     let list = list_members(reading, true).await?;
     Ok(is_applied(&list.members).then_some(list))
-}
-
-/// Whether the member has exactly these peer URLs.
-pub fn is_at(member: &PbMember, urls: &[String]) -> bool {
-    let sorted = |urls: &[String]| {
-        let mut urls = urls.to_vec();
-        urls.sort_unstable();
-        urls
-    };
-    sorted(&member.peer_ur_ls) == sorted(urls)
 }

@@ -110,6 +110,9 @@ impl MembershipPlan {
         let urls = Some(peer_urls.to_vec());
         let is_forgotten = member.is_learner && survey.forgets_learners().is_some();
         let mut plan = Self::new(survey, PlannedChange::Update(member.id), member, urls);
+        if peer_urls::is_at(&plan.member, peer_urls) {
+            plan.assessment = Assessment::of_unchanged_urls(plan.assessment.before);
+        }
         if is_forgotten {
             plan.assessment.refusal = Some(Refusal::ListedAsVoter);
         }

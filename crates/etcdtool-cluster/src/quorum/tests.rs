@@ -174,3 +174,12 @@ fn risky_changes_have_warnings() {
         [Warning::DownUntilReached, Warning::LessTolerance]
     );
 }
+
+#[test]
+fn update_to_the_same_urls_needs_only_the_present_quorum() {
+    for (letters, refusal) in [("VVv", None), ("Vvv", Some(Refusal::NoQuorum))] {
+        let before = Quorum::of(&peers(letters));
+        let expected = Assessment { before, after: before, refusal, warnings: Vec::new() };
+        assert_eq!(Assessment::of_unchanged_urls(before), expected);
+    }
+}

@@ -135,7 +135,7 @@ fn find(
     header: Option<PbResponseHeader>,
     members: Vec<PbMember>,
 ) -> Option<PbMemberAddResponse> {
-    let member = members.iter().find(|it| lost_response::is_at(it, urls))?;
+    let member = members.iter().find(|it| peer_urls::is_at(it, urls))?;
     Some(PbMemberAddResponse { header, member: Some(member.clone()), members })
 }
 

@@ -9,7 +9,6 @@ use etcdtool_cluster::{Survey, peer_urls};
 
 use super::change::{ChangeOptions, Confirmed, finish};
 use super::output::MemberChange;
-use crate::commands::shared::lost_response;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
@@ -53,7 +52,7 @@ pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) 
             PbMemberListResponse { header: answer.0.header, members: answer.0.members }
         });
     let is_updated = |members: &[PbMember]| {
-        members.iter().any(|member| member.id == id && lost_response::is_at(member, &urls))
+        members.iter().any(|member| member.id == id && peer_urls::is_at(member, &urls))
     };
     finish(MemberChange::Updated, id, answer, is_updated, &connection, cx, printer).await
 }

@@ -2,7 +2,8 @@
 
 use super::changes::{id, members};
 use crate::support::{
-    Cluster, Terminal, free_url, newest, run, tool, versions, wait_until_applied, words,
+    Cluster, Members, Terminal, free_url, newest, run, tool, versions, wait_for,
+    wait_until_applied, words,
 };
 
 /// After an update, etcd before 3.5.31 and 3.6.12 lists a learner as a voter.
@@ -97,4 +98,16 @@ fn member_update_shows_its_effect_and_asks() {
         let listed = run(&cluster, "member list").expect(0);
         assert_eq!(listed.stdout_text().contains(&url), code == 0);
     }
+}
+
+#[test]
+fn member_update_to_the_same_urls_succeeds_while_another_member_is_down() {
+    let mut members = Members::start(&newest(), 3, &[]);
+    members.stop(2);
+    let update = |url: &str| members.tool(["member", "update", "m2", "--peer-urls", url]).run();
+    wait_for("a leader", || members.tool(words("put k v")).run().code == 0);
+
+    update(&free_url()).expect(5);
+    let repeated = update(&members.peer_urls[1]).expect(0);
+    assert!(!repeated.stderr_text().contains("counts as down"), "{repeated}");
 }

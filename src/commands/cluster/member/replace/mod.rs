@@ -33,7 +33,6 @@ use super::output::MemberChangeOutput;
 use super::promote::{self, PromoteArgs};
 use super::remove::remove;
 use super::waiting::{Waiting, is_unsettled};
-use crate::commands::shared::lost_response::is_at;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, not_negative};
@@ -317,7 +316,7 @@ fn successor(
     };
     let mut new = JoiningMember::like(model.map_or("", String::as_str), name, urls);
     if let Some(old) = old
-        && is_at(old, urls)
+        && peer_urls::is_at(old, urls)
         && !old.client_ur_ls.is_empty()
     {
         new.client_urls.clone_from(&old.client_ur_ls);
@@ -365,7 +364,7 @@ impl Progress {
             } else {
                 earlier.is_some() && seen.member.name == name && seen.is_healthy()
             };
-            is_added && is_at(&seen.member, urls)
+            is_added && peer_urls::is_at(&seen.member, urls)
         };
         let new = survey.members.iter().find(is_new).map(|seen| seen.member.clone());
 

@@ -4,6 +4,7 @@ mod add;
 mod changes;
 mod join;
 mod promote;
+mod prompt;
 mod remove;
 mod replace;
 mod update;

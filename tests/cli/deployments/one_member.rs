@@ -3,8 +3,8 @@
 use rustix::process::Signal;
 
 use crate::support::{
-    Action, Finished, Layout, Proxy, Screen, Site, Version, free_url, in_parallel, newest,
-    offline_line, signal, tool_as, versions, wait_for, words,
+    Action, Finished, Layout, Proxy, Screen, Site, Terminal, Version, free_url, in_parallel,
+    newest, offline_line, signal, tool_as, versions, wait_for, words,
 };
 
 const WAITING: &str = "cannot reach m3 from here: waiting 6s";
@@ -115,6 +115,18 @@ fn frozen_voter_does_not_count_while_its_connection_is_still_active() {
         let plan = run_at(&site, 1, "member remove m2 --dry-run").expect(5);
         assert!(plan.stdout_text().contains("voter, down: "), "{plan}");
     });
+}
+
+#[test]
+#[ignore = "full: waits for two samples twice"]
+fn voter_that_freezes_during_the_prompt_is_noticed() {
+    let site = at_follower(&newest());
+    let mut terminal = Terminal::start(offline_line(&format!("member remove m2 {}", site.flags)));
+    terminal.wait_for("[y/N] ");
+    signal(site.members.pid(2), Signal::STOP);
+    terminal.type_line("y");
+    terminal.wait_for("m3 may be frozen");
+    assert_eq!(terminal.end().1, 5);
 }
 
 #[test]

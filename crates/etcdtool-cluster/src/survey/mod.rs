@@ -263,9 +263,9 @@ impl Survey {
 
     /// Returns the healthy voters whose peer URLs are all unreachable from here. A single voter
     /// with this problem keeps working, because it opens the connections to the others itself.
-    pub async fn unreachable_peers(&self, connector: &Connector) -> Vec<u64> {
+    pub async fn unreachable_peers(&self, connector: &Connector, deadline: Deadline) -> Vec<u64> {
         // Leaves time for the change itself if a firewall drops the packets.
-        let time = connector.deadline().left().unwrap_or(connector.command_timeout()) / 4;
+        let time = deadline.left().unwrap_or(connector.command_timeout()) / 4;
         let deadline = Deadline::after(time.min(MAX_PEER_DIAL));
         let voters = self
             .members

@@ -66,12 +66,12 @@ impl ChangeOptions {
         self.guard.dry_run
     }
 
-    /// Finds the member that `name` stands for, and confirms the change. Returns nothing with
-    /// --dry-run.
+    /// Finds the member that `name` stands for, and confirms the change. `plan` gets the deadline of
+    /// its survey. Returns nothing with --dry-run.
     pub(super) async fn confirm_member(
         self,
         name: &str,
-        plan: impl AsyncFnOnce(Survey, PbMember) -> MembershipPlan,
+        plan: impl AsyncFn(Survey, PbMember, Deadline) -> MembershipPlan,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Confirmed>> {
@@ -80,8 +80,12 @@ impl ChangeOptions {
         let member = survey.member_to_change(name)?;
         let id = member.id;
         let name = member.name.clone();
-        let mut plan = plan(survey, member).await;
-        let deadline = self.examine_and_confirm(&mut plan, cx, printer).await?;
+        let plan_again = async |survey: Survey| {
+            let member = find_again(id, &survey)?;
+            Ok(plan(survey, member, cx.connector().fresh_deadline()).await)
+        };
+        let mut plan = plan(survey, member, cx.connector().deadline()).await;
+        let deadline = self.examine_and_confirm(&mut plan, plan_again, cx, printer).await?;
         let others = endpoints_without(id, &plan.survey, cx);
         Ok(deadline.map(|deadline| Confirmed {
             id,
@@ -91,15 +95,33 @@ impl ChangeOptions {
         }))
     }
 
-    /// Like [`Self::confirm`], but first collects the evidence that takes time: the voters' hashes
-    /// during the alarm CORRUPT, and a second survey if the decision depends on voters that are
-    /// known only by a follower's connections.
+    /// Like [`Self::confirm`], but also calls [`Self::examine`] for each plan.
     pub(super) async fn examine_and_confirm(
         self,
         plan: &mut MembershipPlan,
+        plan_again: impl AsyncFnOnce(Survey) -> Result<MembershipPlan>,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
+        let has_taken_time = self.examine(plan, cx).await?;
+        let examine_again = async |survey| {
+            let mut plan = plan_again(survey).await?;
+            self.examine(&mut plan, cx).await?;
+            Ok(plan)
+        };
+        let deadline = self.confirm(plan, examine_again, cx, printer).await?;
+
+        // The examination can use up the command's deadline, so the change then gets a new one.
+        if has_taken_time {
+            return Ok(deadline.map(|_| cx.connector().fresh_deadline()));
+        }
+        Ok(deadline)
+    }
+
+    /// Collects the evidence that takes time: the voters' hashes during the alarm CORRUPT, and a
+    /// second survey if the decision depends on voters that are known only by a follower's
+    /// connections. Returns whether either was needed.
+    async fn examine(self, plan: &mut MembershipPlan, cx: &Context) -> Result<bool> {
         let connector = cx.connector();
         let wait = if self.force { None } else { plan.time_to_second_survey() };
         if let Some(time) = wait {
@@ -115,27 +137,51 @@ impl ChangeOptions {
             corruption = Box::pin(corruption::examine(&plan.survey, connector)).await;
         }
         if let Some(warning) = corruption.replacement_warning(&format!("{:x}", plan.member.id)) {
-            cx.reporter().warn_always(&warning);
+            cx.reporter().warn_always_once(&warning);
         }
-
-        // These steps can use up the command's deadline, so the change then gets a new one.
-        let deadline = self.confirm(plan, cx, printer)?;
-        if wait.is_some() || corruption.has_alarm() {
-            return Ok(deadline.map(|_| connector.fresh_deadline()));
-        }
-        Ok(deadline)
+        Ok(wait.is_some() || corruption.has_alarm())
     }
 
     /// Shows the plan, and asks for confirmation on a terminal. Returns the time limit for the
     /// change, or nothing with --dry-run.
-    pub(super) fn confirm(
+    ///
+    /// The cluster can change while the prompt is open, so `plan_again` then replaces the plan with
+    /// one for a new survey, which must pass as well.
+    pub(super) async fn confirm(
         self,
-        plan: &MembershipPlan,
+        plan: &mut MembershipPlan,
+        plan_again: impl AsyncFnOnce(Survey) -> Result<MembershipPlan>,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
-        let refusal = plan.refusal();
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
+        self.show_and_check(plan, asks, cx, printer)?;
+        if self.guard.dry_run {
+            return Ok(None);
+        }
+        let connector = cx.connector();
+        if !asks {
+            return Ok(Some(connector.deadline()));
+        }
+
+        cx.agree(&plan.question())?;
+        if !self.force {
+            let survey = Box::pin(Survey::before_change(connector, connector.fresh_deadline()));
+            *plan = Box::pin(plan_again(survey.await?)).await?;
+            check_after_prompt(plan, cx)?;
+        }
+        Ok(Some(connector.fresh_deadline()))
+    }
+
+    /// Prints the plan with its warnings, and fails if the change is refused.
+    fn show_and_check(
+        self,
+        plan: &MembershipPlan,
+        asks: bool,
+        cx: &Context,
+        printer: &mut Printer,
+    ) -> Result<()> {
+        let refusal = plan.refusal();
         let warnings = [plan.name_conflict(), plan.client_url_conflict(), plan.loopback_conflict()];
         for warning in warnings.into_iter().flatten() {
             if asks {
@@ -159,7 +205,7 @@ impl ChangeOptions {
             if refusal.is_some() && (!self.force || plan.is_impossible()) {
                 return Err(Error::already_reported(Kind::ConditionNotMet));
             }
-            return Ok(None);
+            return Ok(());
         }
 
         let mut lines = plan.summary();
@@ -177,19 +223,36 @@ impl ChangeOptions {
             }
         }
 
-        if !self.force
-            && let Some(refusal) = refusal
-        {
-            let message = format!("refused to {}: {refusal}", plan.headline());
-            return Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()));
-        }
-
-        if asks {
-            cx.agree(&plan.question())?;
-            return Ok(Some(cx.connector().fresh_deadline()));
-        }
-        Ok(Some(cx.connector().deadline()))
+        if self.force { Ok(()) } else { check_refusal(plan) }
     }
+}
+
+fn check_refusal(plan: &MembershipPlan) -> Result<()> {
+    let Some(refusal) = plan.refusal() else {
+        return Ok(());
+    };
+    let message = format!("refused to {}: {refusal}", plan.headline());
+    Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()))
+}
+
+/// Fails if a confirmed change is now refused. Prints the new plan only then.
+fn check_after_prompt(plan: &MembershipPlan, cx: &Context) -> Result<()> {
+    if let Some(warning) = plan.unchecked_warning() {
+        cx.reporter().warn_always_once(&warning);
+    }
+    if plan.refusal().is_some() {
+        cx.reporter().line("the cluster has changed while the prompt was open");
+        for line in plan.summary() {
+            cx.reporter().line(&line);
+        }
+    }
+    check_refusal(plan)
+}
+
+/// Finds the member of a confirmed change in a later survey. It uses the ID, because the name can
+/// belong to a replacement by now.
+pub(super) fn find_again(id: u64, survey: &Survey) -> Result<PbMember> {
+    survey.member_to_change(&format!("{id:x}"))
 }
 
 /// The endpoints of all members except `id`, which may stop before it responds. Falls back to the

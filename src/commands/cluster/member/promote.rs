@@ -13,7 +13,7 @@ use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::{Presence, Survey, naming};
 use tokio::time::Instant;
 
-use super::change::{ChangeOptions, finish};
+use super::change::{ChangeOptions, find_again, finish};
 use super::output::{MemberChange, MemberChangeOutput};
 use super::waiting::Waiting;
 use crate::output::Printer;
@@ -80,17 +80,21 @@ pub(super) async fn run_after(
         return already_voter(survey, &member, cx, printer);
     }
 
-    let may_be_running = survey
-        .find(&args.member)
-        .is_ok_and(|learner| learner.is_healthy() || learner.presence == Presence::Unknown);
-    if may_be_running {
+    if may_be_running(id, &survey) {
         check().await?;
         warn_if_closed_to_peers(&member, &survey, cx).await;
     }
 
     let is_awaited = args.is_added && args.change.is_dry_run();
-    let plan = MembershipPlan::promote(survey, member, is_awaited);
-    if args.change.confirm(&plan, cx, printer)?.is_none() {
+    let mut plan = MembershipPlan::promote(survey, member, is_awaited);
+    let plan_again = async |survey: Survey| {
+        let member = find_again(id, &survey)?;
+        if may_be_running(id, &survey) {
+            warn_if_closed_to_peers(&member, &survey, cx).await;
+        }
+        Ok(MembershipPlan::promote(survey, member, is_awaited))
+    };
+    if args.change.confirm(&mut plan, plan_again, cx, printer).await?.is_none() {
         return Ok(Outcome::DONE);
     }
 
@@ -100,6 +104,11 @@ pub(super) async fn run_after(
     finish(MemberChange::Promoted, id, answer, is_voter, &connection, cx, printer).await
 }
 
+fn may_be_running(id: u64, survey: &Survey) -> bool {
+    let learner = survey.members.iter().find(|it| it.member.id == id);
+    learner.is_some_and(|it| it.is_healthy() || it.presence == Presence::Unknown)
+}
+
 async fn warn_if_closed_to_peers(learner: &PbMember, survey: &Survey, cx: &Context) {
     if is_closed_to_peers(learner.id, &survey.others(learner.id), cx.connector()).await {
         let warning = format!(
@@ -107,7 +116,7 @@ async fn warn_if_closed_to_peers(learner: &PbMember, survey: &Survey, cx: &Conte
             naming::short_name(learner),
             learner.peer_ur_ls.join(",")
         );
-        cx.reporter().warn_always(&printable(warning.as_bytes()));
+        cx.reporter().warn_always_once(&printable(warning.as_bytes()));
     }
 }
 

@@ -35,7 +35,7 @@ pub struct RemoveArgs {
 }
 
 pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let plan = async |survey, member| MembershipPlan::remove(survey, member);
+    let plan = async |survey, member, _| MembershipPlan::remove(survey, member);
     let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
     let Some(confirmed) = confirmed.await? else {
         return Ok(Outcome::DONE);

@@ -38,8 +38,8 @@ pub struct UpdateArgs {
 
 pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let urls = peer_urls::parse(&args.peer_urls)?;
-    let plan = async |survey: Survey, member| {
-        let unreachable = survey.unreachable_peers(cx.connector()).await;
+    let plan = async |survey: Survey, member, deadline| {
+        let unreachable = survey.unreachable_peers(cx.connector(), deadline).await;
         MembershipPlan::update(survey, member, &urls, &unreachable)
     };
     let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);

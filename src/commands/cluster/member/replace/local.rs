@@ -24,7 +24,7 @@ use etcdtool_cluster::{Survey, naming, write_check};
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
 use super::settings_file::{SettingsFile, WITHOUT_SETTINGS};
-use super::{CONTINUE, ReplaceArgs, replace, start, warn_of_corruption};
+use super::{CONTINUE, ReplaceArgs, members_except, replace, start, warn_of_corruption};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -108,7 +108,13 @@ pub(super) async fn run(
 
     let endpoints = endpoints_without(old_id.unwrap_or(0), &survey, cx);
     let plan = new.is_none().then(|| args.plan(survey, old.as_ref(), name, &urls));
-    if confirm(args, plan.as_ref(), &steps, cx, printer)? == Decision::DryRun {
+    let plan_again = async |survey: Survey| {
+        if old.is_none() {
+            check_no_learner(&members_except(None, &survey))?;
+        }
+        args.plan_again(survey, old.as_ref(), name, &urls, cx).await
+    };
+    if Box::pin(confirm(args, plan, plan_again, &steps, cx, printer)).await? == Decision::DryRun {
         return match &new {
             Some(new) => args.promote(new, Some(&file.settings), cx, printer).await,
             None => Ok(Outcome::DONE),
@@ -359,16 +365,18 @@ enum Decision {
 }
 
 /// Shows one prompt for both the local `steps` and the membership change, if that is still pending.
-fn confirm(
+async fn confirm(
     args: &ReplaceArgs,
-    plan: Option<&MembershipPlan>,
+    plan: Option<MembershipPlan>,
+    plan_again: impl AsyncFnOnce(Survey) -> Result<MembershipPlan>,
     steps: &[String],
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Decision> {
     let guard = args.change.guard();
     let asks = !guard.dry_run && cx.must_ask(guard);
-    let is_refused = plan.is_some_and(|plan| plan.refusal().is_some()) && !args.change.is_forced();
+    let is_refused =
+        plan.as_ref().is_some_and(|plan| plan.refusal().is_some()) && !args.change.is_forced();
     if !is_refused {
         for step in steps {
             if asks || guard.dry_run {
@@ -378,8 +386,8 @@ fn confirm(
             }
         }
     }
-    if let Some(plan) = plan {
-        args.change.confirm(plan, cx, printer)?;
+    if let Some(mut plan) = plan {
+        args.change.confirm(&mut plan, plan_again, cx, printer).await?;
     } else if asks && !steps.is_empty() {
         cx.agree("Continue the replacement with these steps?")?;
     }

@@ -28,7 +28,7 @@ use etcdtool_cluster::plan::{MembershipPlan, NewRole};
 use etcdtool_cluster::{MemberStatus, Survey, naming, peer_urls};
 
 use super::add::add;
-use super::change::{ChangeOptions, endpoints_without};
+use super::change::{ChangeOptions, endpoints_without, find_again};
 use super::output::MemberChangeOutput;
 use super::promote::{self, PromoteArgs};
 use super::remove::remove;
@@ -134,6 +134,23 @@ impl ReplaceArgs {
         }
     }
 
+    /// Repeats the examination and [`Self::plan`] after the prompt.
+    async fn plan_again(
+        &self,
+        survey: Survey,
+        old: Option<&PbMember>,
+        name: &str,
+        urls: &[String],
+        cx: &Context,
+    ) -> Result<MembershipPlan> {
+        let old = old.map(|old| find_again(old.id, &survey)).transpose()?;
+        // Another member at these URLs would make etcd refuse the addition after the removal.
+        peer_urls::check_unused(urls, members_except(old.as_ref(), &survey).iter())?;
+        let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
+        warn_of_corruption(&corruption, old.as_ref(), cx);
+        Ok(self.plan(survey, old.as_ref(), name, urls))
+    }
+
     /// Waits for the learner, and promotes it. `settings` is set only when the command runs on the
     /// learner's own machine.
     async fn promote(
@@ -212,7 +229,7 @@ pub(super) async fn run(
     // Resume the earlier run only if it used the same peer URLs.
     let earlier = recorded.filter(|it| it.peer_urls == urls);
     let progress = Progress::find(&survey, member, &urls, earlier.as_ref());
-    let Progress { old, new, others } = progress.map_err(|error| match &recorded_urls {
+    let Progress { old, new, mut others } = progress.map_err(|error| match &recorded_urls {
         Some(urls) if error.kind() == Kind::NotFound => {
             let path = path.display();
             error.hint(format!(
@@ -248,10 +265,14 @@ pub(super) async fn run(
     if new.is_none() {
         let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
         warn_of_corruption(&corruption, old.as_ref(), cx);
-        let plan = args.plan(survey, old.as_ref(), &joining.name, &urls);
-        if args.change.confirm(&plan, cx, printer)?.is_none() {
+        let mut plan = args.plan(survey, old.as_ref(), &joining.name, &urls);
+        let plan_again =
+            async |survey| args.plan_again(survey, old.as_ref(), &joining.name, &urls, cx).await;
+        if args.change.confirm(&mut plan, plan_again, cx, printer).await?.is_none() {
             return Ok(Outcome::DONE);
         }
+        // The members can have changed during the prompt, and etcd requires the exact list.
+        others = members_except(old.as_ref(), &plan.survey);
     }
     let is_started = new.as_ref().is_some_and(|new| !new.name.is_empty());
     if let Some(mut file) = file
@@ -274,11 +295,16 @@ pub(super) async fn run(
     args.promote(&new, None, cx, printer).await
 }
 
+fn members_except(old: Option<&PbMember>, survey: &Survey) -> Vec<PbMember> {
+    let members = survey.members.iter().map(|it| &it.member);
+    members.filter(|it| old.is_none_or(|old| old.id != it.id)).cloned().collect()
+}
+
 /// Warns if the new member could copy damaged data from a member other than `old`.
 fn warn_of_corruption(corruption: &Corruption, old: Option<&PbMember>, cx: &Context) {
     let id = old.map(|old| format!("{:x}", old.id)).unwrap_or_default();
     if let Some(warning) = corruption.replacement_warning(&id) {
-        cx.reporter().warn_always(&warning);
+        cx.reporter().warn_always_once(&warning);
     }
 }
 

@@ -6,6 +6,8 @@ use crate::failed_calls::{REQUESTS, is_failure, is_request};
 use crate::metrics::Sample;
 
 pub(super) const WAL_FSYNC: &str = "etcd_disk_wal_fsync_duration_seconds";
+/// The gauge that is 1 while a member defragments.
+pub(super) const DEFRAG_IN_FLIGHT: &str = "etcd_disk_defrag_inflight";
 /// Minimum number of syncs for a mean, so that a single slow sync does not dominate it.
 const MIN_SYNCS: f64 = 5.0;
 

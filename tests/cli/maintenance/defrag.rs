@@ -1,5 +1,7 @@
 //! `defrag`: one member after the other, the leader last.
 
+mod other_runs;
+
 use std::cell::OnceCell;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};

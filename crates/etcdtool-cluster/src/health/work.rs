@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::activity::WAL_FSYNC;
+use crate::activity::{DEFRAG_IN_FLIGHT, WAL_FSYNC};
 use crate::failed_calls::REQUESTS;
 use crate::metrics::{Sample, label};
 
@@ -106,7 +106,7 @@ impl Work {
             compaction_share: rate(
                 "etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_sum",
             ) / 1e3,
-            is_defragmenting: both("etcd_disk_defrag_inflight").iter().any(|it| *it > 0.0)
+            is_defragmenting: both(DEFRAG_IN_FLIGHT).iter().any(|it| *it > 0.0)
                 || rate("etcd_disk_backend_defrag_duration_seconds_sum") * seconds >= 1.0,
             received_rates: rates_by_member(
                 first,

@@ -8,7 +8,7 @@ use clap::{Args, Subcommand, ValueEnum};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::process::Signal;
 use etcdtool_client::{Result, maintenance};
-use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, OtherRuns};
 use etcdtool_cluster::load::{Cleaned, Client, Keys, Load, LoadPlan, Measured, Stop};
 
 use crate::commands::maintenance::defrag::sequence::{Sequence, after_change, require_permission};
@@ -156,7 +156,10 @@ impl LoadOptions {
             return Ok(());
         }
 
-        let targets = DefragTargets::of_endpoints(cx.connector()).await;
+        let mut other_runs = OtherRuns::at_endpoints(cx.connector());
+        let survey = async || DefragTargets::of_endpoints(cx.connector()).await;
+        let targets = other_runs.when_idle(survey).await;
+        other_runs.narrow_to(&targets.members);
         mention_learners(&targets, cx);
         for (name, _) in &targets.failed {
             cx.reporter().warn(&format!("{name} does not respond, and is not defragmented"));
@@ -167,7 +170,8 @@ impl LoadOptions {
             }
             Ok(())
         };
-        let result = Sequence::AFTER_CHANGE.run(targets, async |_| Ok(()), report, cx).await;
+        let result =
+            Sequence::AFTER_CHANGE.run(targets, &other_runs, async |_| Ok(()), report, cx).await;
         // Scripts expect the report in the order of --endpoints.
         cleaned
             .defragmented

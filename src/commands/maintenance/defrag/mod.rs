@@ -13,7 +13,7 @@ use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::{duration, humanize};
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree, OtherRuns};
 use etcdtool_cluster::health::risks_of_defragmenting;
 use futures_util::future::join_all;
 
@@ -94,11 +94,17 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         ));
     }
 
-    let mut targets = if args.cluster {
-        DefragTargets::of_cluster(cx.connector()).await?
+    let connector = cx.connector();
+    let mut other_runs;
+    let mut targets;
+    if args.cluster {
+        other_runs = OtherRuns::in_cluster(connector, &[]).await;
+        targets = other_runs.when_idle(async || DefragTargets::of_cluster(connector).await).await?;
     } else {
-        DefragTargets::of_endpoints(cx.connector()).await
-    };
+        other_runs = OtherRuns::at_endpoints(connector);
+        targets = other_runs.when_idle(async || DefragTargets::of_endpoints(connector).await).await;
+    }
+    other_runs.narrow_to(&targets.members);
     mention_learners(&targets, cx);
     if targets.members.is_empty() && targets.failed.is_empty() {
         let error = Error::failed("all endpoints are learners: none was defragmented");
@@ -157,7 +163,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
         show.next(&DefragOutput::done(target, done, took))
     };
-    let result = sequence.run(targets, async |_| Ok(()), report, cx).await;
+    let result = sequence.run(targets, &other_runs, async |_| Ok(()), report, cx).await;
     show.end()?;
     result?;
 

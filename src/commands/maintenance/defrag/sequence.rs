@@ -8,7 +8,7 @@ use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::comparison;
-use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, OtherRuns};
 
 use super::{add, space};
 use crate::output::readable_duration;
@@ -47,6 +47,7 @@ impl Sequence {
     pub(in crate::commands) async fn run(
         mut self,
         targets: DefragTargets,
+        other_runs: &OtherRuns<'_>,
         prepare: impl AsyncFn(&DefragTarget) -> Result<()>,
         mut report: impl FnMut(DefragTarget, Result<PbStatusResponse>, Duration) -> Result<()>,
         cx: &Context,
@@ -57,17 +58,20 @@ impl Sequence {
         let mut members = targets.members.into_iter().zip(1..);
 
         for (target, number) in members.by_ref() {
-            prepare(&target).await.map_err(|error| self.with_exit_code(error))?;
+            let prepared = signals.until_signal(prepare(&target)).await;
+            prepared.map_err(|error| self.with_exit_code(error))?;
             let name = target.label().to_owned();
             let start = Instant::now();
-            let done =
-                match defragment_one(&target, (number, count), self.progress, &mut signals, cx)
-                    .await
-                {
-                    Err(error) if error.is_signal() => return Err(error),
-                    done => done,
-                };
-            let took = start.elapsed();
+            let waited_before = other_runs.waited();
+
+            let place = (number, count);
+            let done = defragment_one(&target, place, self.progress, other_runs, &mut signals, cx);
+            let done = match done.await {
+                Err(error) if error.is_signal() => return Err(error),
+                done => done,
+            };
+            // Leave out the time of other runs, which would otherwise count against --timeout.
+            let took = start.elapsed().saturating_sub(other_runs.waited() - waited_before);
             // A member is called unhealthy only after its defragmentation.
             self.has_changed |= done.as_ref().err().is_none_or(|it| it.kind() == Kind::Unhealthy);
 
@@ -149,9 +153,13 @@ async fn defragment_one(
     target: &DefragTarget,
     (number, count): (usize, usize),
     progress: ProgressLine,
+    other_runs: &OtherRuns<'_>,
     signals: &mut Signals,
     cx: &Context,
 ) -> Result<PbStatusResponse> {
+    let check_health = async || target.check_health(cx.connector()).await;
+    signals.until_signal(other_runs.when_idle(check_health)).await?;
+
     let name = target.label();
     let space = space(&target.status);
     let line = format!("{name} ({number} of {count}): defragmenting {space}");
@@ -164,7 +172,7 @@ async fn defragment_one(
         None => reporter.status(&line),
     }
 
-    let done = signals.until_signal(target.defragment(cx.connector())).await;
+    let done = signals.until_signal(target.defragment(other_runs, cx.connector())).await;
     drop(live);
     if done.as_ref().is_err_and(Error::is_signal) {
         reporter.status(&format!("{name} continues in the background: it cannot be stopped"));

@@ -9,7 +9,7 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::CompactRequest;
 use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Endpoint, Error, Result, cluster, maintenance};
-use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, OtherRuns};
 use etcdtool_cluster::quota::{Quota, Quotas};
 use etcdtool_cluster::{Survey, naming};
 
@@ -61,7 +61,13 @@ pub(super) async fn run(
 ) -> Result<Outcome> {
     printer.check::<SpaceReclaimOutput>()?;
     let metrics = args.metrics.endpoints()?;
-    let mut reclaim = plan(args, &metrics, cx).await?;
+    let mut other_runs = OtherRuns::in_cluster(cx.connector(), &metrics).await;
+    let message = "not all members respond: nothing was changed";
+    let targets =
+        other_runs.when_idle(async || check_members(args.keep, cx, message).await).await?;
+    other_runs.narrow_to(&targets.members);
+
+    let mut reclaim = plan(args, targets, &metrics, cx).await?;
     if args.guard.dry_run {
         printer.print(&reclaim)?;
         return Ok(Outcome::DONE);
@@ -75,7 +81,7 @@ pub(super) async fn run(
     }
     let connection = cx.connection_after_prompt();
     connection.confirm("reclaiming space").await?;
-    let done = reclaim_and_disarm(&mut reclaim, args.keep, &metrics, cx).await;
+    let done = reclaim_and_disarm(&mut reclaim, args.keep, &metrics, &other_runs, cx).await;
     let Databases { full, has_full_voter, unknown } = done.map_err(|error| {
         let error = after_change(error);
         if matches!(error.kind(), Kind::Unhealthy | Kind::OutcomeUnknown) {
@@ -108,10 +114,11 @@ async fn reclaim_and_disarm(
     reclaim: &mut SpaceReclaimOutput,
     keep: i64,
     metrics: &[Endpoint],
+    other_runs: &OtherRuns<'_>,
     cx: &Context,
 ) -> Result<Databases> {
-    free_space(reclaim, keep, cx).await?;
-    let databases = compare_with_quotas(metrics, cx).await?;
+    free_space(reclaim, keep, other_runs, cx).await?;
+    let databases = other_runs.when_idle(async || compare_with_quotas(metrics, cx).await).await?;
     if databases.full.is_empty() {
         reclaim.disarmed = disarm(&cx.connection_after_prompt()).await?;
     }
@@ -120,7 +127,12 @@ async fn reclaim_and_disarm(
 
 /// Compacts, then defragments the members one at a time. A signal ends the command, but not a
 /// running defragmentation.
-async fn free_space(reclaim: &mut SpaceReclaimOutput, keep: i64, cx: &Context) -> Result<()> {
+async fn free_space(
+    reclaim: &mut SpaceReclaimOutput,
+    keep: i64,
+    other_runs: &OtherRuns<'_>,
+    cx: &Context,
+) -> Result<()> {
     if let Some(revision) = reclaim.revision {
         let request = CompactRequest { revision, physical: true };
         match compact(request, cx, &cx.endless_connection()).await {
@@ -132,9 +144,12 @@ async fn free_space(reclaim: &mut SpaceReclaimOutput, keep: i64, cx: &Context) -
 
     let members = reclaim.members.iter().map(|it| it.target.clone()).collect();
     let prepare = async |target: &DefragTarget| {
-        check_members(keep, cx, "not all members respond: the next one is not defragmented")
-            .await?;
-        target.settled_status(cx.connector()).await.map(drop)
+        let check_and_settle = async || {
+            check_members(keep, cx, "not all members respond: the next one is not defragmented")
+                .await?;
+            target.settled_status(cx.connector()).await.map(drop)
+        };
+        other_runs.when_idle(check_and_settle).await
     };
     let mut reported = reclaim.members.iter_mut();
     let report = |_, done: Result<_>, _| {
@@ -144,7 +159,7 @@ async fn free_space(reclaim: &mut SpaceReclaimOutput, keep: i64, cx: &Context) -
         Ok(())
     };
     let targets = DefragTargets { members, ..DefragTargets::default() };
-    Sequence::AFTER_CHANGE.run(targets, prepare, report, cx).await
+    Sequence::AFTER_CHANGE.run(targets, other_runs, prepare, report, cx).await
 }
 
 /// Fails if a step after the compaction is certain to be refused.
@@ -155,11 +170,10 @@ async fn check_later_steps(cx: &Context) -> Result<()> {
 
 async fn plan(
     args: &ReclaimArgs,
+    targets: DefragTargets,
     metrics: &[Endpoint],
     cx: &Context,
 ) -> Result<SpaceReclaimOutput> {
-    let targets =
-        check_members(args.keep, cx, "not all members respond: nothing was changed").await?;
     match check_later_steps(cx).await {
         Err(error) if args.guard.dry_run => {
             cx.reporter().warn(&format!("the command would fail: {}", error.message()))

@@ -3,6 +3,8 @@
 //! A member keeps voting while it defragments, but serves no clients. This cannot be cancelled: the
 //! server continues even if the connection is lost.
 
+mod other_runs;
+
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -14,6 +16,7 @@ use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
 use tokio::time::{Instant, sleep};
 
+pub use self::other_runs::OtherRuns;
 use crate::{Survey, Twins, naming};
 
 const PAUSE: Duration = Duration::from_millis(500);
@@ -203,14 +206,22 @@ impl DefragTarget {
         self.name.as_deref().unwrap_or(self.endpoint.as_str())
     }
 
-    /// Defragments the member, without a time limit, and returns its status afterwards.
+    /// Fails unless the member serves reads that need a quorum.
+    pub async fn check_health(&self, connector: &Connector) -> Result<()> {
+        self.read(connector, Read::Linearizable).await
+    }
+
+    /// Defragments the member, without a time limit, and returns its status afterwards. Call
+    /// [`Self::check_health`] first.
     ///
     /// # Errors
-    /// If the member is unhealthy before or after, or refuses; with code 8 if the response was lost
-    /// and no smaller size was seen.
-    pub async fn defragment(&self, connector: &Connector) -> Result<PbStatusResponse> {
-        self.read(connector, Read::Linearizable).await?;
-
+    /// If the member refuses, or is unhealthy afterwards; with code 8 if the response was lost and
+    /// no smaller size was seen.
+    pub async fn defragment(
+        &self,
+        other_runs: &OtherRuns<'_>,
+        connector: &Connector,
+    ) -> Result<PbStatusResponse> {
         let connection = connector.endless_connection_to(self.endpoint.clone());
         let lost = match maintenance::defragment(&connection).await {
             Ok(()) => None,
@@ -224,7 +235,8 @@ impl DefragTarget {
             ));
         }
 
-        let after = self.status_afterwards(lost.is_some(), connector).await.map_err(|error| {
+        let after = self.status_afterwards(lost.is_some(), other_runs, connector).await;
+        let after = after.map_err(|error| {
             let (kind, message) = match lost {
                 Some(_) => (
                     Kind::OutcomeUnknown,
@@ -248,13 +260,17 @@ impl DefragTarget {
     async fn status_afterwards(
         &self,
         may_be_busy: bool,
+        other_runs: &OtherRuns<'_>,
         connector: &Connector,
     ) -> Result<PbStatusResponse> {
         if may_be_busy {
             self.wait_until_readable(connector).await?;
         }
-        self.read(connector, Read::Linearizable).await?;
-        self.current_status(connector).await
+        let status = async || {
+            self.check_health(connector).await?;
+            self.current_status(connector).await
+        };
+        other_runs.when_idle(status).await
     }
 
     async fn current_status(&self, connector: &Connector) -> Result<PbStatusResponse> {

@@ -21,6 +21,8 @@ pub(crate) mod peers;
 mod performance;
 mod replication;
 mod scrape;
+#[cfg(test)]
+mod simulation;
 mod slowness;
 mod space;
 mod timing;

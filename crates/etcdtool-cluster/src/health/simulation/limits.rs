@@ -1,0 +1,108 @@
+//! Both sides of the limits for syncs and for changes of the leader.
+
+use super::cluster::Cluster;
+use crate::health::{Check, Finding, Level};
+
+const FAST: &[u32] = &[2, 2, 2];
+
+/// Three members, of which the first leads, with their syncs in milliseconds.
+fn with_syncs(syncs: [&[u32]; 3]) -> Cluster {
+    let mut cluster = Cluster::sound(3);
+    for (machine, syncs) in cluster.0.iter_mut().zip(syncs) {
+        machine.syncs = syncs.iter().map(|time| f64::from(*time) / 1e3).collect();
+    }
+    cluster
+}
+
+fn worst(cluster: &Cluster, check: Check) -> Finding {
+    cluster.findings_of(check).remove(0)
+}
+
+#[test]
+fn few_syncs_of_the_leader_are_slow_if_at_least_two_and_more_than_half_are() {
+    for (syncs, expected) in [
+        (&[50, 50][..], Level::Warn),
+        (&[21, 21], Level::Warn),
+        (&[2, 50, 50], Level::Warn),
+        (&[2, 50, 50, 50], Level::Warn),
+        (&[19, 19], Level::Ok),
+        (&[400], Level::Ok),
+        (&[2, 400], Level::Ok),
+        (&[15, 15, 400], Level::Ok),
+        (&[2, 2, 400, 400], Level::Ok),
+    ] {
+        let finding = worst(&with_syncs([syncs, FAST, FAST]), Check::Disk);
+        assert_eq!(finding.level, expected, "{syncs:?}");
+    }
+}
+
+#[test]
+fn leader_is_a_warning_only_if_it_takes_four_times_as_long_as_the_others() {
+    for (others, expected) in [(24, Level::Warn), (26, Level::Note)] {
+        let cluster = with_syncs([&[100, 100], FAST, &[others, others]]);
+        assert_eq!(worst(&cluster, Check::Disk).level, expected, "{others}");
+    }
+    let very_slow = worst(&with_syncs([&[450, 450], FAST, FAST]), Check::Disk);
+    assert!(very_slow.message.starts_with("m1 leads, but needs 450ms"), "{very_slow:?}");
+}
+
+#[test]
+fn any_member_is_a_warning_if_most_syncs_take_a_quarter_of_a_second() {
+    let mostly_slow = [[300; 6].as_slice(), &[2; 5]].concat();
+    let half_slow = [[300; 5], [2; 5]].concat();
+    for (syncs, is_warning) in [
+        (&[300, 300][..], true),
+        (&mostly_slow, true),
+        (&half_slow, false),
+        (&[240, 240], false),
+        (&[300], false),
+    ] {
+        let follower = with_syncs([FAST, FAST, syncs]);
+        let mut learner = follower.clone();
+        learner.0[2].is_learner = true;
+        for cluster in [follower, learner, with_syncs([syncs; 3])] {
+            assert_eq!(
+                worst(&cluster, Check::Disk).level == Level::Warn,
+                is_warning,
+                "{cluster:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn note_from_few_syncs_stays_out_of_stdout() {
+    for (count, is_aside) in [(4, true), (5, false)] {
+        let syncs = vec![30; count];
+        let note = worst(&with_syncs([&syncs; 3].map(Vec::as_slice)), Check::Disk);
+        assert_eq!((note.level, note.is_aside), (Level::Note, is_aside));
+    }
+}
+
+#[test]
+fn leader_may_change_three_times_or_once_for_each_voter() {
+    for (voters, learners, tolerated) in [(1, 0, 3), (3, 0, 3), (3, 1, 3), (5, 0, 5), (7, 0, 7)] {
+        let mut cluster = Cluster::sound(voters + learners);
+        for machine in &mut cluster.0[voters..] {
+            machine.is_learner = true;
+        }
+        for machine in &mut cluster.0[1..] {
+            machine.uptime = 10.0;
+        }
+
+        for (changes, expected) in [(tolerated, Level::Ok), (tolerated + 1, Level::Warn)] {
+            cluster.0[0].leader_changes = changes;
+            assert_eq!(worst(&cluster, Check::Leader).level, expected, "{voters} voters");
+        }
+    }
+}
+
+#[test]
+fn changes_of_the_leader_count_for_15_minutes_after_a_start() {
+    for (uptime, expected) in [(899.0, Level::Warn), (900.0, Level::Ok)] {
+        let mut cluster = Cluster::sound(3);
+        cluster.0[0].leader_changes = 4;
+        cluster.0[0].uptime = uptime;
+        assert_eq!(worst(&cluster, Check::Leader).level, expected);
+    }
+}

@@ -66,8 +66,8 @@ impl ChangeOptions {
         self.guard.dry_run
     }
 
-    /// Finds the member that `name` stands for, and confirms the change. `plan` gets the deadline of
-    /// its survey. Returns nothing with --dry-run.
+    /// Finds the member that `name` stands for, and confirms the change. `plan` gets the deadline
+    /// of its survey. Returns nothing with --dry-run.
     pub(super) async fn confirm_member(
         self,
         name: &str,

@@ -132,7 +132,7 @@ enum FailOn {
 enum ExitCodes {
     /// 0 healthy, 6 anything else
     Etcdtool,
-    /// 0 healthy, 1 degraded, 2 unhealthy or down, 3 unknown or any error, as for monitoring plugins
+    /// 0 healthy, 1 degraded, 2 unhealthy or down, 3 unknown or any error, for monitoring plugins
     Nagios,
 }
 

@@ -26,6 +26,7 @@ fn member_list(members: &Members) -> String {
 #[test]
 fn change_that_has_become_unsafe_during_the_prompt_is_refused() {
     let mut members = Members::start(&newest(), 3, &[]);
+    wait_for("m1 to lead", || members.tool(words("move-leader m1")).run().code == 0);
     let before = member_list(&members);
     let url = free_url();
     let update = format!("member update m2 --peer-urls {url}");
@@ -33,8 +34,7 @@ fn change_that_has_become_unsafe_during_the_prompt_is_refused() {
     let prompts = lines.map(|line| open_prompt(&members, line));
     let mut forced = open_prompt(&members, &format!("{update} --force"));
 
-    members.stop(2);
-    wait_for("a leader", || members.tool(words("put k v")).run().code == 0);
+    members.kill(2);
     for prompt in prompts {
         expect_refusal(prompt, "would lose its quorum");
     }

@@ -131,3 +131,27 @@ impl Check {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(is_chosen: impl Fn(Check) -> bool) -> String {
+        Vec::from_iter(Check::all().filter(|check| is_chosen(*check)).map(Check::name)).join(" ")
+    }
+
+    #[test]
+    fn released_checks_keep_their_names_and_properties() {
+        assert_eq!(
+            names(Check::is_excludable),
+            "members status leader alarms space fragmentation raft_lag metrics disk network cpu \
+             reads requests certificates clock versions backups data"
+        );
+        assert_eq!(names(|check| !check.is_excludable()), "quorum flags authentication v2_data");
+        assert_eq!(
+            names(Check::is_symptom),
+            "members leader raft_lag disk network cpu reads requests clock"
+        );
+        assert_eq!(names(Check::is_needed_for_upgrade), "quorum members status raft_lag backups");
+    }
+}

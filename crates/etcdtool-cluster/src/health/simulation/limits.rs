@@ -80,6 +80,15 @@ fn note_from_few_syncs_stays_out_of_stdout() {
 }
 
 #[test]
+fn slow_reads_are_blamed_on_the_network_unless_a_mean_shows_a_slow_disk() {
+    for (syncs, is_blamed) in [(&[2; 5][..], true), (&[30; 4], true), (&[30; 5], false)] {
+        let mut cluster = with_syncs([syncs; 3]);
+        cluster.0[0].round_trip = 0.2;
+        assert_eq!(!cluster.findings_of(Check::Network).is_empty(), is_blamed, "{syncs:?}");
+    }
+}
+
+#[test]
 fn leader_may_change_three_times_or_once_for_each_voter() {
     for (voters, learners, tolerated) in [(1, 0, 3), (3, 0, 3), (3, 1, 3), (5, 0, 5), (7, 0, 7)] {
         let mut cluster = Cluster::sound(voters + learners);

@@ -248,6 +248,12 @@ mod tests {
     }
 
     #[test]
+    fn cluster_works_with_a_warning_but_not_with_a_critical_finding() {
+        assert!(is_working(&[Finding::new(Level::Warn, Check::Space, "")]));
+        assert!(!is_working(&[Finding::new(Level::Critical, Check::Space, "")]));
+    }
+
+    #[test]
     fn excluded_finding_of_any_level_does_not_count() {
         for level in [Level::Unknown, Level::Warn, Level::Critical] {
             for check in [Check::Members, Check::Leader, Check::Data] {

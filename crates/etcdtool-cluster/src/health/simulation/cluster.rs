@@ -26,6 +26,8 @@ pub(super) struct Machine {
     pub(super) round_trip: f64,
     /// Whether etcd's own probe of the round trip, which is rare, falls into the sample.
     pub(super) has_probed: bool,
+    /// How long a shortage of CPU delays the responses.
+    pub(super) delay: f64,
     pub(super) good_requests: u32,
     pub(super) failed_requests: u32,
     pub(super) uptime: f64,
@@ -48,6 +50,7 @@ impl Cluster {
             syncs: vec![0.002; 20],
             round_trip: 0.001,
             has_probed: false,
+            delay: 0.001,
             good_requests: 100,
             failed_requests: 0,
             uptime: 600.0,
@@ -133,7 +136,7 @@ impl Cluster {
             certificate_end: Some(NOW + machine.certificate_left),
             certificate_start: Some(NOW + machine.certificate_left - machine.certificate_lifetime),
             has_unverified_auto_tls: false,
-            delay_seconds: Some(0.001),
+            delay_seconds: Some(machine.delay),
             confirmation_seconds: Some(confirmation),
             latency: Latency::default(),
             presence: Presence::Down,

@@ -80,10 +80,16 @@ fn note_from_few_syncs_stays_out_of_stdout() {
 }
 
 #[test]
-fn slow_reads_are_blamed_on_the_network_unless_a_mean_shows_a_slow_disk() {
-    for (syncs, is_blamed) in [(&[2; 5][..], true), (&[30; 4], true), (&[30; 5], false)] {
+fn slow_reads_are_blamed_on_the_network_unless_a_mean_sync_or_the_cpu_is_slow() {
+    for (syncs, delay, is_blamed) in [
+        (&[2; 5][..], 0.001, true),
+        (&[30; 4], 0.001, true),
+        (&[30; 5], 0.001, false),
+        (&[2; 5], 0.02, false),
+    ] {
         let mut cluster = with_syncs([syncs; 3]);
         cluster.0[0].round_trip = 0.2;
+        cluster.0[0].delay = delay;
         assert_eq!(!cluster.findings_of(Check::Network).is_empty(), is_blamed, "{syncs:?}");
     }
 }

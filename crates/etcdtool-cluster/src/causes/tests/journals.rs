@@ -141,7 +141,7 @@ fn findings_of_health_are_named_once() {
     };
     let mut seen = observation("member-down");
     let before = further(&seen);
-    assert!(!before.contains(&"members"), "{before:?}");
+    assert!(!before.contains(&"members") && !before.contains(&"quorum"), "{before:?}");
     seen.other_clusters.push("127.0.0.1:1".to_owned());
     assert!(further(&seen).contains(&"members"));
 }

@@ -108,7 +108,7 @@ impl<'a> OtherRuns<'a> {
     }
 
     fn max_wait(&self) -> Duration {
-        self.connector.settings().long_timeout.unwrap_or(MAX_WAIT)
+        self.connector.settings().explicit_timeout().unwrap_or(MAX_WAIT)
     }
 
     fn side_deadline(&self) -> Deadline {

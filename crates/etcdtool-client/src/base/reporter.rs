@@ -159,8 +159,8 @@ impl Reporter {
 
     /// Like [`Reporter::warn`], unless the same warning was given before.
     pub(crate) fn warn_once(&self, message: &str) {
-        if !self.has_warned(message) {
-            self.warn(message);
+        if self.keep_if_new(message) && !self.quiet {
+            self.print_warning(message);
         }
     }
 
@@ -172,10 +172,13 @@ impl Reporter {
 
     /// Prints a warning of lost data or lost access, even with `--quiet`.
     pub fn warn_always(&self, message: &(impl Render + ?Sized)) {
-        let text = &message.rendered(&self.connection_flags);
-        self.keep(text);
+        self.keep(&message.rendered(&self.connection_flags));
+        self.print_warning(message);
+    }
+
+    fn print_warning(&self, message: &(impl Render + ?Sized)) {
         if self.structured {
-            self.write_labelled("warning", text);
+            self.write_labelled("warning", &message.rendered(&self.connection_flags));
         } else {
             self.line(&crate::message!("warning: {}", message.to_message()));
         }
@@ -183,8 +186,8 @@ impl Reporter {
 
     /// Like [`Reporter::warn_always`], unless the same warning was given before.
     pub fn warn_always_once(&self, message: &(impl Render + ?Sized)) {
-        if !self.has_warned(&message.rendered(&self.connection_flags)) {
-            self.warn_always(message);
+        if self.keep_if_new(&message.rendered(&self.connection_flags)) {
+            self.print_warning(message);
         }
     }
 
@@ -211,8 +214,15 @@ impl Reporter {
         }
     }
 
-    fn has_warned(&self, message: &str) -> bool {
-        self.warnings().iter().any(|warning| warning == message)
+    /// Returns whether the warning is new. Holds one lock for both steps, because two threads could
+    /// otherwise both find it new.
+    fn keep_if_new(&self, warning: &str) -> bool {
+        let mut warnings = self.warnings.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_new = !warnings.iter().any(|kept| kept == warning);
+        if is_new && warnings.len() < MAX_WARNINGS {
+            warnings.push(warning.to_owned());
+        }
+        is_new
     }
 
     /// The warnings so far, also those that `--quiet` has suppressed.

@@ -50,7 +50,7 @@ pub async fn elect(args: &ElectArgs, cx: &Context, printer: &mut Printer) -> Res
     }
 }
 
-/// Shows each new leader until a signal.
+/// Shows each new leader until a signal. Like etcdctl, it outlasts any outage and any timeout.
 async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result {
     let mut show = printer.stream::<GetOutput>()?;
     let mut signals = Signals::for_command()?;
@@ -58,7 +58,7 @@ async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> Result {
     let outcome = tokio::select! {
         signal = signals.next() => Ok(after(signal)),
         () = gone => return Err(Error::already_reported(Kind::ClosedPipe).into()),
-        error = observe::show_leaders(name, cx.endless_connection(), cx, &mut show) => Err(error.into()),
+        error = observe::show_leaders(name, cx.endless_connection(), None, cx, &mut show) => Err(error.into()),
     };
     show.end()?;
     outcome

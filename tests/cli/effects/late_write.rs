@@ -4,7 +4,8 @@ use rustix::process::Signal;
 
 use super::Site;
 use crate::support::{
-    Program, Relay, Running, count_keys, drop_in, in_parallel, put, tool, wait_for, words,
+    Member, Program, Relay, Running, count_keys, drop_in, in_parallel, newest, put, tool, wait_for,
+    words,
 };
 
 const WARNING: &str = "its first copy can still arrive later";
@@ -165,4 +166,22 @@ fn drop_in_make_mirror_repeats_no_write() {
     let ended = drop_in(&site.cluster, words(&line)).run().expect(1);
     assert!(!ended.stderr_text().contains(WARNING), "{ended}");
     assert_eq!(count_keys(&site.cluster, "copy/"), 0);
+}
+
+#[test]
+fn mirror_warns_if_it_ends_before_its_checkpoint_key_fences_a_write() {
+    let source = Site::start(&[]);
+    let mut destination = Member::start(&newest(), &[]);
+    let relay = Relay::new(&destination.url);
+    let mut running = Running::start(source.program(&format!("mirror {}", relay.url())));
+    running.wait_for_stderr("are copied");
+
+    relay.hold_silently("unanswered");
+    put(&source.cluster, "key", "unanswered");
+    wait_for("the request", || relay.is_holding());
+    destination.end(Signal::KILL);
+    running.wait_for_stderr("still waiting");
+
+    let (_, _, stderr) = running.signal(Signal::TERM);
+    assert!(stderr.contains("it can still arrive at the destination"), "{stderr}");
 }

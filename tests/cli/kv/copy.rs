@@ -143,7 +143,7 @@ fn copy_and_rename_exit_with_8_after_a_lost_response() {
     wait_for("the new names", || below(&server, "found/") == before);
     let copied = lose("copy found/ again/", "again/c/d");
     assert!(copied.contains("may or may not have been applied"), "{copied}");
-    let hints = "hint: keys written: 0, perhaps more; run the command again to write the others, which --dry-run counts\n";
+    let hints = "hint: keys written: 0, perhaps more, which can also arrive later; run the command again to write the others, which --dry-run counts\n";
     assert!(copied.ends_with(hints), "{copied}");
     wait_for("the copies", || below(&server, "again/") == before);
     let dry = run(&server, "copy found/ again/ --dry-run").expect(0);

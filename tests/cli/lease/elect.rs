@@ -291,3 +291,20 @@ fn elect_listen_says_that_it_waits_and_ends_only_at_an_explicit_timeout() {
     member.restart();
     patient.wait_for_stderr("observing the election again");
 }
+
+/// With authentication, the proxy fails each stream of an election.
+#[test]
+#[ignore = "slow: faults and timeouts"]
+fn elect_listen_shows_leaders_behind_the_grpc_proxy_and_keeps_its_timeout() {
+    let mut cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    let proxy = cluster.start_proxy(&newest(), &[]);
+    run(&cluster, "put proxied/1 first").expect(0);
+    let line = format!("elect proxied --listen --endpoints {proxy}");
+
+    let mut listener = Running::start(tool(&cluster, words(&line)));
+    assert_eq!([listener.line(), listener.line()], ["proxied/1", "first"]);
+    run(&cluster, "put proxied/1 second").expect(0);
+    assert_eq!([listener.line(), listener.line()], ["proxied/1", "second"]);
+
+    run(&cluster, &format!("{line} --command-timeout 2s")).expect(3);
+}

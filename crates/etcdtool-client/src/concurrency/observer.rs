@@ -12,6 +12,16 @@ use crate::{CallError, Connection, Connector, Cuts, Error, Failure, Result, rpc}
 
 /// The delay between two attempts to reach a member.
 const PAUSE: Duration = Duration::from_millis(250);
+/// A stream that stays open this long has worked, even if the election has no leader to send. It is
+/// also the delay after a stream that has not worked.
+const SETTLED: Duration = Duration::from_secs(1);
+
+/// The result of asking for the leader.
+enum Check {
+    Answered(Option<PbLeaderResponse>),
+    /// The cluster cannot answer yet.
+    Failed(Error),
+}
 
 pub struct Observer<'a> {
     connector: &'a Connector,
@@ -22,6 +32,8 @@ pub struct Observer<'a> {
     messages: Connection,
     stream: Option<ObserveStream>,
     was_connected: bool,
+    /// When the last working stream was lost.
+    lost_at: Option<Instant>,
     /// The key and the revision of the last leader that was returned.
     last: Option<(Vec<u8>, i64)>,
     cuts: Cuts,
@@ -43,6 +55,7 @@ impl<'a> Observer<'a> {
             messages: connector.endless_connection(),
             stream: None,
             was_connected: false,
+            lost_at: None,
             last: None,
             cuts: Cuts::default(),
         }
@@ -51,19 +64,29 @@ impl<'a> Observer<'a> {
     /// The current leader, and then each new leader and each new proposal.
     pub async fn next_leader(&mut self) -> Result<PbLeaderResponse> {
         loop {
-            match self.receive().await {
+            let start = Instant::now();
+            let received = self.receive().await;
+            if matches!(received, Ok(Some(_))) || start.elapsed() >= SETTLED {
+                self.lost_at = None;
+            }
+            let leader = match received {
                 Ok(Some(leader)) => {
                     self.cuts = Cuts::default();
-                    // Skip a repeated leader, because each new stream begins with the current one.
-                    let this = leader.kv.as_ref().map(|kv| (kv.key.clone(), kv.mod_revision));
-                    if this != self.last {
-                        self.last = this;
-                        return Ok(leader);
-                    }
+                    Some(leader)
                 }
                 // The server gives no reason, also if it refuses the user. Reconnecting finds that.
                 Ok(None) => self.reconnect(None).await?,
                 Err(error) => self.reconnect(Some(error)).await?,
+            };
+
+            // Skip a repeated leader, because each new stream begins with the current one.
+            let Some(leader) = leader else {
+                continue;
+            };
+            let this = leader.kv.as_ref().map(|kv| (kv.key.clone(), kv.mod_revision));
+            if this != self.last {
+                self.last = this;
+                return Ok(leader);
             }
         }
     }
@@ -80,63 +103,76 @@ impl<'a> Observer<'a> {
         Ok(stream.message().await.map_err(failed)?.map(|leader| leader.0))
     }
 
-    /// Waits until a member responds, after the stream has ended with or without an error.
-    async fn reconnect(&mut self, loss: Option<Error>) -> Result<()> {
+    /// Waits until a member responds, after the stream has ended with or without an error. Returns
+    /// the leader that the member reports, so that leaders are still shown if every stream fails,
+    /// as behind etcd's gRPC proxy with authentication.
+    async fn reconnect(&mut self, loss: Option<Error>) -> Result<Option<PbLeaderResponse>> {
         self.stream = None;
         self.was_connected |= self.connection.endpoint().is_some();
-        let mut has_reported = loss.is_some();
-        if let Some(error) = loss {
-            if !self.was_connected || error.kind() != Kind::Unreachable {
+        let is_new_loss = self.lost_at.is_none();
+        let since = *self.lost_at.get_or_insert_with(Instant::now);
+
+        let mut has_reported = false;
+        match loss {
+            Some(error) if !self.was_connected || error.kind() != Kind::Unreachable => {
                 return Err(error);
             }
-            let server = self.connection.endpoint().unwrap_or_else(|| "the cluster".to_owned());
-            let reason = error.reason();
-            self.messages.log_waiting(&format!(
-                "observing the election failed at {server}: {reason}: continuing at any member that answers"
-            ));
+            Some(error) if is_new_loss => {
+                let summary = error.summary();
+                self.messages
+                    .reporter()
+                    .status(&format!("{summary}: continuing at any member that answers"));
+                has_reported = true;
+            }
+            Some(error) => self.report_or_give_up(error, since)?,
+            None => {}
         }
 
-        let since = Instant::now();
+        sleep(if is_new_loss { PAUSE } else { SETTLED }).await;
         loop {
-            sleep(PAUSE).await;
             let failed = self.connection.endpoint();
             // Start afresh, because the cluster may have been restored with another ID. Unlike a
             // watch, an observer has no revision that could then be wrong.
             self.connection = self.connector.endless_connection().elsewhere(failed.as_deref());
-            let Some(error) = self.check().await? else {
-                break;
-            };
-            if !self.policy.allows(since.elapsed()) {
-                return Err(error);
+            match self.check().await? {
+                Check::Answered(leader) => {
+                    if has_reported {
+                        self.messages.reporter().status("observing the election again");
+                    }
+                    return Ok(leader);
+                }
+                Check::Failed(error) => self.report_or_give_up(error, since)?,
             }
-            self.messages.report_wait(&error);
             has_reported = true;
+            sleep(PAUSE).await;
         }
+    }
 
-        if has_reported {
-            self.messages.log_waiting("observing the election again");
+    fn report_or_give_up(&self, error: Error, since: Instant) -> Result<()> {
+        if !self.policy.allows(since.elapsed()) {
+            return Err(error);
         }
+        self.messages.report_wait(&error);
         Ok(())
     }
 
     /// Asks for the leader, because the stream of an election without a leader is as silent as a
-    /// frozen member. Returns why the cluster cannot answer yet, and fails if waiting cannot help.
-    async fn check(&self) -> Result<Option<Error>> {
+    /// frozen member. Fails if waiting cannot help.
+    async fn check(&self) -> Result<Check> {
         let connection = self.connection.with_command_timeout();
-        let Err(error) = connection.client().await?.election_client().leader(self.name).await
-        else {
-            return Ok(None);
+        let error = match connection.client().await?.election_client().leader(self.name).await {
+            Ok(leader) => return Ok(Check::Answered(Some(leader.0))),
+            Err(error) => CallError::of(rpc::LEADER, error),
         };
 
-        let error = CallError::of(rpc::LEADER, error);
         let is_lasting =
             error.wrong_cluster().is_some() || matches!(error.failure, Failure::Unreadable(_));
         let error = Error::from(error);
         match error.kind() {
-            Kind::NotFound => Ok(None),
+            Kind::NotFound => Ok(Check::Answered(None)),
             Kind::Refused | Kind::Usage => Err(error),
             _ if is_lasting => Err(error),
-            _ => Ok(Some(error)),
+            _ => Ok(Check::Failed(error)),
         }
     }
 }

@@ -6,14 +6,15 @@
 //! | the next round of repeated work, or requests after a prompt | the same, starting again | `Connector::fresh_deadline` |
 //! | a stream, or long work | none | `Connector::endless_connection` |
 //! | one request of long work | the command timeout, or a longer one for a large read; extended like the first row | `Connection::with_command_timeout`, `Connection::with_stall_timeout` |
-//! | a request that the command can do without | a short time, or ten round trips if that is longer | `Connection::with_capped_timeout`; `side_timeout` for the time alone |
+//! | a request that the command can do without | a short time, or ten round trips if that is longer, except in the drop-in | `Connection::with_capped_timeout`, which stays within the command timeout; `side_timeout` for the time alone |
 //! | a measurement, or a step with its own limit | exactly the given time | `Connection::with_fixed_timeout`, [`Deadline::after`] |
 //! | a time that the user has chosen, as with `--timeout`, `--wait` or a lease | that time, also while the output is blocked | [`Deadline::in_real_time`] |
 //! | work with no limit or a long one, such as a snapshot | `--command-timeout` only if the user has set it | `ConnectionSettings::explicit_timeout` |
 //! | an outage during a watch or bulk work | none, or the command's own, counted from the loss | `RetryPolicy::allows` |
 //!
 //! The connection applies the other limits by itself. A dial has `ConnectionSettings::dial_limit`,
-//! and a login `Connection::deadline_of_step`. A tunnel opens before any deadline starts.
+//! and a login `Connection::deadline_of_step`. A tunnel opens before any deadline starts, within
+//! the `START_TIMEOUT` of `dial/tunnel/program.rs` for each step, or longer if ssh may prompt.
 //!
 //! The default of the first row is a *soft* deadline. `Connection::send` restarts it for each
 //! request, `call/attempts.rs` after an election, and `call/slow_call.rs` extends it. Any deadline

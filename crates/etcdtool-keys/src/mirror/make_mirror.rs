@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::{
     Compare, DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest,
 };
@@ -27,8 +28,8 @@ const IN_FLIGHT: usize = 8;
 const MAX_BYTES: usize = 1 << 20;
 /// How long to wait for a source or a destination that has responded before.
 pub const RESTART_TIMEOUT: Duration = Duration::from_secs(300);
-/// How often a transaction is sent with a guard. A second writer can make every guard fail, and must
-/// not stall the mirror.
+/// How often a transaction is sent with a guard. A second writer can make every guard fail, and
+/// must not stall the mirror.
 const GUARDED_ATTEMPTS: usize = 2;
 
 #[derive(Clone, Debug)]
@@ -66,16 +67,20 @@ pub struct ConfirmedWrites {
 impl MakeMirror<'_> {
     /// Mirrors until an error occurs.
     pub async fn run(&self) -> Result<Infallible> {
-        let revision = match self.options.from_revision {
-            Some(revision) => revision,
-            None => self.copy_all().await?.saturating_add(1),
-        };
-
         let retry_policy = self.options.retry_policy;
         let mut watcher = Watcher::new(self.source.clone(), self.reporter.clone(), retry_policy);
-        if self.options.from_revision.is_none() {
-            watcher.expect_member();
-        }
+        let revision = match self.options.from_revision {
+            Some(revision) => revision,
+            None => {
+                let copied = self.copy_all().await?;
+                // The source can be restored before the watch begins, which would skip its changes.
+                if !self.imitates_etcdctl() {
+                    watcher.expect_cluster(&copied);
+                }
+                copied.revision.saturating_add(1)
+            }
+        };
+
         watcher.add(WatchRequest {
             range: KeyRange::prefix(self.options.rewrite.from()),
             revision,
@@ -123,8 +128,8 @@ impl MakeMirror<'_> {
         ))
     }
 
-    /// Copies all keys, and returns their revision.
-    async fn copy_all(&self) -> Result<i64> {
+    /// Copies all keys, and returns the source's position at their revision.
+    async fn copy_all(&self) -> Result<Position> {
         let progress = self.reporter.progress("copying keys", None, Unit::Items);
         let request = GetRequest::of(KeyRange::prefix(self.options.rewrite.from()).for_reading());
         self.require_source(&request.range).await?;
@@ -134,7 +139,8 @@ impl MakeMirror<'_> {
         };
         let scan = Scan::start(self.source.clone(), request, options).await;
         let mut scan = scan.map_err(source_error)?;
-        let revision = scan.header().revision;
+        let position = Position::from(scan.header());
+        let revision = position.revision;
 
         let mut writes = FuturesUnordered::new();
         while let Some(chunk) = scan.next().await.map_err(source_error)? {
@@ -156,13 +162,13 @@ impl MakeMirror<'_> {
         self.stats.update(|stats| stats.revision = revision);
         let message = format!("all keys as of revision {revision} are copied");
         self.reporter.detail(&message);
-        Ok(revision)
+        Ok(position)
     }
 
     /// Fails if the source is unreachable at the start, because its address may be wrong. etcdctl
     /// waits for it.
     async fn require_source(&self, range: &KeyRange) -> Result<()> {
-        if !self.is_native() {
+        if self.imitates_etcdctl() {
             return Ok(());
         }
         let timeout = ScanOptions::relaxed(self.source).timeout;
@@ -174,7 +180,7 @@ impl MakeMirror<'_> {
 
     fn put(&self, key: &[u8], value: Vec<u8>) -> Operation {
         let key = self.options.rewrite.apply(key);
-        if self.is_native() {
+        if !self.imitates_etcdctl() {
             self.options.rewrite.warn_if_undecryptable(&key, &value, self.reporter);
         }
         Operation::Put(PutRequest { key, value, ..PutRequest::default() })
@@ -220,10 +226,10 @@ impl MakeMirror<'_> {
     }
 
     /// Writes a transaction. Its keys must be unchanged since the last response, so that a late
-    /// copy neither overwrites nor deletes a newer value. If that guard keeps failing or is refused,
-    /// the transaction is written without it.
+    /// copy neither overwrites nor deletes a newer value. If that guard keeps failing or is
+    /// refused, the transaction is written without it.
     async fn send(&self, request: &mut TxnRequest) -> Result<()> {
-        let is_guarded = self.is_native() && !self.confirmed.is_write_only.get();
+        let is_guarded = !self.imitates_etcdctl() && !self.confirmed.is_write_only.get();
         let guarded_attempts = if is_guarded { GUARDED_ATTEMPTS } else { 0 };
         let mut is_denied = false;
         for _ in 0..guarded_attempts {
@@ -278,7 +284,7 @@ impl MakeMirror<'_> {
 
         // Deleting a missing key creates no revision, but a put always does.
         let is_continued = if has_put { revision > before } else { revision >= before };
-        if is_continued || !self.is_native() {
+        if is_continued || self.imitates_etcdctl() {
             return Ok(());
         }
 
@@ -291,18 +297,18 @@ impl MakeMirror<'_> {
         ))
     }
 
-    fn is_native(&self) -> bool {
-        self.options.retry_policy != RetryPolicy::Etcdctl
+    fn imitates_etcdctl(&self) -> bool {
+        self.options.retry_policy == RetryPolicy::Etcdctl
     }
 
     fn repetition(&self) -> Repetition {
-        if self.is_native() { Repetition::WithWarning } else { Repetition::Never }
+        if self.imitates_etcdctl() { Repetition::Never } else { Repetition::WithWarning }
     }
 
     fn should_retry(&self, error: &Error, elapsed: Duration) -> bool {
         let has_written = self.stats.get().puts + self.stats.get().deletes > 0;
         let is_in_time = (self.was_reached || has_written) && elapsed < RESTART_TIMEOUT;
-        self.repetition().allows(error) && (is_in_time || !self.is_native())
+        self.repetition().allows(error) && (is_in_time || self.imitates_etcdctl())
     }
 
     /// Writes the operations in one transaction, or in several if the server refuses its size.

@@ -26,6 +26,9 @@ pub struct MirrorStats {
     /// Whether the counts may be too low, because a response was lost and a comparison later found
     /// the keys written.
     pub is_lower_bound: bool,
+    /// Whether a write got no response, and the checkpoint key has not been written since. Until
+    /// then, that write can still be applied.
+    pub has_unfenced_write: bool,
     pub transactions: u64,
     pub bytes: u64,
     /// The last source revision fully applied at the destination; 0 during the first copy.

@@ -232,8 +232,8 @@ async fn delete_range(
     Ok(response.into())
 }
 
-/// The current revision, to count the deleted keys if the response is lost. Most errors are ignored,
-/// because the user may not be allowed to read.
+/// The current revision, to count the deleted keys if the response is lost. Most errors are
+/// ignored, because the user may not be allowed to read.
 async fn revision_before(connection: &Connection, key: &[u8]) -> Result<Option<i64>> {
     let error = match connection.kv().await?.get(key, None).await {
         Ok(found) => return Ok(found.header().map(|header| header.revision())),

@@ -53,7 +53,7 @@ Examples:
 Files are checked before anything is sent: an incomplete file needs --partial, and one with lines
 that cannot be read needs --keep-going. Lines that the cluster refuses are reported with their
 number, and the others are written: exit code 1, or 5 if other clients have changed all of them.
-An interrupted import can be run again and ends in the same state.";
+To finish an interrupted import, run it again.";
 
 /// Write the keys of a file to the cluster
 ///

@@ -80,6 +80,11 @@ pub(crate) async fn show_until_end<T>(
         };
         reporter.status(&format!("interrupted; {next}"));
     }
+    if stats.get().has_unfenced_write {
+        reporter.warn_always(
+            "the last write got no response: it can still arrive at the destination, and undo newer changes there. Before other clients write to the destination, run the mirror again, or wait until all of its members and tunnels have worked for a minute",
+        );
+    }
     if stats.get().is_lower_bound {
         let keys = counted(stats.get().puts + stats.get().deletes, "key", "keys");
         reporter.status(&format!(

@@ -1,6 +1,7 @@
 //! `elect` without campaigning: shows the leader, or changes its proposal.
 
 use std::pin::pin;
+use std::time::Duration;
 
 use etcd_client::LeaderKey;
 use etcd_client::proto::{PbLeaderResponse, PbPutResponse, PbRangeResponse};
@@ -33,7 +34,8 @@ pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> 
     connection.require_one_cluster().await?;
     let mut signals = Signals::for_command()?;
     let gone = pin!(reader_gone());
-    let leaders = async { Err(show_leaders(name, connection, cx, &mut show).await) };
+    let give_up_after = cx.settings().connection.explicit_timeout();
+    let leaders = async { Err(show_leaders(name, connection, give_up_after, cx, &mut show).await) };
     let outcome = tokio::select! {
         ended = signals.until_signal(leaders) => ended,
         () = gone => return Err(Error::already_reported(Kind::ClosedPipe)),
@@ -43,15 +45,14 @@ pub(super) async fn listen(name: &[u8], cx: &Context, printer: &mut Printer) -> 
 }
 
 /// Shows each new leader until an error. Once connected, it waits for a cluster that is down, at
-/// most for a `--command-timeout` that the user has set. etcdctl ignores that timeout.
+/// most for `give_up_after`.
 pub(crate) async fn show_leaders(
     name: &[u8],
     connection: Connection,
+    give_up_after: Option<Duration>,
     cx: &Context,
     show: &mut Show<'_, GetOutput>,
 ) -> Error {
-    let timeout = cx.settings().connection.explicit_timeout();
-    let give_up_after = if connection.is_native() { timeout } else { None };
     let policy = RetryPolicy::Native { give_up_after };
     let mut observer = Observer::new(cx.connector(), connection, name, policy);
 

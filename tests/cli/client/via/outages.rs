@@ -8,7 +8,7 @@ use rustix::process::{Pid, Signal, kill_process};
 use super::processes_with;
 use super::ssh::{Site, append};
 use crate::support::{
-    Program, Running, Terminal, lines, signal, stderr_of, wait_for, words, write_script,
+    Program, Running, Terminal, lines, run_within, signal, stderr_of, wait_for, words, write_script,
 };
 
 /// Adds the host `relayed`, whose connection passes through `cat` after these commands have
@@ -164,4 +164,15 @@ fn login_on_a_terminal_has_a_minute_and_a_silent_connection_is_still_replaced() 
         // ssh can have ended it.
         let _ = kill_process(Pid::from_raw(id).unwrap(), Signal::KILL);
     }
+}
+
+#[test]
+#[ignore = "full: sshd"]
+fn firewall_that_drops_the_probe_does_not_hold_up_a_command() {
+    let site = Site::start(1);
+    let ssh = site.bastion.file("bin/ssh");
+    let drop = "\ncase \"$*\" in *'-W 127.0.0.1:1 '*) exec sleep 60 ;; esac\n";
+    write_script(&ssh, &fs::read_to_string(&ssh).unwrap().replacen('\n', drop, 1));
+
+    run_within(Duration::from_secs(20), site.tool("get k")).0.expect(0);
 }

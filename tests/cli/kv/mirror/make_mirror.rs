@@ -1,5 +1,7 @@
 //! `make-mirror`.
 
+use std::sync::{Arc, OnceLock};
+
 use rustix::process::Signal;
 
 use super::{Keys, Pair, keys};
@@ -399,4 +401,28 @@ fn make_mirror_waits_for_a_source_that_fails_during_the_first_copy() {
     running.wait_for_stderr("still waiting: connect");
     source.restart();
     wait_for("all keys", || count_keys(destination, "halfway/") == 30);
+}
+
+#[test]
+fn make_mirror_notices_a_source_that_is_restored_before_the_watch_begins() {
+    let mut source = Member::start(&newest(), &[]);
+    for value in ["1", "2", "3"] {
+        source.tool(["put", "early/key", value]).run().expect(0);
+    }
+    let (is_reached, may_pass) = (Arc::new(OnceLock::new()), Arc::new(OnceLock::new()));
+    let (reached, pass) = (Arc::clone(&is_reached), Arc::clone(&may_pass));
+    let destination =
+        Proxy::before_request_with(&SOURCES.newest().endpoints[0], "early/key", move || {
+            reached.get_or_init(|| ());
+            pass.wait();
+        });
+    let running =
+        Running::start(source.tool(["make-mirror", &destination.url(), "--prefix", "early/"]));
+
+    wait_for("the write of the first copy", || is_reached.get().is_some());
+    source.restart_empty();
+    may_pass.get_or_init(|| ());
+
+    let (code, _, stderr) = running.end();
+    assert!(code != 0 && stderr.contains("but was at 4 before"), "{stderr}");
 }

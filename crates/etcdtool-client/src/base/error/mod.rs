@@ -229,10 +229,10 @@ impl Error {
             return self;
         }
         if self.kind() == Kind::OutcomeUnknown {
-            // Replace the usual "check before you try again" hint, because a rerun is harmless and
-            // finishes the work.
+            // Replace the usual "check before you try again" hint, because a rerun finishes the
+            // work.
             return self.hint(format!(
-                "keys written: {keys}, perhaps more; run the command again to write the others, which --dry-run counts"
+                "keys written: {keys}, perhaps more, which can also arrive later; run the command again to write the others, which --dry-run counts"
             ));
         }
         let more = if self.may_have_written() { ", perhaps more" } else { "" };

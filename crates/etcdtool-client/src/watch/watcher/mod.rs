@@ -170,14 +170,10 @@ impl Watcher {
         self.connection.endpoint()
     }
 
-    /// Retries the first connection like a reconnect, because a member has responded before.
-    pub fn expect_member(&mut self) {
-        self.was_connected = true;
-    }
-
-    /// Resumes an earlier watch that saw the cluster at `position`.
+    /// Resumes an earlier watch or read that saw the cluster at `position`. The first connection is
+    /// then retried like a reconnect.
     pub fn expect_cluster(&mut self, position: &Position) {
-        self.expect_member();
+        self.was_connected = true;
         self.furthest.advance(position);
     }
 

@@ -130,8 +130,8 @@ impl Watcher {
 
         let endpoint = error.endpoint.as_deref();
         if attempts == 0 {
-            let server = endpoint.unwrap_or("the cluster");
-            self.log(&format!("{error} at {server}: continuing at any member that answers"));
+            let at = endpoint.map(|endpoint| format!(" at {endpoint}")).unwrap_or_default();
+            self.log(&format!("{error}{at}: continuing at any member that answers"));
         } else {
             self.all.report_wait_to(&self.reporter, &error.clone().into());
         }

@@ -332,6 +332,7 @@ impl Checkpoint {
         self.destination.stats.update(|stats| {
             stats.destination_reconnects += u64::from(has_reconnected);
             stats.revision = data.revision;
+            stats.has_unfenced_write = false;
         });
         self.data = data;
         Ok(Committed::Done)
@@ -375,7 +376,15 @@ impl Checkpoint {
         }
     }
 
+    /// Records a write without a response, which only the next checkpoint fences.
+    pub(super) fn note_error(&self, error: &Error) {
+        if error.kind() == Kind::OutcomeUnknown && !self.is_in_file() {
+            self.destination.stats.update(|stats| stats.has_unfenced_write = true);
+        }
+    }
+
     async fn wait_for_retry(&self, error: Error, start: Instant) -> Result<()> {
+        self.note_error(&error);
         let repetition =
             if self.is_in_file() { Repetition::WithWarning } else { Repetition::Harmless };
         if !repetition.allows(&error) {

@@ -417,7 +417,8 @@ impl ContinuousMirror {
             ..self.comparison(delete, "mirroring keys")
         };
         let compared = comparison.run_in(source, &mut bulk).await;
-        if compared.is_err() {
+        if let Err(error) = &compared {
+            checkpoint.note_error(error);
             if checkpoint.is_in_file() {
                 let _ = bulk.finish().await;
             }

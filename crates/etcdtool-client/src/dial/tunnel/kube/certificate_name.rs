@@ -29,8 +29,8 @@ impl Kube {
     /// Chooses among the names that Kubernetes gives to a pod. This sends nothing but a handshake,
     /// and each connection then verifies the certificate for the chosen name.
     async fn find_certificate_name(&self, tls: &Tls) -> Option<usize> {
-        // Present the client certificate, because etcd would otherwise log a rejected connection. If
-        // the key still needs its passphrase, the first dial calls this again.
+        // Present the client certificate, because etcd would otherwise log a rejected connection.
+        // If the key still needs its passphrase, the first dial calls this again.
         let identity = tls.config().ok()?;
         let probe = async |pod: Pod| {
             let (port, _) = self.forward(&pod.name, pod.port).ready().await.ok()?;

@@ -253,8 +253,8 @@ impl Kube {
         }
     }
 
-    /// Waits for the endpoint's port-forward, for `expected` plus the dial timeout. The dial reports
-    /// a failure.
+    /// Waits for the endpoint's port-forward, for `expected` plus the dial timeout. The dial
+    /// reports a failure.
     pub(super) async fn open_port(&self, endpoint: &Endpoint, expected: Duration) {
         if let Ok(forward) = self.forward_to(endpoint) {
             Deadline::after(expected + self.dial_timeout).limit(forward.ready()).await;

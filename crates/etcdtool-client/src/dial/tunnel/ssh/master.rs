@@ -36,7 +36,8 @@ pub(super) struct Master {
     /// The keepalive interval in seconds, at least 1.
     pub(super) alive_seconds: u64,
     pub(super) can_prompt: AtomicBool,
-    /// Whether the latest process has the long keepalive, so that it notices a dead connection late.
+    /// Whether the latest process has the long keepalive, so that it notices a dead connection
+    /// late.
     pub(super) has_long_keepalive: AtomicBool,
 }
 

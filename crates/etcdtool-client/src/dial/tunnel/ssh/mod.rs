@@ -37,6 +37,9 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The address for probing the SSH connection. Nothing listens there, so the host refuses it at
 /// once.
 const PROBE_ADDRESS: &str = "127.0.0.1:1";
+/// The loopback's broadcast address, for a host whose firewall drops the usual probe. Linux refuses
+/// it without sending a packet.
+const UNROUTABLE_ADDRESS: &str = "127.255.255.255:1";
 const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd runs there, and AllowTcpForwarding of sshd";
 
 /// A tunnel through ssh. On Windows, ssh logs in again for each socket, and never prompts.
@@ -76,12 +79,24 @@ impl Ssh {
     pub(super) async fn open(&self, reporter: &Reporter) -> Result<(), DialError> {
         if let Some(master) = self.master(reporter.is_terminal()).await? {
             let (socket, _) = master.ready_with(Some(reporter)).await?;
-            // A host can need seconds after the login to set up the session, which would count
-            // against the first member. Go on without a response, because a firewall may drop only
-            // the probe.
-            responds(self.forwarding(Some(&socket), PROBE_ADDRESS), START_TIMEOUT).await;
+            self.wait_for_session(&socket).await;
         }
         Ok(())
+    }
+
+    /// Waits until the host answers a request for a socket. A host can need seconds after the login
+    /// to set up the session, which would otherwise count against the first member. If the host
+    /// stays silent, the dial reports that.
+    async fn wait_for_session(&self, socket: &Path) {
+        let probe = |address| responds(self.forwarding(Some(socket), address), START_TIMEOUT);
+        let past_a_firewall = async {
+            tokio::time::sleep(RETRY_DELAY).await;
+            probe(UNROUTABLE_ADDRESS).await
+        };
+        tokio::select! {
+            _ = probe(PROBE_ADDRESS) => {}
+            _ = past_a_firewall => {}
+        }
     }
 
     async fn master(&self, can_prompt: bool) -> Result<Option<&Supervisor<Master>>, DialError> {
@@ -231,8 +246,8 @@ impl Ssh {
     }
 
     /// Like [`Ssh::test_shared`] for our own master, if it has the long keepalive for prompts. A
-    /// running ssh cannot change its keepalive, so the master is replaced if the probe is silent for
-    /// as long as the usual keepalive allows.
+    /// running ssh cannot change its keepalive, so the master is replaced if the probe is silent
+    /// for as long as the usual keepalive allows.
     fn test_own(&self, socket: Option<&Path>) {
         if let (Some(Ok(Some(master))), Some(socket)) = (self.master.get(), socket)
             && master.daemon.has_long_keepalive.load(Ordering::Relaxed)

@@ -31,7 +31,8 @@ pub enum Rank {
     /// The context that `ETCDTOOL_CONTEXT` names.
     ContextOfVariable,
     Variable,
-    /// The context that `--context` names.
+    /// The context that `--context` names. It ranks above all variables, so that a forgotten
+    /// variable cannot send the command to another cluster.
     ContextOfFlag,
     Flag,
 }

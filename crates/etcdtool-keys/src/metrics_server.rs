@@ -21,7 +21,8 @@ use tokio::time::{sleep, timeout};
 
 const PATH: &str = "/metrics";
 /// The liveness probe, which succeeds as long as the command's loop runs. An etcd outage does not
-/// fail it, because restarting the command would not help.
+/// fail it, because restarting the command would not help. Nor does an outage of the backup store,
+/// because a restart would lose the changes that wait to be uploaded.
 const LIVENESS: &str = "/livez";
 const FORMAT: &str = "text/plain; version=0.0.4; charset=utf-8";
 const MAX_CONNECTIONS: usize = 16;

@@ -1,5 +1,5 @@
-//! A time on the command line. Without a zone it is in UTC, although people often mean the zone of
-//! their machine.
+//! A time on the command line. Without a zone it is in UTC, so that a command means the same on
+//! every machine, although people often mean the zone of their machine.
 
 use jiff::Timestamp;
 use jiff::tz::{AmbiguousOffset, TimeZone};

@@ -128,7 +128,8 @@ impl ConnectionSettings {
     }
 
     /// Whether to refuse advertised addresses without TLS, because all of the user's endpoints use
-    /// TLS. As etcdctl, they are refused only if they would receive a password or a token.
+    /// TLS, and such an address would expose passwords. As etcdctl, they are refused only if they
+    /// would receive a password or a token.
     pub(crate) fn requires_tls(&self) -> bool {
         let may_refuse = self.is_native || self.identity.is_some();
         may_refuse && self.endpoints.iter().all(Endpoint::is_tls)

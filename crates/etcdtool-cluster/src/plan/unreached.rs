@@ -3,6 +3,10 @@
 //! A follower exchanges those only with the leader, but keeps a connection to every peer. For an
 //! addition or a removal, such voters count as healthy if two surveys show that the follower's
 //! connections have stayed active, and that none of its peers has gone silent.
+//!
+//! That misses a voter whose disk hangs, whose messages do not reach the leader, or that freezes
+//! late in the wait. With an election timeout of several seconds, it can also miss a voter that is
+//! cut off from the leader. The plan therefore warns that these voters were not checked.
 
 use std::time::Duration;
 

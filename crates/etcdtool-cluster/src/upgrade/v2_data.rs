@@ -70,6 +70,7 @@ pub fn v2_data(
             }
             Some(Ok(data)) if prevents_start(&data, skips_check) => {
                 let preparation = if is_3_7 || skips_check { "" } else { "delete its v2 keys, " };
+                // The two writes make the member save a new raft snapshot without the v2 keys.
                 let mut message = format!(
                     "has {name}, with which etcd {to} would not start: {preparation}restart it with --snapshot-count=1, write two keys, then restart it without that flag"
                 );

@@ -1,4 +1,4 @@
-//! Sends the requests of a change.
+//! Sends the requests of a change one by one, because etcd has no transactions for users and roles.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

@@ -1,4 +1,4 @@
-//! The rule for a job's processes after Ctrl-C, as `docs/limits.md` states it. A process does not
+//! The rule for a job's processes after Ctrl-C, as `docs/leases.md` states it. A process does not
 //! show whether it is a clean-up or a service, so it is named, and the user decides.
 
 use std::process::ExitStatus;

@@ -294,7 +294,8 @@ fn is_env(sample: &Sample<'_>) -> bool {
     let is_variable = |c: char| c.is_ascii_alphanumeric() || c == '_';
     assignment.is_some_and(|(name, value)| {
         let has_no_blanks = String::from_utf8_lossy(line).contains(&format!("{name}="));
-        (has_no_blanks || value.starts_with(['"', '\''])) && name.chars().all(is_variable)
+        (has_no_blanks || value.trim_start().starts_with(['"', '\'']))
+            && name.chars().all(is_variable)
     })
 }
 

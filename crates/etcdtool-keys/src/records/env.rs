@@ -75,16 +75,17 @@ impl<R: BufRead + Send> Reader for Env<R> {
         while let Some(line) = self.lines.next()? {
             let number = line.number;
             let text = line.text()?.to_owned();
-            let Some((name, start)) = assignment(&text) else {
+            let Some((name, rest)) = assignment(&text) else {
                 if is_ignored(&text) {
                     continue;
                 }
                 return Err(RecordError::record(number, "expected NAME=VALUE"));
             };
+            let start = rest.trim_start();
             let value = if start.starts_with(['"', '\'']) {
                 self.quoted(start, number)?
             } else {
-                unquoted(start)
+                unquoted(rest)
             };
             return match value {
                 Ok(value) => Ok(Some(Record {
@@ -121,16 +122,18 @@ pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
     let name = name.trim_end();
     let is_name = |c: char| c.is_alphanumeric() || "_.-/".contains(c);
     let is_valid = !name.is_empty() && name.chars().all(is_name);
-    is_valid.then_some((name, value.trim_start()))
+    is_valid.then_some((name, value))
 }
 
+/// Reads a value without quotes. `text` must keep its leading blanks, because `#` begins a comment
+/// only after a blank.
 fn unquoted(text: &str) -> ParsedValue {
     let comment = text.match_indices('#').find(|(offset, _)| {
         let before = text.get(..*offset).unwrap_or_default();
         before.ends_with([' ', '\t'])
     });
     let text = text.get(..comment.map_or(text.len(), |(offset, _)| offset));
-    let text = text.unwrap_or_default().trim_end();
+    let text = text.unwrap_or_default().trim();
     if text.starts_with(['\u{201c}', '\u{201d}', '\u{201e}', '\u{2018}', '\u{2019}']) {
         return Err("its value begins with a curly quote: write straight ones (\")");
     }

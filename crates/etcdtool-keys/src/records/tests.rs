@@ -221,6 +221,21 @@ fn lines_format() {
 }
 
 #[test]
+fn env_comment_can_follow_an_empty_value() {
+    for (line, value) in [
+        ("A= # ask the team", ""),
+        ("A=\t\t#it's $OPTIONAL", ""),
+        ("export A = # none", ""),
+        ("A=#fff", "#fff"),
+        ("A=#fff # white", "#fff"),
+        ("A= b#c # d", "b#c"),
+        ("A= '# b' # c", "# b"),
+    ] {
+        assert_eq!(shown(line, RecordFormat::Env), format!("1: A = {value} 0"), "{line}");
+    }
+}
+
+#[test]
 fn csv_format() {
     let shown = |text| shown(text, RecordFormat::Csv);
     insta::assert_snapshot!(

@@ -57,7 +57,12 @@ impl Remedy {
 
 /// Whether a file in an archive can be or contain a database, whose first page may be damaged.
 pub fn can_be_database(start: &[u8]) -> bool {
-    container_of(start).is_some() || kind_of(start).is_none()
+    is_container(start) || kind_of(start).is_none()
+}
+
+/// Whether the file must be unpacked or decrypted before its content can be judged.
+pub fn is_container(start: &[u8]) -> bool {
+    container_of(start).is_some()
 }
 
 /// Detects a file that another program must unpack or decrypt. Returns a description and the

@@ -6,7 +6,8 @@ use std::io::{BufReader, Read};
 use std::path::Path;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_backups::snapshot::kind::can_be_database;
+use etcdtool_backups::snapshot::kind::{can_be_database, is_container};
+use etcdtool_backups::snapshot::open::Content;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
 use tokio::sync::{mpsc, watch};
@@ -15,41 +16,64 @@ use super::feed::{Feed, Input};
 use super::stats::CountedKeys;
 use crate::FileKeys;
 use crate::bulk::Stop;
-use crate::records::{ReadOptions, RecordFormat, is_snapshot_name, is_text_name, open_text};
+use crate::records::{
+    FileWarning, ReadOptions, RecordFormat, is_snapshot_name, is_text_name, open_text,
+};
 
-/// How many bytes to inspect when detecting text.
-const SAMPLE: u64 = 512;
+/// How many bytes to inspect when detecting plain UTF-8 text.
+const SAMPLE: usize = 512;
+/// How many bytes to search for a zero byte. It covers several pages of a database, because the
+/// first ones may be overwritten.
+const LONG_SAMPLE: u64 = 1 << 17;
 
-/// Whether the file contains text, possibly compressed. False for a file named like a snapshot,
-/// where text usually means a failed download. An empty file is judged by its name.
+/// Whether the file contains text in any encoding, possibly compressed. False for a file named like
+/// a snapshot, where text usually means a failed download. An empty file is judged by its name.
 pub fn is_text_file(path: &Path) -> bool {
-    let start = || {
-        let text = open_text(BufReader::new(File::open(path).ok()?), None).ok()?;
-        let mut start = Vec::new();
-        text.take(SAMPLE).read_to_end(&mut start).ok()?;
-        Some(start)
-    };
     // Check only regular files, because reading a pipe would consume its first bytes.
-    path.is_file()
-        && !is_snapshot_name(path)
-        && start().is_some_and(|start| match *start {
-            [] => is_text_name(path),
-            _ => !can_be_database(&start),
-        })
+    if !path.is_file() || is_snapshot_name(path) {
+        return false;
+    }
+    let Some(start) = start_of_text(path) else {
+        return false;
+    };
+    if start.is_empty() {
+        return is_text_name(path);
+    }
+
+    let sample = start.get(..SAMPLE).unwrap_or(&start);
+    if !can_be_database(sample) {
+        return true;
+    }
+    if is_container(sample) || !matches!(Content::of_file(path), Ok(Content::Other)) {
+        return false;
+    }
+
+    // This is either a damaged database, or text with control characters or in a legacy encoding.
+    // Each page of a database has zero bytes, which are rare in text.
+    is_text_name(path) || !start.contains(&0)
+}
+
+/// The first bytes of the file, decompressed and decoded.
+fn start_of_text(path: &Path) -> Option<Vec<u8>> {
+    let text = open_text(BufReader::new(File::open(path).ok()?), None).ok()?;
+    let mut start = Vec::new();
+    // Keep the bytes before an error, which the reader of the file reports later.
+    let _ = text.take(LONG_SAMPLE).read_to_end(&mut start);
+    Some(start)
 }
 
 /// Reads the keys with `prefix`. An export is streamed in constant memory; other formats are loaded
-/// at once. If the prefix selects only part of a tree, also returns the keys left out. `name` is
-/// used in messages.
+/// at once. Also returns a warning if the prefix selects only part of a tree, or if the detected
+/// format is doubtful. `name` is used in messages.
 pub async fn read_sorted(
     input: Input,
     options: ReadOptions,
     name: String,
     prefix: Vec<u8>,
-) -> Result<(FileKeys, Option<CountedKeys>)> {
+) -> Result<(FileKeys, Option<String>)> {
     // Nothing is written, so no clean stop is needed and a signal can simply end the process.
     let (_, mut stop) = watch::channel(false);
-    let feed = Feed::open(input, options, &name, &mut stop).await?;
+    let feed = Feed::open(input, options.clone(), &name, &mut stop).await?;
     let feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
     let revision = feed.header().map_or(0, |header| header.revision);
     let (sender, parts) = mpsc::channel(1);
@@ -60,14 +84,16 @@ pub async fn read_sorted(
         let all = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await?;
         let is_partial = !all.is_empty() && left_out.count > 0;
         let _ = sender.send(Ok(all)).await;
-        return Ok((keys, is_partial.then_some(left_out)));
+        return Ok((keys, is_partial.then(|| left_out.left_out_warning(&name))));
     }
+
+    let warning = FileWarning::of_name(&options, feed.format()).map(|it| it.text(&name, false));
     tokio::spawn(async move {
         let last = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await;
         // Fails only if the keys are no longer needed.
         let _ = sender.send(last).await;
     });
-    Ok((keys, None))
+    Ok((keys, warning))
 }
 
 /// Sends the sorted keys in parts, except for the last part, which it returns.

@@ -131,6 +131,7 @@ pub struct Records<'r> {
     is_over: bool,
     /// Whether the format was detected as plain JSON, and all keys so far look like base64.
     may_be_base64: bool,
+    name_warning: Option<FileWarning>,
 }
 
 impl<'r> Records<'r> {
@@ -181,12 +182,13 @@ impl<'r> Records<'r> {
         let may_be_base64 = options.format.is_none()
             && header.is_none()
             && matches!(format, RecordFormat::Jsonl | RecordFormat::Records | RecordFormat::Tree);
-        Ok(Self { format, header, reader, keys: 0, is_over: false, may_be_base64 })
+        let name_warning = FileWarning::of_name(options, format);
+        Ok(Self { format, header, reader, keys: 0, is_over: false, may_be_base64, name_warning })
     }
 
     /// The warnings about the whole file. Valid after the last record.
     pub(crate) fn warnings(&self) -> Vec<FileWarning> {
-        let mut warnings = Vec::new();
+        let mut warnings = Vec::from_iter(self.name_warning);
         if self.reader.is_partial() {
             warnings.push(FileWarning::Partial);
         }

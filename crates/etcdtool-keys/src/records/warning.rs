@@ -3,7 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use super::RecordFormat;
+use super::{ReadOptions, RecordFormat};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileWarning {
@@ -11,9 +11,19 @@ pub enum FileWarning {
     Partial,
     /// All keys look like base64, which this format does not decode.
     Base64(RecordFormat),
+    /// A file with a name such as `.env.production` was detected as Java properties.
+    EnvAsProperties,
 }
 
 impl FileWarning {
+    /// The warning if the file's name suggests another format than the detected one.
+    pub(crate) fn of_name(options: &ReadOptions, format: RecordFormat) -> Option<Self> {
+        let name = options.name.file_name()?.to_string_lossy().to_lowercase();
+        let is_detected_as_properties =
+            options.format.is_none() && format == RecordFormat::Properties;
+        (is_detected_as_properties && name.starts_with(".env.")).then_some(Self::EnvAsProperties)
+    }
+
     /// The warning for the file with this name.
     pub fn text(self, name: &str, prunes: bool) -> String {
         match self {
@@ -32,6 +42,9 @@ impl FileWarning {
                     "all keys in {name} look like base64, and are imported as they are; to decode keys and values, {remedy} --format etcdctl-json"
                 )
             }
+            Self::EnvAsProperties => format!(
+                "{name} is read as Java properties, so quotes and comments stay in the values; for a .env file, use --format env"
+            ),
         }
     }
 }

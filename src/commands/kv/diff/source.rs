@@ -108,9 +108,9 @@ impl Compared {
             (Input::File(path.to_owned()), path.display().to_string())
         };
         let options = options.read_options(path);
-        let (keys, left_out) = read_sorted(input, options, name.clone(), prefix.clone()).await?;
-        if let Some(left_out) = left_out {
-            cx.reporter().warn(&left_out.left_out_warning(&name));
+        let (keys, warning) = read_sorted(input, options, name, prefix.clone()).await?;
+        if let Some(warning) = warning {
+            cx.reporter().warn(&warning);
         }
         Ok(DiffSide::File { keys, prefix })
     }

@@ -77,3 +77,33 @@ fn keys_of_a_tree_outside_of_the_prefix_are_counted() {
         assert_eq!(warnings.count(), 1, "{done}");
     }
 }
+
+#[test]
+fn unusual_text_is_not_taken_for_a_damaged_snapshot() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let here = |line: &str| tool(server, words(line)).in_folder(folder.path()).run();
+    let write = |name: &str, text: &[u8]| std::fs::write(folder.path().join(name), text).unwrap();
+
+    for name in ["sheet.csv", "sheet"] {
+        write(name, b"key,value\r\nodd/city,Z\xfcrich\r\n");
+        let refused = here(&format!("diff {name} --prefix odd/")).expect(1);
+        assert!(refused.stderr_text().contains("--encoding"), "{refused}");
+    }
+    for (name, value) in [("colors", "\x1b[32mopen"), ("zero.csv", "a\0b")] {
+        write(name, format!("key,value\nodd/banner,{value}\n").as_bytes());
+        here(&format!("import {name}")).expect(0);
+        here(&format!("diff {name} --prefix odd/")).expect(0);
+    }
+
+    here("snapshot save good.db").expect(0);
+    let mut snapshot = std::fs::read(folder.path().join("good.db")).unwrap();
+    write("snapshot.txt", &snapshot);
+    here("diff snapshot.txt --prefix odd/").expect(0);
+    for filler in [0, 0xfc] {
+        snapshot[..8192].fill(filler);
+        write("monday", &snapshot);
+        let refused = here("diff monday --prefix odd/").expect(6);
+        assert!(refused.stderr_text().contains("damaged"), "{refused}");
+    }
+}

@@ -54,3 +54,31 @@ fn prune_names_a_directory() {
     let error = stderr_of(program.in_folder(folder.path()), 2);
     assert!(error.contains("directory"), "{error}");
 }
+
+#[test]
+fn env_file_that_is_detected_as_properties_is_reported() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let warnings = |line: &str| {
+        let program = tool(server, words(line)).in_folder(folder.path());
+        stderr_of(program, 0).matches("use --format env").count()
+    };
+    for name in [".env.production", ".env", "app.properties"] {
+        fs::write(folder.path().join(name), "dotted.name=\"a b\"\n").unwrap();
+    }
+    fs::write(folder.path().join(".env.local"), "PLAIN_NAME=1\n").unwrap();
+
+    assert_eq!(warnings("import .env.production"), 1);
+    assert_eq!(stdout_of(server, "get dotted.name --raw"), "\"a b\"");
+    assert_eq!(warnings("diff ./.env.production --prefix dotted."), 1);
+
+    for arguments in [
+        ".env.production --format env",
+        ".env.production --format properties",
+        ".env",
+        ".env.local",
+        "app.properties",
+    ] {
+        assert_eq!(warnings(&format!("import {arguments}")), 0, "{arguments}");
+    }
+}

@@ -7,6 +7,7 @@ mod data_directory;
 mod in_place;
 pub(crate) mod interrupted;
 mod leftovers;
+mod owner;
 mod replaced;
 mod restored;
 mod stopped;

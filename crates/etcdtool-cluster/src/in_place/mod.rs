@@ -255,17 +255,26 @@ fn create_private(path: &Path) -> io::Result<()> {
 #[cfg(unix)]
 fn set_owner(path: &Path, owner: &fs::Metadata) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt, PermissionsExt, lchown};
+
+    // Change only the IDs that differ, because a systemd unit with a system call filter can kill
+    // the process for a needless call.
+    let current = path.symlink_metadata()?;
+    let user = (current.uid() != owner.uid()).then_some(owner.uid());
+    let group = (current.gid() != owner.gid()).then_some(owner.gid());
+    let change = |user: Option<u32>, group: Option<u32>| match (user, group) {
+        (None, None) => Ok(()),
+        _ => lchown(path, user, group),
+    };
+
     // Keep group access, because a pod with fsGroup or with a changing user has access only through
     // the group.
     if owner.mode() & 0o060 == 0o060 {
         let mode = if path.is_dir() { 0o770 } else { 0o660 };
         fs::set_permissions(path, fs::Permissions::from_mode(mode))?;
-        return lchown(path, Some(owner.uid()), Some(owner.gid()))
-            .or_else(|_| lchown(path, None, Some(owner.gid())));
+        return change(user, group).or_else(|_| change(None, group));
     }
     // The group has no access, so it is harmless if the group cannot be set.
-    lchown(path, Some(owner.uid()), Some(owner.gid()))
-        .or_else(|_| lchown(path, Some(owner.uid()), None))
+    change(user, group).or_else(|_| change(user, None))
 }
 
 #[cfg(unix)]

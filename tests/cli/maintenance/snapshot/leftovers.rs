@@ -15,7 +15,7 @@ fn program(folder: &Folder, line: &str) -> Program {
     offline_line(line).in_folder(&folder.path(""))
 }
 
-fn require_strace() {
+pub(super) fn require_strace() {
     if Program::new("sh", ["-c", "strace -o /dev/null true"]).run().code != 0 {
         skip("needs strace");
     }

@@ -78,7 +78,12 @@ impl Draft {
         #[cfg(unix)]
         {
             use std::os::unix::fs::{MetadataExt, fchown};
-            let _ = fchown(&self.file, Some(old.uid()), Some(old.gid()));
+            // Avoid a needless call, because a systemd unit with a system call filter can kill the
+            // process for it.
+            let new = self.file.metadata();
+            if !new.is_ok_and(|new| (new.uid(), new.gid()) == (old.uid(), old.gid())) {
+                let _ = fchown(&self.file, Some(old.uid()), Some(old.gid()));
+            }
         }
         let _ = self.file.set_permissions(old.permissions());
     }

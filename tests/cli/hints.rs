@@ -54,6 +54,11 @@ fn wrong_flags_and_subcommands_lead_on() {
         // A value for a switch.
         ("get --prefix=app/", "with a space: --prefix app/"),
         ("del k --dry-run=client", "--dry-run alone turns it on"),
+        // The word order of `get`, for a flag that takes a value.
+        ("export /app --prefix", "--prefix /app"),
+        ("export /app app.jsonl --prefix", "--prefix /app"),
+        ("export /app --prefix -o json", "--prefix /app"),
+        ("diff app.jsonl /app --prefix", "--prefix /app"),
         // A flag that does not do what its name suggests.
         ("user add a --readonly app/", "did you mean --read PREFIX?"),
         ("user add a --new-password pw", "--new-password-file"),

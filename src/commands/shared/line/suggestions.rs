@@ -52,7 +52,7 @@ mod tests {
                     "..." => "a b c d",
                     missing if missing.starts_with('<') && command == "compaction" => "",
                     missing if missing.starts_with('<') => "a",
-                    word => word,
+                    word => word.trim_end_matches('='),
                 };
                 let line = format!("{command} {word}");
                 assert!(hint_for(&line).unwrap().starts_with(hint), "{line}");

@@ -11,7 +11,7 @@ use crate::commands::local::config::ConfigCommand;
 use crate::commands::maintenance::backup::BackupCommand;
 use crate::commands::maintenance::check::CheckCommand;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
-use crate::output::Work::{self, Endless, Finite, LongRead};
+use crate::output::Work::{self, Endless, LongRead, NeedsNoReader};
 use crate::settings::options::SourceOptions;
 
 /// The description of a command with its arguments.
@@ -59,18 +59,18 @@ impl Description {
 impl Command {
     pub fn describe(&self) -> Description {
         let (target, work) = match self {
-            Self::Get(args) if args.requires_each() => (keys_in(args.source()), Finite),
+            Self::Get(args) if args.requires_each() => (keys_in(args.source()), NeedsNoReader),
             Self::Get(args) => (keys_in(args.source()), LongRead),
             Self::Export(args) => (keys_in(args.source()), LongRead),
             Self::Ls(args) => (keys_in(args.source()), LongRead),
             Self::Tree(args) => (keys_in(args.source()), LongRead),
             Self::Du(args) => (keys_in(args.source()), LongRead),
-            Self::Count(args) => (keys_in(args.source()), Finite),
-            Self::Browse(args) => (keys_in(args.source()), Finite),
+            Self::Count(args) => (keys_in(args.source()), NeedsNoReader),
+            Self::Browse(args) => (keys_in(args.source()), NeedsNoReader),
             Self::History(args) => (files_if(args.reads_file()), LongRead),
-            Self::Diff(args) if args.reads_only_files() => (Files, Finite),
-            Self::Diff(args) if args.is_local() => (Local, Finite),
-            Self::Diff(_) => (Cluster, Finite),
+            Self::Diff(args) if args.reads_only_files() => (Files, NeedsNoReader),
+            Self::Diff(args) if args.is_local() => (Local, NeedsNoReader),
+            Self::Diff(_) => (Cluster, NeedsNoReader),
             Self::Put(_)
             | Self::Edit(_)
             | Self::Del(_)
@@ -80,46 +80,48 @@ impl Command {
             | Self::Copy(_)
             | Self::Rename(_)
             | Self::Revert(_)
-            | Self::Undelete(_) => (Cluster, Finite),
-            Self::Mirror(args) if args.once => (Cluster, Finite),
+            | Self::Undelete(_) => (Cluster, NeedsNoReader),
+            Self::Mirror(args) if args.once => (Cluster, NeedsNoReader),
             Self::Mirror(_) | Self::MakeMirror(_) => (Cluster, Endless),
 
             Self::Watch(args) if args.timeout.is_some() => (Cluster, LongRead),
             Self::Watch(_) | Self::Elect(_) => (Cluster, Endless),
-            Self::Wait(_) | Self::Lock(_) => (Cluster, Finite),
+            Self::Wait(_) | Self::Lock(_) => (Cluster, NeedsNoReader),
             Self::Lease(command) => of_lease(command),
 
             Self::Member(command) => of_member(command),
-            Self::MoveLeader(_) | Self::Upgrade(_) | Self::Downgrade(_) => (Cluster, Finite),
+            Self::MoveLeader(_) | Self::Upgrade(_) | Self::Downgrade(_) => (Cluster, NeedsNoReader),
             Self::Auth(command) => of_auth(command),
-            Self::User(_) | Self::Role(_) => (Cluster, Finite),
+            Self::User(_) | Self::Role(_) => (Cluster, NeedsNoReader),
 
-            Self::Health(args) => (files_if(args.reads_file()), Finite),
-            Self::Diagnose(args) => (files_if(args.reads_file()), Finite),
-            Self::Space(args) => (files_if(args.reads_file()), Finite),
+            Self::Health(args) => (files_if(args.reads_file()), NeedsNoReader),
+            Self::Diagnose(args) => (files_if(args.reads_file()), NeedsNoReader),
+            Self::Space(args) => (files_if(args.reads_file()), NeedsNoReader),
             Self::Top(args) if args.count.is_some() => (Cluster, LongRead),
             Self::Top(_) => (Cluster, Endless),
             Self::Ping(args) if args.count.is_some() => (Cluster, LongRead),
-            Self::Ping(_) => (Cluster, Finite),
-            Self::Defrag(args) if args.is_local() => (Local, Finite),
-            Self::Defrag(_) => (Cluster, Finite),
-            Self::Endpoint(_) | Self::Alarm(_) | Self::Bench(_) => (Cluster, Finite),
-            Self::Hashkv(_) | Self::Migrate(_) => (Local, Finite),
+            Self::Ping(_) => (Cluster, NeedsNoReader),
+            Self::Defrag(args) if args.is_local() => (Local, NeedsNoReader),
+            Self::Defrag(_) => (Cluster, NeedsNoReader),
+            Self::Endpoint(_) | Self::Alarm(_) | Self::Bench(_) => (Cluster, NeedsNoReader),
+            Self::Hashkv(_) | Self::Migrate(_) => (Local, NeedsNoReader),
             Self::Snapshot(command) => of_snapshot(command),
             Self::Backup(command) => of_backup(command),
-            Self::Check(CheckCommand::Perf(_) | CheckCommand::Datascale(_)) => (Cluster, Finite),
-            Self::Check(CheckCommand::Disk(_)) => (Local, Finite),
+            Self::Check(CheckCommand::Perf(_) | CheckCommand::Datascale(_)) => {
+                (Cluster, NeedsNoReader)
+            }
+            Self::Check(CheckCommand::Disk(_)) => (Local, NeedsNoReader),
 
             Self::Kube(command) => of_kube(command),
 
             Self::Config(command) => of_config(command),
-            Self::Version(_) => (OptionalCluster, Finite),
+            Self::Version(_) => (OptionalCluster, NeedsNoReader),
             Self::Playground(_)
             | Self::BoundToParent(_)
             | Self::Completion(_)
             | Self::Man(_)
             | Self::Options(_)
-            | Self::Help(_) => (Local, Finite),
+            | Self::Help(_) => (Local, NeedsNoReader),
         };
         Description { target, work }
     }
@@ -143,7 +145,7 @@ fn files_if(reads_file: bool) -> Target {
 fn of_lease(command: &LeaseCommand) -> (Target, Work) {
     use LeaseCommand::{Grant, KeepAlive, List, Revoke, Timetolive};
     match command {
-        Grant(_) | Revoke(_) | Timetolive(_) => (Cluster, Finite),
+        Grant(_) | Revoke(_) | Timetolive(_) => (Cluster, NeedsNoReader),
         List(_) => (Cluster, LongRead),
         KeepAlive(_) => (Cluster, Endless),
     }
@@ -153,19 +155,19 @@ fn of_member(command: &MemberCommand) -> (Target, Work) {
     use MemberCommand::{Add, List, Promote, Recover, Remove, Replace, SetAside, Update};
     match command {
         Add(_) | Remove(_) | Replace(_) | SetAside(_) | Update(_) | List(_) | Promote(_) => {
-            (Cluster, Finite)
+            (Cluster, NeedsNoReader)
         }
-        Recover(_) => (OptionalCluster, Finite),
+        Recover(_) => (OptionalCluster, NeedsNoReader),
     }
 }
 
 fn of_auth(command: &AuthCommand) -> (Target, Work) {
     use AuthCommand::{Apply, CanI, Disable, Enable, Export, Forget, Status, WhoCan};
     match command {
-        Export(args) if args.reads_file() => (Local, Finite),
-        Forget(_) => (Local, Finite),
+        Export(args) if args.reads_file() => (Local, NeedsNoReader),
+        Forget(_) => (Local, NeedsNoReader),
         Enable(_) | Disable(_) | Status(_) | CanI(_) | WhoCan(_) | Export(_) | Apply(_) => {
-            (Cluster, Finite)
+            (Cluster, NeedsNoReader)
         }
     }
 }
@@ -174,38 +176,40 @@ fn of_snapshot(command: &SnapshotCommand) -> (Target, Work) {
     use SnapshotCommand::{Check, Replay, Restore, Salvage, Save, Status};
     match command {
         Save(_) => (Cluster, LongRead),
-        Status(_) | Check(_) | Restore(_) | Replay(_) | Salvage(_) => (Local, Finite),
+        Status(_) | Check(_) | Restore(_) | Replay(_) | Salvage(_) => (Local, NeedsNoReader),
     }
 }
 
 fn of_backup(command: &BackupCommand) -> (Target, Work) {
     use BackupCommand::{Check, Create, Follow, List, Prune, Restore, Status};
     match command {
-        Create(_) | Follow(_) => (Cluster, Finite),
-        List(_) | Check(_) | Status(_) | Prune(_) | Restore(_) => (Local, Finite),
+        Create(_) | Follow(_) => (Cluster, NeedsNoReader),
+        List(_) | Check(_) | Status(_) | Prune(_) | Restore(_) => (Local, NeedsNoReader),
     }
 }
 
 fn of_kube(command: &KubeCommand) -> (Target, Work) {
     use KubeCommand::{Check, Diff, Du, Encryption, Get, Log, Restore, Undelete};
     match command {
-        Get(args) if args.has_names() => (keys_in(args.source()), Finite),
+        Get(args) if args.has_names() => (keys_in(args.source()), NeedsNoReader),
         Get(args) => (keys_in(args.source()), LongRead),
         Log(args) => (files_if(args.source().file().is_some()), LongRead),
-        Encryption(args) => (files_if(args.source().file().is_some()), Finite),
-        Check(args) => (files_if(args.source().file().is_some()), Finite),
-        Du(args) => (files_if(args.source().file().is_some()), Finite),
-        Diff(args) if args.reads_only_files() => (Files, Finite),
-        Diff(args) if args.is_local() => (Local, Finite),
-        Diff(_) | Restore(_) | Undelete(_) => (Cluster, Finite),
+        Encryption(args) => (files_if(args.source().file().is_some()), NeedsNoReader),
+        Check(args) => (files_if(args.source().file().is_some()), NeedsNoReader),
+        Du(args) => (files_if(args.source().file().is_some()), NeedsNoReader),
+        Diff(args) if args.reads_only_files() => (Files, NeedsNoReader),
+        Diff(args) if args.is_local() => (Local, NeedsNoReader),
+        Diff(_) | Restore(_) | Undelete(_) => (Cluster, NeedsNoReader),
     }
 }
 
 fn of_config(command: &ConfigCommand) -> (Target, Work) {
     use ConfigCommand::{Delete, Explain, GetContexts, ImportEnv, ImportKube, Set, Use, View};
     match command {
-        Explain(_) => (OptionalCluster, Finite),
-        ImportEnv(_) => (Variables, Finite),
-        GetContexts(_) | Use(_) | Set(_) | View(_) | Delete(_) | ImportKube(_) => (Local, Finite),
+        Explain(_) => (OptionalCluster, NeedsNoReader),
+        ImportEnv(_) => (Variables, NeedsNoReader),
+        GetContexts(_) | Use(_) | Set(_) | View(_) | Delete(_) | ImportKube(_) => {
+            (Local, NeedsNoReader)
+        }
     }
 }

@@ -15,9 +15,10 @@ const INCOMPLETE: &str = "writing the output failed: it is incomplete";
 /// The kind of a command's work, which decides whether the command needs a reader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Work {
-    /// A check, a dry run, a change with an end, or a short read. It is finished without a reader.
+    /// Work that continues after its reader has left: a check, a dry run, a change, a short read,
+    /// or a service such as `backup follow`.
     #[default]
-    Finite,
+    NeedsNoReader,
     /// A read that can be long, and stops without a reader.
     LongRead,
     /// A stream without an end, which stops without a reader.
@@ -72,7 +73,7 @@ impl Writes {
             return Ok(());
         };
 
-        let needs_reader = written == Written::Part && self.work != Work::Finite;
+        let needs_reader = written == Written::Part && self.work != Work::NeedsNoReader;
         if needs_reader || (self.stops_at_closed_pipe && failed.is_closed_pipe()) {
             return self.require_written();
         }

@@ -24,7 +24,9 @@ pub struct FilterOptions {
 
 impl FilterOptions {
     pub fn is_empty(&self) -> bool {
-        self.glob.is_none() && self.grep.is_none()
+        // List all fields, because `del` ignores a filter that counts as empty, and deletes more.
+        let Self { glob, grep } = self;
+        glob.is_none() && grep.is_none()
     }
 
     /// Whether the filter accepts every key, as happens with an unset shell variable:

@@ -80,16 +80,22 @@ impl DelArgs {
         find_danger(&self.request(), intent)
     }
 
-    /// The first given flag that has no effect inside a transaction.
+    /// The first given flag that has no effect inside a transaction. The patterns have no `..`, so
+    /// that a new flag does not compile until it is either listed here or used by `request`.
     pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
+        let Self { keys, prev_kv: _, range: _, filter, conditions, guard, all } = self;
+        let KeyRangeOptions { key: _, range_end: _, prefix: _, from_key: _ } = keys;
+        let ConditionOptions { if_mod_rev, if_value, fence } = conditions;
+        let GuardOptions { yes, dry_run } = guard;
+
         let flags = [
-            (self.guard.dry_run, "--dry-run"),
-            (self.guard.yes, "--yes"),
-            (self.all, "--all"),
-            (!self.filter.is_empty(), "--match and --grep"),
-            (self.conditions.if_mod_rev.is_some(), "--if-mod-rev"),
-            (self.conditions.if_value.is_some(), "--if-value"),
-            (self.conditions.fence.is_given(), "--fence"),
+            (*dry_run, "--dry-run"),
+            (*yes, "--yes"),
+            (*all, "--all"),
+            (!filter.is_empty(), "--match and --grep"),
+            (if_mod_rev.is_some(), "--if-mod-rev"),
+            (if_value.is_some(), "--if-value"),
+            (fence.is_given(), "--fence"),
         ];
         flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
     }

@@ -127,6 +127,32 @@ impl PutArgs {
         conditions.extend(self.conditions.compares(&key));
         conditions
     }
+
+    /// The first given flag that has no effect inside a transaction. The patterns have no `..`, so
+    /// that a new flag does not compile until it is either listed here or used by `request`.
+    pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
+        // `--keep-alive` and its command need `--ttl`, and `txn` refuses the conditions itself.
+        let Self {
+            key: _,
+            value: _,
+            file: _,
+            lease: _,
+            ttl,
+            keep_alive: _,
+            command: _,
+            dry_run,
+            prev_kv: _,
+            ignore_value: _,
+            ignore_lease: _,
+            if_absent: _,
+            conditions,
+        } = self;
+        let ConditionOptions { if_mod_rev: _, if_value: _, fence } = conditions;
+
+        let flags =
+            [(fence.is_given(), "--fence"), (*dry_run, "--dry-run"), (ttl.is_some(), "--ttl")];
+        flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
+    }
 }
 
 /// Whether `--file` names standard input. A file with the name `-` takes precedence.

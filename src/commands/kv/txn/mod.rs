@@ -172,9 +172,7 @@ impl Request {
                     line.number
                 )));
             }
-            Self::Put(put) if put.conditions.fence.is_given() => Some("--fence"),
-            Self::Put(put) if put.dry_run => Some("--dry-run"),
-            Self::Put(put) => put.ttl.is_some().then_some("--ttl"),
+            Self::Put(put) => put.flag_without_effect_in_txn(),
             Self::Get(get) => get.flag_without_effect_in_txn(),
             Self::Del(del) => del.flag_without_effect_in_txn(),
         };

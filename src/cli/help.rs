@@ -204,6 +204,9 @@ fn short_help(command: &Command, path: &str, lists: &str) -> StyledStr {
 fn footer(path: &str) -> String {
     let related = match path {
         "watch" => "To wait until a key exists or has a value: etcdtool wait -h",
+        "backup restore" | "snapshot restore" => {
+            "To decrypt what --encrypt-to has encrypted: --identity FILE"
+        }
         _ => "",
     };
     let global_flags = match path {

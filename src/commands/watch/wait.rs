@@ -73,7 +73,7 @@ pub struct WaitArgs {
     /// Exit with code 5 after DURATION; 0s only checks the key [default: never]
     #[arg(long, value_name = "DURATION", value_parser = duration::parse_time)]
     timeout: Option<Duration>,
-    /// Print only the value, with a line break
+    /// Print only the value; for exact bytes, use --raw
     #[arg(long, conflicts_with_all = ["absent", "prefix"])]
     print_value_only: bool,
     /// Print only the value, byte for byte

@@ -43,6 +43,15 @@ pub use when::{
 
 use std::ffi::OsString;
 
+use clap::Arg;
+
+/// Replaces the first paragraph of a shared flag's help, and keeps the details below it.
+pub fn with_summary(flag: Arg, summary: &'static str) -> Arg {
+    let general = flag.get_long_help().map(ToString::to_string).unwrap_or_default();
+    let (_, details) = general.split_once("\n\n").unwrap_or_default();
+    flag.help(summary).long_help(format!("{summary}\n\n{details}"))
+}
+
 /// The bytes of a command-line argument. On Unix they are unchanged.
 pub fn bytes_of(word: &OsString) -> Vec<u8> {
     word.as_encoded_bytes().to_vec()

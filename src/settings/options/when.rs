@@ -204,7 +204,7 @@ impl TimeOptions {
 /// For commands that also have `--from`.
 #[derive(Args, Clone, Debug)]
 pub struct LogOptions {
-    /// Read the write-ahead log of the data directory that --from names
+    /// Read the write-ahead log of --from DATA_DIR
     #[arg(long, requires = "from")]
     pub wal: bool,
     /// Directory of the write-ahead log, if etcd runs with --wal-dir

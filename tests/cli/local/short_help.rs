@@ -60,6 +60,24 @@ fn short_help_of_get_shows_how_to_detect_a_missing_key() {
 }
 
 #[test]
+fn short_help_names_the_partner_of_a_flag() {
+    for (command, partner) in [
+        ("get", "--raw"),
+        ("get", "--backups"),
+        ("wait", "--raw"),
+        ("del", "--range"),
+        ("undelete", "--wal"),
+        ("backup create", "--identity"),
+        ("backup restore", "--identity"),
+        ("snapshot save", "--identity"),
+        ("snapshot restore", "--identity"),
+    ] {
+        let text = help(&format!("{command} -h"), Mode::Native);
+        assert!(text.contains(partner), "{partner}: {text}");
+    }
+}
+
+#[test]
 fn help_of_put_warns_that_a_failed_condition_prints_the_value() {
     let text = help("put --help", Mode::Native).replace('\n', " ");
     assert!(text.contains("the stored value is printed") && text.contains(">/dev/null"), "{text}");

@@ -23,7 +23,7 @@ use super::shared::reading;
 use crate::output::diff::DiffOutput;
 use crate::output::{Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, TimeOptions, bytes_of, revision};
+use crate::settings::options::{Candidates, TimeOptions, bytes_of, revision, with_summary};
 
 pub(crate) use self::source::{Compared, connect, of_context};
 
@@ -98,9 +98,7 @@ pub struct DiffArgs {
 
 fn instead_of_old(at: Arg) -> Arg {
     let summary = "Compare the last known state before TIME (UTC by default) with the current one";
-    let general = at.get_long_help().map(ToString::to_string).unwrap_or_default();
-    let (_, details) = general.split_once("\n\n").unwrap_or_default();
-    at.conflicts_with_all(["old", "rev"]).help(summary).long_help(format!("{summary}\n\n{details}"))
+    with_summary(at, summary).conflicts_with_all(["old", "rev"])
 }
 
 pub(crate) fn source() -> impl TypedValueParser<Value = Compared> {

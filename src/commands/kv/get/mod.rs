@@ -20,7 +20,8 @@ use crate::output::{Printer, ShowList};
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{
-    FilterOptions, OrderOptions, OutputChoice, ReadRangeOptions, SourceOptions, WriteOut,
+    FilterOptions, OrderOptions, OutputChoice, ReadRangeOptions, SourceOptions, WhenOptions,
+    WriteOut, with_summary,
 };
 
 const EXAMPLES: &str = "\
@@ -40,6 +41,7 @@ const COMPACTED_HINT: &str = "or continue at later revisions with --consistent=f
 #[derive(Args, Clone, Debug)]
 // --rev accepts negative numbers, because etcdctl does.
 #[command(after_help = EXAMPLES, mut_arg("rev", |rev| rev.value_parser(integer::parse)))]
+#[command(mut_arg("at", |at| with_summary(at, "Read the last state before TIME (UTC) from --backups")))]
 pub struct GetArgs {
     #[command(flatten)]
     keys: ReadRangeOptions,
@@ -58,7 +60,7 @@ pub struct GetArgs {
     /// Print only the number of keys
     #[arg(long)]
     count_only: bool,
-    /// Print only the values, one per line
+    /// Print only the values; for exact bytes, use --raw
     #[arg(long)]
     print_value_only: bool,
     /// Read only keys created at revision N or later
@@ -182,18 +184,41 @@ impl GetArgs {
         }
     }
 
-    /// The first given flag that has no effect inside a transaction.
+    /// The first given flag that has no effect inside a transaction. The patterns have no `..`, so
+    /// that a new flag does not compile until it is either listed here or used by `request`.
     pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
+        let Self {
+            keys,
+            filter,
+            source,
+            limit: _,
+            order: _,
+            keys_only: _,
+            count_only: _,
+            print_value_only: _,
+            min_create_rev: _,
+            max_create_rev: _,
+            min_mod_rev: _,
+            max_mod_rev: _,
+            stream: _,
+            consistent: _,
+            raw,
+            decode,
+            null,
+            exit_code,
+        } = self;
+        let WhenOptions { rev: _, time, from } = &source.when;
+
         let flags = [
-            (self.raw, "--raw"),
-            (self.null, "--null"),
-            (self.decode, "--decode"),
-            (self.exit_code, "--exit-code"),
-            (!self.filter.is_empty(), "--match and --grep"),
-            (self.source.file().is_some(), "--from"),
-            (self.keys.readable, "--readable"),
-            (!self.keys.each().is_empty(), "--each"),
-            (self.source.when.time.at.is_some(), "--at"),
+            (*raw, "--raw"),
+            (*null, "--null"),
+            (*decode, "--decode"),
+            (*exit_code, "--exit-code"),
+            (!filter.is_empty(), "--match and --grep"),
+            (from.is_some(), "--from"),
+            (keys.readable, "--readable"),
+            (!keys.each().is_empty(), "--each"),
+            (time.at.is_some(), "--at"),
         ];
         flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
     }

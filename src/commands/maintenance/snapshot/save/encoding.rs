@@ -14,7 +14,7 @@ pub struct EncodingOptions {
     /// Compress the snapshot with zstd
     #[arg(long)]
     compress: bool,
-    /// Encrypt the snapshot for this age public key; can be repeated
+    /// Encrypt for this age public key; can be repeated. --identity decrypts
     ///
     /// RECIPIENT can also be several keys, separated by spaces or line breaks.
     #[arg(long, value_name = "RECIPIENT")]

@@ -10,10 +10,8 @@ use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::{
     Compare, DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest,
 };
-use etcdtool_client::watch::{
-    self, DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher,
-};
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::watch::{DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher};
+use etcdtool_client::{Connection, Deadline, Error, Result};
 use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
 use tokio::time::Instant;
 
@@ -28,6 +26,7 @@ const IN_FLIGHT: usize = 8;
 const MAX_BYTES: usize = 1 << 20;
 /// How long to wait for a source or a destination that has responded before.
 pub const RESTART_TIMEOUT: Duration = Duration::from_secs(300);
+const POSITION_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often a transaction is sent with a guard. A second writer can make every guard fail, and
 /// must not stall the mirror.
 const GUARDED_ATTEMPTS: usize = 2;
@@ -69,20 +68,26 @@ impl MakeMirror<'_> {
     pub async fn run(&self) -> Result<Infallible> {
         let retry_policy = self.options.retry_policy;
         let mut watcher = Watcher::new(self.source.clone(), self.reporter.clone(), retry_policy);
+        let range = KeyRange::prefix(self.options.rewrite.from());
+        let mut position = self.source_position(&range).await?;
         let revision = match self.options.from_revision {
             Some(revision) => revision,
             None => {
                 let copied = self.copy_all().await?;
-                // The source can be restored before the watch begins, which would skip its changes.
-                if !self.imitates_etcdctl() {
-                    watcher.expect_cluster(&copied);
+                if let Some(position) = &mut position {
+                    position.advance(&copied);
                 }
                 copied.revision.saturating_add(1)
             }
         };
 
+        // With the position, the watcher waits for the source, and notices if it comes back
+        // restored.
+        if let Some(position) = &position {
+            watcher.expect_cluster(position);
+        }
         watcher.add(WatchRequest {
-            range: KeyRange::prefix(self.options.rewrite.from()),
+            range,
             revision,
             prev_kv: false,
             progress_notify: false,
@@ -132,7 +137,6 @@ impl MakeMirror<'_> {
     async fn copy_all(&self) -> Result<Position> {
         let progress = self.reporter.progress("copying keys", None, Unit::Items);
         let request = GetRequest::of(KeyRange::prefix(self.options.rewrite.from()).for_reading());
-        self.require_source(&request.range).await?;
         let options = ScanOptions {
             retry_policy: Some(self.options.retry_policy),
             ..ScanOptions::relaxed(self.source)
@@ -165,16 +169,23 @@ impl MakeMirror<'_> {
         Ok(position)
     }
 
-    /// Fails if the source is unreachable at the start, because its address may be wrong. etcdctl
-    /// waits for it.
-    async fn require_source(&self, range: &KeyRange) -> Result<()> {
+    /// The source's position at the start; none if it is unknown, and when imitating etcdctl. Fails
+    /// if the source is unreachable before a first copy, which would wait for a wrong address.
+    async fn source_position(&self, range: &KeyRange) -> Result<Option<Position>> {
         if self.imitates_etcdctl() {
-            return Ok(());
+            return Ok(None);
         }
-        let timeout = ScanOptions::relaxed(self.source).timeout;
-        match watch::now(&self.source.with_stall_timeout(timeout), range).await {
+
+        let ask = Position::ask_for(self.source, range);
+        if self.options.from_revision.is_some() {
+            // Ask only briefly, because the watch itself reports an unreachable source.
+            let limit = Deadline::after(self.source.side_timeout(POSITION_TIMEOUT));
+            return Ok(limit.limit(ask).await.and_then(Result::ok));
+        }
+        match ask.await {
             Err(error) if is_unreachable(&error) => Err(source_error(error)),
-            _ => Ok(()),
+            // The first copy reports any other error in its own words.
+            position => Ok(Some(position.unwrap_or_default())),
         }
     }
 

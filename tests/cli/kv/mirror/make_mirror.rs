@@ -426,3 +426,26 @@ fn make_mirror_notices_a_source_that_is_restored_before_the_watch_begins() {
     let (code, _, stderr) = running.end();
     assert!(code != 0 && stderr.contains("but was at 4 before"), "{stderr}");
 }
+
+#[test]
+fn make_mirror_notices_a_restored_source_that_has_overtaken_the_old_one() {
+    let mut source = Member::start(&newest(), &[]);
+    let destination = SOURCES.newest();
+    let line = ["make-mirror", &destination.endpoints[0], "--prefix", "overtaken/"];
+    let running = Running::start(source.tool(line));
+    // The second key arrives through the watch.
+    for key in ["overtaken/1", "overtaken/2"] {
+        source.tool(["put", key, "last"]).run().expect(0);
+        wait_for_key(destination, key);
+    }
+
+    running.send(Signal::STOP);
+    source.restart_empty();
+    for value in ["1", "2", "3", "4"] {
+        source.tool(["put", "overtaken/other", value]).run().expect(0);
+    }
+    running.send(Signal::CONT);
+
+    let (code, _, stderr) = running.end();
+    assert!(code != 0 && stderr.contains("restored from a snapshot"), "{stderr}");
+}

@@ -118,10 +118,13 @@ impl<'a> Observer<'a> {
                 return Err(error);
             }
             Some(error) if is_new_loss => {
-                let summary = error.summary();
-                self.messages
-                    .reporter()
-                    .status(&format!("{summary}: continuing at any member that answers"));
+                // The cause is only a detail, because it is often a balancer's idle timeout. A
+                // lasting cause is reported below.
+                let reporter = self.messages.reporter();
+                reporter.status(
+                    "the election's stream has ended: continuing at any member that answers",
+                );
+                reporter.detail(&error.summary());
                 has_reported = true;
             }
             Some(error) => self.report_or_give_up(error, since)?,

@@ -119,7 +119,7 @@ fn unanswered(access: Access, failed: String, hint: impl Into<Message>) -> Error
         Access::Read => Error::new(Kind::Unreachable, failed).hint(hint),
         Access::Write => {
             let message = format!("{failed}: it may or may not have been applied");
-            let first = "check the key or the state of the cluster before you try again, and allow for the write to arrive later";
+            let first = "the write can still arrive later; check the key or the state of the cluster before you try again";
             Error::new(Kind::OutcomeUnknown, message).hint(message!("{first}; {}", hint))
         }
     }

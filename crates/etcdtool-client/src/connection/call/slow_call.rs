@@ -179,7 +179,9 @@ impl Connection {
     /// Prints why a call takes long, each reason once.
     pub(crate) fn report_waiting(&self, rpc: Rpc, reason: &str) {
         if self.record_message(reason) {
-            let line = format!("still {}: {reason}", rpc.doing);
+            // A few calls are named by a noun, such as "the transaction".
+            let verb = if rpc.doing.starts_with("the ") { "waiting for " } else { "" };
+            let line = format!("still {verb}{}: {reason}", rpc.doing);
             self.shared.reporter.status(&line);
         }
     }

@@ -179,3 +179,13 @@ fn domain_of_a_subdomain_entry_is_reached_directly_only_if_the_proxy_fails() {
     assert_eq!(get("etcdtool", &working.address, ".127.1", "1m").expect(0).stderr_text(), "");
     assert_eq!(working.take_requests().len(), 1);
 }
+
+#[test]
+fn silent_proxy_is_no_outage_for_nagios() {
+    let proxy = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let line = "health --exit-codes nagios --endpoints etcd.invalid:2379 --command-timeout 500ms --dial-timeout 1m";
+    let health = crate::support::offline_line(line)
+        .env("HTTPS_PROXY", format!("http://{}", proxy.local_addr().unwrap()));
+    let unknown = health.run().expect(3);
+    assert!(unknown.stdout_text().contains("from the proxy"), "{unknown}");
+}

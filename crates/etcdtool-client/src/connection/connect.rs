@@ -217,7 +217,10 @@ impl Connection {
             deadline = deadline.capped(self.dial_timeout());
         }
         let dialled = deadline.limit(dial).await.unwrap_or_else(|| {
-            let message = no_response_within(self.deadline.allowed());
+            let mut message = no_response_within(self.deadline.allowed());
+            if let Some(party) = trace.awaited_party() {
+                message += &format!(" from {party}");
+            }
             let late = DialError::new(Stage::Timeout, message).hint(DIAL_TOO_LONG);
             Err(late.at(endpoint))
         });

@@ -152,6 +152,7 @@ async fn tunnel(
     limit: Deadline,
     trace: &mut Trace,
 ) -> Result<impl Stream + 'static, DialError> {
+    trace.is_proxied = true;
     let (proxy, proxy_port) = route.address();
     let stream = tcp(proxy, None, proxy_port, limit, trace).await;
     let stream = stream.map_err(|error| route.unreachable(error))?;

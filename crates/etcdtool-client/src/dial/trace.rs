@@ -104,6 +104,8 @@ pub(crate) struct Trace {
     /// The output of `kubectl port-forward`, and when the socket was opened.
     pub(crate) forwarder: Option<(Log, Instant)>,
     pub(crate) is_redial: bool,
+    /// Whether the connection goes through a proxy.
+    pub(crate) is_proxied: bool,
 }
 
 impl Trace {
@@ -133,6 +135,16 @@ impl Trace {
         let line = limit.limit(log.find(is_reason)).await??;
         let reason = printable(forwarding_reason(&line)?.as_bytes());
         Some(format!("kubectl: {reason}"))
+    }
+
+    /// The party that the current step waits for, unless that is the endpoint itself.
+    pub(crate) fn awaited_party(&self) -> Option<&'static str> {
+        match self.current?.0 {
+            ConnectionStep::Tunnel => Some("the tunnel"),
+            ConnectionStep::Dns => Some("the name server"),
+            ConnectionStep::Connect if self.is_proxied => Some("the proxy"),
+            _ => None,
+        }
     }
 
     pub(crate) fn steps(&self) -> &[(ConnectionStep, Duration)] {

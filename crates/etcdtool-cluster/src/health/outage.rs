@@ -27,7 +27,9 @@ fn is_down(cause: &Cause) -> bool {
         Stage::Connect if reason.starts_with("the proxy at ") => false,
         Stage::Connect => DOWN.iter().any(|part| reason.contains(part)),
         // A frozen member accepts the connection, and never answers the handshake.
-        Stage::Tls | Stage::Timeout => reason.starts_with(SILENT),
+        Stage::Tls => reason.starts_with(SILENT),
+        // The reason names a silent name server, proxy or tunnel.
+        Stage::Timeout => reason.starts_with(SILENT) && !reason.contains(" from the "),
         Stage::Settings
         | Stage::Dns
         | Stage::Authentication
@@ -50,6 +52,7 @@ mod tests {
             (&[refused, frozen][..], true),
             (&[(Stage::Connect, "no route to host")], true),
             (&[(Stage::Timeout, "no response within 1s")], true),
+            (&[(Stage::Timeout, "no response within 1s from the name server")], false),
             (&[], false),
             (&[refused, (Stage::Dns, "no response within 2s from the name server")], false),
             (&[refused, (Stage::Tls, "the server requires TLS")], false),

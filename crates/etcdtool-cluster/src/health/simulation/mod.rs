@@ -5,6 +5,9 @@
 //!
 //! - A follower's disk becomes slower, and the leader's disk no longer stands out.
 //! - The leader's round trip becomes longer, and explains a part of a follower's slow reads.
+//!
+//! A restart resets a member's metrics, which these tests leave out: if the only member that has
+//! counted many changes of the leader crashes too, that evidence is gone.
 
 mod cluster;
 mod limits;

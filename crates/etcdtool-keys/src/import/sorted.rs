@@ -58,8 +58,8 @@ fn start_of_text(path: &Path) -> Option<Vec<u8>> {
     let text = open_text(BufReader::new(File::open(path).ok()?), None).ok()?;
     let mut start = Vec::new();
     // Keep the bytes before an error, which the reader of the file reports later.
-    let _ = text.take(LONG_SAMPLE).read_to_end(&mut start);
-    Some(start)
+    let read = text.take(LONG_SAMPLE).read_to_end(&mut start);
+    (read.is_ok() || !start.is_empty()).then_some(start)
 }
 
 /// Reads the keys with `prefix`. An export is streamed in constant memory; other formats are loaded

@@ -84,6 +84,8 @@ impl<R: BufRead + Send> Reader for Env<R> {
             let start = rest.trim_start();
             let value = if start.starts_with(['"', '\'']) {
                 self.quoted(start, number)?
+            } else if is_spaced_setting(&text, start) {
+                unquoted(start)
             } else {
                 unquoted(rest)
             };
@@ -123,6 +125,14 @@ pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
     let is_name = |c: char| c.is_alphanumeric() || "_.-/".contains(c);
     let is_valid = !name.is_empty() && name.chars().all(is_name);
     is_valid.then_some((name, value))
+}
+
+/// Whether the line is like `color = #fff`. No shell reads that, and in the configuration files
+/// that have such lines, `#fff` is the value.
+fn is_spaced_setting(line: &str, value: &str) -> bool {
+    let has_blank = line.split_once('=').is_some_and(|(name, _)| name.ends_with([' ', '\t']));
+    let word = value.strip_prefix('#').unwrap_or_default();
+    has_blank && word.starts_with(|c: char| !c.is_whitespace())
 }
 
 /// Reads a value without quotes. `text` must keep its leading blanks, because `#` begins a comment

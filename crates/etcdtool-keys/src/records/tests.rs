@@ -227,6 +227,7 @@ fn env_comment_can_follow_an_empty_value() {
         ("A=\t\t#it's $OPTIONAL", ""),
         ("export A = # none", ""),
         ("A=#fff", "#fff"),
+        ("A = #fff", "#fff"),
         ("A=#fff # white", "#fff"),
         ("A= b#c # d", "b#c"),
         ("A= '# b' # c", "# b"),

@@ -96,6 +96,11 @@ fn unusual_text_is_not_taken_for_a_damaged_snapshot() {
         here(&format!("diff {name} --prefix odd/")).expect(0);
     }
 
+    let compressed = zstd::encode_all(&b"key,value\nodd/city,Bern\n"[..], 0).unwrap();
+    write("half.csv.zst", &compressed[..compressed.len() / 2]);
+    let refused = here("diff half.csv.zst --prefix odd/").expect(6);
+    assert!(refused.stderr_text().contains("incomplete"), "{refused}");
+
     here("snapshot save good.db").expect(0);
     let mut snapshot = std::fs::read(folder.path().join("good.db")).unwrap();
     write("snapshot.txt", &snapshot);

@@ -96,7 +96,8 @@ fn unusual_text_is_not_taken_for_a_damaged_snapshot() {
         here(&format!("diff {name} --prefix odd/")).expect(0);
     }
 
-    let compressed = zstd::encode_all(&b"key,value\nodd/city,Bern\n"[..], 0).unwrap();
+    let rows = String::from_iter((0..1000).map(|number| format!("odd/{number},Bern\n")));
+    let compressed = zstd::encode_all(rows.as_bytes(), 0).unwrap();
     write("half.csv.zst", &compressed[..compressed.len() / 2]);
     let refused = here("diff half.csv.zst --prefix odd/").expect(6);
     assert!(refused.stderr_text().contains("incomplete"), "{refused}");

@@ -3,19 +3,23 @@
 use std::io::BufRead;
 
 use super::lines::LineReader;
-use super::{Reader, Record, RecordError};
+use super::{ReadOptions, Reader, Record, RecordError};
 
 /// A value, or the reason why it is invalid. An invalid value affects only its own record.
 type ParsedValue = Result<String, &'static str>;
 
 pub(super) struct Env<R> {
     lines: LineReader<R>,
+    /// Whether only the content suggests this format. It can then be another configuration file, in
+    /// which `color = #fff` has a value.
+    is_guessed: bool,
 }
 
 impl<R: BufRead> Env<R> {
-    pub(super) fn new(input: R) -> Self {
-        let lines = LineReader::new(input);
-        Self { lines }
+    pub(super) fn new(input: R, options: &ReadOptions) -> Self {
+        let name = options.name.file_name().unwrap_or_default().to_string_lossy();
+        let is_named = name.split('.').skip(1).any(|part| part.eq_ignore_ascii_case("env"));
+        Self { lines: LineReader::new(input), is_guessed: options.format.is_none() && !is_named }
     }
 
     /// Reads a value that begins with a quote. As in a shell, it can have several parts:
@@ -84,7 +88,7 @@ impl<R: BufRead + Send> Reader for Env<R> {
             let start = rest.trim_start();
             let value = if start.starts_with(['"', '\'']) {
                 self.quoted(start, number)?
-            } else if is_spaced_setting(&text, start) {
+            } else if self.is_guessed && is_hash_word(start) {
                 unquoted(start)
             } else {
                 unquoted(rest)
@@ -127,12 +131,10 @@ pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
     is_valid.then_some((name, value))
 }
 
-/// Whether the line is like `color = #fff`. No shell reads that, and in the configuration files
-/// that have such lines, `#fff` is the value.
-fn is_spaced_setting(line: &str, value: &str) -> bool {
-    let has_blank = line.split_once('=').is_some_and(|(name, _)| name.ends_with([' ', '\t']));
-    let word = value.strip_prefix('#').unwrap_or_default();
-    has_blank && word.starts_with(|c: char| !c.is_whitespace())
+/// Whether the text begins like `#fff`, and not like `# a comment`.
+fn is_hash_word(text: &str) -> bool {
+    let word = text.strip_prefix('#').unwrap_or_default();
+    word.starts_with(|c: char| !c.is_whitespace())
 }
 
 /// Reads a value without quotes. `text` must keep its leading blanks, because `#` begins a comment

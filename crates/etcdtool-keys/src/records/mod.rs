@@ -151,7 +151,7 @@ impl<'r> Records<'r> {
             }
             RecordFormat::Lines => Box::new(Pairs::new(input, is_binary)),
             RecordFormat::Csv => Box::new(Csv::open(input, options.columns.as_ref(), is_binary)?),
-            RecordFormat::Env => Box::new(Env::new(input)),
+            RecordFormat::Env => Box::new(Env::new(input, options)),
             RecordFormat::Properties => Box::new(Properties::new(input)),
             RecordFormat::Records | RecordFormat::EtcdctlJson | RecordFormat::Consul => {
                 Box::new(KeyList::open(input, format)?)

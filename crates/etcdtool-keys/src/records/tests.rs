@@ -227,12 +227,26 @@ fn env_comment_can_follow_an_empty_value() {
         ("A=\t\t#it's $OPTIONAL", ""),
         ("export A = # none", ""),
         ("A=#fff", "#fff"),
-        ("A = #fff", "#fff"),
         ("A=#fff # white", "#fff"),
         ("A= b#c # d", "b#c"),
         ("A= '# b' # c", "# b"),
     ] {
         assert_eq!(shown(line, RecordFormat::Env), format!("1: A = {value} 0"), "{line}");
+    }
+}
+
+#[test]
+fn hash_word_is_a_comment_only_in_a_file_that_is_named_as_env() {
+    for (name, expected) in
+        [("app.conf", "#fff"), ("env", "#fff"), ("app.env", ""), (".env.local", "")]
+    {
+        let options =
+            ReadOptions { format: None, name: name.into(), ..ReadOptions::new(RecordFormat::Env) };
+        let records = Records::open(&b"A=1\nB= #fff\nC = #fff\nD= # none\n"[..], &options).unwrap();
+        let values = Vec::from_iter(
+            records.map(|it| String::from_utf8(it.unwrap().value.to_vec()).unwrap()),
+        );
+        assert_eq!(values, ["1", expected, expected, ""], "{name}");
     }
 }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{ServerError, Stage};
 use etcdtool_client::base::{Reporter, Unit};
-use etcdtool_client::cluster::Position;
+use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{
     Compare, DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest,
 };
@@ -73,9 +73,14 @@ impl MakeMirror<'_> {
         let revision = match self.options.from_revision {
             Some(revision) => revision,
             None => {
-                let copied = self.copy_all().await?;
+                let (copied, newest) = self.copy_all().await?;
                 if let Some(position) = &mut position {
                     position.advance(&copied);
+                    // The watcher keeps the newest writes up to date only if the source has a raft
+                    // log.
+                    if position.min_surplus.is_some() {
+                        watcher.expect_write(newest.as_ref());
+                    }
                 }
                 copied.revision.saturating_add(1)
             }
@@ -133,8 +138,8 @@ impl MakeMirror<'_> {
         ))
     }
 
-    /// Copies all keys, and returns the source's position at their revision.
-    async fn copy_all(&self) -> Result<Position> {
+    /// Copies all keys, and returns the source's position and its newest writes at their revision.
+    async fn copy_all(&self) -> Result<(Position, Option<Witness>)> {
         let progress = self.reporter.progress("copying keys", None, Unit::Items);
         let request = GetRequest::of(KeyRange::prefix(self.options.rewrite.from()).for_reading());
         let options = ScanOptions {
@@ -146,11 +151,13 @@ impl MakeMirror<'_> {
         let position = Position::from(scan.header());
         let revision = position.revision;
 
+        let mut newest = None;
         let mut writes = FuturesUnordered::new();
         while let Some(chunk) = scan.next().await.map_err(source_error)? {
             let mut puts = Vec::with_capacity(chunk.len());
             for pair in chunk.pairs() {
                 let pair = pair?;
+                Witness::note_pair(&mut newest, &pair);
                 puts.push(self.put(pair.key, pair.value.to_vec()));
             }
             for batch in self.batches(puts) {
@@ -166,7 +173,7 @@ impl MakeMirror<'_> {
         self.stats.update(|stats| stats.revision = revision);
         let message = format!("all keys as of revision {revision} are copied");
         self.reporter.detail(&message);
-        Ok(position)
+        Ok((position, newest.map(|newest| newest.read_at(revision))))
     }
 
     /// The source's position at the start; none if it is unknown, and when imitating etcdctl. Fails

@@ -7,7 +7,7 @@ use rustix::process::Signal;
 use super::{Keys, Pair, keys};
 use crate::support::{
     Cluster, Member, Proxy, Relay, Running, Servers, Terminal, calls_with_code, count_keys,
-    drop_in, etcdctl, newest, put, revision, run, tool, versions, wait_for, words,
+    drop_in, etcdctl, metric, newest, put, revision, run, tool, versions, wait_for, words,
 };
 
 pub(super) static SOURCES: Servers = Servers::new();
@@ -429,23 +429,30 @@ fn make_mirror_notices_a_source_that_is_restored_before_the_watch_begins() {
 
 #[test]
 fn make_mirror_notices_a_restored_source_that_has_overtaken_the_old_one() {
-    let mut source = Member::start(&newest(), &[]);
     let destination = SOURCES.newest();
-    let line = ["make-mirror", &destination.endpoints[0], "--prefix", "overtaken/"];
-    let running = Running::start(source.tool(line));
-    // The second key arrives through the watch.
-    for key in ["overtaken/1", "overtaken/2"] {
-        source.tool(["put", key, "last"]).run().expect(0);
-        wait_for_key(destination, key);
-    }
+    // The first key arrives with the first copy, and the second one through the watch.
+    for keys in 1..=2 {
+        let mut source = Member::start(&newest(), &[]);
+        let prefix = format!("overtaken-{keys}/");
+        let put = |source: &Member, key: &str| {
+            source.tool(["put", &format!("{prefix}{key}"), "last"]).run().expect(0);
+        };
+        put(&source, "1");
+        let line = ["make-mirror", &destination.endpoints[0], "--prefix", &prefix, "-v"];
+        let mut running = Running::start(source.tool(line));
+        running.wait_for_stderr("are copied");
+        wait_for("the watch", || metric(&source.url, "etcd_debugging_mvcc_watcher_total") > 0.0);
+        if keys == 2 {
+            put(&source, "2");
+            wait_for_key(destination, &format!("{prefix}2"));
+        }
 
-    running.send(Signal::STOP);
-    source.restart_empty();
-    for value in ["1", "2", "3", "4"] {
-        source.tool(["put", "overtaken/other", value]).run().expect(0);
-    }
-    running.send(Signal::CONT);
+        running.send(Signal::STOP);
+        source.restart_empty();
+        (0..4).for_each(|_| put(&source, "other"));
+        running.send(Signal::CONT);
 
-    let (code, _, stderr) = running.end();
-    assert!(code != 0 && stderr.contains("restored from a snapshot"), "{stderr}");
+        running.wait_for_stderr("restored from a snapshot");
+        assert_eq!(running.end().0, 1);
+    }
 }

@@ -183,7 +183,7 @@ impl MakeMirror<'_> {
             return Ok(None);
         }
 
-        let ask = Position::ask_for(self.source, range);
+        let ask = Box::pin(Position::ask_for(self.source, range));
         if self.options.from_revision.is_some() {
             // Ask only briefly, because the watch itself reports an unreachable source.
             let limit = Deadline::after(self.source.side_timeout(POSITION_TIMEOUT));

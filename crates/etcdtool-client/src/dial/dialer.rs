@@ -122,7 +122,7 @@ impl Dialer {
         }
         let name = self.server_name(endpoint).ok()?;
         let socket = self.socket(endpoint, limit, trace).await.ok()?;
-        uses_tls(socket, name, limit).await?.then(|| {
+        tls::uses_tls(socket, name, limit).await?.then(|| {
             let error = DialError::new(Stage::Tls, "the server requires TLS");
             error.hint("write https:// before the endpoint, and add --cacert FILE if the system does not trust its authority")
         })
@@ -279,18 +279,6 @@ impl Dialer {
         };
         Err(DialError { is_scheme_suspect: !over_tls, ..error })
     }
-}
-
-/// Whether the server answers a TLS handshake, with any certificate. None if it does not respond in
-/// time.
-pub(crate) async fn uses_tls(
-    socket: Box<dyn Stream>,
-    name: ServerName<'static>,
-    limit: Deadline,
-) -> Option<bool> {
-    let handshake = TlsConnector::from(tls::for_diagnosis().ok()?).connect(name, socket);
-    let result = limit.limit(Box::pin(handshake)).await?;
-    Some(!result.is_err_and(|error| tls::is_no_tls(&error)))
 }
 
 /// The error for an address without TLS that a member advertised and the user did not choose.

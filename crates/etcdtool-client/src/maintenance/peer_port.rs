@@ -7,7 +7,6 @@ use tokio_rustls::rustls::pki_types::ServerName;
 use crate::base::error::Kind;
 use crate::base::no_response_within;
 use crate::connection::deadline::Deadline;
-use crate::dial::dialer::uses_tls;
 use crate::dial::first_byte::FirstByte;
 use crate::dial::socket;
 use crate::dial::stream::Stream;
@@ -128,7 +127,7 @@ async fn probe_socket(
     deadline: Deadline,
 ) -> Probe {
     let (socket, mut first_byte) = FirstByte::new(socket);
-    let Some(uses_tls) = uses_tls(Box::new(socket), name, deadline).await else {
+    let Some(uses_tls) = tls::uses_tls(Box::new(socket), name, deadline).await else {
         return Probe::Silent;
     };
 

@@ -32,6 +32,7 @@ pub use self::files::certificates_in;
 pub(super) use self::handshake::{Handshake, Recorder};
 pub use self::key::{PASSPHRASE_SOURCES, private_key_in};
 pub(super) use self::names::{is_substitute, server_name};
+pub(super) use self::presented::uses_tls;
 use self::verify::Verifier;
 pub use self::verify::judge_certificate;
 use crate::base::error::Stage;
@@ -370,7 +371,7 @@ fn content<'a>(contents: &'a Contents, file: &Path) -> &'a [u8] {
 
 /// A configuration for detecting whether a server uses TLS. It verifies nothing and sends no client
 /// certificate.
-pub(super) fn for_diagnosis() -> Result<Arc<ClientConfig>> {
+fn for_diagnosis() -> Result<Arc<ClientConfig>> {
     client_config(Verifier::trusting_all(), None)
 }
 

@@ -9,7 +9,8 @@ use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::rustls::pki_types::ServerName;
 
-use super::{Certificate, Recorder, Tls, Verifier, client_config};
+use super::{Certificate, Recorder, Tls, Verifier, client_config, for_diagnosis, is_no_tls};
+use crate::connection::deadline::Deadline;
 use crate::dial::stream::Stream;
 
 /// How long a server has to close its side after the handshake.
@@ -41,6 +42,18 @@ impl Tls {
         let own = chain.first().map(Certificate::from);
         own.into_iter().chain(self.authorities_of(&chain)).collect()
     }
+}
+
+/// Whether the server answers a TLS handshake, with any certificate. None if it does not respond in
+/// time.
+pub(crate) async fn uses_tls(
+    socket: Box<dyn Stream>,
+    name: ServerName<'static>,
+    limit: Deadline,
+) -> Option<bool> {
+    let handshake = TlsConnector::from(for_diagnosis().ok()?).connect(name, socket);
+    let result = limit.limit(Box::pin(handshake)).await?;
+    Some(!result.is_err_and(|error| is_no_tls(&error)))
 }
 
 /// Waits for the server's close, because unread data would reset the connection, which the server

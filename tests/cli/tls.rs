@@ -9,6 +9,7 @@ mod like_etcdctl;
 mod ping;
 mod renewal;
 mod trust;
+mod waiting;
 
 use std::path::{Path, PathBuf};
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 
-use crate::base::error::{Kind, Stage};
+use crate::base::error::{Cause, DialFailure, Kind};
 use crate::connection::Connection;
 use crate::maintenance;
 use crate::{Error, Result};
@@ -20,8 +20,16 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     loop {
         let error = match maintenance::status(connection).await {
             Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
-            Ok(_) => Error::new(Kind::Unreachable, "the member has no leader"),
+            Ok(_) => no_leader(),
             Err(error) if can_pass(&error) => error,
+            // With authentication, the status is refused whether or not the member has a leader.
+            Err(error) if error.kind() == Kind::Refused => {
+                let within = connection.deadline.capped(connection.command_timeout());
+                if connection.has_leader(within.left().unwrap_or_default()).await {
+                    return Ok(());
+                }
+                no_leader()
+            }
             // The server is running, so stop waiting. The command itself will report this error.
             Err(_) => return Ok(()),
         };
@@ -41,10 +49,14 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     }
 }
 
-/// Whether the error may go away once the server has started. A TLS error, such as an untrusted
+fn no_leader() -> Error {
+    Error::new(Kind::Unreachable, "the member has no leader")
+}
+
+/// Whether the error may go away once the server has started. A rejection, such as an untrusted
 /// certificate, will not.
 pub fn can_pass(error: &Error) -> bool {
-    let causes = error.causes();
-    let is_tls = !causes.is_empty() && causes.iter().all(|cause| cause.stage == Stage::Tls);
-    error.kind() == Kind::Unreachable && !is_tls
+    let is_rejection = |cause: &Cause| cause.dial.is_some_and(DialFailure::is_rejection);
+    let is_rejected = !error.causes().is_empty() && error.causes().iter().all(is_rejection);
+    error.kind() == Kind::Unreachable && !is_rejected
 }

@@ -12,7 +12,7 @@ use futures_util::stream::FuturesUnordered;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::time::{Instant, sleep};
 
-use crate::base::error::{ServerError, Stage};
+use crate::base::error::{DialFailure, ServerError, Stage};
 use crate::base::no_response_within;
 use crate::connection::Connection;
 use crate::connection::call::attempts::Endpoints;
@@ -192,7 +192,7 @@ impl Connection {
                         self.log(&line);
                     }
                     closed += 1;
-                    if error.is_closed && closed < MAX_CLOSED {
+                    if error.is_closed() && closed < MAX_CLOSED {
                         continue;
                     }
 
@@ -218,14 +218,16 @@ impl Connection {
         }
         let dialled = deadline.limit(dial).await.unwrap_or_else(|| {
             let mut message = no_response_within(self.deadline.allowed());
+            let mut failure = DialFailure::Silent;
             if let Some(party) = trace.awaited_party() {
+                failure = DialFailure::Intermediary;
                 message += &format!(" from {party}");
             }
-            let late = DialError::new(Stage::Timeout, message).hint(DIAL_TOO_LONG);
+            let late = DialError::new(Stage::Timeout, failure, message).hint(DIAL_TOO_LONG);
             Err(late.at(endpoint))
         });
         dialled.map_err(|error| DialError {
-            is_accepted: (trace.address.is_some() || trace.is_tunneled) && !error.is_closed,
+            is_accepted: (trace.address.is_some() || trace.is_tunneled) && !error.is_closed(),
             ..error
         })
     }

@@ -3,7 +3,7 @@
 use etcd_client::proto::PbMemberListResponse;
 use tokio::time::Instant;
 
-use crate::base::error::{Kind, Stage};
+use crate::base::error::{DialFailure, Kind, Stage};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::login::Token;
@@ -58,7 +58,7 @@ impl Connection {
         };
         search(attempt, other).await.map_err(|failure| match failure {
             Failure::WrongMember(wrong) => {
-                let error = DialError::new(Stage::Connect, wrong.reason());
+                let error = DialError::new(Stage::Connect, DialFailure::Other, wrong.reason());
                 Failure::Dial(vec![error.hint(WrongMember::HINT).at(endpoint)])
             }
             failure => failure,

@@ -5,6 +5,7 @@ use std::time::Duration;
 use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
 use prost::Message;
 
+use crate::base::error::ServerError;
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
@@ -22,11 +23,11 @@ impl Connection {
 
     /// Whether the connected server responds in time, and does not report that it has no leader.
     pub(crate) async fn has_leader(&self, within: Duration) -> bool {
-        match self.ask_status(within).await {
+        match self.ask_connected::<PbStatusResponse>(rpc::STATUS_WITH_LEADER, within).await {
             // kine reports neither a leader nor a term, so accept term 0.
             Some(Ok(status)) => status.leader != 0 || status.raft_term == 0,
-            // Newer versions return the status only to some users, so accept a refusal.
-            Some(Err(error)) => error.is_refusal(),
+            // Newer versions return the status only to some users, but check for a leader first.
+            Some(Err(error)) => error.is_refusal() && !error.is(ServerError::NoLeader),
             None => false,
         }
     }

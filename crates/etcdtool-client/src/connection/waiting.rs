@@ -2,7 +2,7 @@
 
 use crate::Error;
 use crate::base::Reporter;
-use crate::base::error::{Cause, ServerError, Stage};
+use crate::base::error::{Cause, DialFailure, ServerError, Stage};
 use crate::connection::Connection;
 
 impl Connection {
@@ -49,9 +49,5 @@ impl Connection {
 /// Whether the cause is about credentials. It needs a person to fix it, so it is printed in every
 /// format and mode, even with `--quiet`.
 fn is_about_credentials(cause: &Cause) -> bool {
-    match cause.stage {
-        // A handshake also fails when a member stops or hangs, so count only certificate errors.
-        Stage::Tls => cause.message.contains("certificate"),
-        stage => stage == Stage::Authentication,
-    }
+    cause.stage == Stage::Authentication || cause.dial == Some(DialFailure::Certificate)
 }

@@ -16,7 +16,7 @@ use super::socket;
 use super::stream::Stream;
 use super::trace::{ConnectionStep, TlsSession, Trace};
 use crate::base::Reporter;
-use crate::base::error::Stage;
+use crate::base::error::{DialFailure, Stage};
 use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
@@ -38,6 +38,8 @@ const MIN_PING_INTERVAL: Duration = Duration::from_secs(10);
 /// How long gRPC's Go client gives each attempt to connect, whatever `--dial-timeout` is.
 const ETCDCTL_ATTEMPT: Duration = Duration::from_secs(20);
 
+const CLOSED_AT_ONCE: &str = "the server closed the connection at once";
+
 pub(crate) struct Dialer {
     pub(crate) settings: Arc<ConnectionSettings>,
     pub(crate) cluster: Arc<ExpectedCluster>,
@@ -56,11 +58,11 @@ impl Dialer {
         let opened = self.open(endpoint, tls, limit, trace).await;
         trace.end();
 
-        if opened.as_ref().is_err_and(|error| error.is_closed)
+        if opened.as_ref().is_err_and(DialError::is_closed)
             && let Some(reason) = trace.forwarding_error().await
         {
             trace.is_tunneled = false;
-            let error = DialError::new(Stage::Connect, reason);
+            let error = DialError::of_intermediary(reason).of_forwarding();
             return Err(error
                 .hint("check that etcd runs in the pod, and listens on 127.0.0.1 there")
                 .at(endpoint));
@@ -117,13 +119,14 @@ impl Dialer {
         let trace = &mut Trace::default();
         if endpoint.is_tls() {
             self.open(endpoint, None, limit, trace).await.ok()?;
-            let error = DialError::new(Stage::Tls, "the server does not use TLS on this port");
+            let message = "the server does not use TLS on this port";
+            let error = DialError::new(Stage::Tls, DialFailure::TlsMismatch, message);
             return Some(error.hint("write http:// before the endpoint, or remove the TLS flags"));
         }
         let name = self.server_name(endpoint).ok()?;
         let socket = self.socket(endpoint, limit, trace).await.ok()?;
         tls::uses_tls(socket, name, limit).await?.then(|| {
-            let error = DialError::new(Stage::Tls, "the server requires TLS");
+            let error = DialError::new(Stage::Tls, DialFailure::TlsMismatch, "the server requires TLS");
             error.hint("write https:// before the endpoint, and add --cacert FILE if the system does not trust its authority")
         })
     }
@@ -136,7 +139,9 @@ impl Dialer {
         trace: &mut Trace,
     ) -> Result<Session, DialError> {
         let origin = endpoint.origin();
-        let origin = origin.map_err(|error| DialError::new(Stage::Settings, error.to_string()))?;
+        let origin = origin.map_err(|error| {
+            DialError::new(Stage::Settings, DialFailure::Other, error.to_string())
+        })?;
         let socket = self.secure_socket(endpoint, tls, limit, trace).await?;
         trace.begin(ConnectionStep::Http2);
         let http2 = Box::pin(self.http2(endpoint, origin, socket, tls.is_some()));
@@ -223,7 +228,7 @@ impl Dialer {
         let name = wanted.unwrap_or_else(|| of_pod.as_ref().unwrap_or(endpoint).server_name());
         tls::server_name(name).ok_or_else(|| {
             let message = format!("'{name}' is not a valid name for a certificate");
-            DialError::new(Stage::Tls, message)
+            DialError::new(Stage::Tls, DialFailure::Certificate, message)
                 .hint("--tls-server-name NAME sets the expected name")
         })
     }
@@ -246,7 +251,9 @@ impl Dialer {
             .keep_alive_timeout(self.settings.keepalive_timeout)
             .handshake(TokioIo::new(Packets::new(stream)))
             .await
-            .map_err(|error| DialError::new(Stage::Connect, root_cause(&error)))?;
+            .map_err(|error| {
+                DialError::new(Stage::Connect, DialFailure::Other, root_cause(&error))
+            })?;
         tokio::spawn(connection);
 
         let first_byte = first_byte.await;
@@ -266,18 +273,28 @@ impl Dialer {
             }
             Ok(Ok(false)) => {
                 let message = "this is not etcd: it does not speak HTTP/2";
-                DialError::new(Stage::Connect, message).hint(NOT_ETCD)
+                DialError::new(Stage::Connect, DialFailure::Other, message).hint(NOT_ETCD)
             }
             Ok(Err(_)) if over_tls && self.settings.tls.has_certificate() => {
-                let message =
-                    "the server closed the connection after receiving the client certificate";
-                DialError::new(Stage::Tls, message).hint(
-                    "the certificate is revoked or not valid for this machine; the server's log has the reason",
-                )
+                self.closed_after_handshake()
             }
-            _ => DialError::closed(Stage::Connect, "the server closed the connection at once"),
+            _ => DialError::closed(Stage::Connect, CLOSED_AT_ONCE),
         };
         Err(DialError { is_scheme_suspect: !over_tls, ..error })
+    }
+
+    /// The error for a close directly after the handshake, if there is a client certificate. That
+    /// is how etcd rejects a revoked certificate. But a load balancer that terminates TLS also
+    /// closes when it has no member, and usually has not asked for the certificate.
+    fn closed_after_handshake(&self) -> DialError {
+        if !self.settings.tls.has_sent_certificate() {
+            return DialError::closed(Stage::Tls, CLOSED_AT_ONCE);
+        }
+
+        let message = "the server closed the connection after receiving the client certificate";
+        DialError::new(Stage::Tls, DialFailure::Certificate, message).hint(
+            "the certificate is revoked or not valid for this machine; the server's log has the reason",
+        )
     }
 }
 
@@ -293,7 +310,7 @@ fn plain_address(endpoint: &Endpoint) -> DialError {
     } else {
         "let the member advertise an address with TLS, or write http:// before this one in --endpoint-map".to_owned()
     };
-    DialError::new(Stage::Settings, message).hint(&hint)
+    DialError::new(Stage::Settings, DialFailure::Other, message).hint(&hint)
 }
 
 fn advertised_hint(endpoint: &Endpoint) -> String {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::base::error::Stage;
+use crate::base::error::{DialFailure, Stage};
 use crate::dial::endpoint::Endpoint;
 
 /// The hint for an address such as `::1:2379`, where the intended port is parsed as part of the
@@ -21,33 +21,55 @@ pub struct DialError {
     /// The endpoint as the user wrote it.
     pub(crate) endpoint: String,
     pub(crate) stage: Stage,
+    pub(crate) failure: DialFailure,
     pub(crate) message: String,
     pub(crate) hint: Option<String>,
     /// Whether the endpoint may have the wrong scheme: `http` for a port with TLS, or the reverse.
     pub(crate) is_scheme_suspect: bool,
-    /// Whether the connection was accepted and then closed, as by a balancer that has chosen a dead
-    /// member.
-    pub(crate) is_closed: bool,
     /// Whether a server has accepted and kept the connection, so that the address is not the
     /// problem.
     pub(crate) is_accepted: bool,
 }
 
 impl DialError {
-    pub(crate) fn new(stage: Stage, message: impl Into<String>) -> Self {
+    pub(crate) fn new(stage: Stage, failure: DialFailure, message: impl Into<String>) -> Self {
         Self {
             endpoint: String::new(),
             stage,
+            failure,
             message: message.into(),
             hint: None,
             is_scheme_suspect: false,
-            is_closed: false,
             is_accepted: false,
         }
     }
 
     pub(crate) fn closed(stage: Stage, message: impl Into<String>) -> Self {
-        Self { is_closed: true, ..Self::new(stage, message).hint(NOT_ETCD) }
+        Self::new(stage, DialFailure::Closed, message).hint(NOT_ETCD)
+    }
+
+    /// An error of the proxy or the tunnel.
+    pub(crate) fn of_intermediary(message: impl Into<String>) -> Self {
+        Self::new(Stage::Connect, DialFailure::Intermediary, message)
+    }
+
+    /// Identifies why ssh or kubectl could not connect to the member. They report that only as the
+    /// operating system's message.
+    #[must_use]
+    pub(crate) fn of_forwarding(mut self) -> Self {
+        let reason = self.message.to_lowercase();
+        if reason.contains("connection refused") {
+            self.failure = DialFailure::NothingListens;
+        } else if reason.contains("no route to host") {
+            self.failure = DialFailure::NoRoute;
+        } else if reason.contains("connection timed out") {
+            self.failure = DialFailure::Silent;
+        }
+        self
+    }
+
+    pub(crate) fn is_closed(&self) -> bool {
+        self.failure == DialFailure::Closed
     }
 
     #[must_use]

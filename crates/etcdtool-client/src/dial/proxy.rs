@@ -14,7 +14,7 @@ use url::{Position, Url};
 
 use super::no_proxy::{entry_for_subdomains, is_exempt};
 use super::stream::Stream;
-use crate::base::error::Stage;
+use crate::base::error::{DialFailure, Stage};
 use crate::dial::error::{DialError, root_cause};
 use crate::http1;
 
@@ -75,7 +75,7 @@ impl Proxy {
 
         if self.route.is_none() {
             let message = "HTTPS_PROXY is not the address of a supported proxy";
-            return Err(DialError::new(Stage::Settings, message).hint(
+            return Err(DialError::new(Stage::Settings, DialFailure::Other, message).hint(
                 "set HTTPS_PROXY=http://HOST:PORT, or NO_PROXY=HOST to connect without a proxy; percent-encode special characters in a user or password",
             ));
         }
@@ -137,7 +137,8 @@ impl Route {
     ) -> Result<impl Stream + 'static, DialError> {
         let broken = |error: hyper::Error| self.refused(&root_cause(&error), NO_PROXY);
         let request = self.request(host, port).ok_or_else(|| {
-            DialError::new(Stage::Settings, "the host name is invalid in a request to a proxy")
+            let message = "the host name is invalid in a request to a proxy";
+            DialError::new(Stage::Settings, DialFailure::Other, message)
         })?;
         let mut sender = http1::connect(Box::new(stream)).await.map_err(broken)?;
         let answer = sender.send_request(request).await.map_err(broken)?;
@@ -165,11 +166,12 @@ impl Route {
 
     fn refused(&self, reason: &str, hint: &str) -> DialError {
         let message = format!("the proxy at {self} refuses the connection: {reason}");
-        DialError::new(Stage::Connect, message).hint(hint)
+        DialError::of_intermediary(message).hint(hint)
     }
 
     pub(crate) fn unreachable(&self, mut error: DialError) -> DialError {
         error.message = format!("the proxy at {self}: {}", error.message);
+        error.failure = DialFailure::Intermediary;
         error.hint(NO_PROXY)
     }
 }

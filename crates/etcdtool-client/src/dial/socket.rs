@@ -9,7 +9,7 @@ use super::reset::ResettingStream;
 use super::stream::Stream;
 use super::trace::{ConnectionStep, Trace};
 use crate::ConnectionSettings;
-use crate::base::error::Stage;
+use crate::base::error::{DialFailure, Stage};
 use crate::base::{Reporter, no_response_within};
 use crate::connection::deadline::Deadline;
 use crate::dial::endpoint::{Address, Endpoint};
@@ -37,7 +37,8 @@ pub(crate) async fn wait<T>(
 
 fn timeout(limit: Deadline, stage: Stage, detail: &str, hint: &str) -> DialError {
     let message = no_response_within(limit.allowed()) + detail;
-    DialError::new(stage, message).hint(hint)
+    let failure = if stage == Stage::Dns { DialFailure::Intermediary } else { DialFailure::Silent };
+    DialError::new(stage, failure, message).hint(hint)
 }
 
 /// Connects to a port of a member. With a tunnel, nothing is dialled or looked up from this
@@ -219,20 +220,20 @@ async fn unix(path: &std::path::Path) -> Result<Box<dyn Stream>, DialError> {
 #[cfg(not(unix))]
 async fn unix(_: &std::path::Path) -> Result<Box<dyn Stream>, DialError> {
     let message = "this system has no unix sockets";
-    Err(DialError::new(Stage::Connect, message))
+    Err(DialError::new(Stage::Connect, DialFailure::Other, message))
 }
 
 fn connect_error(error: std::io::Error) -> DialError {
     use std::io::ErrorKind as Kind;
-    let failed = |message: &str| DialError::new(Stage::Connect, message);
+    let failed = |failure, message: &str| DialError::new(Stage::Connect, failure, message);
     match error.kind() {
-        Kind::ConnectionRefused => failed(REFUSED),
-        Kind::NotFound => failed("no such socket"),
+        Kind::ConnectionRefused => failed(DialFailure::NothingListens, REFUSED),
+        Kind::NotFound => failed(DialFailure::NothingListens, "no such socket"),
         Kind::HostUnreachable | Kind::NetworkUnreachable => {
-            failed("no route to host").hint(NO_ROUTE)
+            failed(DialFailure::NoRoute, "no route to host").hint(NO_ROUTE)
         }
-        Kind::TimedOut => failed("connection timed out").hint(UNREACHABLE),
-        _ => failed(&error.to_string()),
+        Kind::TimedOut => failed(DialFailure::Silent, "connection timed out").hint(UNREACHABLE),
+        _ => failed(DialFailure::Other, &error.to_string()),
     }
 }
 
@@ -240,5 +241,6 @@ fn unknown_host(host: &str, error: &std::io::Error) -> DialError {
     let text = error.to_string();
     // Keep only the reason, without the operation's name that precedes it.
     let reason = text.rsplit(": ").next().unwrap_or_default();
-    DialError::new(Stage::Dns, format!("no address for '{host}' ({reason})")).hint(NO_NAME)
+    let message = format!("no address for '{host}' ({reason})");
+    DialError::new(Stage::Dns, DialFailure::Intermediary, message).hint(NO_NAME)
 }

@@ -147,7 +147,7 @@ impl Connection {
             Arc::make_mut(tls).alpn_protocols = vec![b"http/1.1".to_vec()];
         }
         let socket = dialer.connect(endpoint).await.map_err(|error| {
-            let stage = if error.is_closed { Stage::Transport } else { error.stage };
+            let stage = if error.is_closed() { Stage::Transport } else { error.stage };
             unread(stage, error.message)
         })?;
         let mut sender = http1::connect(socket)

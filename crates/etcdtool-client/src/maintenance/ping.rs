@@ -9,7 +9,7 @@ use std::time::Duration;
 use etcd_client::proto::{PbRangeResponse, PbStatusResponse};
 use tokio::time::Instant;
 
-use crate::base::error::{Kind, ServerError, Stage};
+use crate::base::error::{DialFailure, Kind, ServerError, Stage};
 use crate::base::{counted, no_response_within};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
@@ -203,7 +203,7 @@ impl Ping<'_> {
         self.trace.end();
         let dialled = dialled.unwrap_or_else(|| {
             let message = no_response_within(deadline.allowed());
-            Err(DialError::new(Stage::Timeout, message).at(self.endpoint))
+            Err(DialError::new(Stage::Timeout, DialFailure::Silent, message).at(self.endpoint))
         });
 
         let steps = self.trace.steps().to_vec();

@@ -9,7 +9,7 @@ use tokio_rustls::rustls::{AlertDescription, CertificateError, Error, OtherError
 
 use super::certificate::{Certificate, CertificateFields, Timestamp};
 use super::{names, words_of};
-use crate::base::error::Stage;
+use crate::base::error::{DialFailure, Stage};
 use crate::base::time;
 use crate::dial::error::{DialError, NOT_ETCD};
 
@@ -26,6 +26,17 @@ const RSA_BITS: usize = 2048;
 /// Maximum number of names of a certificate in a message.
 const MAX_NAMES: usize = 8;
 
+/// The alerts with which a server refuses the client certificate.
+const REFUSED_CERTIFICATE: [AlertDescription; 7] = [
+    AlertDescription::UnknownCA,
+    AlertDescription::CertificateExpired,
+    AlertDescription::CertificateRevoked,
+    AlertDescription::BadCertificate,
+    AlertDescription::UnsupportedCertificate,
+    AlertDescription::CertificateUnknown,
+    AlertDescription::AccessDenied,
+];
+
 /// Turns a TLS error into a message and a hint; `None` for other errors. `own` is the client
 /// certificate.
 pub(crate) fn explain(error: &io::Error, own: Option<&Certificate>) -> Option<DialError> {
@@ -37,11 +48,26 @@ pub(crate) fn explain(error: &io::Error, own: Option<&Certificate>) -> Option<Di
         Error::PeerIncompatible(_) => incompatible(&error.to_string()),
         other => (words_of(other), None),
     };
-    let reason = DialError::new(Stage::Tls, message);
+    let reason = DialError::new(Stage::Tls, failure_of(error, own), message);
     Some(match hint {
         Some(hint) => reason.hint(hint),
         None => reason,
     })
+}
+
+/// Whether the error is about a certificate, or about TLS itself.
+fn failure_of(error: &Error, own: Option<&Certificate>) -> DialFailure {
+    use AlertDescription as A;
+    match error {
+        Error::InvalidCertificate(_) | Error::NoCertificatesPresented => DialFailure::Certificate,
+        Error::AlertReceived(A::CertificateRequired) => DialFailure::Certificate,
+        // TLS 1.2 has no alert of its own for a missing certificate.
+        Error::AlertReceived(A::HandshakeFailure) if own.is_none() => DialFailure::Certificate,
+        Error::AlertReceived(alert) if REFUSED_CERTIFICATE.contains(alert) => {
+            DialFailure::Certificate
+        }
+        _ => DialFailure::TlsMismatch,
+    }
 }
 
 /// Whether the server does not seem to use TLS.
@@ -231,16 +257,7 @@ fn client_certificate(alert: AlertDescription, own: Option<&Certificate>) -> Exp
         (A::ProtocolVersion | A::HandshakeFailure | A::InsufficientSecurity, _) => {
             return incompatible(&format!("{alert:?}"));
         }
-        (
-            A::UnknownCA
-            | A::CertificateExpired
-            | A::CertificateRevoked
-            | A::BadCertificate
-            | A::UnsupportedCertificate
-            | A::CertificateUnknown
-            | A::AccessDenied,
-            own,
-        ) => own.and_then(|own| own.contents.as_ref().ok()),
+        _ if REFUSED_CERTIFICATE.contains(&alert) => own.and_then(|own| own.contents.as_ref().ok()),
         (other, _) => return (format!("the server refuses TLS ({other:?})"), None),
     };
 

@@ -122,11 +122,20 @@ struct Built {
     config: Arc<ClientConfig>,
     /// Kept separately, because rustls does not expose a configuration's verifier.
     verifier: Verifier,
+    /// Records whether a server has asked for the client certificate.
+    requests: Recorder,
 }
 
 impl Tls {
     pub(super) fn has_certificate(&self) -> bool {
         self.settings.cert.is_some()
+    }
+
+    /// Whether any server has received the current client certificate. Earlier connections count,
+    /// because a resumed session carries the certificate of the first one.
+    pub(super) fn has_sent_certificate(&self) -> bool {
+        let latest = self.lock();
+        latest.built.as_ref().is_some_and(|built| built.requests.handshake().shown.is_some())
     }
 
     /// The client certificate of the latest connection.
@@ -273,12 +282,13 @@ impl Tls {
             _ => None,
         };
         let own = pair.as_ref().and_then(|pair| pair.cert.first());
-        Ok(Built {
-            own_certificate: own.map(Certificate::from),
-            config: client_config(verifier.clone(), pair.map(Into::into))?,
-            verifier,
-            contents,
-        })
+        let own_certificate = own.map(Certificate::from);
+
+        let mut config = client_config(verifier.clone(), pair.map(Into::into))?;
+        let requests = Recorder::default();
+        let resolver = requests.resolver(&config);
+        Arc::make_mut(&mut config).client_auth_cert_resolver = resolver;
+        Ok(Built { contents, own_certificate, config, verifier, requests })
     }
 
     fn verifier(&self, contents: &Contents, last: Option<&Built>) -> Result<Verifier> {

@@ -1,6 +1,7 @@
 //! `mirror`: keeps a copy of keys in another cluster, across restarts.
 
 pub(crate) mod destination;
+mod handshakes;
 pub mod output;
 pub(crate) mod progress;
 
@@ -11,10 +12,8 @@ use std::time::Duration;
 
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
-use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, counted, printable};
-use etcdtool_client::cluster::list_members;
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Error, Result, can_pass};
 use etcdtool_keys::metrics_server::{Address, Server};
@@ -24,8 +23,8 @@ use etcdtool_keys::mirror::{
 };
 use etcdtool_keys::pruning::reach_warning;
 use etcdtool_keys::{PrefixRewrite, retry_unreachable};
-use tokio::time::{Instant, sleep};
 
+use self::handshakes::FailedHandshakes;
 use self::output::MirrorOutput;
 use self::progress::{Mirroring, show_until_end};
 use crate::commands::shared::git_bash;
@@ -146,7 +145,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
 
     let destination = connect(settings, cx).await?;
     let source = cx.endless_connection();
-    check(&source, &destination, &plan, args.guard.dry_run, cx).await?;
+    check(&source, &destination, &plan, args, cx).await?;
     if plan.prune {
         warn_of_missing_slash(&plan.rewrite, cx);
         if let Some(warning) = reach_warning(plan.rewrite.from(), plan.rewrite.to()) {
@@ -190,7 +189,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     let work = Box::pin(async {
         tokio::select! {
             ended = mirror.run() => ended,
-            error = lasting_tls_error(&mirror), if args.once => Err(error),
+            error = handshakes::lasting_error(&mirror, args.give_up_after), if args.once => Err(error),
         }
     });
     let shown = show_until_end(work, &counts, show, Mirroring::Continuous, is_plain_number, cx);
@@ -224,47 +223,24 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
     Ok(())
 }
 
-/// Returns an error once TLS to either cluster has kept failing for a while; the mirror itself
-/// would wait for a new certificate. A single failure is ignored, because a load balancer also
-/// closes connections while its members restart.
-async fn lasting_tls_error(mirror: &ContinuousMirror) -> Error {
-    const INTERVAL: Duration = Duration::from_secs(2);
-    const LIMIT: Duration = Duration::from_secs(20);
-    let check = async |connection: &Connection| {
-        let mut since = None;
-        loop {
-            sleep(INTERVAL).await;
-            match list_members(&connection.with_command_timeout(), false).await {
-                Err(error) if error.kind() == Kind::Unreachable && !can_pass(&error) => {
-                    if since.get_or_insert_with(Instant::now).elapsed() >= LIMIT {
-                        return error;
-                    }
-                }
-                _ => since = None,
-            }
-        }
-    };
-    tokio::select! {
-        error = check(&mirror.source) => error.about("querying the source"),
-        error = check(&mirror.destination) => error.about("querying the destination"),
-    }
-}
-
 /// Waits for both clusters, and checks that the mirror would not read its own copies. An untrusted
 /// certificate is an error only here, because later it is probably just being renewed.
 async fn check(
     source: &Connection,
     destination: &Connection,
     plan: &MirrorOptions,
-    is_dry_run: bool,
+    args: &MirrorArgs,
     cx: &Context,
 ) -> Result<()> {
+    let is_dry_run = args.guard.dry_run;
     let retry_policy = if is_dry_run { RetryPolicy::NEVER } else { plan.retry_policy };
     let mut is_reported = false;
+    let mut handshakes = FailedHandshakes::new(args.give_up_after);
     let checked = retry_unreachable(source, retry_policy, async || {
         let source = source.with_command_timeout();
         let destination = destination.with_command_timeout();
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
+            Err(error) if args.once && handshakes.is_lasting(Some(&error)) => Ok(Err(error)),
             Err(error) if can_pass(&error) => {
                 if !is_dry_run && !is_reported {
                     is_reported = true;

@@ -1,10 +1,12 @@
 //! Errors: what failed, at which stage and endpoint, why, and what would help.
 
+mod dial_failure;
 mod text;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
+pub use self::dial_failure::DialFailure;
 use self::text::as_ours;
 pub use self::text::{Report, system_reason};
 use crate::base::exit;
@@ -92,6 +94,9 @@ pub struct Cause {
     pub endpoint: Option<String>,
     /// The reason.
     pub message: String,
+    /// What happened, if this cause is a failed dial.
+    #[serde(skip)]
+    pub dial: Option<DialFailure>,
 }
 
 #[derive(Clone, Debug)]
@@ -104,6 +109,7 @@ struct Inner {
     causes: Vec<Cause>,
     server_error: Option<ServerError>,
     is_unconnected: bool,
+    is_of_login: bool,
     is_declined: bool,
     hint: Option<Message>,
     /// What etcdctl prints and exits with, if that differs from `message` and 1.
@@ -122,6 +128,7 @@ impl Error {
             causes: Vec::new(),
             server_error: None,
             is_unconnected: false,
+            is_of_login: false,
             is_declined: false,
             hint: None,
             etcdctl_message: None,
@@ -172,7 +179,17 @@ impl Error {
         endpoint: Option<String>,
         message: impl Into<String>,
     ) -> Self {
-        self.0.causes.push(Cause { stage, endpoint, message: shortened(as_ours(message.into())) });
+        let message = shortened(as_ours(message.into()));
+        self.0.causes.push(Cause { stage, endpoint, message, dial: None });
+        self
+    }
+
+    /// Records what happened to the dial that the last cause describes.
+    #[must_use]
+    pub fn with_dial_failure(mut self, failure: DialFailure) -> Self {
+        if let Some(cause) = self.0.causes.last_mut() {
+            cause.dial = Some(failure);
+        }
         self
     }
 
@@ -306,6 +323,18 @@ impl Error {
     /// Whether a member has answered, but no majority has confirmed the request.
     pub fn lacks_quorum(&self) -> bool {
         self.0.causes.iter().any(|cause| cause.stage == Stage::Quorum)
+    }
+
+    /// Marks a failure of the login, which precedes the command's own requests.
+    #[must_use]
+    pub(crate) fn of_login(mut self) -> Self {
+        self.0.is_of_login = true;
+        self
+    }
+
+    /// Whether the login itself lacked a quorum, so that requests that need none cannot help.
+    pub fn login_lacks_quorum(&self) -> bool {
+        self.0.is_of_login && self.lacks_quorum() && !self.is(ServerError::TooManyRequests)
     }
 
     /// Whether the settings kept the program from contacting any endpoint.

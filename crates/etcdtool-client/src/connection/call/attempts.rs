@@ -265,7 +265,7 @@ mod tests {
     use tonic::Status;
 
     use super::*;
-    use crate::base::error::Stage;
+    use crate::base::error::{DialFailure, Stage};
     use crate::dial::error::DialError;
     use crate::rpc;
 
@@ -313,7 +313,7 @@ mod tests {
             if numbers.iter().any(|number| self.members[*number] == Frozen) {
                 sleep(DIAL_TIMEOUT).await;
             }
-            let error = DialError::new(Stage::Connect, "unreachable");
+            let error = DialError::new(Stage::Connect, DialFailure::Silent, "unreachable");
             Err(CallError::local(rpc::RANGE, Failure::Dial(vec![error])))
         }
 

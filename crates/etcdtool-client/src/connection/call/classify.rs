@@ -55,8 +55,9 @@ impl From<CallError> for Error {
                         .hint(hints.next().unwrap_or_else(|| UNREACHABLE.to_owned()));
                     let is_accepted = failures.iter().any(|failure| failure.is_accepted);
                     let error = if is_accepted { error } else { error.unconnected() };
-                    failures.into_iter().fold(error, |error, failure| {
-                        error.cause(failure.stage, Some(failure.endpoint), failure.message)
+                    failures.into_iter().fold(error, |error, dial| {
+                        let error = error.cause(dial.stage, Some(dial.endpoint), dial.message);
+                        error.with_dial_failure(dial.failure)
                     })
                 }
                 Failure::Deadline { sent, allowed, state } => {
@@ -102,6 +103,7 @@ impl From<CallError> for Error {
                 }
                 Failure::Status(status) => refused(rpc, failed, endpoint, &status),
             };
+        let error = if rpc == rpc::AUTHENTICATE { of_login(error) } else { error };
 
         match (second_cluster, error.hint_message()) {
             (Some(cluster), Some(hint)) => {
@@ -111,6 +113,20 @@ impl From<CallError> for Error {
             _ => error,
         }
     }
+}
+
+/// Marks the error of a login. Without a quorum, it replaces the usual hints, because their
+/// commands would fail at the same login.
+fn of_login(error: Error) -> Error {
+    let error = error.of_login();
+    if !error.login_lacks_quorum() {
+        return error;
+    }
+    error.hint(message!(
+        "a login with a password needs a quorum, and this member is cut off or the quorum is lost: with all members in --endpoints, `{}` shows which are up; root's client certificate, with --cert and --key instead of --user, needs no login; start the members that are down, or see `{}` if they are lost for good",
+        Suggestion::on_cluster("endpoint status"),
+        Suggestion::local("help lost-majority")
+    ))
 }
 
 /// The error for a call that got no response. For a write, the outcome is unknown.

@@ -20,7 +20,7 @@ use super::stream::Stream;
 use super::trace::{ConnectionStep, Trace};
 use super::via::{Target, Via};
 use crate::base::Reporter;
-use crate::base::error::{Kind, Stage};
+use crate::base::error::Kind;
 use crate::connection::deadline::Deadline;
 use crate::connection::protection::Protection;
 use crate::dial::endpoint::{Address, Endpoint};
@@ -204,8 +204,7 @@ impl Tunnel {
     ) -> std::result::Result<Box<dyn Stream>, DialError> {
         trace.begin(ConnectionStep::Tunnel);
         let Address::Tcp(host, port) = endpoint.address() else {
-            let error =
-                DialError::new(Stage::Connect, "a Unix socket cannot be reached through --via");
+            let error = DialError::of_intermediary("a Unix socket cannot be reached through --via");
             return Err(error.hint("use a TCP address of the member"));
         };
         match &self.transport {

@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 
 use tokio::time::sleep;
 
-use crate::base::error::Stage;
 use crate::base::process::{BoundChild, Log};
 use crate::base::{Reporter, no_response_within, printable};
 use crate::connection::deadline::Deadline;
@@ -227,16 +226,16 @@ pub(super) fn failure(name: &str, lines: impl IntoIterator<Item = impl AsRef<str
     let last = messages.split_off(messages.len().saturating_sub(SHOWN_LINES));
     let text =
         if last.is_empty() { "it has ended without a message".to_owned() } else { last.join(" ") };
-    DialError::new(Stage::Connect, prefix + &text)
+    DialError::of_intermediary(prefix + &text)
 }
 
 pub(super) fn not_started(name: &str, error: &io::Error) -> DialError {
-    DialError::new(Stage::Connect, format!("cannot run {name}: {error}"))
+    DialError::of_intermediary(format!("cannot run {name}: {error}"))
         .hint(&format!("--via needs {name} in PATH"))
 }
 
 /// The error for a dial whose time is up while the program starts.
 pub(super) fn still_starting(name: &str, limit: Deadline) -> DialError {
     let message = format!("{name}: the tunnel is not open after {:?}", limit.allowed());
-    DialError::new(Stage::Connect, message).hint("try again, or increase --dial-timeout")
+    DialError::of_intermediary(message).hint("try again, or increase --dial-timeout")
 }

@@ -7,7 +7,6 @@ use super::context::{KUBECTL, kubectl};
 use super::pods::{self, Pod};
 use super::port_forward::shell_words;
 use crate::base::Reporter;
-use crate::base::error::Stage;
 use crate::dial::error::DialError;
 use crate::dial::tunnel::program;
 use crate::dial::via::KubeObject;
@@ -48,7 +47,7 @@ impl Kube {
         let KubeObject { namespace, name, .. } = object;
         let failed = |problem: &str| {
             let kind = if object.is_pod { "pod" } else { "service" };
-            DialError::new(Stage::Connect, format!("the {kind} {name} {problem}"))
+            DialError::of_intermediary(format!("the {kind} {name} {problem}"))
                 .hint(&format!("`kubectl get services,pods {}` lists them; name one pod with kube://{namespace}/pod/NAME", self.flag_words()))
         };
 

@@ -301,8 +301,7 @@ impl Kube {
                 {
                     return Err(failure.clone());
                 }
-                let error =
-                    DialError::new(Stage::Connect, "no pod of --via responds for this address");
+                let error = DialError::of_intermediary("no pod of --via responds for this address");
                 return Err(error.hint(
                     "name a service that has the pods of all members; kube:// needs no --endpoints",
                 ));

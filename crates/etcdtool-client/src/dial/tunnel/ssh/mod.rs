@@ -16,6 +16,7 @@ use self::command::{SSH, destination, shown_destination, through};
 use self::forward::forward;
 use self::master::Master;
 use super::program::{self, RETRY_DELAY, START_TIMEOUT, Supervisor};
+use crate::base::error::DialFailure;
 use crate::base::process::Log;
 use crate::base::{Reporter, no_response_within};
 use crate::connection::deadline::Deadline;
@@ -291,15 +292,17 @@ impl Ssh {
                 trace.is_tunneled = true;
                 return Ok(stream);
             }
-            Some(Err(error)) => match &master {
-                Some((_, log)) => {
-                    limit.limit(host_reason(log, since)).await.flatten().unwrap_or(error)
-                }
-                None => error,
-            },
+            Some(Err(error)) => {
+                let reason = match &master {
+                    Some((_, log)) => limit.limit(host_reason(log, since)).await.flatten(),
+                    None => None,
+                };
+                reason.unwrap_or(error).of_forwarding()
+            }
             None => {
                 self.test_own(socket);
-                program::failure(SSH, [no_response_within(limit.allowed())])
+                let late = program::failure(SSH, [no_response_within(limit.allowed())]);
+                DialError { failure: DialFailure::Silent, ..late }
             }
         };
 

@@ -45,7 +45,21 @@ pub(crate) async fn ask(
     token: Option<HeaderValue>,
     within: Duration,
 ) -> Option<MemberState> {
-    let deadline = Deadline::after(within);
+    // Check for a defragmentation during all requests: without a token, the member refuses the first
+    // two at once, and only the read then waits.
+    tokio::select! {
+        biased;
+        state = ask_requests(session, token, Deadline::after(within)) => state,
+        () = connection.defragmentation_at(session.endpoint()) => Some(MemberState::Defragmenting),
+    }
+}
+
+/// The member's state as the three probes show it.
+async fn ask_requests(
+    session: &Session,
+    token: Option<HeaderValue>,
+    deadline: Deadline,
+) -> Option<MemberState> {
     let ask_status = session.ask(rpc::STATUS_WITH_LEADER, (), token.clone(), deadline);
     // Also request the member's local member list, which needs neither a quorum nor the store.
     let ask_members = session.ask::<_, PbMemberListResponse>(
@@ -54,13 +68,7 @@ pub(crate) async fn ask(
         token.clone(),
         deadline,
     );
-    let (status, members) = tokio::select! {
-        biased;
-        answers = join(ask_status, ask_members) => answers,
-        () = connection.defragmentation_at(session.endpoint()) => {
-            return Some(MemberState::Defragmenting);
-        }
-    };
+    let (status, members) = join(ask_status, ask_members).await;
 
     let is_late = |error: &CallError| matches!(error.failure, Failure::Deadline { .. });
     let is_proxy = members.as_ref().is_ok_and(is_of_proxy);

@@ -10,6 +10,7 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use super::description::Target;
 use super::{Cli, Command};
 use crate::commands::auth::user::UserCommand;
+use crate::commands::maintenance::snapshot::SnapshotCommand;
 
 /// Adds a hint that depends on the failed command, usually a flag that avoids the failure.
 /// `has_user` is whether any setting names a user who logs in.
@@ -29,6 +30,11 @@ pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
         Command::Put(_) | Command::Txn(_) if error.is(ServerError::NoSpace) => {
             error.add_hint("the write that exceeded the quota may have been applied")
         }
+        Command::Snapshot(SnapshotCommand::Save(_)) if error.login_lacks_quorum() => error
+            .add_hint(
+                "to keep the data without a login, copy the data directory of a stopped member",
+            ),
+        _ if error.login_lacks_quorum() => error,
         _ if lacks_quorum && command.describe().target == Target::QuorumRead => {
             error.add_hint("--consistency s needs no quorum, but can return old data")
         }

@@ -4,6 +4,7 @@ mod dialing;
 mod discovery;
 mod https_proxy;
 mod identity;
+mod login_without_quorum;
 mod progress;
 mod rpcs;
 mod startup;

@@ -1,6 +1,6 @@
 //! Quorum, members that are down, and the leader.
 
-use etcdtool_client::base::{Suggestion, counted, message};
+use etcdtool_client::base::{Message, Suggestion, counted, message};
 
 use super::check::Check;
 use super::findings::{Finding, Level, login_advice, notable, readable};
@@ -12,6 +12,12 @@ use crate::thresholds::{ELECTIONS, READ};
 
 /// The time window, in seconds, that the `ELECTIONS` threshold applies to.
 const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
+
+/// What a missing leader shows if the voters could not be counted, as after a failed login. The
+/// other members may still accept writes.
+pub(crate) const UNCOUNTED: &str =
+    "this member has no working leader, so it is cut off or the quorum is lost";
+pub(crate) const ASK_OTHERS: &str = "ask the other members: add their addresses to --endpoints";
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = match &seen.members {
@@ -84,8 +90,8 @@ fn unlisted(problem: &Problem) -> Finding {
     let reason = &problem.reason;
     let finding = match problem.kind {
         ProblemKind::NoQuorum => {
-            let message = format!("the cluster has no quorum: {reason}");
-            Finding::new(Level::Critical, Check::Quorum, message)
+            Finding::new(Level::Critical, Check::Quorum, format!("{UNCOUNTED}: {reason}"))
+                .advice(message!("{ASK_OTHERS}; {}", recovery_advice()))
         }
         _ => {
             let message = format!("the members cannot be listed: {reason}");
@@ -93,6 +99,14 @@ fn unlisted(problem: &Problem) -> Finding {
         }
     };
     with_log_in(finding, problem).command(Suggestion::on_cluster("ping"))
+}
+
+fn recovery_advice() -> Message {
+    message!(
+        "if the others are lost for good, `{}` continues from a survivor: see `{}`",
+        Suggestion::local("member recover"),
+        Suggestion::local("help lost-majority")
+    )
 }
 
 /// Adds the remedy if the cluster has refused the user.
@@ -180,11 +194,7 @@ fn quorum(members: &[Member]) -> Finding {
         }
         _ => {
             let message = format!("the cluster has no quorum: {respond}, and {needed} are needed");
-            Finding::new(Level::Critical, Check::Quorum, message).advice(message!(
-                "if the others are lost for good, `{}` continues from a survivor: see `{}`",
-                Suggestion::local("member recover"),
-                Suggestion::local("help lost-majority")
-            ))
+            Finding::new(Level::Critical, Check::Quorum, message).advice(recovery_advice())
         }
     }
     .command(Suggestion::on_cluster("endpoint status --cluster"))

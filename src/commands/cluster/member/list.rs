@@ -42,7 +42,7 @@ pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) ->
 
     match cluster::list_members(&connection, linearizable).await {
         Ok(listed) => show(listed, &connection, start, cx, printer).await,
-        Err(error) if linearizable && error.lacks_quorum() => {
+        Err(error) if linearizable && error.lacks_quorum() && !error.login_lacks_quorum() => {
             fail_without_quorum(error, cx, printer).await
         }
         Err(error) => Err(error),

@@ -4,7 +4,9 @@ use etcdtool_client::base::{Suggestion, message};
 
 use super::subject::{Subject, receives};
 use crate::causes::{Cause, NO_QUORUM, RemedyAction, separate};
-use crate::health::{Check, Finding, Level, Member, Observation, ProblemKind, has_quorum};
+use crate::health::{
+    ASK_OTHERS, Check, Finding, Level, Member, Observation, ProblemKind, UNCOUNTED, has_quorum,
+};
 use crate::quorum::majority;
 
 fn is_down(member: &Member) -> bool {
@@ -46,13 +48,13 @@ pub(super) fn member_down(subject: &Subject<'_>) -> Option<Cause> {
 }
 
 pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
-    let cause = Cause::new(NO_QUORUM, None, "the cluster has no quorum");
     let start =
         RemedyAction::advice("start the members that are down, with the data that they have");
     let members = match &seen.members {
         Ok(members) => members,
         Err(problem) if problem.kind == ProblemKind::NoQuorum => {
-            let cause = cause.evidence(&problem.reason);
+            let cause = Cause::new(NO_QUORUM, None, UNCOUNTED).evidence(&problem.reason);
+            let cause = cause.now(RemedyAction::advice(ASK_OTHERS));
             return Some(cause.now(start).then(RemedyAction::lost_majority()));
         }
         Err(_) => return None,
@@ -91,6 +93,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         (start, RemedyAction::lost_majority())
     };
 
+    let cause = Cause::new(NO_QUORUM, None, "the cluster has no quorum");
     let mut cause = if running < needed {
         cause
             .evidence(format!("voters that run: {running} of {all}; a quorum is {needed}"))

@@ -45,8 +45,8 @@ pub(crate) async fn ask(
     token: Option<HeaderValue>,
     within: Duration,
 ) -> Option<MemberState> {
-    // Check for a defragmentation during all requests: without a token, the member refuses the first
-    // two at once, and only the read then waits.
+    // Keep checking for a defragmentation during the read, because a member refuses the other two
+    // requests at once if they have no token.
     tokio::select! {
         biased;
         state = ask_requests(session, token, Deadline::after(within)) => state,

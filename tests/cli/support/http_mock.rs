@@ -7,6 +7,8 @@ use std::thread;
 
 pub(crate) enum Reply {
     With(u16, String),
+    /// Status 200 without a body, and with these headers.
+    Headers(&'static [&'static str]),
     Disconnect,
     /// Nothing, until the client closes the connection.
     Silence,
@@ -146,6 +148,11 @@ fn serve(
             let server = forward()?;
             server.peek(&mut [0])?;
             return io::copy(&mut server.take(limit), &mut client).map(drop);
+        }
+        Reply::Headers(headers) => {
+            let headers =
+                format!("content-length: 0\r\nconnection: close\r\n{}", headers.join("\r\n"));
+            return write!(client, "HTTP/1.1 200 Mock\r\n{headers}\r\n\r\n");
         }
         Reply::Disconnect => return Ok(()),
         Reply::Silence => return io::copy(&mut input, &mut io::sink()).map(drop),

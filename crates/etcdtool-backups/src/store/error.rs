@@ -4,7 +4,7 @@ use std::error::Error as StdError;
 use std::iter::successors;
 
 use etcdtool_client::Error;
-use etcdtool_client::base::error::Stage;
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::without_controls;
 use http::StatusCode;
 use http::response::Parts;
@@ -19,10 +19,18 @@ const ONLY_STATUS: &str = "HTTP status ";
 pub(super) fn explain(action: &str, url: &str, error: &object_store::Error) -> Error {
     let chain = || successors(Some(error as &(dyn StdError + 'static)), |it| (*it).source());
     let ours = chain().find_map(|it| it.downcast_ref::<Error>()).cloned();
-    // Use only the innermost error, because the outer ones contain the URL, which can contain a
-    // token.
-    let ours = ours
-        .unwrap_or_else(|| unusable(&chain().last().map_or(String::new(), |it| it.to_string())));
+    let ours = match (ours, error) {
+        (Some(ours), _) => ours,
+        // A status of 404 has become our own error, so this is Azure's successful response for a
+        // directory in a hierarchical namespace. As in other stores, no object has that name.
+        (None, object_store::Error::NotFound { .. }) => {
+            let missing = Error::new(Kind::NotFound, "no such object");
+            missing.cause(Stage::ServerRefusal, None, "it is a directory")
+        }
+        // Use only the innermost error, because the outer ones contain the URL, which can contain a
+        // token.
+        (None, _) => unusable(&chain().last().map_or(String::new(), |it| it.to_string())),
+    };
     with_reason_of(&Error::new(ours.kind(), format!("cannot {action} {url}")), &ours)
 }
 

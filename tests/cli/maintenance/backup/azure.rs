@@ -4,7 +4,7 @@
 use super::SERVERS;
 use super::bucket::program;
 use crate::maintenance::snapshot::Folder;
-use crate::support::{HttpMock, Program, Reply, Store, offline_line, stderr_of};
+use crate::support::{HttpMock, Program, Reply, Store, offline_line, put, stderr_of};
 
 const TOKEN: &str =
     r#"{"access_token": "from-mock", "expires_in": 3600, "expires_on": "4000000000"}"#;
@@ -143,6 +143,23 @@ fn azurite_accepts_a_signature_and_a_connection_string() {
     }
     stderr_of(create().env("AZURE_STORAGE_KEY", "AAAA"), 7);
     assert!(stderr_of(run("backup list az://missing"), 2).contains("ContainerNotFound"));
+}
+
+/// Azurite has no hierarchical namespace, so a relay sends the response for the directory.
+#[test]
+#[ignore = "slow: Azurite"]
+fn directory_in_a_hierarchical_namespace_is_a_location() {
+    let store = Store::azurite();
+    put(SERVERS.newest(), "lake", "deep");
+    stderr_of(program(store, SERVERS.newest(), "backup create STORE/lake"), 0);
+    let directory = "/backups/lake HTTP/";
+    let relay = store.relay(move |head| {
+        head.contains(directory).then_some(Reply::Headers(&["x-ms-resource-type: directory"]))
+    });
+
+    let get = offline_line("get lake --raw --from az://backups/lake");
+    assert_eq!(store.serve_through(&relay, get).run().expect(0).stdout_text(), "deep");
+    assert!(relay.has_seen(&[directory]));
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! `history`: every change that the cluster still has, also after a compaction.
 
+mod compaction;
 mod ends;
 mod restored;
 

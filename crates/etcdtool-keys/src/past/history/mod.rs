@@ -23,7 +23,7 @@ use tokio::time::{sleep, timeout};
 pub use self::chosen::{ChosenTimeline, NeededSnapshots, Start};
 pub use self::file::each_change_in;
 pub use self::saved::SavedHistory;
-use etcdtool_client::base::error::{Kind, Stage};
+use etcdtool_client::base::error::{Kind, ServerError, Stage};
 use etcdtool_client::base::no_response_within;
 use etcdtool_client::cluster::list_members;
 use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
@@ -41,6 +41,9 @@ const FAILED: &str = "reading the history failed";
 const FULL_BATCH: usize = 999;
 /// The time after which a watch counts as silent. Members look for past events ten times a second.
 const PAUSE: Duration = Duration::from_millis(200);
+/// How often to retry reading the keys as of a compaction. It is limited, because a cluster may
+/// compact faster than a slow link can follow.
+const MAX_SCAN_RETRIES: u32 = 3;
 /// The watch on the requested range. Watches with higher numbers are markers (see `silence.rs`).
 const RANGE: WatchNumber = 0;
 
@@ -53,6 +56,7 @@ pub struct History {
     watcher: Watcher,
     /// The scan of the keys as of the compacted revision, while it is in progress.
     compacted: Option<Scan>,
+    scan_retries: u32,
     compact_revision: i64,
     /// The response header from the start. The history ends at its revision.
     header: PbResponseHeader,
@@ -84,6 +88,7 @@ impl History {
             prev_kv,
             has_compacted: true,
             compacted: None,
+            scan_retries: 0,
             compact_revision: 0,
             header,
             next_revision: 0,
@@ -191,8 +196,14 @@ impl History {
 
         match silence {
             Silence::NoChanges => Ok(None),
-            Silence::Changes if is_proxy => self.message_through_proxy().await.map(Some),
+            Silence::Changes | Silence::Compacted if is_proxy => {
+                self.message_through_proxy().await.map(Some)
+            }
             Silence::Changes => self.message_of(RANGE).await.map(Some),
+            Silence::Compacted => {
+                self.watch(self.next_revision);
+                self.message_of(RANGE).await.map(Some)
+            }
             Silence::Unknown(marker) => {
                 for marker in [marker.clone(), marker] {
                     let number = self.watcher.add(marker);
@@ -283,7 +294,16 @@ impl History {
             ..GetRequest::of(self.range.clone())
         };
         let options = ScanOptions::relaxed(&self.connection).with_mode(ReadMode::SingleCall);
-        self.compacted = Some(Scan::start(self.connection.clone(), request, options).await?);
+        match Scan::start(self.connection.clone(), request, options).await {
+            // Another compaction came first, so watch again to learn its revision.
+            Err(error)
+                if error.is(ServerError::Compacted) && self.scan_retries < MAX_SCAN_RETRIES =>
+            {
+                self.scan_retries += 1;
+                self.watch(ended.next_revision);
+            }
+            scan => self.compacted = Some(scan?),
+        }
         Ok(())
     }
 

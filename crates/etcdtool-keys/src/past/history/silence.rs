@@ -28,6 +28,9 @@ pub(super) enum Silence {
     NoChanges,
     /// The watch will get a response.
     Changes,
+    /// The watch's start is compacted. A member does not cancel a watch that caught up before the
+    /// compaction, so only a new watch is sure to get a response.
+    Compacted,
     /// Undecided. Send this marker twice, one after the other: if both are answered before the
     /// watch is, there are no changes.
     Unknown(WatchRequest),
@@ -50,8 +53,7 @@ pub(super) async fn explain(
             silence => return silence,
         }
     }
-    // The start is compacted, so the watch will get a response: its cancellation.
-    Ok(Silence::Changes)
+    Ok(Silence::Compacted)
 }
 
 async fn read(

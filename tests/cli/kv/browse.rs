@@ -4,11 +4,13 @@ mod changes;
 mod counts;
 mod finding;
 
+use std::sync::{Arc, Mutex};
+
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, Member, Members, Program, Screen, Servers, newest, offline_line, put, run, signal,
-    stdout_of, tool, words,
+    Cluster, Member, Members, Program, Proxy, Screen, Servers, newest, offline_line, put, run,
+    signal, stdout_of, tool, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -346,6 +348,33 @@ fn copying_claims_only_that_the_text_was_sent_and_ctrl_l_redraws() {
     screen.wait_for("noise");
     screen.press_control('l');
     screen.wait_until("a clean screen", |shown| !shown.contains("noise") && shown.contains("blue"));
+}
+
+#[test]
+fn keys_do_not_act_on_the_previous_value_while_the_next_one_loads() {
+    let server = SERVERS.newest();
+    put(server, "loading/a", "first");
+    put(server, "loading/b", "the second");
+    let gate = Arc::new(Mutex::new(()));
+    let waiting = Arc::clone(&gate);
+    let proxy = Proxy::gated(&server.endpoints[0], move |_| drop(waiting.lock()));
+    let mut screen = start(server, &format!("loading/ --endpoints {}", proxy.url()));
+    screen.wait_for("first");
+
+    let closed = gate.lock().unwrap();
+    screen.press("j\t");
+    for key in ["Y", "d", "G"] {
+        screen.press(key);
+        screen.wait_for("still loading");
+        // A key without a binding clears the notice.
+        screen.press("z");
+        screen.wait_for_loss("still loading");
+    }
+    drop(closed);
+
+    screen.wait_for("the second");
+    screen.press("Y");
+    screen.wait_for("sent 10 B");
 }
 
 /// The question is answered with the keys after it.

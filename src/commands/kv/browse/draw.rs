@@ -163,7 +163,7 @@ fn pane_lines(state: &State) -> Vec<Line<'static>> {
     };
     let heading = pane.heading().into_iter().map(|line| Line::styled(line, style));
     // Dim the content while it still belongs to the previously selected row.
-    let is_old = state.subject() != pane.subject;
+    let is_old = state.is_pane_loading();
     let lines = pane.visible().map(|(line, is_selected)| {
         let style = match (is_old, is_selected) {
             (true, _) => Modifier::DIM,

@@ -52,6 +52,11 @@ impl State {
             return Action::Draw;
         }
 
+        if self.is_pane_loading() && self.acts_on_content(key) {
+            self.notice = "still loading: press the key again".into();
+            return Action::Draw;
+        }
+
         let page = isize::try_from(self.height()).unwrap_or(isize::MAX);
         let has_control = key.modifiers.contains(KeyModifiers::CONTROL);
         let is_in_tree = self.focus == Focus::Tree;
@@ -117,6 +122,29 @@ impl State {
             _ => {}
         }
         Action::Draw
+    }
+
+    /// Whether the key uses what the pane shows. A search is left out, because it also applies to
+    /// content that arrives later.
+    fn acts_on_content(&self, key: KeyEvent) -> bool {
+        let is_in_pane = self.focus != Focus::Tree;
+        if key.modifiers.contains(KeyModifiers::CONTROL) {
+            return is_in_pane && matches!(key.code, KeyCode::Char('d' | 'u' | 'f' | 'b'));
+        }
+        match key.code {
+            KeyCode::Char('Y') => true,
+            KeyCode::Char('d') => !self.is_read_only,
+            KeyCode::Enter => self.is_in_history(),
+            KeyCode::Char('n' | 'N') => self.pane.has_search(),
+            KeyCode::Up
+            | KeyCode::Down
+            | KeyCode::PageUp
+            | KeyCode::PageDown
+            | KeyCode::Home
+            | KeyCode::End
+            | KeyCode::Char('j' | 'k' | 'g' | 'G' | ' ') => is_in_pane,
+            _ => false,
+        }
     }
 
     /// Inserts pasted text into the open prompt. Without a prompt, the text is ignored.
@@ -248,7 +276,6 @@ impl State {
     /// Starts the change (add, edit, rename, delete, revert or undo) that the pressed key is bound
     /// to.
     fn change(&mut self, key: KeyCode) -> Action {
-        let is_loaded = self.pane.subject == self.subject();
         let row = self.tree.selected_row().filter(|row| !row.is_gap());
         let notice = match (key, row) {
             _ if self.is_read_only => READ_ONLY,
@@ -265,7 +292,6 @@ impl State {
                 self.prompt = Some(Prompt::new(purpose, "New name: ", &row.name));
                 ""
             }
-            _ if !is_loaded => "still loading",
             (KeyCode::Char('d'), Some(row)) if self.has_outdated_list(&row.name) => {
                 self.notice = message!(
                     "the keys have changed: press d again; if this repeats, use `{}`",

@@ -239,6 +239,11 @@ impl State {
         }
     }
 
+    /// Whether the pane still has the content of an earlier selection.
+    pub(super) fn is_pane_loading(&self) -> bool {
+        self.pane.subject != self.subject()
+    }
+
     pub(super) fn is_in_history(&self) -> bool {
         self.focus != Focus::Tree && matches!(self.subject(), Some(Subject::History { .. }))
     }

@@ -112,7 +112,13 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         return Err(Error::usage(message).hint("end each part with a blank line"));
     }
     if request.compares.is_empty() && request.success.is_empty() {
-        cx.reporter().warn("the transaction is empty");
+        let warning = "the transaction is empty";
+        // A failed generator leaves an empty file, so do not let --quiet hide the only sign of it.
+        if args.file.is_some() {
+            cx.reporter().warn_always(warning);
+        } else {
+            cx.reporter().warn(warning);
+        }
     }
 
     let puts =

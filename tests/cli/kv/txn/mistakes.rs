@@ -179,6 +179,9 @@ fn empty_transaction_succeeds_with_a_warning() {
     let done = txn_from_stdin(SERVERS.newest(), "\n\n\n").expect(0);
     assert_eq!(done.stdout_text(), "SUCCESS\n");
     assert_eq!(done.stderr_text(), "warning: the transaction is empty\n");
+
+    let quiet = txn_from_file(SERVERS.newest(), &file("empty-transaction", ""), "--quiet");
+    assert_eq!(quiet.expect(0).stderr_text(), done.stderr_text());
 }
 
 #[test]

@@ -34,6 +34,7 @@ pub async fn export(
     header: &Header,
     is_compressed: bool,
     progress: &Progress,
+    reporter: &Reporter,
     write: impl FnMut(&[u8]) -> Result<()>,
 ) -> Result<Exported> {
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
@@ -44,7 +45,7 @@ pub async fn export(
         // ready.
         tokio::task::yield_now().await;
     }
-    encoder.end()
+    encoder.end(reporter)
 }
 
 /// Like [`export`], but encodes in a thread, so that concurrent exports use several processors.
@@ -53,17 +54,19 @@ pub async fn export_in_thread(
     header: &Header,
     is_compressed: bool,
     progress: &Progress,
+    reporter: &Reporter,
     write: impl FnMut(&[u8]) -> Result<()> + Send + 'static,
 ) -> Result<Exported> {
     let (sender, mut receiver) = mpsc::channel::<HeldKeys>(1);
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
+    let reporter = reporter.clone();
     let encoding = tokio::task::spawn_blocking(move || {
         // If the scan fails, this still writes the closing line. That is harmless, because the
         // caller discards the file.
         while let Some(held) = receiver.blocking_recv() {
             encoder.add(&held.chunk)?;
         }
-        encoder.end()
+        encoder.end(&reporter)
     });
     while let Some(held) = scan.next_held().await? {
         let keys = held.read;
@@ -164,7 +167,11 @@ impl<W: FnMut(&[u8]) -> Result<()>> Encoder<W> {
         Ok(())
     }
 
-    fn end(mut self) -> Result<Exported> {
+    fn end(mut self, reporter: &Reporter) -> Result<Exported> {
+        if let Some(warning) = self.records.warning() {
+            reporter.warn_always(&warning);
+        }
+
         let (mut last, written) = self.records.end().map_err(failed)?;
         if let Some(mut zstd) = self.zstd {
             let finished = zstd.write_all(&last).and_then(|()| zstd.finish());

@@ -13,7 +13,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use serde_json::Value;
 
 use crate::support::{
-    Action, Cluster, Program, Proxy, Running, Servers, Terminal, offline, run, scratch, tool, words,
+    Action, Cluster, Program, Proxy, Running, Servers, Terminal, newest, offline, run, scratch,
+    stderr_of, tool, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -345,4 +346,25 @@ fn file_name_as_the_prefix_is_refused() {
     for line in ["b --prefix stored.jsonl", "c --prefix none", "d.jsonl --prefix none.jsonl"] {
         assert_eq!(export(line).expect(0).stderr_text(), "");
     }
+}
+
+#[test]
+#[ignore = "full: size"]
+fn line_that_is_too_long_for_import_is_reported() {
+    let server = Cluster::start(&newest(), 1, &["--etcd-arg=--max-request-bytes=33554432"]);
+    let folder = tempfile::tempdir().unwrap();
+    let program = |line: &str| {
+        tool(&server, words(&format!("{line} --command-timeout 60s"))).in_folder(folder.path())
+    };
+    // JSON needs six bytes for each zero, so only the second line exceeds 64 MiB.
+    program("put fits").stdin(vec![0; 11_100_000]).run().expect(0);
+    program("put large").stdin(vec![0; 11_200_000]).run().expect(0);
+
+    for flags in ["", "--jobs 2"] {
+        let warnings = stderr_of(program(&format!("export all.jsonl --quiet {flags}")), 0);
+        assert_eq!(warnings.lines().count(), 1, "{warnings}");
+        assert!(warnings.contains("too short for 'large';"), "{warnings}");
+    }
+    let refused = stderr_of(program("import all.jsonl"), 1);
+    assert!(refused.contains("line 3") && refused.contains("longer than 64 MiB"), "{refused}");
 }

@@ -16,9 +16,8 @@ use super::feed::{Feed, Input};
 use super::stats::CountedKeys;
 use crate::FileKeys;
 use crate::bulk::Stop;
-use crate::records::{
-    FileWarning, ReadOptions, RecordFormat, is_snapshot_name, is_text_name, open_text,
-};
+use crate::records::RecordFormat::{Env, Properties, Toml, Tree};
+use crate::records::{FileWarning, ReadOptions, is_snapshot_name, is_text_name, open_text};
 
 /// How many bytes to inspect when detecting plain UTF-8 text.
 const SAMPLE: usize = 512;
@@ -63,42 +62,52 @@ fn start_of_text(path: &Path) -> Option<Vec<u8>> {
 }
 
 /// Reads the keys with `prefix`. An export is streamed in constant memory; other formats are loaded
-/// at once. Also returns a warning if the prefix selects only part of a tree, or if the detected
-/// format is doubtful. `name` is used in messages.
+/// at once. Also returns warnings if the prefix selects only part of a tree, or if the file may not
+/// give the expected keys. `name` is used in messages.
 pub async fn read_sorted(
     input: Input,
     options: ReadOptions,
     name: String,
     prefix: Vec<u8>,
-) -> Result<(FileKeys, Option<String>)> {
+) -> Result<(FileKeys, Vec<String>)> {
     // Nothing is written, so no clean stop is needed and a signal can simply end the process.
     let (_, mut stop) = watch::channel(false);
-    let feed = Feed::open(input, options.clone(), &name, &mut stop).await?;
-    let feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
+    let feed = Feed::open(input, options, &name, &mut stop).await?;
+    let mut feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
     let revision = feed.header().map_or(0, |header| header.revision);
     let (sender, parts) = mpsc::channel(1);
     let keys = FileKeys { revision, parts };
     let mut left_out = CountedKeys::default();
-    // A tree is sent as a single part, so this cannot block although nothing receives yet.
-    if feed.format() == RecordFormat::Tree {
-        let all = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await?;
-        let is_partial = !all.is_empty() && left_out.count > 0;
+    let format = feed.format();
+    // These formats have warnings that are known only at the end of the file. They are sent as a
+    // single part, so this cannot block although nothing receives yet.
+    if matches!(format, Tree | Toml | Env | Properties) {
+        let all = send_parts(&mut feed, stop, &name, &prefix, &sender, &mut left_out).await?;
+        let mut warnings = Vec::new();
+        for warning in feed.warnings() {
+            // Leave out the warning about base64, because it describes an import.
+            if !matches!(warning, FileWarning::Base64(_)) {
+                warnings.push(warning.text(&name, false));
+            }
+        }
+        if format == Tree && !all.is_empty() && left_out.count > 0 {
+            warnings.push(left_out.left_out_warning(&name));
+        }
         let _ = sender.send(Ok(all)).await;
-        return Ok((keys, is_partial.then(|| left_out.left_out_warning(&name))));
+        return Ok((keys, warnings));
     }
 
-    let warning = FileWarning::of_name(&options, feed.format()).map(|it| it.text(&name, false));
     tokio::spawn(async move {
-        let last = send_parts(feed, stop, &name, &prefix, &sender, &mut left_out).await;
+        let last = send_parts(&mut feed, stop, &name, &prefix, &sender, &mut left_out).await;
         // Fails only if the keys are no longer needed.
         let _ = sender.send(last).await;
     });
-    Ok((keys, warning))
+    Ok((keys, Vec::new()))
 }
 
 /// Sends the sorted keys in parts, except for the last part, which it returns.
 async fn send_parts(
-    mut feed: Feed,
+    feed: &mut Feed,
     mut stop: Stop,
     name: &str,
     prefix: &[u8],

@@ -57,8 +57,14 @@ struct Columns {
     key: usize,
     value: usize,
     lease: Option<usize>,
-    /// Whether each column has a name. Cells in unnamed columns must be empty.
+    /// Whether each column has a name. Cells in unnamed columns must be empty, because they can be
+    /// the rest of a value that lacks its quotes.
     are_named: Vec<bool>,
+    /// The number of unnamed columns before the first named one. pandas and R write row numbers
+    /// there.
+    leading: usize,
+    /// The error for a filled cell in a leading column; `None` if those columns are ignored.
+    leading_error: Option<String>,
 }
 
 impl<R: BufRead> Csv<R> {
@@ -88,11 +94,7 @@ impl<R: BufRead> Csv<R> {
             return Err("its key is empty".to_owned());
         }
         let value = cell(self.columns.value).ok_or("it has no value")?;
-        let are_named = self.columns.are_named.iter().chain(std::iter::repeat(&false));
-        let mut cells = row.cells.iter().zip(are_named);
-        if cells.any(|(cell, is_named)| !is_named && !cell.trim_ascii().is_empty()) {
-            return Err("it has more cells than the first row: is a quote missing?".to_owned());
-        }
+        self.columns.check_unnamed(row)?;
         if !self.is_binary {
             check_encoding("key", key)?;
             check_encoding("value", value)?;
@@ -143,30 +145,49 @@ impl Columns {
         let mut columns = (0..).zip(&titles);
         let has_others =
             columns.any(|(index, title)| !title.is_empty() && !known.contains(&Some(index)));
+        let mismatch = || {
+            let column = |found: Option<usize>, name| if found.is_some() { name } else { "NAME" };
+            let key_column = column(key, "key");
+            let value_column = column(value, "value");
+            let [key, value, lease] = &expected;
+            let found = titles.join(", ");
+            let advice = if names.is_none() && known == [None; 3] && !found.is_empty() {
+                "if this is a record, insert the row key,value before it; otherwise "
+            } else {
+                ""
+            };
+            format!(
+                "expected the columns {key}, {value} and optionally {lease}, but the first row is {found:?}: {advice}select columns with --columns key={key_column},value={value_column}"
+            )
+        };
+
         match (key, value) {
             (Some(key), Some(value)) if names.is_some() || !has_others => Ok(Self {
                 key,
                 value,
                 lease,
                 are_named: titles.iter().map(|title| !title.is_empty()).collect(),
+                leading: titles.iter().take_while(|title| title.is_empty()).count(),
+                leading_error: names.is_none().then(mismatch),
             }),
-            _ => {
-                let column =
-                    |found: Option<usize>, name| if found.is_some() { name } else { "NAME" };
-                let key_column = column(key, "key");
-                let value_column = column(value, "value");
-                let [key, value, lease] = expected;
-                let found = titles.join(", ");
-                let advice = if names.is_none() && known == [None; 3] && !found.is_empty() {
-                    "if this is a record, insert the row key,value before it; otherwise "
-                } else {
-                    ""
-                };
-                Err(format!(
-                    "expected the columns {key}, {value} and optionally {lease}, but the first row is {found:?}: {advice}select columns with --columns key={key_column},value={value_column}"
-                ))
+            _ => Err(mismatch()),
+        }
+    }
+
+    /// Fails if the row has text in a column without a name, unless that column is ignored.
+    fn check_unnamed(&self, row: &Row) -> Result<(), String> {
+        for (index, cell) in row.cells.iter().enumerate() {
+            if self.are_named.get(index) == Some(&true) || cell.trim_ascii().is_empty() {
+                continue;
+            }
+            if index >= self.leading {
+                return Err("it has more cells than the first row: is a quote missing?".to_owned());
+            }
+            if let Some(error) = &self.leading_error {
+                return Err(error.clone());
             }
         }
+        Ok(())
     }
 }
 

@@ -8,7 +8,7 @@ use etcdtool_client::base::files::{EXPORT_START, peek_until};
 
 use super::document::{self, Document, Event, Scalar};
 use super::etcdctl::{folder, is_likely_key};
-use super::format::extension;
+use super::format::{COMPRESSIONS, extension};
 use super::{Input, Problem, ReadOptions, RecordError, RecordFormat, Records, Remedy, env};
 
 /// How many bytes to inspect when detecting the format.
@@ -371,7 +371,7 @@ impl<'a> Sample<'a> {
         let mut events = Events(document::open_json_or_yaml(Box::new(text)).ok());
         Self {
             text,
-            extension: extension(name, &[".zst", ".gz", ".xz", ".zip"]).unwrap_or_default(),
+            extension: extension(name, COMPRESSIONS).unwrap_or_default(),
             document: events.node(0),
             has_more: events.next().is_some(),
         }

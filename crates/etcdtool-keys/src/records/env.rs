@@ -3,7 +3,7 @@
 use std::io::BufRead;
 
 use super::lines::LineReader;
-use super::{ReadOptions, Reader, Record, RecordError};
+use super::{FileWarning, FirstFew, ReadOptions, Reader, Record, RecordError};
 
 /// A value, or the reason why it is invalid. An invalid value affects only its own record.
 type ParsedValue = Result<String, &'static str>;
@@ -13,13 +13,19 @@ pub(super) struct Env<R> {
     /// Whether only the content suggests this format. It can then be another configuration file, in
     /// which `color = #fff` has a value.
     is_guessed: bool,
+    /// The lines whose value is empty because a word such as `#fff` was read as a comment.
+    emptied_lines: FirstFew,
 }
 
 impl<R: BufRead> Env<R> {
     pub(super) fn new(input: R, options: &ReadOptions) -> Self {
         let name = options.name.file_name().unwrap_or_default().to_string_lossy();
         let is_named = name.split('.').skip(1).any(|part| part.eq_ignore_ascii_case("env"));
-        Self { lines: LineReader::new(input), is_guessed: options.format.is_none() && !is_named }
+        Self {
+            lines: LineReader::new(input),
+            is_guessed: options.format.is_none() && !is_named,
+            emptied_lines: FirstFew::default(),
+        }
     }
 
     /// Reads a value that begins with a quote. As in a shell, it can have several parts:
@@ -93,6 +99,11 @@ impl<R: BufRead + Send> Reader for Env<R> {
             } else {
                 unquoted(rest)
             };
+
+            // Keep only the line's number, because the word may be a password.
+            if value.as_ref().is_ok_and(String::is_empty) && may_be_value(start) {
+                self.emptied_lines.add(|| number.to_string());
+            }
             return match value {
                 Ok(value) => Ok(Some(Record {
                     key: name.into(),
@@ -104,6 +115,11 @@ impl<R: BufRead + Send> Reader for Env<R> {
             };
         }
         Ok(None)
+    }
+
+    fn warning(&self) -> Option<FileWarning> {
+        let lines = &self.emptied_lines;
+        (lines.count() > 0).then(|| FileWarning::ValuesAsComments(lines.clone()))
     }
 }
 
@@ -135,6 +151,12 @@ pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
 fn is_hash_word(text: &str) -> bool {
     let word = text.strip_prefix('#').unwrap_or_default();
     word.starts_with(|c: char| !c.is_whitespace())
+}
+
+/// Whether a comment may be meant as a value, like `#fff`, and unlike `## a comment`.
+fn may_be_value(comment: &str) -> bool {
+    is_hash_word(comment)
+        && comment.trim_start_matches('#').starts_with(|c: char| !c.is_whitespace())
 }
 
 /// Reads a value without quotes. `text` must keep its leading blanks, because `#` begins a comment

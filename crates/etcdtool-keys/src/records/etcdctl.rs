@@ -8,7 +8,7 @@ use etcdtool_client::base::golang::quote::unquote;
 
 use super::input::check_encoding;
 use super::lines::LineReader;
-use super::{Reader, Record, RecordError};
+use super::{FileWarning, Reader, Record, RecordError};
 
 /// Reads a line with the key, then a line with the value.
 pub(super) struct Pairs<R> {
@@ -166,8 +166,8 @@ impl<R: BufRead> Fields<R> {
 }
 
 impl<R: BufRead + Send> Reader for Fields<R> {
-    fn is_partial(&self) -> bool {
-        self.has_more
+    fn warning(&self) -> Option<FileWarning> {
+        self.has_more.then_some(FileWarning::Partial)
     }
 
     fn next(&mut self) -> Result<Option<Record>, RecordError> {

@@ -4,6 +4,9 @@ use std::path::Path;
 
 use clap::ValueEnum;
 
+/// The suffixes of the compressed files that can be read.
+pub(super) const COMPRESSIONS: &[&str] = &[".zst", ".gz", ".xz", ".zip"];
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum RecordFormat {
     /// A JSON object per line, as written by export and get -o jsonl
@@ -67,12 +70,12 @@ pub fn is_yaml_name(path: &Path) -> bool {
 pub(crate) fn is_text_name(path: &Path) -> bool {
     let extensions =
         ["csv", "env", "json", "jsonl", "lines", "properties", "toml", "tsv", "txt", "yaml", "yml"];
-    extension(path, &[".zst", ".gz", ".xz", ".zip"]).is_some_and(|it| extensions.contains(&&*it))
+    extension(path, COMPRESSIONS).is_some_and(|it| extensions.contains(&&*it))
 }
 
 /// Whether the name has the extension of a snapshot.
 pub(crate) fn is_snapshot_name(path: &Path) -> bool {
-    extension(path, &[".zst", ".gz", ".xz", ".zip"]).is_some_and(|it| it == "db")
+    extension(path, COMPRESSIONS).is_some_and(|it| it == "db")
 }
 
 /// The file extension in lower case, ignoring a trailing suffix from `compressions`.

@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 
 use super::document::{self, Document, Event, Scalar};
 use super::jsonl::Fields;
-use super::{Input, Reader, Record, RecordError, RecordFormat};
+use super::{FileWarning, Input, Reader, Record, RecordError, RecordFormat};
 
 pub(super) struct KeyList<'r> {
     document: Box<dyn Document + 'r>,
@@ -139,8 +139,8 @@ impl<'r> KeyList<'r> {
 }
 
 impl Reader for KeyList<'_> {
-    fn is_partial(&self) -> bool {
-        self.has_more
+    fn warning(&self) -> Option<FileWarning> {
+        self.has_more.then_some(FileWarning::Partial)
     }
 
     fn next(&mut self) -> Result<Option<Record>, RecordError> {

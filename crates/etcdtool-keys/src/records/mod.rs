@@ -10,6 +10,7 @@ mod env;
 mod error;
 mod etcd_v2;
 mod etcdctl;
+mod first_few;
 mod format;
 mod header;
 mod input;
@@ -34,6 +35,7 @@ use self::env::Env;
 pub use self::error::{Problem, RecordError, Remedy, STDIN};
 use self::etcd_v2::V2Keys;
 use self::etcdctl::{Fields, Pairs};
+use self::first_few::FirstFew;
 pub use self::format::{RecordFormat, is_yaml_name, unsupported_export_name};
 pub(crate) use self::format::{is_snapshot_name, is_text_name};
 pub(crate) use self::header::UNDO_FORMAT;
@@ -113,9 +115,9 @@ trait Reader: Send {
     /// error affects just one record.
     fn next(&mut self) -> Result<Option<Record>, RecordError>;
 
-    /// Whether the file is marked as only a part of a result. Valid after the last record.
-    fn is_partial(&self) -> bool {
-        false
+    /// The warning about the file's content, if there is one. Valid after the last record.
+    fn warning(&self) -> Option<FileWarning> {
+        None
     }
 }
 
@@ -188,10 +190,8 @@ impl<'r> Records<'r> {
 
     /// The warnings about the whole file. Valid after the last record.
     pub(crate) fn warnings(&self) -> Vec<FileWarning> {
-        let mut warnings = Vec::from_iter(self.name_warning);
-        if self.reader.is_partial() {
-            warnings.push(FileWarning::Partial);
-        }
+        let mut warnings = Vec::from_iter(self.name_warning.clone());
+        warnings.extend(self.reader.warning());
         if self.may_be_base64 && self.keys > 0 {
             warnings.push(FileWarning::Base64(self.format));
         }

@@ -294,6 +294,82 @@ fn csv_columns_have_the_given_names() {
 }
 
 #[test]
+fn only_leading_csv_columns_may_be_filled_without_a_name() {
+    let read = |table: &str, columns: Option<&str>| {
+        let columns = columns.map(|it| it.parse().unwrap());
+        let options = ReadOptions { columns, ..ReadOptions::new(RecordFormat::Csv) };
+        let record = Records::open(table.as_bytes(), &options).unwrap().next().unwrap();
+        record.map(|it| it.value).map_err(|error| {
+            assert!(error.affects_one_record(), "{table}");
+            error.to_string()
+        })
+    };
+    let columns = Some("key=key,value=value");
+
+    for table in [",key,value\n0,a,1\n", "\"\",key,value\n\"1\",a,1\n", ";;key;value\nx;0;a;1\n"] {
+        assert_eq!(read(table, columns).unwrap(), b"1", "{table}");
+        let error = read(table, None).unwrap_err();
+        assert!(error.ends_with("select columns with --columns key=key,value=value"), "{error}");
+    }
+    assert_eq!(read(",key,value\n,a,1\n", None).unwrap(), b"1");
+    for table in ["key,value,\na,1,5\n", ",key,value\n0,a,1,5\n", "key,,value\na,b,1\n"] {
+        assert!(read(table, columns).unwrap_err().contains("is a quote missing?"), "{table}");
+    }
+}
+
+/// The warnings about a file whose format is detected, one per line.
+fn warnings(name: &str, text: &str, lists: Lists) -> String {
+    let options = ReadOptions { name: name.into(), lists, ..ReadOptions::default() };
+    let mut records = Records::open(text.as_bytes(), &options).unwrap();
+    assert!(records.all(|record| record.is_ok()), "{text}");
+    Vec::from_iter(records.warnings().iter().map(|it| it.text(name, false))).join("\n")
+}
+
+#[test]
+fn first_empty_maps_and_lists_are_named() {
+    for (name, text, paths) in [
+        ("a.yaml", "a:\n  b: 1\n  tls: {}\n", "'a/tls'"),
+        ("a.json", r#"{"a":{"b":{}},"c":[1,[]],"d":1}"#, "'a/b', 'c/1'"),
+        ("a.toml", "[a]\n[a.b]\n[c]\nd = []\n[[e]]\n", "'a/b', 'c/d', 'e/0'"),
+        ("a.yaml", "{a: {}, b: [], c: {}, d: [], e: {}}", "'a', 'b', 'c' and 2 more"),
+    ] {
+        let warning = warnings(name, text, Lists::Index);
+        assert!(warning.contains(&format!(" in {name}: {paths}; write \"\"")), "{warning}");
+    }
+
+    for text in ["{}", "a: {b: ''}\nc: '{}'\nd: [[1]]\n"] {
+        assert_eq!(warnings("a.yaml", text, Lists::Index), "", "{text}");
+    }
+    assert_eq!(warnings("a.yaml", "a: []\nb: [{}]\n", Lists::Json), "");
+}
+
+#[test]
+fn env_value_that_is_read_as_a_comment_is_reported_without_its_text() {
+    let text = "A='1\n2'\nCOLOR = #fff\nexport PASSWORD=\t#!Secr3t # old\n";
+    let warning = warnings("app.env", text, Lists::Index);
+    assert!(warning.contains("on lines 3, 4,"), "{warning}");
+    assert!(!warning.contains("fff") && !warning.contains("Secr3t"), "{warning}");
+
+    let text = "#word\nA=\nB= # none\nC= ## none\nD= #\nE=#fff\nF=1 #word\nG='' #word\n";
+    assert_eq!(warnings("app.env", text, Lists::Index), "");
+    assert_eq!(warnings("app.conf", "A=1\nCOLOR = #fff\n", Lists::Index), "");
+}
+
+#[test]
+fn name_of_an_env_file_is_reported_with_another_format() {
+    for (text, format) in [("DEBUG = True\n", "Java properties"), ("PORT = 3000\n", "TOML")] {
+        for name in [".env-local", ".env_prod", "app.env.local", "a/.ENV.production.gz"] {
+            let warning = warnings(name, text, Lists::Index);
+            assert!(warning.contains(&format!("is read as {format},")), "{name}: {warning}");
+        }
+        for name in [".env", ".envrc", "app.environment", "a.env.properties", ".env/app.conf"] {
+            assert_eq!(warnings(name, text, Lists::Index), "", "{name}");
+        }
+    }
+    assert_eq!(warnings(".env.toml", "PORT = 3000\n", Lists::Index), "");
+}
+
+#[test]
 fn legacy_encoding_must_be_named() {
     use RecordFormat::{Csv, Jsonl, Lines, Tree};
     for (format, saved) in [

@@ -6,10 +6,11 @@ use std::io::{BufRead, ErrorKind};
 
 use bytes::{Buf as _, Bytes};
 use clap::ValueEnum;
+use etcdtool_client::base::printable;
 use foldhash::quality::RandomState;
 
 use super::document::{self, Document, Event, Scalar};
-use super::{Reader, Record, RecordError, RecordFormat};
+use super::{FileWarning, FirstFew, Reader, Record, RecordError, RecordFormat};
 
 pub(super) const SEPARATOR: u8 = b'/';
 /// The maximum nesting depth.
@@ -40,6 +41,8 @@ pub(super) struct Tree {
     /// far more memory than the document.
     lines: HashMap<u64, u64>,
     hasher: RandomState,
+    /// The paths of the nested maps and lists that are empty.
+    empty_paths: FirstFew,
 }
 
 /// An open map or list.
@@ -48,6 +51,7 @@ struct Level {
     length: usize,
     /// The next item's index; none for a map.
     item: Option<u64>,
+    is_empty: bool,
 }
 
 impl Tree {
@@ -67,6 +71,7 @@ impl Tree {
             has_ended: false,
             lines: HashMap::new(),
             hasher: RandomState::default(),
+            empty_paths: FirstFew::default(),
         })
     }
 
@@ -75,8 +80,7 @@ impl Tree {
         let invalid = |reason| Err(RecordError::file(line, reason));
         match event {
             Event::End => {
-                self.levels.pop();
-                self.has_ended = self.levels.is_empty();
+                self.leave();
                 return Ok(None);
             }
             Event::Name(name) => {
@@ -114,6 +118,7 @@ impl Tree {
                 self.levels.push(Level {
                     length: self.path.len(),
                     item: (event == Event::List).then_some(0),
+                    is_empty: true,
                 });
                 Ok(None)
             }
@@ -122,12 +127,23 @@ impl Tree {
 
     /// Sets the last part of the path.
     fn enter(&mut self, name: &[u8]) {
-        let length = self.levels.last().map_or(0, |level| level.length);
-        self.path.truncate(length);
+        if let Some(level) = self.levels.last_mut() {
+            level.is_empty = false;
+            self.path.truncate(level.length);
+        }
         if self.levels.len() > 1 {
             self.path.push(SEPARATOR);
         }
         self.path.extend(name);
+    }
+
+    /// Ends the innermost map or list.
+    fn leave(&mut self) {
+        let is_empty = self.levels.pop().is_some_and(|level| level.is_empty);
+        self.has_ended = self.levels.is_empty();
+        if is_empty && !self.has_ended {
+            self.empty_paths.add(|| format!("'{}'", printable(&self.path)));
+        }
     }
 }
 
@@ -148,6 +164,11 @@ impl Reader for Tree {
             return Ok(Some(Record { key: self.path.clone(), value, line, ..Record::default() }));
         }
         Ok(None)
+    }
+
+    fn warning(&self) -> Option<FileWarning> {
+        let paths = &self.empty_paths;
+        (paths.count() > 0).then(|| FileWarning::EmptyContainers(paths.clone()))
     }
 }
 

@@ -3,14 +3,16 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::printable;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::lease::hex_id;
 use serde::ser::SerializeMap as _;
 use serde::{Serialize, Serializer};
 
-use super::Header;
 use super::bytes::serialize_bytes;
 use super::digest::Digest;
+use super::lines::MAX_LINE;
+use super::{FirstFew, Header};
 
 pub struct RecordWriter<W> {
     out: W,
@@ -18,6 +20,8 @@ pub struct RecordWriter<W> {
     digest: Digest,
     keys: u64,
     bytes: u64,
+    /// The keys whose lines are too long to be read back.
+    unreadable: FirstFew,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,8 +65,14 @@ impl Serialize for KeyLine<'_> {
 
 impl<W: Write> RecordWriter<W> {
     pub fn begin(out: W, header: &Header) -> io::Result<Self> {
-        let mut writer =
-            Self { out, line: header.to_line()?, digest: Digest::default(), keys: 0, bytes: 0 };
+        let mut writer = Self {
+            out,
+            line: header.to_line()?,
+            digest: Digest::default(),
+            keys: 0,
+            bytes: 0,
+            unreadable: FirstFew::default(),
+        };
         writer.write_line()?;
         Ok(writer)
     }
@@ -71,7 +81,21 @@ impl<W: Write> RecordWriter<W> {
         self.line.clear();
         KeyLine(pair).append_to(&mut self.line)?;
         self.keys += 1;
+        if self.line.len() > MAX_LINE {
+            self.unreadable.add(|| format!("'{}'", printable(pair.key)));
+        }
         self.write_line()
+    }
+
+    /// A warning if a line so far is too long for `import`.
+    pub(crate) fn warning(&self) -> Option<String> {
+        let keys = &self.unreadable;
+        let limit = MAX_LINE >> 20;
+        (keys.count() > 0).then(|| {
+            format!(
+                "import cannot read this export, because its lines are limited to {limit} MiB, which is too short for {keys}; to copy such keys, import a snapshot instead"
+            )
+        })
     }
 
     /// Writes the last line, and returns the output.

@@ -108,8 +108,8 @@ impl Compared {
             (Input::File(path.to_owned()), path.display().to_string())
         };
         let options = options.read_options(path);
-        let (keys, warning) = read_sorted(input, options, name, prefix.clone()).await?;
-        if let Some(warning) = warning {
+        let (keys, warnings) = read_sorted(input, options, name, prefix.clone()).await?;
+        for warning in warnings {
             cx.reporter().warn(&warning);
         }
         Ok(DiffSide::File { keys, prefix })

@@ -274,7 +274,15 @@ impl Work {
                     .await?
             }
             None => {
-                etcdtool_keys::export(&mut scan, &header, is_compressed, progress, write).await?
+                etcdtool_keys::export(
+                    &mut scan,
+                    &header,
+                    is_compressed,
+                    progress,
+                    cx.reporter(),
+                    write,
+                )
+                .await?
             }
         };
         Ok((header, exported))

@@ -82,3 +82,36 @@ fn env_file_that_is_detected_as_properties_is_reported() {
         assert_eq!(warnings(&format!("import {arguments}")), 0, "{arguments}");
     }
 }
+
+#[test]
+fn lost_keys_and_values_are_reported_once_by_import_and_diff() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    for (name, text, expected) in [
+        ("a.yaml", "lost:\n  a: 1\n  tls: {}\n", "gives no key in a.yaml: 'lost/tls'"),
+        ("a.env", "lost/a=1\nlost/b= #Secr3t\n", "instead of the value on line 2"),
+    ] {
+        fs::write(folder.path().join(name), text).unwrap();
+        let run = |line: String| tool(server, words(&line)).in_folder(folder.path()).run();
+
+        let imported = run(format!("import {name} -o json")).expect(0);
+        assert_eq!(imported.json()["warnings"].as_array().unwrap().len(), 1, "{imported}");
+        for done in [imported, run(format!("diff {name} --prefix lost/")).expect(0)] {
+            assert_eq!(done.stderr_text().matches(expected).count(), 1, "{done}");
+            assert!(!done.stderr_text().contains("Secr3t"), "{done}");
+        }
+    }
+
+    assert_eq!(import(r#"{"lost":{"tls":[]}}"#, "-").matches("gives no key").count(), 1);
+}
+
+#[test]
+fn unnamed_first_column_needs_the_columns_flag() {
+    let server = SERVERS.newest();
+    let table = ",key,value\n0,frame/a,1\n";
+    let refused = stderr_of(tool(server, words("import -")).stdin(table), 1);
+    assert!(refused.contains("with --columns key=key,value=value"), "{refused}");
+
+    assert!(!import(table, "- --columns key=key,value=value").contains("warning"));
+    assert_eq!(stdout_of(server, "get frame/a --raw"), "1");
+}

@@ -50,7 +50,7 @@ pub(crate) use client::{
     put, revision, write_keys, write_large, write_revisions,
 };
 pub(crate) use cluster::{
-    Cluster, SLOW_ELECTIONS, Servers, USUAL_ELECTIONS, start_grpc_proxy, wait_until_applied,
+    Cluster, FAST_PASSWORDS, SLOW_ELECTIONS, Servers, USUAL_ELECTIONS, start_grpc_proxy, wait_until_applied,
 };
 pub(crate) use compressed::compressed;
 pub(crate) use environment::{NO_HOME, in_target, isolated_command, scratch};

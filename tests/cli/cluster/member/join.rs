@@ -8,8 +8,8 @@ use rustix::process::Signal;
 use crate::manual::{scripts, section};
 use crate::recovery::assert_ends;
 use crate::support::{
-    Finished, Members, Program, Running, binary, free_url, newest, signal, versions, wait_for,
-    words,
+    FAST_PASSWORDS, Finished, Members, Program, Running, binary, free_url, newest, signal,
+    versions, wait_for, words,
 };
 
 /// Three members, of which m3 is dead.
@@ -17,7 +17,7 @@ struct Site(Members);
 
 impl Site {
     fn start() -> Self {
-        let mut site = Self(Members::start(&newest(), 3, &[]));
+        let mut site = Self(Members::start(&newest(), 3, &[FAST_PASSWORDS]));
         site.run("put k v").expect(0);
         site.0.stop(2);
         wait_for("a leader", || site.run("put k w").code == 0);
@@ -101,6 +101,40 @@ fn wrong_machine_changes_nothing() {
             "{flags}"
         );
     }
+}
+
+#[test]
+#[ignore = "slow: etcd adds a member only 5 s after a change"]
+fn user_without_the_role_root_changes_no_file() {
+    let site = Site::start();
+    for line in [
+        "user add root:secret --role root",
+        "role add app",
+        "role grant-permission app read k",
+        "user add app:secret --role app",
+        "auth enable",
+    ] {
+        site.run(line).expect(0);
+    }
+    site.write("own", "ETCD_NAME=m3\n");
+    let local = "member replace m3 --data-dir m3 --settings own";
+    let assert_is_denied = |line: &str| {
+        let denied = site.run(&format!("{line} --user app:secret --wait=1s"));
+        assert_ends(denied, 7, &["the role root", "nothing was changed"]);
+        assert!(site.has("m3/member") && !site.has("own.old") && !site.has("m3.env"), "{line}");
+    };
+
+    assert_is_denied(local);
+    assert_is_denied("member replace m3");
+    let dry_run = site.run(&format!("{local} --user app:secret --dry-run"));
+    assert_ends(dry_run, 0, &["the command would fail"]);
+
+    // After root's run has added the learner, its promotion still needs the role.
+    let mut first =
+        Running::start(site.tool("member replace m3 --env root.env --user root:secret"));
+    first.wait_for_stderr("copy root.env");
+    drop(first);
+    assert_is_denied(local);
 }
 
 #[test]

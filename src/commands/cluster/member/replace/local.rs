@@ -24,7 +24,9 @@ use etcdtool_cluster::{Survey, naming, write_check};
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
 use super::settings_file::{SettingsFile, WITHOUT_SETTINGS};
-use super::{CONTINUE, ReplaceArgs, members_except, replace, start, warn_of_corruption};
+use super::{
+    CONTINUE, ReplaceArgs, members_except, permission, replace, start, warn_of_corruption,
+};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -94,6 +96,8 @@ pub(super) async fn run(
             shown(data_dir)
         ));
     }
+    let endpoints = endpoints_without(old_id.unwrap_or(0), &survey, cx);
+    permission::check(new.as_ref(), &endpoints, args.change, cx).await?;
     let aside = match &mut files {
         Some(files) => plan_moves(args, files, &data, args.settings.is_some(), cx).await?,
         None => None,
@@ -106,7 +110,6 @@ pub(super) async fn run(
         .collect();
     steps.extend(file.describe(&changes));
 
-    let endpoints = endpoints_without(old_id.unwrap_or(0), &survey, cx);
     let plan = new.is_none().then(|| args.plan(survey, old.as_ref(), name, &urls));
     let plan_again = async |survey: Survey| {
         if old.is_none() {

@@ -7,6 +7,7 @@
 
 mod listener;
 mod local;
+mod permission;
 mod settings_file;
 mod start;
 
@@ -262,6 +263,7 @@ pub(super) async fn run(
         ));
     }
     let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
+    permission::check(new.as_ref(), &endpoints, args.change, cx).await?;
     if new.is_none() {
         let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
         warn_of_corruption(&corruption, old.as_ref(), cx);

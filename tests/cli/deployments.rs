@@ -7,6 +7,7 @@
 mod copies;
 mod identity;
 mod one_member;
+mod secured;
 
 use std::collections::BTreeSet;
 

@@ -50,7 +50,15 @@ fn connect(
 
 /// Connections to the cluster as the user in its environment variables. They share one log-in.
 pub(crate) fn connections(server: &Cluster, count: usize) -> Vec<Connection> {
-    let environment = Environment::new(Mode::Native, server.environment.clone());
+    connections_with(server.environment.clone(), count)
+}
+
+/// Like [`connections`], with the endpoints and the user in these environment variables.
+pub(crate) fn connections_with(
+    variables: impl IntoIterator<Item = (String, String)>,
+    count: usize,
+) -> Vec<Connection> {
+    let environment = Environment::new(Mode::Native, variables);
     let settings = Arc::new(settings(&environment));
     let log_in = Arc::new(Login::new(&settings));
     let connection = |_| {

@@ -46,11 +46,12 @@ pub(crate) use authority::{Authority, NAMES, Pair, certificate, certificate_with
 pub(crate) use bastion::Bastion;
 pub(crate) use captured_output::CapturedOutput;
 pub(crate) use client::{
-    LARGE, LARGE_SIZE, block_on, connection, connection_to, connections, count_keys, grant_leases,
-    put, revision, write_keys, write_large, write_revisions,
+    LARGE, LARGE_SIZE, block_on, connection, connection_to, connections, connections_with,
+    count_keys, grant_leases, put, revision, write_keys, write_large, write_revisions,
 };
 pub(crate) use cluster::{
-    Cluster, FAST_PASSWORDS, SLOW_ELECTIONS, Servers, USUAL_ELECTIONS, start_grpc_proxy, wait_until_applied,
+    Cluster, FAST_PASSWORDS, SLOW_ELECTIONS, Servers, USUAL_ELECTIONS, start_grpc_proxy,
+    wait_until_applied,
 };
 pub(crate) use compressed::compressed;
 pub(crate) use environment::{NO_HOME, in_target, isolated_command, scratch};

@@ -78,7 +78,7 @@ impl Connection {
     }
 
     /// The certificate at the first endpoint, and its authorities as far as they are known. Nothing
-    /// is verified. The member logs this probe as a rejected connection.
+    /// is verified.
     pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
         let this = self.with_open_tunnel().await;
         let (socket, name) = this.socket(&mut Trace::default()).await?;

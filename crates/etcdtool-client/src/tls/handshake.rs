@@ -33,6 +33,16 @@ impl Recorder {
         self.lock().clone()
     }
 
+    /// Whether the server has requested a client certificate, and there is none to send.
+    pub(super) fn lacks_client_certificate(&self) -> bool {
+        let handshake = self.lock();
+        handshake.is_requested && handshake.shown.is_none()
+    }
+
+    pub(super) fn has_server_certificate(&self) -> bool {
+        !self.lock().encoded.is_empty()
+    }
+
     pub(super) fn server_certificate(
         &self,
         certificate: &CertificateDer<'_>,

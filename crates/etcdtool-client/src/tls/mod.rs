@@ -379,12 +379,6 @@ fn content<'a>(contents: &'a Contents, file: &Path) -> &'a [u8] {
     contents.get(file).map_or(&[], ExposeSecret::expose_secret)
 }
 
-/// A configuration for detecting whether a server uses TLS. It verifies nothing and sends no client
-/// certificate.
-fn for_diagnosis() -> Result<Arc<ClientConfig>> {
-    client_config(Verifier::trusting_all(), None)
-}
-
 fn client_config(
     verifier: Verifier,
     certificate: Option<SingleCertAndKey>,

@@ -101,6 +101,7 @@ pub(super) fn connection(
         is_native: values.mode.is_native(),
         redials: values.mode.is_drop_in(),
         round_trip: Arc::default(),
+        metrics_history: Arc::default(),
     })
 }
 

@@ -43,6 +43,7 @@ impl Settings {
             tls: settings.tls,
             identity: settings.identity,
             round_trip: settings.round_trip,
+            metrics_history: settings.metrics_history,
             ..self.connection.clone()
         })
     }

@@ -32,7 +32,12 @@ impl Connection {
         if !is_unknown && !error.is(ServerError::PermissionDenied) {
             return error;
         }
-        let user = self.denied_user().await;
+        // Always look up an unknown caller, because the result decides the kind of the error.
+        let user = if self.expects_denials && !is_unknown {
+            DeniedUser::of(&self.shared.settings)
+        } else {
+            self.denied_user().await
+        };
         if is_unknown && !user.as_ref().is_some_and(DeniedUser::is_missing) {
             return error;
         }

@@ -25,6 +25,7 @@ pub(crate) mod http_status;
 pub(crate) mod login;
 pub(crate) mod member_id;
 pub(crate) mod member_state;
+pub(crate) mod metrics_history;
 pub(crate) mod open_session;
 mod probe;
 pub(crate) mod protected;
@@ -65,6 +66,8 @@ const REPEAT_AFTER: Duration = Duration::from_secs(30);
 pub struct Connection {
     pub(crate) shared: Arc<Shared>,
     pub(crate) deadline: Deadline,
+    /// See [`Connection::expecting_denials`].
+    pub(crate) expects_denials: bool,
 }
 
 pub(crate) struct Shared {
@@ -118,7 +121,7 @@ impl Connection {
             is_kine: Arc::default(),
             messages: Arc::default(),
         };
-        Self { shared: Arc::new(shared), deadline }
+        Self { shared: Arc::new(shared), deadline, expects_denials: false }
     }
 
     /// A new connection to other endpoints with the same log-in. `avoided` is dialled last.
@@ -137,7 +140,7 @@ impl Connection {
             is_kine: Arc::clone(&shared.is_kine),
             messages: Arc::clone(&shared.messages),
         };
-        Self { shared: Arc::new(shared), deadline: self.deadline }
+        Self { shared: Arc::new(shared), ..*self }
     }
 
     /// A new connection that dials the failed endpoint last.
@@ -200,16 +203,13 @@ impl Connection {
     /// longer.
     #[must_use]
     pub fn with_stall_timeout(&self, time: Duration) -> Self {
-        Self {
-            shared: Arc::clone(&self.shared),
-            deadline: self.shared.settings.deadline_after(time),
-        }
+        Self { deadline: self.shared.settings.deadline_after(time), ..self.clone() }
     }
 
     /// This connection with a new deadline that is never extended, for measurements.
     #[must_use]
     pub fn with_fixed_timeout(&self, time: Duration) -> Self {
-        Self { shared: Arc::clone(&self.shared), deadline: Deadline::after(time) }
+        Self { deadline: Deadline::after(time), ..self.clone() }
     }
 
     /// Like [`Connection::with_fixed_timeout`] with a side timeout, but at most the command
@@ -217,6 +217,13 @@ impl Connection {
     #[must_use]
     pub fn with_capped_timeout(&self, near: Duration) -> Self {
         self.with_fixed_timeout(self.side_timeout(near).min(self.command_timeout()))
+    }
+
+    /// This connection for a caller that does not show a denial. The error then lacks the user's
+    /// roles, because reading them takes as long as a write, and adds an entry to the raft log.
+    #[must_use]
+    pub fn expecting_denials(&self) -> Self {
+        Self { expects_denials: true, ..self.clone() }
     }
 
     /// See [`ConnectionSettings::side_timeout`].

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use crate::base::{ConnectionFlags, Reporter};
 use crate::connection::login::token_cache::TokenCache;
+use crate::connection::metrics_history::MetricsHistory;
 use crate::connection::round_trip::RoundTrip;
 use crate::connection::second_cluster::SecondCluster;
 use crate::{
@@ -54,6 +55,8 @@ pub struct ConnectionSettings {
     pub redials: bool,
     /// The measured distance, which all connections to this cluster share.
     pub round_trip: Arc<RoundTrip>,
+    /// Which endpoints have served metrics. All connections to this cluster share it.
+    pub metrics_history: Arc<MetricsHistory>,
 }
 
 impl ConnectionSettings {

@@ -300,19 +300,25 @@ impl Ping<'_> {
             Err(error) => self.fail(ConnectionStep::Status, start, error),
         }
 
+        // A denial is shown only if the user does not exist, which a login has already ruled out.
+        let mut reader = match self.connection.shared.settings.identity {
+            Some(_) => self.connection.expecting_denials(),
+            None => self.connection.clone(),
+        };
         for step in [ConnectionStep::SerializableRead, ConnectionStep::LinearizableRead] {
             if self.is_refused() {
                 return;
             }
             let start = Instant::now();
             let request = RangeRequest::for_health_key(step == ConnectionStep::SerializableRead);
-            let read = self.connection.try_call::<_, PbRangeResponse>(rpc::RANGE, request);
-            let detail = match read.await {
+            let read = reader.try_call::<_, PbRangeResponse>(rpc::RANGE, request).await;
+            let detail = match read {
                 Ok(answer) => {
                     let revision = answer.header.map_or(0, |header| header.revision);
                     format!("at revision {revision}")
                 }
                 Err(error) if is_only_denied(&error) => {
+                    reader = reader.expecting_denials();
                     format!(
                         "the user may not read the key '{HEALTH_KEY}', but the member responded"
                     )

@@ -59,6 +59,7 @@ pub struct Latency {
 
 impl Timing {
     pub(super) async fn measure(connection: &Connection, sample: Duration, probes: Probes) -> Self {
+        let connection = connection.expecting_denials();
         let bounded = || connection.with_fixed_timeout(connection.command_timeout());
         if sample.is_zero() || bounded().connect().await.is_err() {
             return Self::default();

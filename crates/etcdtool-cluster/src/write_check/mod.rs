@@ -67,7 +67,7 @@ async fn compare_tail(
     connection: &Connection,
 ) -> Result<WriteVerdict> {
     // Do a linearizable read first, so that the status below is up to date.
-    kv::read_from_majority(&connection.with_command_timeout()).await?;
+    kv::read_from_majority(&connection.with_command_timeout().expecting_denials()).await?;
     let status = maintenance::status(&connection.with_command_timeout()).await?;
     let header = status.header.unwrap_or_default();
     if format!("{:x}", header.cluster_id) != cluster_id {
@@ -87,7 +87,7 @@ async fn compare_tail(
 
 /// Reads the written key from the cluster. Returns `None` if the user may not read it.
 async fn read(write: &Write, connection: &Connection) -> Result<Option<Readings>> {
-    let current = match read_at(write, 0, connection).await {
+    let current = match read_at(write, 0, &connection.expecting_denials()).await {
         Err(error) if error.is(ServerError::PermissionDenied) => return Ok(None),
         current => current?,
     };

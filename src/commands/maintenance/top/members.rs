@@ -47,7 +47,8 @@ struct Response {
 impl<'c> Members<'c> {
     /// Lists the members. Fails if none can be reached.
     pub(super) async fn find(cx: &'c Context) -> Result<Self> {
-        let listed = match cluster::list_members(&cx.connection(), false).await {
+        let listed = match cluster::list_members(&cx.connection().expecting_denials(), false).await
+        {
             // Some versions of etcd list the members for root only. They may still return their
             // status.
             Err(error) if error.kind() == Kind::Refused => {
@@ -223,7 +224,7 @@ async fn ask(
         // A learner refuses the list, and would count that as a failed request.
         None
     } else {
-        cluster::list_members(&bounded, false).await.ok()
+        cluster::list_members(&bounded.expecting_denials(), false).await.ok()
     };
     Response { endpoint, status, listed }
 }

@@ -39,6 +39,7 @@ fn watcher(policy: RetryPolicy, revisions: &[i64]) -> Watcher {
         own_flags: None,
         redials: false,
         round_trip: Arc::default(),
+        metrics_history: Arc::default(),
     });
     let reporter = Reporter::new(Box::new(io::sink()), "etcdtool", false, 0);
     let connection = Connection::new(Vec::new(), settings, Deadline::never(), reporter.clone());

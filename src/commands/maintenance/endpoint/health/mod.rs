@@ -74,7 +74,7 @@ pub(crate) async fn check(connection: Connection) -> EndpointHealth {
     let start = Instant::now();
     let mut took = Duration::ZERO;
     let read = async {
-        let read = read(&connection).await;
+        let read = read(&connection.expecting_denials()).await;
         took = start.elapsed();
         match read {
             // "Permission denied" counts as healthy, because that answer needs a quorum too.

@@ -1,4 +1,4 @@
-//! Reads a member's metrics and statistics: HTTP/1.1 on the port for clients.
+//! Reads a member's metrics, statistics and readiness: HTTP/1.1 on the port for clients.
 
 use std::io::Read;
 use std::sync::Arc;
@@ -15,11 +15,13 @@ use crate::base::error::{Kind, Stage};
 use crate::connection::Connection;
 use crate::connection::member_id::{MemberId, WrongMember, search};
 use crate::dial::endpoint::Endpoint;
-use crate::dial::error::{MAX_CLOSED, root_cause};
+use crate::dial::error::root_cause;
 use crate::http1;
 use crate::{Error, Result};
 
 const METRICS: &str = "/metrics";
+/// Responds with 503 and the alarm's name while any member has the alarm CORRUPT.
+const CORRUPTION_CHECK: &str = "/readyz/data_corruption";
 /// Maximum size of the metrics in bytes. Even a large cluster's metrics are below 1 MiB.
 const MAX_SIZE: usize = 32 << 20;
 const TOO_LARGE: &str = "they are larger than 32 MiB";
@@ -84,15 +86,28 @@ impl Connection {
     /// The ID of the member at the first endpoint, in hex, if it answers a request of the v2 API.
     /// This request bypasses raft, so unlike `/health`, it cannot crash members that run etcd 3.6.
     pub async fn v2_api_member(&self) -> Option<String> {
-        let response = self.http_get(self.first_endpoint().ok()?, "/v2/stats/self").await.ok()?;
+        let endpoint = self.first_endpoint().ok()?;
+        let response = self.http_get(endpoint, "/v2/stats/self", StatusCode::OK).await.ok()?;
         let statistics: serde_json::Value = serde_json::from_str(&response.text).ok()?;
         Some(statistics.get("id")?.as_str()?.to_owned())
+    }
+
+    /// Whether the member at the first endpoint reports the alarm CORRUPT within this time. It
+    /// needs no login. `false` proves nothing, because older versions and proxies lack the check.
+    pub async fn reports_corruption(&self, within: Duration) -> bool {
+        let Ok(endpoint) = self.first_endpoint() else {
+            return false;
+        };
+        let check = self.http_get(endpoint, CORRUPTION_CHECK, StatusCode::SERVICE_UNAVAILABLE);
+        let response = self.deadline.capped(within).limit(check).await;
+        // Require the alarm's name, because proxies respond with 503, too.
+        matches!(response, Some(Ok(response)) if response.text.contains("CORRUPT"))
     }
 
     /// Reads the metrics of the endpoint's required member, or of any member if it requires none.
     async fn metrics_at(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
         let Some(wanted) = endpoint.member() else {
-            return self.http_get(endpoint, METRICS).await;
+            return self.request_metrics(endpoint).await;
         };
 
         // A load balancer can pick any member, so retry until the required one responds.
@@ -120,15 +135,29 @@ impl Connection {
         Ok(metrics)
     }
 
-    /// Requests the metrics up to `MAX_CLOSED` times, as long as the server closes the connection.
+    /// Requests the metrics again as long as the server closes the connection, up to the number of
+    /// attempts that the endpoint's history allows.
     async fn metrics_with_retries(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
-        for _ in 1..MAX_CLOSED {
-            let response = self.http_get(endpoint, METRICS).await;
+        let history = &self.shared.settings.metrics_history;
+        let mut attempts = 0;
+        loop {
+            let response = self.request_metrics(endpoint).await;
             if !response.as_ref().is_err_and(is_closed) {
                 return response;
             }
+
+            attempts += 1;
+            if attempts >= history.attempts(endpoint) {
+                history.record_closed(endpoint);
+                return response;
+            }
         }
-        self.http_get(endpoint, METRICS).await
+    }
+
+    async fn request_metrics(&self, endpoint: &Endpoint) -> Result<MetricsResponse> {
+        let response = self.http_get(endpoint, METRICS, StatusCode::OK).await?;
+        self.shared.settings.metrics_history.record_served(endpoint);
+        Ok(response)
     }
 
     /// Boxes [`Self::send_http_get`], so that dialling is compiled only in this crate.
@@ -136,11 +165,18 @@ impl Connection {
         &'a self,
         endpoint: &'a Endpoint,
         path: &'a str,
+        expected: StatusCode,
     ) -> BoxFuture<'a, Result<MetricsResponse>> {
-        Box::pin(self.send_http_get(endpoint, path))
+        Box::pin(self.send_http_get(endpoint, path, expected))
     }
 
-    async fn send_http_get(&self, endpoint: &Endpoint, path: &str) -> Result<MetricsResponse> {
+    /// Fails unless the response has the `expected` status.
+    async fn send_http_get(
+        &self,
+        endpoint: &Endpoint,
+        path: &str,
+        expected: StatusCode,
+    ) -> Result<MetricsResponse> {
         let unread = |stage, reason| unread(endpoint, stage, reason);
         let mut dialer = self.dialer()?;
         if let Some(tls) = dialer.tls.as_mut() {
@@ -172,17 +208,19 @@ impl Connection {
         match self.deadline_of_step().limit(read).await {
             None => Err(unread(Stage::Timeout, "no response in time".to_owned())),
             Some(Err(error)) => Err(unread(Stage::Transport, root_cause(&error))),
-            Some(Ok((StatusCode::OK, Err(error), _))) => Err(if error.is::<LengthLimitError>() {
+            Some(Ok((status, ..))) if status != expected => {
+                Err(unread(Stage::ServerRefusal, status.to_string()))
+            }
+            Some(Ok((_, Err(error), _))) => Err(if error.is::<LengthLimitError>() {
                 unread(Stage::ServerRefusal, TOO_LARGE.to_owned())
             } else {
                 unread(Stage::Transport, root_cause(error.as_ref()))
             }),
-            Some(Ok((StatusCode::OK, Ok(body), clock_difference))) => {
+            Some(Ok((_, Ok(body), clock_difference))) => {
                 let text = text_of(&body.to_bytes());
                 let text = text.map_err(|reason| unread(Stage::ServerRefusal, reason))?;
                 Ok(MetricsResponse { text, clock_difference })
             }
-            Some(Ok((status, ..))) => Err(unread(Stage::ServerRefusal, status.to_string())),
         }
     }
 }

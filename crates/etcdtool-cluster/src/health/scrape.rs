@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::{Connector, Deadline, Endpoint};
 use etcdtool_client::{Error, Result};
 use futures_util::future::join_all;
@@ -45,7 +46,7 @@ impl Scrape<'_> {
                 for ((address, _), result) in addresses.iter().zip(&results) {
                     match result {
                         Ok((id, metrics)) if *id == member.member.id => return Ok(metrics.clone()),
-                        Err(error) if endpoint == Ok(address) => return Err(Problem::from(error)),
+                        Err(error) if endpoint == Ok(address) => return Err(self.problem(error)),
                         _ => {}
                     }
                 }
@@ -61,6 +62,17 @@ impl Scrape<'_> {
         };
 
         members.iter().map(of_member).collect()
+    }
+
+    /// Why a member's own endpoint has not returned metrics. A port that serves only gRPC closes
+    /// the connection without a reason, so this adds the remedy.
+    fn problem(&self, error: &Error) -> Problem {
+        let mut problem = Problem::from(error);
+        let is_closed = error.causes().iter().any(|cause| cause.stage == Stage::Transport);
+        if is_closed && self.addresses.is_empty() {
+            problem.reason += "; if this port serves only gRPC, pass --metrics-url";
+        }
+        problem
     }
 
     /// Returns the member's metrics address, with a timeout if the command timeout does not apply.

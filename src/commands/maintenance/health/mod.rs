@@ -105,8 +105,9 @@ pub struct HealthArgs {
     from: Option<PathBuf>,
     /// Check only that one member responds, for a liveness probe
     ///
-    /// It also passes without a quorum, and while the member defragments its database.
-    #[arg(long, conflicts_with_all = ["ready", "fail_on", "exclude", "members", "exit_codes", "wait", "sample", "metrics_url", "deep", "backups", "save", "from"])]
+    /// It also passes without a quorum, and while the member defragments its database. The latter
+    /// needs the member's metrics, so add --metrics-url if the endpoint does not serve them.
+    #[arg(long, conflicts_with_all = ["ready", "fail_on", "exclude", "members", "exit_codes", "wait", "sample", "deep", "backups", "save", "from"])]
     live: bool,
     /// Peer URL of the member, for --live [default: port 2380 if the endpoint has 2379]
     ///
@@ -203,7 +204,8 @@ impl HealthArgs {
 pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if args.is_probe() {
         let probe = if args.live { Probe::Live } else { Probe::Ready };
-        return probe::run(probe, args.peer_url.as_deref(), cx, printer).await;
+        let metrics = args.metrics.endpoints()?;
+        return probe::run(probe, args.peer_url.as_deref(), &metrics, cx, printer).await;
     }
 
     printer.check::<HealthOutput>()?;

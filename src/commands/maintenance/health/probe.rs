@@ -20,12 +20,15 @@ pub(super) enum Probe {
     Ready,
 }
 
+const CORRUPT: &str = "the alarm CORRUPT is raised";
+
 /// The evidence for a good result, or the reason for a bad one.
 type Probed = std::result::Result<&'static str, String>;
 
 pub(super) async fn run(
     probe: Probe,
     peer_url: Option<&str>,
+    metrics_urls: &[Endpoint],
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
@@ -36,9 +39,10 @@ pub(super) async fn run(
         return Err(Error::usage(message).hint("set --endpoints to the member"));
     }
     let peer = peer_port(peer_url, cx)?;
-    let connection = cx.silent_connection();
+    let metrics = metrics_port(metrics_urls, cx)?;
+    let connection = cx.silent_connection().expecting_denials();
     let (name, result) = match probe {
-        Probe::Live => ("live", live(&connection, peer.as_ref()).await),
+        Probe::Live => ("live", live(&connection, peer.as_ref(), metrics.as_ref()).await),
         Probe::Ready => ("ready", ready(&connection).await),
     };
     match result {
@@ -78,10 +82,28 @@ fn peer_port(url: Option<&str>, cx: &Context) -> Result<Option<Connection>> {
     Ok(Some(cx.connector().connection_to([peer], cx.connector().deadline())))
 }
 
+/// A connection to the address in `--metrics-url`. Refuses several, because another member's
+/// defragmentation must not excuse this member.
+fn metrics_port(urls: &[Endpoint], cx: &Context) -> Result<Option<Connection>> {
+    match urls {
+        [] => Ok(None),
+        [_] => Ok(Some(cx.connector().connection_to(urls, cx.connector().deadline()))),
+        _ => {
+            let count = urls.len();
+            let message = format!("a probe is for one member, but there are {count} metrics URLs");
+            Err(Error::usage(message).hint("set --metrics-url to the member's own URL"))
+        }
+    }
+}
+
 /// The liveness probe. It also passes for two kinds of unresponsive member, because a restart would
 /// only make them start over: one that is defragmenting, and one that has just started and is
 /// waiting for a quorum. The latter accepts client connections but sends nothing.
-async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
+async fn live(
+    connection: &Connection,
+    peer: Option<&Connection>,
+    metrics: Option<&Connection>,
+) -> Probed {
     let busy_reason = async {
         sleep((connection.command_timeout() / 3).min(connection.dial_timeout() / 2)).await;
         match peer {
@@ -89,7 +111,7 @@ async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
                 "the member responds at its peer port only"
             }
             _ => {
-                connection.defragmentation().await;
+                metrics.unwrap_or(connection).defragmentation().await;
                 "the member is defragmenting"
             }
         }
@@ -103,17 +125,16 @@ async fn live(connection: &Connection, peer: Option<&Connection>) -> Probed {
 
 async fn ready(connection: &Connection) -> Probed {
     let status = maintenance::status(connection).await;
+    let is_etcd = !connection.is_kine().await;
     let mut has_status = false;
-    if !connection.is_kine().await
-        && let Some(status) = unless_refused(status)?
-    {
+    if is_etcd && let Some(status) = unless_refused(status)? {
         if status.leader == 0 {
             return Err("the member has no leader".to_owned());
         }
         // Like etcd's own /readyz, fail on any member's CORRUPT alarm, because the whole cluster
         // then refuses writes.
         if alarms(&status.errors).into_iter().any(|alarm| alarm.kind == AlarmKind::Corrupt) {
-            return Err("the alarm CORRUPT is raised".to_owned());
+            return Err(CORRUPT.to_owned());
         }
         has_status = true;
     }
@@ -122,7 +143,17 @@ async fn ready(connection: &Connection) -> Probed {
         connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
         Ok::<_, Error>(())
     };
-    let serves_reads = unless_refused(read.await)?.is_some();
+    // A refused status hides the alarm, so ask without a login. Do that beside the read, so that a
+    // slow response cannot use up the read's time.
+    let is_corrupt = async {
+        let within = connection.command_timeout() / 2;
+        is_etcd && !has_status && connection.reports_corruption(within).await
+    };
+    let (read, is_corrupt) = tokio::join!(read, is_corrupt);
+    if is_corrupt {
+        return Err(CORRUPT.to_owned());
+    }
+    let serves_reads = unless_refused(read)?.is_some();
 
     Ok(match (has_status, serves_reads) {
         (true, true) => "it has a leader and no CORRUPT alarm, and serves reads",

@@ -8,8 +8,8 @@ use rustix::process::Signal;
 
 use super::{expect, findings};
 use crate::support::{
-    Cluster, Members, Running, SLOW_ELECTIONS, both, free_url, in_parallel, newest, require_etcd,
-    run, signal, tool, versions, wait_for, words,
+    Cluster, Link, Members, Running, SLOW_ELECTIONS, both, free_url, in_parallel, newest,
+    offline_line, require_etcd, run, signal, tool, versions, wait_for, words,
 };
 
 /// Starts a load that runs until the return value is dropped.
@@ -101,6 +101,7 @@ fn closed_metrics_are_unknown_and_can_be_named() {
     let line = "health --sample 100ms -o json";
     let closed = member.tool(words(line)).run().expect(0);
     expect(&closed, "metrics", "unknown", "m1 returns no metrics: ");
+    expect(&closed, "metrics", "unknown", "pass --metrics-url");
     assert_eq!(closed.json()["verdict"], "healthy");
     let line = format!("{line} --metrics-url {metrics}");
     let open = member.tool(words(&line)).run().expect(0);
@@ -109,6 +110,21 @@ fn closed_metrics_are_unknown_and_can_be_named() {
     let other = Cluster::start(&newest(), 1, &[]);
     let wrong = run(&other, &line).expect(0);
     expect(&wrong, "metrics", "unknown", "no --metrics-url has them");
+}
+
+#[test]
+#[ignore = "needs: etcd 3.6 or later"]
+fn port_without_metrics_gets_ten_attempts_only_once() {
+    require_etcd(&[3, 6]);
+    let mut members = Members::planned(1);
+    let link = Link::new(&members.client_urls[0], Duration::ZERO, None);
+    let url = format!("http://{}", link.address());
+    let flags = ["--advertise-client-urls", &url, "--listen-client-http-urls", &free_url()];
+    members.start_one(0, &newest(), &flags);
+    members.tool(words("get k --wait-for-server 60s")).run().expect(0);
+
+    offline_line(&format!("defrag --endpoints {url}")).run().expect(0);
+    assert!(link.connections() < 30, "{} connections", link.connections());
 }
 
 #[test]

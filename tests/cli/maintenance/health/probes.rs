@@ -1,9 +1,14 @@
 //! `health --live` and `health --ready`.
 
+use std::thread::sleep;
+use std::time::Duration;
+
+use etcd_client::{AlarmAction, AlarmOptions, AlarmType};
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, Members, Program, in_parallel, offline_line, signal, versions, wait_for,
+    Action, Cluster, Members, Program, Proxy, Running, SlowDisk, block_on, connections, free_url,
+    in_parallel, metric, newest_since, offline_line, signal, versions, wait_for, words,
 };
 
 /// A probe of one member, without a user.
@@ -56,9 +61,56 @@ fn member_that_waits_for_a_majority_after_its_start_is_live() {
 }
 
 #[test]
+#[ignore = "slow: starts a member with strace"]
+fn defragmenting_member_with_a_grpc_port_is_live_with_its_metrics_url() {
+    let http = free_url();
+    let flag = format!("--listen-client-http-urls={http}");
+    let members = Members::start(&newest_since(&[3, 7]), 1, &[&flag]);
+    let _disk = SlowDisk::of_calls(members.pid(0), "renameat,renameat2", "600s");
+    let _defrag = Running::start(members.tool(["defrag"]));
+    wait_for("the defragmentation", || metric(&http, "etcd_disk_defrag_inflight") == 1.0);
+
+    members.tool(words("health --live --command-timeout 1s")).run().expect(6);
+    let live = format!("health --live --metrics-url {http}");
+    assert_eq!(members.tool(words(&live)).run().expect(0).stdout_text(), "live\n");
+}
+
+#[test]
+#[ignore = "slow: waits for a response that does not come"]
+fn corrupt_alarm_is_found_although_the_status_needs_a_login() {
+    let cluster = Cluster::start(&newest_since(&[3, 7]), 1, &["--auth"]);
+    let member = &cluster.endpoints[0];
+    let ready = |endpoint: &str| offline_line(&format!("health --ready --endpoints {endpoint}"));
+    ready(member).run().expect(0);
+
+    block_on(async {
+        let mut options = AlarmOptions::new();
+        options.with_member(0x77);
+        let mut client = connections(&cluster, 1)[0].maintenance().await.unwrap();
+        client.alarm(AlarmAction::Activate, AlarmType::Corrupt, Some(options)).await.unwrap();
+    });
+    let not_ready = ready(member).run().expect(6);
+    assert_eq!(not_ready.stdout_text(), "not ready: the alarm CORRUPT is raised\n");
+
+    // Without evidence of the alarm, the probe passes.
+    let (missing, _) = Proxy::replacing(member, b"/readyz", b"/absent");
+    let silent = Proxy::before_request_with(member, "/readyz", || sleep(Duration::from_secs(60)));
+    let unnamed = Proxy::filtering(member, |response, _| {
+        if let Some(start) = memchr::memmem::find(response, b"CORRUPT") {
+            response[start..start + 7].copy_from_slice(b"offline");
+        }
+        Action::Forward
+    });
+    for proxy in [missing, silent, unnamed] {
+        ready(&proxy.url()).run().expect(0);
+    }
+}
+
+#[test]
 fn probe_is_for_one_member() {
     for line in [
         "health --live --endpoints 127.0.0.1:1,127.0.0.1:2",
+        "health --live --endpoints 127.0.0.1:1 --metrics-url 127.0.0.1:2,127.0.0.1:3",
         "health --live --ready --endpoints 127.0.0.1:1",
         "health --ready --sample 1s --endpoints 127.0.0.1:1",
         "health --ready -o json --endpoints 127.0.0.1:1",

@@ -131,11 +131,12 @@ impl Compared<'_> {
     }
 
     fn network(&self, limit: Threshold) -> Option<Finding> {
-        if self.members.iter().any(is_slow_by_itself) {
-            return None;
-        }
         let own = self.member.confirmation_seconds?;
         let (time, partner) = self.round_trip()?;
+        if self.members.iter().any(|member| is_slow_by_itself(member, time)) {
+            return None;
+        }
+
         let level = if self.leads() {
             Level::Warn
         } else {
@@ -187,10 +188,11 @@ pub(crate) fn has_backlog(member: &Member) -> bool {
     status.is_ok_and(|it| it.raft_index.saturating_sub(it.raft_applied_index) > MAX_BACKLOG)
 }
 
-/// Whether something other than the network may be delaying the member's reads.
-fn is_slow_by_itself(member: &Member) -> bool {
+/// Whether something other than the network may be delaying the member's reads. A slow disk counts
+/// only if it can explain half of `round_trip`, because it would otherwise hide a slow network.
+fn is_slow_by_itself(member: &Member, round_trip: f64) -> bool {
     has_backlog(member)
         || (member.status.is_ok() && member.metrics.is_err())
         || CPU(member).is_some_and(|it| it >= DELAY.warning)
-        || MEAN_SYNC(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning)
+        || MEAN_SYNC(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning && it > round_trip / 2.0)
 }

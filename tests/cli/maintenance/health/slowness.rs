@@ -7,7 +7,8 @@ use std::time::Duration;
 
 use super::findings;
 use crate::support::{
-    Finished, Members, Proxy, SlowDisk, both, installed, newest, offline_line, wait_for, words,
+    Finished, Members, Proxy, SlowDisk, both, installed, newest, offline_line, require_etcd_flag,
+    wait_for, words,
 };
 
 fn has(health: &Finished, check: &str, level: &str, start: &str) -> bool {
@@ -16,8 +17,8 @@ fn has(health: &Finished, check: &str, level: &str, start: &str) -> bool {
 }
 
 /// Three members that reach each other through proxies, which call `wait` with the place of their
-/// member. m1 leads.
-fn relayed(wait: impl Fn(usize) + Clone + Send + 'static) -> Members {
+/// member. `flags` are for etcd. m1 leads.
+fn relayed(flags: &[&str], wait: impl Fn(usize) + Clone + Send + 'static) -> Members {
     let mut members = Members::planned(3);
     let listening = members.peer_urls.clone();
     for (place, url) in members.peer_urls.iter_mut().enumerate() {
@@ -25,7 +26,7 @@ fn relayed(wait: impl Fn(usize) + Clone + Send + 'static) -> Members {
         *url = Proxy::gated(url, move |_| wait(place)).url();
     }
     for (place, url) in listening.iter().enumerate() {
-        members.start_one(place, &newest(), &["--listen-peer-urls", url]);
+        members.start_one(place, &newest(), &[&["--listen-peer-urls", url], flags].concat());
     }
     for line in ["endpoint health", "move-leader m1"] {
         wait_for(line, || members.tool(words(line)).run().code == 0);
@@ -35,16 +36,23 @@ fn relayed(wait: impl Fn(usize) + Clone + Send + 'static) -> Members {
 
 #[test]
 #[ignore = "full, timed: incident"]
-fn slow_network_is_a_warning() {
+fn slow_network_is_a_warning_also_beside_a_disk_that_cannot_explain_it() {
+    require_etcd_flag("--unsafe-no-fsync");
     let is_slow = Arc::new(AtomicBool::new(false));
     let slows = Arc::clone(&is_slow);
-    let members = relayed(move |_| {
+    let members = relayed(&["--unsafe-no-fsync=false"], move |_| {
         if slows.load(Ordering::SeqCst) {
             sleep(Duration::from_millis(90));
         }
     });
     is_slow.store(true, Ordering::SeqCst);
     let health = members.tool(words("health --sample 3s -o json")).run();
+    assert!(has(&health, "network", "warn", "m1 needs about "), "{health}");
+
+    let _disk = SlowDisk::of(members.pid(2), "30ms");
+    let writes = || (0..12).for_each(|_| drop(members.tool(["put", "k", "v"]).run()));
+    let (health, ()) = both(|| members.tool(words("health --sample 4s -o json")).run(), writes);
+    assert!(has(&health, "disk", "note", "m3 needs "), "{health}");
     assert!(has(&health, "network", "warn", "m1 needs about "), "{health}");
 }
 
@@ -54,7 +62,7 @@ fn member_without_a_leader_does_not_count_the_requests_of_the_check() {
     let is_cut = Arc::new(AtomicBool::new(false));
     let cuts = Arc::clone(&is_cut);
     // A member receives on the connections that it has opened: m3 gets nothing from m1.
-    let members = relayed(move |place| {
+    let members = relayed(&[], move |place| {
         while place != 1 && cuts.load(Ordering::SeqCst) {
             sleep(Duration::from_millis(50));
         }

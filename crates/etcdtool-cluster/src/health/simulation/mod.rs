@@ -1,10 +1,11 @@
 //! A worse cluster never gets a better verdict: each test makes one value of one member worse, and
 //! its check must not go from failing to passing.
 //!
-//! Comparisons between members can improve by design, so there are two exceptions:
+//! Comparisons between members can improve by design, so there are three exceptions:
 //!
 //! - A follower's disk becomes slower, and the leader's disk no longer stands out.
 //! - The leader's round trip becomes longer, and explains a part of a follower's slow reads.
+//! - A disk becomes so slow that it can explain half of a round trip.
 //!
 //! A restart resets a member's metrics, which these tests leave out: if the only member that has
 //! counted many changes of the leader crashes too, that evidence is gone.
@@ -94,7 +95,7 @@ fn slower_syncs() {
 }
 
 #[test]
-fn longer_round_trips() {
+fn longer_round_trips_or_a_slower_disk_beside_them() {
     let new_case = |rng: &mut Rng| {
         let mut cluster = sound_cluster(rng);
         for machine in &mut cluster.0 {
@@ -102,12 +103,23 @@ fn longer_round_trips() {
             machine.has_probed = rng.u8(..4) == 0;
         }
         let mut case = Case::new(cluster, rng);
-        case.after.0[case.place].round_trip *= between(1.0, 20.0, rng);
+        let machine = &mut case.after.0[case.place];
+        if rng.bool() {
+            machine.round_trip *= between(1.0, 20.0, rng);
+        } else {
+            machine.syncs.fill(between(0.01, 0.3, rng));
+        }
         case
     };
-    let is_comparison =
-        |case: &Case, finding: &Finding| case.place == 0 && finding.message.ends_with("the leader");
-    assert_never_better(Check::Network, new_case, is_comparison);
+    let is_explained = |case: &Case, finding: &Finding| {
+        let changed = &case.after.0[case.place];
+        if changed.round_trip > case.before.0[case.place].round_trip {
+            return case.place == 0 && finding.message.ends_with("the leader");
+        }
+        let number: usize = finding.member.as_ref().unwrap()[1..].parse().unwrap();
+        changed.syncs[0] > case.after.0[number - 1].round_trip / 2.0
+    };
+    assert_never_better(Check::Network, new_case, is_explained);
 }
 
 #[test]

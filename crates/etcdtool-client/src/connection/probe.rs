@@ -10,7 +10,7 @@ use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
 use crate::connection::open_session::OpenSession;
-use crate::protocol::is_of_proxy;
+use crate::protocol::{RangeRequest, is_of_proxy};
 use crate::rpc::{self, Rpc};
 
 impl Connection {
@@ -48,6 +48,19 @@ impl Connection {
     pub async fn is_proxy(&self, within: Duration) -> bool {
         let list = self.ask_members(within).await;
         list.is_some_and(|list| is_of_proxy(&list))
+    }
+
+    /// Makes the leader exchange heartbeats with all members now, by sending a linearizable read.
+    /// Without a quorum, this waits until the deadline.
+    pub async fn trigger_heartbeats(&self) {
+        if self.connect().await.is_ok()
+            && let Some(live) = self.current()
+        {
+            let request = RangeRequest::for_health_key(false);
+            let deadline = self.deadline_of_step();
+            let read = live.session.ask::<_, ()>(rpc::RANGE, request, live.token.value, deadline);
+            let _ = read.await;
+        }
     }
 
     async fn ask_members(&self, within: Duration) -> Option<PbMemberListResponse> {

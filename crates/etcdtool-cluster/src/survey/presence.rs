@@ -1,6 +1,7 @@
 //! Distinguishes a member that is down from one that is only unreachable from here, by checking
 //! whether another member receives its messages.
 
+use std::convert::Infallible;
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, Stage};
@@ -14,8 +15,7 @@ use crate::links::CONNECTED;
 use crate::metrics::Sample;
 use crate::quorum::majority;
 
-/// etcd's default election timeout. The leader exchanges heartbeats with every other member ten
-/// times as often.
+/// etcd's default election timeout. A member that runs answers a heartbeat much sooner.
 const MAX_SILENCE: Duration = Duration::from_secs(1);
 const PAUSE: Duration = Duration::from_millis(120);
 
@@ -41,9 +41,10 @@ pub(super) async fn find(
         return (false, None);
     };
     let witness = Witness {
-        connection: connector.connection_to([endpoint.clone()], limit),
+        connection: connector.connection_to([endpoint.clone()], limit).expecting_denials(),
         leader,
         leads: member.id == leader,
+        is_learner: member.is_learner,
     };
 
     let voters = members.iter().filter(|it| !it.member.is_learner);
@@ -115,6 +116,7 @@ struct Witness {
     connection: Connection,
     leader: u64,
     leads: bool,
+    is_learner: bool,
 }
 
 impl Witness {
@@ -143,7 +145,12 @@ impl Witness {
             }
             Ok::<_, Error>(())
         };
-        limit.capped(self.connection.side_timeout(MAX_SILENCE)).limit(wait).await;
+        let limit = limit.capped(self.connection.side_timeout(MAX_SILENCE));
+        tokio::select! {
+            biased;
+            _ = limit.limit(wait) => {}
+            never = Box::pin(self.trigger_heartbeats()) => match never {},
+        }
 
         // Silence is evidence only if a second sample has arrived in time.
         let is_down = |id| !is_connected(id) || (has_second_sample && silent.contains(&id));
@@ -158,5 +165,15 @@ impl Witness {
             }
         };
         Ok((ids.iter().map(presence).collect(), first))
+    }
+
+    /// Causes heartbeats now, because with a long `--heartbeat-interval`, none may be due within
+    /// `MAX_SILENCE`. Never returns, so that it neither ends nor prolongs the sampling.
+    async fn trigger_heartbeats(&self) -> Infallible {
+        // A learner refuses the read, and would count it as a failed request.
+        if !self.is_learner {
+            self.connection.trigger_heartbeats().await;
+        }
+        std::future::pending().await
     }
 }

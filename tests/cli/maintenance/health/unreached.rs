@@ -49,6 +49,25 @@ fn accepted_members_hide_a_dead_voter_only_without_metrics_and_with_a_warning() 
 }
 
 #[test]
+#[ignore = "full: the election takes ten seconds"]
+fn unreached_member_is_up_although_heartbeats_are_rare() {
+    let mut members = Members::planned(3);
+    let unreachable = format!("--advertise-client-urls={}", free_url());
+    // m1 wins the election, because the others wait much longer.
+    let [short, long] = ["--election-timeout=10000", "--election-timeout=50000"];
+    for (place, flags) in [&[short][..], &[long], &[long, &unreachable]].into_iter().enumerate() {
+        members.start_one(place, &newest(), &[&["--heartbeat-interval=2000"], flags].concat());
+    }
+    wait_for("the members", || members.tool(words("endpoint health")).run().code == 0);
+
+    // A run that only waits for a heartbeat misses the next one, which is 2 seconds later.
+    let line = format!("member remove m2 --dry-run --endpoints {}", members.client_urls[0]);
+    for _ in 0..4 {
+        offline_line(&line).run().expect(0);
+    }
+}
+
+#[test]
 fn accepted_members_behind_the_grpc_proxy_get_a_warning() {
     let mut cluster = Cluster::start(&newest(), 1, &[]);
     let proxy = cluster.start_proxy(&newest(), &[]);

@@ -12,6 +12,7 @@ mod metrics;
 mod probes;
 mod slowness;
 mod sound;
+mod traces;
 mod unreached;
 mod unusual;
 mod voters;

@@ -75,6 +75,11 @@ pub(crate) struct Site {
 
 impl Site {
     pub(crate) fn start(layout: Layout, version: &Version) -> Self {
+        Self::start_with(layout, version, "")
+    }
+
+    /// Like `start`, with additional flags of etcd for m3.
+    pub(crate) fn start_with(layout: Layout, version: &Version, flags_of_m3: &str) -> Self {
         let size = if layout == Layout::Learner { 4 } else { 3 };
         let mut site = Self {
             members: Members::planned(size),
@@ -96,11 +101,11 @@ impl Site {
             };
             let is_old = layout == Layout::MixedVersions && place == 0;
             let version = if is_old { &installed(&[3, 6, 11]) } else { version };
-            site.start_member(
-                place,
-                version,
-                &format!("--advertise-client-urls={advertised}{tls}"),
-            );
+            let mut flags = format!("--advertise-client-urls={advertised}{tls}");
+            if place == 2 && !flags_of_m3.is_empty() {
+                flags = format!("{flags} {flags_of_m3}");
+            }
+            site.start_member(place, version, &flags);
         }
         site.flags = format!("--endpoints {}{credentials}", urls[..3].join(","));
         wait_for("all members", || site.run("endpoint health").code == 0);
@@ -141,6 +146,19 @@ impl Site {
     /// The value of a metric of a member that runs.
     pub(crate) fn metric(&self, place: usize, name: &str) -> f64 {
         metric(&self.metrics_urls[place], name)
+    }
+
+    /// The sum over all members of the series that contain each of these texts.
+    pub(crate) fn sum_of_metric(&self, texts: &[&str]) -> f64 {
+        let mut sum = 0.0;
+        for url in &self.metrics_urls {
+            for line in metrics(url).lines() {
+                if texts.iter().all(|text| line.contains(text)) {
+                    sum += line.rsplit(' ').next().unwrap().parse::<f64>().unwrap();
+                }
+            }
+        }
+        sum
     }
 
     /// The ID of a member that runs, in hex.

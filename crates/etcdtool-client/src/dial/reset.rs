@@ -5,6 +5,7 @@
 //! connections are closed as usual, because balancers log resets.
 
 use std::io;
+use std::net::Shutdown;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::task::{Context, Poll};
@@ -18,6 +19,16 @@ use tokio::net::TcpStream;
 struct Socket {
     stream: TcpStream,
     unanswered_writes: usize,
+}
+
+impl Drop for Socket {
+    /// Sends EOF first, because a close with unread data is a reset, too. etcd would log that as a
+    /// rejected connection if a dial is abandoned in its handshake, as when another was faster.
+    fn drop(&mut self) {
+        if self.unanswered_writes == 0 {
+            let _ = SockRef::from(&self.stream).shutdown(Shutdown::Write);
+        }
+    }
 }
 
 fn lock(socket: &Mutex<Socket>) -> MutexGuard<'_, Socket> {
@@ -104,5 +115,25 @@ impl AsyncWrite for ResettingStream {
 
     fn is_write_vectored(&self) -> bool {
         true
+    }
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+    use tokio::net::TcpListener;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn server_reads_eof_although_the_client_has_left_data_unread() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let client = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
+        let (mut server, _) = listener.accept().await.unwrap();
+        server.write_all(b"hello").await.unwrap();
+        client.peek(&mut [0]).await.unwrap();
+
+        drop(ResettingStream::new(client));
+        assert_eq!(server.read(&mut [0]).await.unwrap(), 0);
     }
 }

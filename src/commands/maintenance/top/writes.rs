@@ -69,7 +69,10 @@ impl<'c> WriteCounter<'c> {
             self.fail("no voter is healthy".to_owned());
             return;
         }
+        // Users for monitoring often may not read all keys, and each interval would look up their
+        // roles again.
         let connection = self.cx.connector().connection_to(endpoints, Deadline::never());
+        let connection = connection.expecting_denials();
         let reporter = self.cx.reporter().clone();
         let mut watcher = Watcher::new(connection, reporter, RetryPolicy::BRIEFLY);
         watcher.add(WatchRequest {

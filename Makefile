@@ -25,6 +25,7 @@ slow-servers: minio
 	scripts/downloads/get-azurite
 
 servers: etcd slow-servers ## Install all servers that tests run: etcd and kine need Go, the others micromamba
+	scripts/install-tools test-full
 	scripts/downloads/get-kine
 
 build: build-tools ## Build the release binary

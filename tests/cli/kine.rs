@@ -1,5 +1,8 @@
 //! kine, the server of k3s and k0s: a version that lists only directories, and a later one.
 
+mod order;
+mod txn;
+
 use std::process::{Child, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -22,11 +25,15 @@ struct Kine {
 
 impl Kine {
     fn start(version: &str) -> Self {
+        Self::start_in(version, tempfile::tempdir().unwrap())
+    }
+
+    /// Starts on the file `state.db` in this folder, which kine creates if it is missing.
+    fn start_in(version: &str, folder: TempDir) -> Self {
         let program = in_target(&format!("kine/{version}/kine"));
         if !program.exists() {
             skip("needs kine, which `make servers` builds with Go");
         }
-        let folder = tempfile::tempdir().unwrap();
         let endpoint = format!("unix://{}/kine.sock", folder.path().display());
         let process = spawn(|command| {
             command
@@ -62,9 +69,13 @@ impl Kine {
         put.json()["header"]["revision"].as_i64().unwrap()
     }
 
+    fn mod_revision(&self, key: &str) -> i64 {
+        self.run(&format!("get {key} -o json")).json()["kvs"][0]["mod_revision"].as_i64().unwrap()
+    }
+
     /// Deletes a key as the API server does.
     fn delete(&self, key: &str) {
-        let revision = &self.run(&format!("get {key} -o json")).json()["kvs"][0]["mod_revision"];
+        let revision = self.mod_revision(key);
         let txn = format!("mod(\"{key}\") = \"{revision}\"\n\ndel {key}\n\nget {key}\n\n");
         self.tool("txn").stdin(txn).run().expect(0);
     }
@@ -77,8 +88,10 @@ impl Drop for Kine {
     }
 }
 
+const VERSIONS: [&str; 2] = ["0.14", "0.17"];
+
 fn each(test: impl Fn(&Kine) + Sync) {
-    in_parallel(&["0.14", "0.17"], |version| test(&Kine::start(version)));
+    in_parallel(&VERSIONS, |version| test(&Kine::start(version)));
 }
 
 #[test]

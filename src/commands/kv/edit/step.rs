@@ -278,10 +278,14 @@ pub(super) async fn put_if_unchanged(
     value: &[u8],
     connection: &Connection,
 ) -> Result<PutOutput> {
+    // kine lacks `ignore_lease`, so it gets the lease that was read. etcd does not, because naming
+    // a lease can require permission to write all keys of that lease.
+    let ignore_lease = exists(current) && !connection.may_be_kine();
     let request = PutRequest {
         key: current.key.clone(),
         value: value.to_vec(),
-        ignore_lease: exists(current),
+        lease: if ignore_lease { 0 } else { current.lease },
+        ignore_lease,
         ..PutRequest::default()
     };
     let unchanged = CompareTarget::ModRevision(current.mod_revision);

@@ -1,19 +1,25 @@
 //! Support for kine, which serves part of etcd's API from an SQL database for k3s and k0s.
 //!
 //! kine silently gives wrong answers to some reads and writes. This module emulates them with
-//! requests that kine supports, so commands need no special cases. The check for kine runs only
-//! after a response without a cluster ID, or after an unsupported call, so etcd gets no extra call.
+//! requests that kine supports, so commands need no special cases. The check for kine runs after a
+//! response without a cluster ID, after an unsupported call, and before the few writes that kine
+//! would get wrong. So etcd rarely gets an extra call.
 
+mod bounds;
+mod listing;
+mod page;
 mod put;
 mod range;
+mod txn;
 
 use bytes::Bytes;
-use etcd_client::proto::{PbMemberListResponse, PbTxnRequest};
-use futures_util::stream;
+use etcd_client::proto::PbMemberListResponse;
+use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use http::{HeaderMap, HeaderValue, Response};
 use http_body::Frame;
 use http_body_util::StreamBody;
 use prost::Message;
+use tonic::Code;
 use tonic::body::Body;
 
 use crate::Error;
@@ -41,12 +47,27 @@ pub fn missing_in_kine(doing: &str, endpoint: Option<String>) -> Error {
 }
 
 impl Connection {
+    /// Whether the server can be kine, judged without a request: no response has had a cluster ID.
+    /// False in the drop-in.
+    pub fn may_be_kine(&self) -> bool {
+        self.is_native() && !self.shared.cluster.is_known()
+    }
+
     /// Whether the connected server is kine. False before the first call, and in the drop-in.
     pub async fn is_kine(&self) -> bool {
-        let may_be_kine = self.is_native() && !self.shared.cluster.is_known();
+        self.ask_if_kine().await.unwrap_or(false)
+    }
+
+    /// Like [`Self::is_kine`], but connects first, and fails if the server does not respond.
+    async fn connects_to_kine(&self, rpc: Rpc) -> Result<bool> {
+        self.live(rpc, &self.endpoints()).await?;
+        self.ask_if_kine().await
+    }
+
+    async fn ask_if_kine(&self) -> Result<bool> {
         let live = match self.current() {
-            Some(live) if may_be_kine => live,
-            _ => return self.is_known_as_kine(),
+            Some(live) if self.may_be_kine() => live,
+            _ => return Ok(self.is_known_as_kine()),
         };
         let ask = async || {
             let request = MemberListRequest::default();
@@ -54,11 +75,11 @@ impl Connection {
             let listed =
                 live.session.ask(rpc::MEMBER_LIST, request, token, self.deadline_of_step());
             match Box::pin(listed).await {
-                Err(error) if !error.is_refusal() => Err(error),
+                Err(error) if !error.is_refusal() => Err(*error),
                 listed => Ok(listed.is_ok_and(|list| is_of_kine(&list))),
             }
         };
-        self.shared.is_kine.get_or_try_init(ask).await.is_ok_and(|it| *it)
+        self.shared.is_kine.get_or_try_init(ask).await.copied()
     }
 
     fn is_known_as_kine(&self) -> bool {
@@ -81,24 +102,33 @@ impl Connection {
             }
         }
 
-        let is_adapted = [rpc::RANGE.path, rpc::RANGE_STREAM.path, rpc::PUT.path]
-            .contains(&rpc.path)
+        let message = body.get(rpc::FRAME_HEAD..).unwrap_or_default();
+        let is_read = [rpc::RANGE.path, rpc::RANGE_STREAM.path].contains(&rpc.path)
             || rpc == rpc::READING_TXN;
+        let is_adapted = is_read || rpc.path == rpc::PUT.path;
         let mut was_applied = false;
         if !(is_adapted && self.is_known_as_kine()) {
-            let sent = send.await;
+            let sent = if rpc.path == rpc::TXN.path && self.may_be_kine() {
+                Box::pin(self.send_txn(rpc, message, send)).await
+            } else {
+                send.await
+            };
             was_applied = sent.is_ok();
-            let is_refused = sent.as_ref().is_err_and(|it| it.is(ServerError::Unsupported));
-            let may_need_emulation = is_refused || (is_adapted && was_applied);
+            let may_need_emulation = match &sent {
+                Ok(_) => is_adapted,
+                // kine's database can refuse the bounds of a range that the emulation can read.
+                Err(error) => {
+                    error.is(ServerError::Unsupported) || (is_read && is_database_error(error))
+                }
+            };
             if !may_need_emulation || !self.is_kine().await {
                 return sent;
             }
         }
 
-        let message = body.get(rpc::FRAME_HEAD..).unwrap_or_default();
         match Box::pin(self.answer_for_kine(rpc, message, was_applied)).await {
             Err(error) if error.is(ServerError::Unsupported) => Err(self.missing(rpc)),
-            answer => Ok(response_of(&answer?)),
+            answer => answer,
         }
     }
 
@@ -107,22 +137,22 @@ impl Connection {
         rpc: Rpc,
         request: &[u8],
         was_applied: bool,
-    ) -> Result<Vec<u8>> {
-        let malformed = |error: prost::DecodeError| {
-            CallError::local(rpc, Failure::Unreadable(error.to_string()))
-        };
-        Ok(if rpc.path == rpc::RANGE.path {
-            let request = Message::decode(request).map_err(malformed)?;
-            self.range_of_kine(request).await?.encode_to_vec()
+    ) -> Result<Response<Body>> {
+        if rpc.path == rpc::RANGE_STREAM.path {
+            let messages = self.stream_of_kine(decode(rpc, request)?).await?;
+            return Ok(streamed_response_of(messages.map_ok(|it| framed(&it.encode_to_vec()))));
+        }
+
+        let message = if rpc.path == rpc::RANGE.path {
+            self.range_of_kine(decode(rpc, request)?).await?.encode_to_vec()
         } else if rpc == rpc::READING_TXN {
-            let request = PbTxnRequest::decode(request).map_err(malformed)?;
-            self.ranges_of_kine(request).await?.encode_to_vec()
+            self.ranges_of_kine(decode(rpc, request)?).await?.encode_to_vec()
         } else if rpc == rpc::PUT {
-            let request = Message::decode(request).map_err(malformed)?;
-            self.put_to_kine(request, was_applied).await?.encode_to_vec()
+            self.put_to_kine(decode(rpc, request)?, was_applied).await?.encode_to_vec()
         } else {
             return Err(self.missing(rpc));
-        })
+        };
+        Ok(response_of(&message))
     }
 
     fn missing(&self, rpc: Rpc) -> CallError {
@@ -141,11 +171,31 @@ impl Connection {
     }
 }
 
-fn response_of(message: &[u8]) -> Response<Body> {
+/// Whether the error can come from kine's database. kine passes those on without a code.
+fn is_database_error(error: &CallError) -> bool {
+    matches!(&error.failure, Failure::Status(status) if status.code() == Code::Unknown)
+        && error.server_error().is_none()
+}
+
+fn decode<M: Message + Default>(rpc: Rpc, message: &[u8]) -> Result<M> {
+    M::decode(message)
+        .map_err(|error| CallError::local(rpc, Failure::Unreadable(error.to_string())))
+}
+
+fn framed(message: &[u8]) -> Bytes {
     let length = u32::try_from(message.len()).unwrap_or(u32::MAX);
-    let framed = Bytes::from([&[0], &length.to_be_bytes()[..], message].concat());
+    Bytes::from([&[0], &length.to_be_bytes()[..], message].concat())
+}
+
+fn response_of(message: &[u8]) -> Response<Body> {
+    streamed_response_of(stream::iter([Ok(framed(message))]))
+}
+
+fn streamed_response_of(
+    messages: impl Stream<Item = Result<Bytes>> + Send + 'static,
+) -> Response<Body> {
     let mut trailers = HeaderMap::new();
     trailers.insert("grpc-status", HeaderValue::from_static("0"));
-    let frames = [Frame::data(framed), Frame::trailers(trailers)];
-    Response::new(Body::new(StreamBody::new(stream::iter(frames.map(Ok::<_, CallError>)))))
+    let frames = messages.map_ok(Frame::data).chain(stream::iter([Ok(Frame::trailers(trailers))]));
+    Response::new(Body::new(StreamBody::new(frames)))
 }

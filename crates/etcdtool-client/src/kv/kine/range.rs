@@ -1,124 +1,119 @@
-//! Reads from kine. It neither sorts nor filters, and before 0.16.3 it lists only the keys of a
-//! directory: those with a prefix that ends with `/`. Any other range is empty.
+//! Emulates etcd's reads. kine lists a wider range, which is filtered, sorted and limited here.
 
 use std::cmp::Ordering;
 
-use bytes::Bytes;
 use etcd_client::proto::{
-    PbKeyValue, PbRangeResponse, PbResponseOp, PbTxnOpRequest, PbTxnOpResponse, PbTxnRequest,
-    PbTxnResponse,
+    PbKeyValue, PbRangeResponse, PbRangeStreamResponse, PbResponseOp, PbTxnOpRequest,
+    PbTxnOpResponse, PbTxnRequest, PbTxnResponse,
 };
 use etcd_client::{SortOrder, SortTarget};
+use futures_util::{Stream, stream};
 use prost::Message;
 
 use super::Result;
-use crate::Error;
-use crate::base::error::{ServerError, Stage};
+use super::listing::{Entry, PAGE};
+use super::page::Counted;
 use crate::connection::Connection;
-use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;
 use crate::protocol::RangeRequest;
 use crate::rpc;
 
-const PAGE: i64 = 500;
-const PAGE_WITHOUT_VALUES: i64 = 10_000;
-/// Bounds that cover all keys. They are text, because kine's databases store keys as text.
-const FIRST: &str = "\u{1}";
-const END: &str = "\u{10ffff}";
+/// The keys of a response in their final order.
+struct Selection {
+    listed: Counted,
+    entries: std::vec::IntoIter<Entry>,
+    /// Whether the values still have to be read.
+    lacks_values: bool,
+    count: usize,
+    more: bool,
+}
+
+impl Selection {
+    /// Removes the first `size` keys, and returns them as a response.
+    async fn take(&mut self, size: usize, connection: &Connection) -> Result<PbRangeResponse> {
+        let mut entries: Vec<_> = self.entries.by_ref().take(size).collect();
+        if self.lacks_values {
+            connection.read_values(&self.listed, &mut entries).await?;
+        }
+        Ok(PbRangeResponse {
+            header: Some(self.listed.header),
+            kvs: entries.into_iter().map(|entry| entry.kv).collect(),
+            more: self.more,
+            count: i64::try_from(self.count).unwrap_or(i64::MAX),
+        })
+    }
+}
 
 impl Connection {
-    /// Widens `range` to one that kine can list and watch.
-    pub(crate) async fn range_for_kine(&self, range: &KeyRange) -> Result<KeyRange> {
-        let key = range.key();
-        if range.is_single() {
-            return Ok(range.clone());
+    pub(super) async fn range_of_kine(&self, request: RangeRequest) -> Result<PbRangeResponse> {
+        if request.range_end.is_empty()
+            && let Some(response) = self.key_of_kine(&request).await?
+        {
+            return Ok(response);
         }
-        let slashes = key.iter().enumerate().filter(|(_, byte)| **byte == b'/');
-        let directories =
-            slashes.filter_map(|(index, _)| Some(KeyRange::prefix(key.get(..=index)?)));
-        if let Some(directory) = directories.rev().find(|it| it.includes(range)) {
-            return Ok(directory);
-        }
-        // kine always has keys of its own, so an empty result means that it cannot list this range.
-        let all = KeyRange::between(FIRST, END);
-        if !self.page(&all, all.key(), 0, 1, true).await?.kvs.is_empty() {
-            return Ok(all);
-        }
-        let reason = "the server is kine before 0.16.3, which cannot list this range";
-        let error = Error::failed("reading keys failed")
-            .cause(Stage::ServerRefusal, self.endpoint(), reason)
-            .hint("use a prefix that has a /: all keys of Kubernetes have the prefix /");
-        Err(CallError::local(rpc::RANGE, Failure::Settings(error)))
+        self.select(&request).await?.take(usize::MAX, self).await
     }
 
-    pub(super) async fn range_of_kine(&self, request: RangeRequest) -> Result<PbRangeResponse> {
+    /// Emulates `RangeStream`, so that a scan lists the keys only once for all further values.
+    pub(super) async fn stream_of_kine(
+        &self,
+        request: RangeRequest,
+    ) -> Result<impl Stream<Item = Result<PbRangeStreamResponse>> + use<>> {
+        let selection = self.select(&request).await?;
+        Ok(stream::try_unfold(Some((selection, self.clone())), |state| async move {
+            let Some((mut selection, connection)) = state else {
+                return Ok(None);
+            };
+            let response = selection.take(PAGE, &connection.with_command_timeout()).await?;
+            let has_more = !selection.entries.as_slice().is_empty();
+            let message = PbRangeStreamResponse { range_response: Some(response) };
+            Ok(Some((message, has_more.then_some((selection, connection)))))
+        }))
+    }
+
+    /// Reads a single key. Returns `None` if kine has returned another key, because it can match
+    /// keys without regard to case, or as a pattern.
+    async fn key_of_kine(&self, request: &RangeRequest) -> Result<Option<PbRangeResponse>> {
+        let key = KeyRange::single(request.key.clone());
+        let keys_only = request.keys_only || request.count_only;
+        let mut response = self.page(&key, key.key(), request.revision, 0, keys_only).await?;
+        if response.kvs.iter().any(|kv| kv.key != key.key()) {
+            return Ok(None);
+        }
+
+        response.kvs.retain(|kv| !request.count_only && is_within_bounds(kv, request));
+        if keys_only {
+            response.kvs.iter_mut().for_each(|kv| kv.value.clear());
+        }
+        Ok(Some(response))
+    }
+
+    async fn select(&self, request: &RangeRequest) -> Result<Selection> {
         let range = KeyRange::between(request.key.clone(), request.range_end.clone());
-        let listed = self.range_for_kine(&range).await?;
-        if request.count_only && listed == range && !range.is_single() {
-            let count =
-                RangeRequest { count_only: true, ..plain(&range, range.key(), request.revision) };
-            return self.ask_kine(rpc::RANGE, count).await;
-        }
+        let listed = self.count_around(&range, request.revision).await?;
+        let mut entries = self.list_all(&listed).await?;
 
-        let is_sorted = request.sort_target != 0 || request.sort_order == SortOrder::Descend as i32;
+        entries.retain(|entry| range.contains(&entry.kv.key));
+        entries.sort_by(|one, other| one.kv.key.cmp(&other.kv.key));
+        entries.dedup_by(|one, other| one.kv.key == other.kv.key);
+        let count = entries.len();
+        entries.retain(|entry| !request.count_only && is_within_bounds(&entry.kv, request));
+
+        let is_sorted_by_value = request.sort_target == SortTarget::Value as i32;
+        if is_sorted_by_value {
+            self.read_values(&listed, &mut entries).await?;
+        }
+        entries.sort_by(|one, other| order(&one.kv, &other.kv, request));
+
         let limit = usize::try_from(request.limit).ok().filter(|it| *it > 0).unwrap_or(usize::MAX);
-        let needs_values = !request.keys_only || request.sort_target == SortTarget::Value as i32;
-        let mut result = PbRangeResponse::default();
-        let mut start = range.key().max(listed.key()).to_vec();
-        let mut revision = request.revision;
-
-        loop {
-            let is_full = request.count_only || !is_sorted && result.kvs.len() >= limit;
-            let keys_only = is_full || !needs_values;
-            let size = if keys_only { PAGE_WITHOUT_VALUES } else { PAGE };
-            let page = self.page(&listed, &start, revision, size, keys_only).await?;
-            // Before 0.16.3, kine matches a key as a case-insensitive pattern, so retry as a range
-            // if other keys came back.
-            if range.is_single() && page.kvs.iter().any(|kv| kv.key != range.key()) {
-                let range_end = [range.key(), b"\0"].concat().into();
-                return Box::pin(self.range_of_kine(RangeRequest { range_end, ..request })).await;
-            }
-
-            let header = *result.header.get_or_insert(page.header.unwrap_or_default());
-            if revision <= 0 {
-                revision = header.revision;
-            }
-
-            let mut has_more = false;
-            for kv in page.kvs {
-                // Skip keys already seen, because before 0.16.3 kine ignores the null byte at the
-                // end of the start key.
-                if kv.key < start {
-                    continue;
-                }
-                if !range.contains(&kv.key) {
-                    has_more = false;
-                    break;
-                }
-                start = [&kv.key, &b"\0"[..]].concat();
-                has_more = page.more;
-                result.count += 1;
-                if !request.count_only && is_within_bounds(&kv, &request) {
-                    result.more |= !is_sorted && result.kvs.len() >= limit;
-                    if !result.more {
-                        result.kvs.push(kv);
-                    }
-                }
-            }
-            if !has_more {
-                break;
-            }
-        }
-
-        result.kvs.sort_by(|one, other| order(one, other, &request));
-        result.more |= result.kvs.len() > limit;
-        result.kvs.truncate(limit);
+        let more = entries.len() > limit;
+        entries.truncate(limit);
         if request.keys_only {
-            for kv in &mut result.kvs {
-                kv.value.clear();
-            }
+            entries.iter_mut().for_each(|entry| entry.kv.value.clear());
         }
-        Ok(result)
+
+        let lacks_values = !request.keys_only && !is_sorted_by_value;
+        Ok(Selection { listed, entries: entries.into_iter(), lacks_values, count, more })
     }
 
     /// Emulates a read-only transaction by running its reads one by one.
@@ -141,38 +136,6 @@ impl Connection {
             result.responses.push(PbResponseOp { response });
         }
         Ok(result)
-    }
-
-    /// The keys of a range that kine can list, from `start` on.
-    pub(super) async fn page(
-        &self,
-        range: &KeyRange,
-        start: &[u8],
-        revision: i64,
-        size: i64,
-        keys_only: bool,
-    ) -> Result<PbRangeResponse> {
-        let request = |keys_only| RangeRequest {
-            limit: if range.is_single() { 0 } else { size },
-            keys_only,
-            ..plain(range, start, revision)
-        };
-        match self.ask_kine(rpc::RANGE, request(keys_only)).await {
-            // kine before 0.14 does not support `keys_only`, so read the values too.
-            Err(error) if keys_only && error.is(ServerError::Unsupported) => {
-                self.ask_kine(rpc::RANGE, request(false)).await
-            }
-            page => page,
-        }
-    }
-}
-
-fn plain(range: &KeyRange, start: &[u8], revision: i64) -> RangeRequest {
-    RangeRequest {
-        key: Bytes::copy_from_slice(start),
-        range_end: Bytes::copy_from_slice(range.end().unwrap_or_default()),
-        revision,
-        ..RangeRequest::default()
     }
 }
 

@@ -1,0 +1,98 @@
+//! The ranges that kine can list. Its database compares keys by its own collation, so only the
+//! bounds of a directory, a prefix that ends with `/`, enclose the same keys as in etcd. Before
+//! 0.16.3, any other range is empty.
+
+use super::Result;
+use super::page::{Counted, missing_keys};
+use crate::Error;
+use crate::base::error::Stage;
+use crate::connection::Connection;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::kv::KeyRange;
+use crate::rpc;
+
+/// Bounds around the usual keys, which work with every database and collation.
+const LATIN: (&[u8], &[u8]) = (b"\x01", &[b'z'; 16]);
+/// Bounds around all ASCII. They enclose nothing in a collation that ignores control characters.
+const ASCII: (&[u8], &[u8]) = (b"\x01", b"\x7f\x7f");
+/// Bounds around all text. MySQL refuses them, because it stores keys as ASCII.
+const TEXT: (&[u8], &[u8]) = (b"\x01", "\u{10ffff}".as_bytes());
+/// Bounds around binary keys too, which only SQLite stores.
+const BINARY: (&[u8], &[u8]) = (b"\0", &[0xff; 16]);
+
+impl Connection {
+    /// Widens `range` to one that kine can watch.
+    pub(crate) async fn range_for_kine(&self, range: &KeyRange) -> Result<KeyRange> {
+        if range.is_single() {
+            return Ok(range.clone());
+        }
+        if let Some(directory) = directory_around(range) {
+            return Ok(directory);
+        }
+
+        self.require_any_range().await?;
+        Ok(KeyRange::between(TEXT.0, TEXT.1))
+    }
+
+    /// Widens `range` to one that kine can list, and counts its keys.
+    pub(super) async fn count_around(&self, range: &KeyRange, revision: i64) -> Result<Counted> {
+        if let Some(directory) = directory_around(range)
+            && !self.ignores_slashes().await?
+        {
+            return self.count_in_kine(directory, revision).await;
+        }
+
+        // kine counts all keys without bounds, but lists them only at once and at the current
+        // revision. So look for bounds that enclose as many keys.
+        self.require_any_range().await?;
+        let all = self.count_in_kine(KeyRange::prefix(""), revision).await?;
+        let mut most = 0;
+        for (first, end) in [LATIN, ASCII, TEXT, BINARY] {
+            match self.count_in_kine(KeyRange::between(first, end), all.revision).await {
+                Ok(counted) if counted.keys >= all.keys => {
+                    return Ok(Counted { header: all.header, ..counted });
+                }
+                Ok(counted) => most = most.max(counted.keys),
+                Err(error) if super::is_database_error(&error) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        Err(missing_keys(all.keys, most, self.endpoint()))
+    }
+
+    /// Whether kine is older than 0.16.3. It always has keys of its own, so an empty result means
+    /// that it cannot list the range.
+    pub(super) async fn lists_only_directories(&self) -> Result<bool> {
+        let counted = self.count_in_kine(KeyRange::between(LATIN.0, LATIN.1), 0).await?;
+        Ok(counted.keys == 0)
+    }
+
+    /// Whether the database sorts as if keys had no `/`, as PostgreSQL does with glibc's locales.
+    /// The keys of a directory are then outside of its bounds, and kine's own key
+    /// `/registry/health` is within these.
+    async fn ignores_slashes(&self) -> Result<bool> {
+        let range = KeyRange::between("/registryhealtg", "/registryhealti");
+        Ok(self.count_in_kine(range, 0).await?.keys > 0)
+    }
+
+    async fn require_any_range(&self) -> Result<()> {
+        if !self.lists_only_directories().await? {
+            return Ok(());
+        }
+
+        let reason = "the server is kine before 0.16.3, which cannot list this range";
+        let error = Error::failed("reading keys failed")
+            .cause(Stage::ServerRefusal, self.endpoint(), reason)
+            .hint("use a prefix that has a /: all keys of Kubernetes have the prefix /");
+        Err(CallError::local(rpc::RANGE, Failure::Settings(error)))
+    }
+}
+
+/// The smallest directory that includes `range`.
+fn directory_around(range: &KeyRange) -> Option<KeyRange> {
+    // Stop before a `^`, because kine before 0.16.3 takes it for an escape character.
+    let key = range.key().split(|byte| *byte == b'^').next()?;
+    let slashes = key.iter().enumerate().filter(|(_, byte)| **byte == b'/');
+    let directories = slashes.filter_map(|(index, _)| Some(KeyRange::prefix(key.get(..=index)?)));
+    directories.rev().find(|it| it.includes(range))
+}

@@ -1,0 +1,78 @@
+//! The two reads that are sent to kine as they are: a page of keys, and a count.
+
+use bytes::Bytes;
+use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
+
+use super::Result;
+use crate::Error;
+use crate::base::error::{ServerError, Stage};
+use crate::connection::Connection;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::kv::KeyRange;
+use crate::protocol::RangeRequest;
+use crate::rpc;
+
+/// kine's own count of a range.
+pub(super) struct Counted {
+    pub(super) range: KeyRange,
+    /// The revision at which the keys were counted.
+    pub(super) revision: i64,
+    pub(super) header: PbResponseHeader,
+    pub(super) keys: usize,
+}
+
+impl Connection {
+    /// The keys of a range that kine can list, from `start` on, in the order of its database.
+    pub(super) async fn page(
+        &self,
+        range: &KeyRange,
+        start: &[u8],
+        revision: i64,
+        size: usize,
+        keys_only: bool,
+    ) -> Result<PbRangeResponse> {
+        let request = |keys_only| RangeRequest {
+            limit: i64::try_from(size).unwrap_or(i64::MAX),
+            keys_only,
+            ..plain(range, start, revision)
+        };
+        match self.ask_kine(rpc::RANGE, request(keys_only)).await {
+            // kine before 0.14 does not support `keys_only`, so read the values too.
+            Err(error) if keys_only && error.is(ServerError::Unsupported) => {
+                self.ask_kine(rpc::RANGE, request(false)).await
+            }
+            page => page,
+        }
+    }
+
+    /// Counts the keys of a range that kine can list. The revision 0 stands for the current one.
+    pub(super) async fn count_in_kine(&self, range: KeyRange, revision: i64) -> Result<Counted> {
+        let request = RangeRequest { count_only: true, ..plain(&range, range.key(), revision) };
+        let response: PbRangeResponse = self.ask_kine(rpc::RANGE, request).await?;
+        let header = response.header.unwrap_or_default();
+        Ok(Counted {
+            range,
+            revision: if revision > 0 { revision } else { header.revision },
+            header,
+            keys: usize::try_from(response.count).unwrap_or_default(),
+        })
+    }
+}
+
+/// The error for a read that would lack keys.
+pub(super) fn missing_keys(counted: usize, listed: usize, endpoint: Option<String>) -> CallError {
+    let reason = format!("kine counted {counted} keys, but listed only {listed}");
+    let error = Error::failed("reading keys failed")
+        .cause(Stage::ServerRefusal, endpoint, reason)
+        .hint("try a longer prefix that ends with /, and check kine's log and its database");
+    CallError::local(rpc::RANGE, Failure::Settings(error))
+}
+
+fn plain(range: &KeyRange, start: &[u8], revision: i64) -> RangeRequest {
+    RangeRequest {
+        key: Bytes::copy_from_slice(start),
+        range_end: Bytes::copy_from_slice(range.end().unwrap_or_default()),
+        revision,
+        ..RangeRequest::default()
+    }
+}

@@ -1,0 +1,217 @@
+//! Transactions on kine. It recognises those of the API server by their shape alone, and ignores
+//! most of their keys and options.
+
+use etcd_client::CompareOp;
+use etcd_client::proto::{
+    PbCompare, PbKeyValue, PbRangeResponse, PbResponseOp, PbTargetUnion, PbTxnOpRequest,
+    PbTxnOpResponse, PbTxnRequest, PbTxnResponse,
+};
+use http::Response;
+use http_body_util::BodyExt;
+use prost::Message;
+use tonic::body::Body;
+
+use super::{Result, decode, response_of};
+use crate::Error;
+use crate::base::error::{ServerError, Stage};
+use crate::connection::Connection;
+use crate::connection::call::call_error::{CallError, Failure};
+use crate::kv::KeyRange;
+use crate::rpc::{self, Rpc};
+
+/// The only key whose version kine compares.
+const COMPACTION_KEY: &[u8] = b"compact_rev_key";
+const OTHER_KEY: &str = "use the same key for the condition and all requests";
+
+/// How kine's result of a transaction differs from etcd's.
+enum Difference {
+    /// kine has the same result, or refuses the transaction itself.
+    None,
+    /// kine would do something else, which the text describes.
+    Effect(&'static str),
+    /// The response has to be corrected with the key's previous state.
+    Response(Change),
+}
+
+/// A put or a deletion of a key that must have this modification revision.
+struct Change {
+    key: Vec<u8>,
+    revision: i64,
+    is_deletion: bool,
+    prev_kv: bool,
+}
+
+impl Connection {
+    /// Returns the result of `send`, which sends the transaction in `message`. On kine, it refuses
+    /// the transaction or corrects the response if etcd's result would be different.
+    pub(super) async fn send_txn(
+        &self,
+        rpc: Rpc,
+        message: &[u8],
+        send: impl Future<Output = Result<Response<Body>>>,
+    ) -> Result<Response<Body>> {
+        let mut txn: PbTxnRequest = decode(rpc, message)?;
+        let change = match difference(&txn) {
+            Difference::Effect(effect) if self.connects_to_kine(rpc).await? => {
+                return Err(self.refusal(rpc, effect));
+            }
+            Difference::None | Difference::Effect(_) => return send.await,
+            Difference::Response(change) => change,
+        };
+
+        // Leave `prev_kv` out, because kine 0.17 crashes on it if the key is missing.
+        let response = if change.is_deletion && change.prev_kv && self.connects_to_kine(rpc).await?
+        {
+            for operation in &mut txn.success {
+                if let Some(PbTxnOpRequest::RequestDeleteRange(delete)) = &mut operation.request {
+                    delete.prev_kv = false;
+                }
+            }
+            self.ask_kine(rpc, txn).await?
+        } else {
+            let sent = send.await?;
+            if !self.is_kine().await {
+                return Ok(sent);
+            }
+            let body = sent.into_body().collect().await;
+            let body = body.map_err(|status| CallError::from_status(rpc, status))?.to_bytes();
+            decode(rpc, body.get(rpc::FRAME_HEAD..).unwrap_or_default())?
+        };
+
+        // Report a failed read as the transaction's failure, because the key may have changed.
+        let corrected = self.correct(response, &change).await;
+        let corrected = corrected.map_err(|error| CallError { rpc, ..error })?;
+        Ok(response_of(&corrected.encode_to_vec()))
+    }
+
+    /// Adds the previous key if it was requested. kine also confirms the deletion of a key that
+    /// does not exist, so that becomes a failed condition.
+    async fn correct(&self, mut response: PbTxnResponse, change: &Change) -> Result<PbTxnResponse> {
+        if !response.succeeded {
+            return Ok(response);
+        }
+
+        let header = response.header;
+        let previous = self.key_before(change, header.map_or(0, |it| it.revision)).await?;
+        if change.is_deletion && previous.is_none() {
+            let missing = PbRangeResponse { header, ..PbRangeResponse::default() };
+            let read = PbResponseOp { response: Some(PbTxnOpResponse::ResponseRange(missing)) };
+            return Ok(PbTxnResponse { header, succeeded: false, responses: vec![read] });
+        }
+
+        let previous = previous.filter(|_| change.prev_kv);
+        match response.responses.first_mut().and_then(|it| it.response.as_mut()) {
+            Some(PbTxnOpResponse::ResponsePut(put)) => put.prev_kv = previous,
+            Some(PbTxnOpResponse::ResponseDeleteRange(deleted)) => {
+                deleted.prev_kvs = previous.into_iter().collect();
+            }
+            _ => {}
+        }
+        Ok(response)
+    }
+
+    /// The key just before `revision`, if it met the condition then.
+    async fn key_before(&self, change: &Change, revision: i64) -> Result<Option<PbKeyValue>> {
+        let key = KeyRange::single(change.key.clone());
+        let mut read = self.page(&key, key.key(), revision - 1, 0, !change.prev_kv).await?;
+        Ok(read.kvs.pop().filter(|kv| kv.mod_revision == change.revision))
+    }
+
+    fn refusal(&self, rpc: Rpc, effect: &str) -> CallError {
+        let reason = format!("the server is kine, which would {effect}");
+        let error = Error::failed("the transaction was not sent")
+            .cause(Stage::ServerRefusal, self.endpoint(), reason)
+            .with_server_error(ServerError::Kine)
+            .hint("kine can compare the mod revision of one key, then put or delete that key, and otherwise get it");
+        CallError::local(rpc, Failure::Settings(error))
+    }
+}
+
+fn difference(txn: &PbTxnRequest) -> Difference {
+    use PbTxnOpRequest::{RequestDeleteRange, RequestRange};
+
+    let success: Vec<_> = txn.success.iter().filter_map(|it| it.request.as_ref()).collect();
+    let failure: Vec<_> = txn.failure.iter().filter_map(|it| it.request.as_ref()).collect();
+    match (&txn.compare[..], &success[..], &failure[..]) {
+        ([], [RequestRange(_), RequestDeleteRange(_)], []) => {
+            Difference::Effect("skip the get, and delete at most one key")
+        }
+        ([compare], [write], []) => difference_of_creation(compare, write),
+        ([compare], [write], [read]) => difference_of_change(compare, write, read),
+        _ => Difference::None,
+    }
+}
+
+fn difference_of_creation(compare: &PbCompare, write: &PbTxnOpRequest) -> Difference {
+    match write {
+        PbTxnOpRequest::RequestPut(put)
+            if required_revision(compare) == Some(0) && !is_only_on(compare, &put.key) =>
+        {
+            Difference::Effect(OTHER_KEY)
+        }
+        _ => Difference::None,
+    }
+}
+
+fn difference_of_change(
+    compare: &PbCompare,
+    write: &PbTxnOpRequest,
+    read: &PbTxnOpRequest,
+) -> Difference {
+    let (Some(revision), PbTxnOpRequest::RequestRange(get)) = (required_revision(compare), read)
+    else {
+        return Difference::None;
+    };
+    let (key, is_deletion, prev_kv) = match write {
+        PbTxnOpRequest::RequestPut(put) if put.ignore_value => {
+            return Difference::Effect("empty the value despite --ignore-value");
+        }
+        PbTxnOpRequest::RequestPut(put) if put.ignore_lease => {
+            return Difference::Effect("remove the lease despite --ignore-lease");
+        }
+        PbTxnOpRequest::RequestPut(put) => (&put.key, false, put.prev_kv),
+        PbTxnOpRequest::RequestDeleteRange(delete) if !delete.range_end.is_empty() => {
+            return Difference::Effect("delete only one key of the range");
+        }
+        PbTxnOpRequest::RequestDeleteRange(_) if revision == 0 => {
+            return Difference::Effect("ignore a condition on revision 0");
+        }
+        PbTxnOpRequest::RequestDeleteRange(delete) => (&delete.key, true, delete.prev_kv),
+        PbTxnOpRequest::RequestRange(_) | PbTxnOpRequest::RequestTxn(_) => return Difference::None,
+    };
+
+    if !is_only_on(compare, key) || get.key != *key || !get.range_end.is_empty() {
+        return Difference::Effect(OTHER_KEY);
+    }
+    let revisions = [
+        get.revision,
+        get.min_mod_revision,
+        get.max_mod_revision,
+        get.min_create_revision,
+        get.max_create_revision,
+    ];
+    if get.count_only || revisions.iter().any(|it| *it != 0) {
+        return Difference::Effect("ignore the options of the get");
+    }
+
+    if is_deletion || prev_kv {
+        return Difference::Response(Change { key: key.clone(), revision, is_deletion, prev_kv });
+    }
+    Difference::None
+}
+
+/// The number that the condition requires; `None` if kine does not support the condition.
+fn required_revision(compare: &PbCompare) -> Option<i64> {
+    if compare.result != CompareOp::Equal as i32 {
+        return None;
+    }
+    match compare.target_union {
+        Some(PbTargetUnion::ModRevision(revision)) => Some(revision),
+        Some(PbTargetUnion::Version(version)) if compare.key == COMPACTION_KEY => Some(version),
+        _ => None,
+    }
+}
+
+fn is_only_on(compare: &PbCompare, key: &[u8]) -> bool {
+    compare.key == key && compare.range_end.is_empty()
+}

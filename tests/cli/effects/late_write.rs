@@ -156,6 +156,23 @@ fn only_a_connection_with_an_unanswered_write_is_reset() {
 }
 
 #[test]
+fn unanswered_release_of_a_lock_is_not_reset() {
+    let site = Site::start(&[]);
+    let relay = Relay::new(&site.cluster.endpoints[0]);
+    let line = format!("lock job --ttl 10m --command-timeout 1s --endpoints {}", relay.url());
+    let mut holder = Running::start(site.program(&line));
+    let lease = u64::from_str_radix(holder.line().trim_start_matches("job/"), 16).unwrap();
+
+    // The start of a gRPC message whose only field is the lease's ID.
+    let length = 1 + prost::encoding::encoded_len_varint(lease) as u8;
+    relay.hold_silently(&format!("\0\0\0\0{}\x08", char::from(length)));
+    holder.signal(Signal::TERM);
+
+    assert!(relay.is_holding());
+    assert_eq!(relay.resets(), 0);
+}
+
+#[test]
 fn drop_in_make_mirror_repeats_no_write() {
     let site = Site::start(&[]);
     let relay = Relay::new(&site.cluster.endpoints[0]);

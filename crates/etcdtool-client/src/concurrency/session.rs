@@ -99,13 +99,13 @@ impl Session {
         }
 
         let allowed = connection.side_timeout(TIMEOUT);
-        match time::timeout(allowed, crate::lease::revoke_lease(&connection, id)).await {
+        match time::timeout(allowed, lease::release_lease(&connection, id)).await {
             Ok(Ok(_)) => return Ok(true),
             Ok(Err(error)) if error.kind() == Kind::NotFound => return Ok(false),
             _ => {}
         }
 
-        match lease::revoke_lease_repeatedly(&connection, id).await {
+        match lease::release_lease_repeatedly(&connection, id).await {
             Ok(_) => Ok(true),
             // An earlier attempt revoked the lease, but its response was lost.
             Err(error) if error.kind() == Kind::NotFound => Ok(true),

@@ -28,6 +28,8 @@ pub struct Rpc {
     pub since_minor: Option<u8>,
     /// Whether this write may be sent again although it may have been applied.
     pub is_repeatable: bool,
+    /// Whether this write does no harm if it arrives after the caller has given up.
+    pub may_arrive_late: bool,
     /// Whether the member passes this small read on to the leader, so that it is lost if the leader
     /// fails.
     pub is_forwarded: bool,
@@ -101,6 +103,7 @@ const fn read(path: &'static str, doing: &'static str) -> Rpc {
         needs_leader: false,
         since_minor: None,
         is_repeatable: false,
+        may_arrive_late: false,
         is_forwarded: false,
         is_long: false,
     }
@@ -141,7 +144,9 @@ pub(crate) const USER_GET: Rpc = read("/etcdserverpb.Auth/UserGet", "reading the
 pub(crate) const USER_CHANGE_PASSWORD: Rpc =
     write("/etcdserverpb.Auth/UserChangePassword", "changing the password");
 pub(crate) const LEASE_GRANT: Rpc = write("/etcdserverpb.Lease/LeaseGrant", "granting the lease");
-pub(crate) const LEASE_REVOKE: Rpc = write("/etcdserverpb.Lease/LeaseRevoke", "revoking the lease");
+const LEASE_REVOKE: Rpc = write("/etcdserverpb.Lease/LeaseRevoke", "revoking the lease");
+/// Revokes the lease of a lock or a candidate, which is never used again.
+pub(crate) const LEASE_RELEASE: Rpc = Rpc { may_arrive_late: true, ..LEASE_REVOKE };
 /// Counts as a read, because renewing a lease twice is harmless.
 pub(crate) const LEASE_KEEP_ALIVE: Rpc =
     read("/etcdserverpb.Lease/LeaseKeepAlive", "renewing the lease").endless().needing_a_leader();

@@ -144,13 +144,13 @@ impl Session {
         }
 
         let mut log = self.start_log(rpc);
-        let is_write = rpc.access == Access::Write;
-        if is_write {
+        let is_counted = rpc.access == Access::Write && !rpc.may_arrive_late;
+        if is_counted {
             self.unanswered_writes.add();
         }
         let response = self.send(request, rpc, deadline).await;
         // A write that is lost, late or cancelled stays counted until the connection is closed.
-        if is_write && !response.as_ref().is_err_and(CallError::is_unanswered) {
+        if is_counted && !response.as_ref().is_err_and(CallError::is_unanswered) {
             self.unanswered_writes.remove();
         }
 

@@ -64,13 +64,22 @@ pub async fn revoke_lease(connection: &Connection, id: i64) -> Result<PbLeaseRev
     Ok(Box::pin(client.revoke(id)).await?.0)
 }
 
-/// Revokes a lease, and repeats the call until it is answered.
-pub(crate) async fn revoke_lease_repeatedly(
+/// Revokes the lease of a lock or a candidate. Unlike [`revoke_lease`], the request can still be
+/// delivered after the program has ended, so that others need not wait for the TTL.
+pub(crate) async fn release_lease(
     connection: &Connection,
     id: i64,
 ) -> Result<PbLeaseRevokeResponse> {
-    // Bypasses etcd-client, which cannot mark a write as safe to repeat.
-    connection.call(rpc::LEASE_REVOKE.repeatable(), id).await
+    // Bypasses etcd-client, which cannot mark a write as harmless if it is late.
+    connection.call(rpc::LEASE_RELEASE, id).await
+}
+
+/// Like [`release_lease`], and repeats the call until it is answered.
+pub(crate) async fn release_lease_repeatedly(
+    connection: &Connection,
+    id: i64,
+) -> Result<PbLeaseRevokeResponse> {
+    connection.call(rpc::LEASE_RELEASE.repeatable(), id).await
 }
 
 #[derive(Clone, Copy, PartialEq, Message)]

@@ -5,7 +5,9 @@ mod keeper;
 mod renewals;
 
 pub use calls::{grant_lease, list_leases, revoke_lease, time_to_live};
-pub(crate) use calls::{grant_lease_repeatedly, keep_leases, revoke_lease_repeatedly};
+pub(crate) use calls::{
+    grant_lease_repeatedly, keep_leases, release_lease, release_lease_repeatedly,
+};
 pub use keeper::Keeper;
 pub use renewals::{Renewals, renew, renew_unchecked};
 

@@ -167,6 +167,27 @@ fn login_on_a_terminal_has_a_minute_and_a_silent_connection_is_still_replaced() 
 }
 
 #[test]
+#[ignore = "full, timed: sshd"]
+fn lock_on_a_terminal_outlasts_a_silent_connection() {
+    let site = Site::start(1);
+    add_relay(&site, "true");
+    let terminal = Terminal::start(site.tool("lock job --ttl 20s --via ssh://relayed -- sleep 23"));
+    let running = || processes_with(site.bastion.file("tmp"));
+    wait_for("the program", || running().iter().any(|(_, line)| line == "sleep 23 "));
+
+    let mut relays = running();
+    relays.retain(|(_, line)| line == "cat ");
+    assert_eq!(relays.len(), 2);
+    relays.iter().for_each(|(id, _)| signal(*id, Signal::STOP));
+    let (shown, code) = terminal.end();
+    for (id, _) in relays {
+        // ssh can have ended it.
+        let _ = kill_process(Pid::from_raw(id).unwrap(), Signal::KILL);
+    }
+    assert_eq!(code, 0, "{shown}");
+}
+
+#[test]
 #[ignore = "full: sshd"]
 fn firewall_that_drops_the_probe_does_not_hold_up_a_command() {
     let site = Site::start(1);

@@ -42,9 +42,9 @@ pub(super) struct Master {
 }
 
 impl Master {
-    /// How long the connection may be silent with the usual keepalive.
-    pub(super) fn max_silence(&self) -> Duration {
-        Duration::from_secs(self.alive_seconds * (ALIVE_COUNT + 1))
+    /// How long the usual keepalive waits for the response to its first probe.
+    pub(super) fn max_response_time(&self) -> Duration {
+        Duration::from_secs(self.alive_seconds * ALIVE_COUNT)
     }
 
     fn keepalive_options(&self, may_prompt: bool) -> [String; 2] {

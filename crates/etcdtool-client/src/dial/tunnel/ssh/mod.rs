@@ -220,7 +220,7 @@ impl Ssh {
         let socket = master.as_ref().map(|(socket, _)| socket.as_path());
         if !responds(self.forwarding(socket, PROBE_ADDRESS), PROBE_TIMEOUT).await {
             self.is_shared.store(false, Ordering::Relaxed);
-            self.test_own(socket);
+            self.test_own(socket, PROBE_TIMEOUT);
             return Err(program::failure(SSH, [no_response_within(PROBE_TIMEOUT)]));
         }
         // Check that the master is still the same, because the probe also returns when the master
@@ -247,17 +247,18 @@ impl Ssh {
     }
 
     /// Like [`Ssh::test_shared`] for our own master, if it has the long keepalive for prompts. A
-    /// running ssh cannot change its keepalive, so the master is replaced if the probe is silent
-    /// for as long as the usual keepalive allows.
-    fn test_own(&self, socket: Option<&Path>) {
+    /// running ssh cannot change its keepalive, so the master is replaced if it is silent for as
+    /// long as the usual keepalive allows. `waited` is how long the caller has had no response.
+    fn test_own(&self, socket: Option<&Path>, waited: Duration) {
         if let (Some(Ok(Some(master))), Some(socket)) = (self.master.get(), socket)
             && master.daemon.has_long_keepalive.load(Ordering::Relaxed)
         {
             let probe = self.forwarding(Some(socket), PROBE_ADDRESS);
             let master = Arc::clone(master);
             let socket = socket.to_owned();
+            let within = master.daemon.max_response_time().saturating_sub(waited);
             tokio::spawn(async move {
-                if !responds(probe, master.daemon.max_silence()).await {
+                if !responds(probe, within.max(RETRY_DELAY)).await {
                     master.stop(&socket);
                 }
             });
@@ -278,12 +279,15 @@ impl Ssh {
         let socket = master.as_ref().map(|(socket, _)| socket.as_path());
         let command = self.forwarding(socket, &format!("[{host}]:{port}"));
         let since = Instant::now();
+        let slow = (RETRY_DELAY / 2).min(limit.left().unwrap_or(RETRY_DELAY) / 2);
         let opening = async {
             let mut opening = std::pin::pin!(forward(command, master.is_some()));
-            if let Some(opened) = Deadline::after(RETRY_DELAY / 2).limit(&mut opening).await {
+            if let Some(opened) = Deadline::after(slow).limit(&mut opening).await {
                 return opened;
             }
+            // Probe beside the dial, because a lock's TTL may not outlast one after the other.
             self.test_shared();
+            self.test_own(socket, slow);
             opening.await
         };
 
@@ -300,7 +304,6 @@ impl Ssh {
                 reason.unwrap_or(error).of_forwarding()
             }
             None => {
-                self.test_own(socket);
                 let late = program::failure(SSH, [no_response_within(limit.allowed())]);
                 DialError { failure: DialFailure::Silent, ..late }
             }

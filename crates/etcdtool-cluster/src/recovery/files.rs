@@ -22,6 +22,8 @@ use crate::member_files::{read_ids, read_members};
 const MAX_LISTED: usize = 1000;
 const MAX_CHECKSUMS: u64 = 1000;
 const MAX_KEYS_OF_TXN: usize = 5;
+/// The member ID of a write-ahead log that has lost its beginning.
+const NO_ID: u64 = 0;
 
 /// A survivor's opened files. etcd cannot start on the database while this value exists.
 pub struct SurvivorFiles {
@@ -29,6 +31,8 @@ pub struct SurvivorFiles {
     pub database: Arc<MappedFile>,
     pub log: LogContent,
     pub members: Vec<Member>,
+    /// The survivor's member ID, or `NO_ID` if it is unknown.
+    id: u64,
     /// The cluster version; `None` for a new cluster.
     pub version: Option<Minor>,
     /// Index of the first log entry with a write that the database lacks.
@@ -58,8 +62,8 @@ impl SurvivorFiles {
         let (database, applied) = read_database(data_dir, &wal, reporter)?;
         let log = LogContent::read_intact(&wal, Some(applied.index)).map_err(|it| no_log(&it))?;
 
-        let own = applied.members.iter().find(|it| it.id == log.member);
-        if wal_dir.is_some() && !applied.ids.is_empty() && !applied.ids.contains(&log.member) {
+        let can_compare = log.member != NO_ID && !applied.ids.is_empty();
+        if wal_dir.is_some() && can_compare && !applied.ids.contains(&log.member) {
             let wal = wal.display();
             let data = data_dir.display();
             let message = format!("the write-ahead log in {wal} does not belong to {data}");
@@ -94,11 +98,8 @@ impl SurvivorFiles {
             (commit_index..=last_index).map(|index| TermStart { index, term: term_at(index) });
 
         let mut survivor = Survivor {
-            id: format!("{:x}", log.member),
-            name: own.map(|it| it.name.clone()).unwrap_or_default(),
             cluster_id: format!("{:x}", read_ids(&wal).map_or(0, |ids| ids.cluster)),
             data_dir: data_dir.display().to_string(),
-            is_learner: own.is_some_and(|it| it.is_learner),
             voters: applied.members.iter().filter(|it| !it.is_learner).count(),
             term: term_at(last_index),
             last_index,
@@ -127,7 +128,12 @@ impl SurvivorFiles {
         read.map_err(|it| no_log(&it))?;
         survivor.alarms = alarms.iter().map(known_alarm).collect();
 
-        Ok(Self {
+        let id = match applied.members.as_slice() {
+            [only] if log.member == NO_ID => only.id,
+            _ => log.member,
+        };
+        let mut files = Self {
+            id,
             has_logged_members,
             survivor,
             database,
@@ -135,15 +141,53 @@ impl SurvivorFiles {
             members: applied.members,
             version: applied.version,
             first_logged_write,
-        })
+        };
+        files.set_id(id);
+        Ok(files)
+    }
+
+    /// If the files do not show which member the survivor is, takes the one that has this name or
+    /// one of these peer URLs. Nothing changes if several members match.
+    pub fn select(&mut self, name: Option<&str>, peer_urls: &[String]) {
+        if self.is_identified() {
+            return;
+        }
+
+        let matches = |member: &&Member| {
+            name == Some(member.name.as_str())
+                || member.peer_urls.iter().any(|url| peer_urls.contains(url))
+        };
+        let ids: Vec<_> = self.members.iter().filter(matches).map(|member| member.id).collect();
+        if let [id] = ids[..] {
+            self.set_id(id);
+        }
+    }
+
+    fn set_id(&mut self, id: u64) {
+        self.id = id;
+        self.survivor.id = format!("{id:x}");
+        if let Some(own) = self.own().cloned() {
+            self.survivor.name = own.name;
+            self.survivor.is_learner = own.is_learner;
+        }
+    }
+
+    pub fn is_identified(&self) -> bool {
+        self.id != NO_ID
     }
 
     /// The survivor's entry in the list of members.
     pub fn own(&self) -> Option<&Member> {
-        self.members.iter().find(|it| it.id == self.log.member)
+        self.members.iter().find(|it| it.id == self.id)
     }
 
     pub fn others(&self) -> impl Iterator<Item = &Member> {
+        self.members.iter().filter(|it| it.id != self.id)
+    }
+
+    /// The members that may still run. Only the log's own ID exempts a member, because a mistaken
+    /// `--name` would otherwise hide a running one.
+    pub fn possibly_running(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(|it| it.id != self.log.member)
     }
 }

@@ -7,7 +7,9 @@ use rustix::process::Signal;
 
 use super::{FLAGS, Site};
 use crate::recovery::assert_ends;
-use crate::support::{Members, block_on, free_url, newest, offline, signal, skip, versions, words};
+use crate::support::{
+    Members, block_on, entries, free_url, newest, offline, signal, skip, versions, words,
+};
 
 #[test]
 fn cluster_that_was_founded_again_is_no_better_survivor() {
@@ -22,6 +24,40 @@ fn cluster_that_was_founded_again_is_no_better_survivor() {
     site.members.stop(0);
     let forked = site.sh("etcdtool member recover survivor m1 --dry-run").expect(5);
     assert!(forked.stderr_text().contains("different timelines"), "{forked}");
+}
+
+#[test]
+#[ignore = "slow: three members"]
+fn member_with_an_empty_log_is_the_only_or_the_named_one() {
+    for size in [1, 3] {
+        let mut members = Members::start(&newest(), size, &[]);
+        (0..size).for_each(|place| members.stop(place));
+        for file in entries(&members.folder().join("m1/member/wal")) {
+            fs::write(file, "").unwrap();
+        }
+        let recover = |flags: &str| {
+            offline(words(&format!("member recover m1 {flags}"))).in_folder(members.folder()).run()
+        };
+        let report = recover("--dry-run -o json").json();
+        let until = format!("--until-index {}", report["survivors"][0]["last_index"]);
+
+        let mut selections = vec![String::new()];
+        if size > 1 {
+            assert_ends(recover(&until), 2, &["does not show which member", "--name"]);
+            let unknown = format!("{until} --name new --peer-urls {}", free_url());
+            assert_ends(recover(&unknown), 0, &["does not show which member"]);
+            selections = vec!["--name m1".into(), format!("--peer-urls {}", members.peer_urls[0])];
+        }
+
+        for (number, selection) in selections.iter().enumerate() {
+            let flags = format!("{until} --data-dir new{number} {selection}");
+            let recovered = recover(flags.trim()).expect(0);
+            let steps = recovered.stdout_text();
+            assert!(steps.contains(&members.client_urls[0]), "{recovered}");
+            assert!(!steps.contains("member add m1"), "{recovered}");
+            assert_eq!(steps.contains("member add m2"), size > 1, "{recovered}");
+        }
+    }
 }
 
 #[test]

@@ -42,6 +42,8 @@ Exit code 5 if etcd runs on the directory, if another member responds, if the
 endpoints show a quorum, or if another survivor has more writes or another
 timeline; 6 if a file is damaged.";
 
+const UNIDENTIFIED: &str = "the write-ahead log does not show which member this is";
+
 /// Rebuild a cluster that lost its majority from a surviving member
 ///
 /// It creates a single-voter cluster with every write in the member's database and write-ahead log.
@@ -150,7 +152,10 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
         None
     };
 
-    let files = SurvivorFiles::read(data_dir, old.wal_dir, reporter)?;
+    let mut files = SurvivorFiles::read(data_dir, old.wal_dir, reporter)?;
+    // An invalid list selects no member, and `new_cluster` reports it.
+    let urls = args.peer_urls.as_deref().and_then(|urls| peer_urls::parse(urls).ok());
+    files.select(args.name.as_deref(), &urls.unwrap_or_default());
     let mut output = compare([vec![files.survivor.clone()], others].concat(), reporter)?;
     check_old_cluster(args, &files, cx).await?;
 
@@ -178,6 +183,11 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
     }
 
     let cluster = new_cluster(args, &files)?;
+    if !files.is_identified() {
+        reporter.warn_always(&format!(
+            "{UNIDENTIFIED}, so the steps add each old member again: skip the steps of the member that ran on this directory"
+        ));
+    }
     let target = match in_place {
         Some(in_place) => Target::InPlace(Box::new(in_place)),
         None => Target::New(new_directory(args, &cluster, reporter)?),
@@ -288,7 +298,9 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
         &[]
     };
 
-    for sighting in recovery::look_for_members(given, files.others(), cx.connector()).await {
+    for sighting in
+        recovery::look_for_members(given, files.possibly_running(), cx.connector()).await
+    {
         match sighting {
             Sighting::Quorum(endpoint) if !args.ignore_endpoints.contains(&endpoint) => {
                 let message = format!("the cluster at {endpoint} has a quorum; nothing was changed");
@@ -329,6 +341,12 @@ fn new_cluster(args: &RecoverArgs, files: &SurvivorFiles) -> Result<NewCluster> 
         None => own.map(|it| it.peer_urls.clone()),
     };
     let Some(member) = name.filter(|name| !name.is_empty()).zip(urls) else {
+        if !files.is_identified() {
+            let names: Vec<_> = files.members.iter().map(|it| it.name.as_str()).collect();
+            let names = printable(names.join(", ").as_bytes()).into_owned();
+            let hint = format!("pass the member's old name with --name; the files list: {names}");
+            return Err(Error::usage(UNIDENTIFIED).hint(hint));
+        }
         let message = format!("the files do not list the member {}", files.survivor.id);
         return Err(Error::usage(message).hint(
             "the member was removed, or had not caught up, so it may be missing many writes; use --name and --peer-urls to recover from it anyway",

@@ -95,6 +95,8 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("snapshot diff a b", "`etcdtool diff`"),
         ("backup /var/backups", "are: create, follow, list"),
         // An unknown flag that cannot be a value, or a flag of COMMAND.
+        ("exists k", "`etcdtool get --exit-code` exits with code 4 if the key does not exist"),
+        ("get k --fail", "--exit-code exits with code 4 if the key does not exist"),
         ("put k v --if-not-exists", "did you mean --if-absent?"),
         ("put --no-overwrite k v", "did you mean --if-absent?"),
         ("put k v --frobnicate", "--help shows the flags"),

@@ -7,7 +7,7 @@ use crate::settings::options::OutputChoice;
 
 /// The commands whose output is a stream without a table.
 #[rustfmt::skip]
-const STREAMS: &[&str] = &["export", "diff", "mirror", "make-mirror", "lease keep-alive", "elect", "ping", "top", "kube diff"];
+const STREAMS: &[&str] = &["export", "diff", "mirror", "make-mirror", "lease keep-alive", "elect", "top", "kube diff"];
 
 /// If the argument is `-o`, makes it complete only the formats that this command accepts.
 pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {

@@ -377,6 +377,8 @@ fn commands_flags_and_values_are_candidates() {
     assert!(complete("etcdtool tut").is_empty());
     assert_eq!(complete("etcdtool get --order=a"), ["--order=ascend"]);
     assert_eq!(complete("etcdtool get -o js"), ["json", "jsonl"]);
+    assert_eq!(complete("etcdtool ping -o t"), ["table"]);
+    assert!(complete("etcdtool mirror -o t").is_empty());
     assert_eq!(complete("etcdtool endpoint status --cl"), ["--cluster"]);
     assert_eq!(complete("etcdtool role grant-permission readers w"), ["write"]);
     assert!(complete("etcdtool member ").iter().all(|word| !word.starts_with('-')));

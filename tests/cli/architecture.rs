@@ -117,11 +117,13 @@ fn only_one_file_decides_by_the_words_of_the_server() {
 #[rustfmt::skip]
 const NAME_IS_NEEDED: &[(&str, &str)] = &[
     ("crates/etcdtool-client/src/", "etcdctl has its own variables, prints control characters, makes no further calls, and has other rules for watches"),
+    ("crates/etcdtool-keys/src/mirror/make_mirror.rs", "etcdctl neither repeats writes nor looks for a restore"),
     ("crates/etcdtool-keys/src/scan/reader.rs", "etcdctl does not count the keys"),
     ("src/commands/kv/txn/input.rs", "requests are parsed as command lines"),
     ("src/commands/shared/line/", "one grammar with a parameter for both programs"),
     ("src/commands/local/playground.rs", "the settings of a member"),
     ("src/commands/watch/line.rs", "lines are parsed as command lines"),
+    ("src/commands/watch/watches/commands.rs", "etcdctl gives a watch's command only variables"),
     ("src/settings/", "one merge of flags, variables and files; only etcdctl's ranks differ"),
 ];
 
@@ -147,7 +149,13 @@ fn commands_describe_one_program() {
         if folders.iter().any(|it| name.starts_with(it)) || name.ends_with("tests.rs") {
             continue;
         }
-        let questions = ["is_drop_in()", "is_native()", "Mode::Etcdctl", "Mode::Native"];
+        let questions = [
+            "is_drop_in()",
+            "is_native()",
+            "Mode::Etcdctl",
+            "Mode::Native",
+            "RetryPolicy::Etcdctl",
+        ];
         if questions.iter().any(|question| code.contains(question)) {
             found.push(name.clone());
         }

@@ -76,11 +76,7 @@ impl MakeMirror<'_> {
                 let (copied, newest) = self.copy_all().await?;
                 if let Some(position) = &mut position {
                     position.advance(&copied);
-                    // The watcher keeps the newest writes up to date only if the source has a raft
-                    // log.
-                    if position.min_surplus.is_some() {
-                        watcher.expect_write(newest.as_ref());
-                    }
+                    watcher.expect_write(position.usable_witness(newest.as_ref()));
                 }
                 copied.revision.saturating_add(1)
             }

@@ -163,9 +163,7 @@ impl Tracker {
         keys: Keys,
         newest: Option<&Witness>,
     ) -> Result<()> {
-        // Remember the newest write only if the server has a raft log, as the watcher does.
-        let newest = if self.start.min_surplus.is_some() { newest } else { None };
-        Witness::note(&mut self.position.last_writes, newest);
+        Witness::note(&mut self.position.last_writes, self.start.usable_witness(newest));
         self.keys = Some(keys);
         self.is_restored = false;
         self.position.next_revision = revision + 1;

@@ -111,6 +111,12 @@ impl Position {
         matches!(self.continues(earlier), Continuity::No(_))
     }
 
+    /// The newest writes of a full read, if they are worth remembering. A watcher keeps them up to
+    /// date only if the server has shown its raft log, and outdated ones would look like a restore.
+    pub fn usable_witness<'a>(&self, newest: Option<&'a Witness>) -> Option<&'a Witness> {
+        if self.min_surplus.is_some() { newest } else { None }
+    }
+
     /// Merges in another position from the same timeline, keeping the higher numbers.
     pub fn advance(&mut self, other: &Self) {
         self.revision = self.revision.max(other.revision);

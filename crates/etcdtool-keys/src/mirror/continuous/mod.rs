@@ -456,9 +456,7 @@ impl ContinuousMirror {
         };
 
         let newest = comparison.newest_write().map(|write| write.read_at(differences.revision));
-        // Remember the newest write only if the source has a raft log, as the watcher does.
-        let has_raft_log = source.min_surplus.is_some();
-        checkpoint.note_write(if has_raft_log { newest.as_ref() } else { None });
+        checkpoint.note_write(source.usable_witness(newest.as_ref()));
         checkpoint.save(differences.revision).await?;
 
         let message = format!("all keys as of revision {} are copied", differences.revision);

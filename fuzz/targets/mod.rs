@@ -6,6 +6,7 @@
 mod answer;
 mod archive;
 mod auth_file;
+mod aws_profile;
 mod backend;
 mod certificate;
 mod changes;
@@ -23,6 +24,7 @@ mod log_entry;
 mod member_log;
 mod metrics;
 mod number;
+mod pattern;
 mod pem;
 mod quote;
 mod raft_snapshot;
@@ -31,8 +33,10 @@ mod refusal;
 mod secret;
 mod settings;
 mod support;
+mod time;
 mod txn_json;
 mod txn_script;
+mod value;
 mod wal;
 mod watch_line;
 mod watch_stream;
@@ -44,6 +48,7 @@ pub(crate) const TARGETS: &[Target] = &[
     ("answer", answer::run),
     ("archive", archive::run),
     ("auth_file", auth_file::run),
+    ("aws_profile", aws_profile::run),
     ("backend", backend::run),
     ("certificate", certificate::run),
     ("changes", changes::run),
@@ -61,6 +66,7 @@ pub(crate) const TARGETS: &[Target] = &[
     ("member_log", member_log::run),
     ("metrics", metrics::run),
     ("number", number::run),
+    ("pattern", pattern::run),
     ("pem", pem::run),
     ("quote", quote::run),
     ("raft_snapshot", raft_snapshot::run),
@@ -68,8 +74,10 @@ pub(crate) const TARGETS: &[Target] = &[
     ("refusal", refusal::run),
     ("secret", secret::run),
     ("settings", settings::run),
+    ("time", time::run),
     ("txn_json", txn_json::run),
     ("txn_script", txn_script::run),
+    ("value", value::run),
     ("wal", wal::run),
     ("watch_line", watch_line::run),
     ("watch_stream", watch_stream::run),

@@ -1,5 +1,5 @@
 //! Runs each fuzz target on its corpus and on inputs derived from it. The inputs are the same in
-//! every run; `FUZZ_INPUTS` sets their number.
+//! every run; `FUZZ_INPUTS` sets their number, and `FUZZ_TARGET` selects one target.
 
 use std::panic::catch_unwind;
 use std::path::Path;
@@ -47,7 +47,13 @@ fn mutate(random: &mut Rng, corpus: &[Vec<u8>]) -> Vec<u8> {
 fn fuzz_targets_do_not_panic() {
     let number =
         std::env::var("FUZZ_INPUTS").map_or(repeats(40, 100), |number| number.parse().unwrap());
-    let failures = in_parallel(targets::TARGETS, |(name, read)| {
+    let mut chosen = targets::TARGETS.to_vec();
+    if let Ok(wanted) = std::env::var("FUZZ_TARGET") {
+        chosen.retain(|(name, _)| *name == wanted);
+        assert!(!chosen.is_empty(), "there is no target {wanted}");
+    }
+
+    let failures = in_parallel(&chosen, |(name, read)| {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus").join(name);
         let files = std::fs::read_dir(folder).unwrap();
         let mut paths: Vec<_> = files.map(|file| file.unwrap().path()).collect();

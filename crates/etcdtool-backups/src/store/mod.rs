@@ -34,6 +34,7 @@ use self::client::{Client, LABEL_END, MARK};
 pub(crate) use self::download::Download;
 pub use self::error::is_archived;
 use self::error::{explain, lacks_reason, with_reason_of};
+pub use self::profile::parse_aws_profiles;
 use self::provider::Provider;
 pub use self::settings::StoreSettings;
 pub use self::upload::Upload;

@@ -141,7 +141,7 @@ pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
 
 fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
     let file = |variable: &str, default: &str| match path(settings, variable, default) {
-        Some(path) if path.exists() => sections(&path),
+        Some(path) if path.exists() => parse_aws_profiles(&SavedFile::open(&path)?.text()?, &path),
         // Fail, because without this file's endpoint the backup would go to Amazon. Do not print
         // the value, since it may be the file's content.
         _ if settings.get(variable).is_some() => {
@@ -193,11 +193,10 @@ fn path(settings: &StoreSettings, variable: &str, default: &str) -> Option<PathB
 
 /// Parses an AWS config file into sections. Errors do not quote the line, because it may contain a
 /// secret.
-fn sections(path: &Path) -> Result<BTreeMap<String, Section>> {
+pub fn parse_aws_profiles(text: &str, path: &Path) -> Result<BTreeMap<String, Section>> {
     let invalid = |line: u64, reason: &str| {
         Error::usage(format!("line {line} of {} {reason}", path.display()))
     };
-    let text = SavedFile::open(path)?.text()?;
 
     let mut sections = BTreeMap::<String, Section>::new();
     let mut section = String::new();

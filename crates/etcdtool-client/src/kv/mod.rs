@@ -42,6 +42,7 @@ impl Connection {
 
 /// A linearizable read, which shows that the cluster has a quorum.
 pub async fn read_from_majority(connection: &Connection) -> Result<()> {
+    let connection = connection.expecting_denials();
     // Bypasses etcd-client, because the user's size limits must not apply to this check.
     let read = connection.call(rpc::RANGE, RangeRequest::for_health_key(false));
     match read.await {

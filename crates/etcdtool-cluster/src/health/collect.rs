@@ -205,7 +205,7 @@ impl HealthTarget<'_> {
         let read = async {
             connection.connect().await?;
             let start = Instant::now();
-            kv::read_from_majority(&connection.expecting_denials()).await?;
+            kv::read_from_majority(connection).await?;
             Ok(start.elapsed().as_secs_f64())
         };
         read.await.map_err(|error: Error| Problem::from(&error))

@@ -67,7 +67,7 @@ async fn compare_tail(
     connection: &Connection,
 ) -> Result<WriteVerdict> {
     // Do a linearizable read first, so that the status below is up to date.
-    kv::read_from_majority(&connection.with_command_timeout().expecting_denials()).await?;
+    kv::read_from_majority(&connection.with_command_timeout()).await?;
     let status = maintenance::status(&connection.with_command_timeout()).await?;
     let header = status.header.unwrap_or_default();
     if format!("{:x}", header.cluster_id) != cluster_id {

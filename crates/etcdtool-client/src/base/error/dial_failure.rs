@@ -32,7 +32,7 @@ impl DialFailure {
     }
 
     /// Whether one side has rejected the other, so that waiting does not help.
-    pub fn is_rejection(self) -> bool {
+    pub(crate) fn is_rejection(self) -> bool {
         matches!(self, Self::Certificate | Self::TlsMismatch)
     }
 }

@@ -6,8 +6,8 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::{
-    AUTO_TLS, Cluster, Member, Program, Running, Servers, count_keys, drop_in, etcdctl, newest,
-    offline, run, signal, stderr_of, stdout_of, tool, wait_for, words,
+    AUTO_TLS, Cluster, Member, Members, Program, Running, Servers, count_keys, drop_in, etcdctl,
+    newest, offline, run, signal, stderr_of, stdout_of, tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -290,6 +290,25 @@ fn elect_listen_says_that_it_waits_and_ends_only_at_an_explicit_timeout() {
     patient.wait_for_stderr("still waiting: ");
     member.restart();
     patient.wait_for_stderr("observing the election again");
+}
+
+#[test]
+#[ignore = "slow: faults and timeouts"]
+fn elect_listen_prints_each_reason_once_without_a_quorum() {
+    let mut members = Members::start(&newest(), 2, &[]);
+    let first = members.client_urls[0].clone();
+    members.tool(words("put outage/1 first")).run().expect(0);
+    let listen = members.tool(words("elect outage --listen")).env("ETCDTOOL_ENDPOINTS", &first);
+    let mut listener = Running::start(listen);
+    assert_eq!(listener.line(), "outage/1");
+
+    members.kill(1);
+    listener.wait_for_stderr("still reading the leader: ");
+    let reason = listener.stderr_line();
+    // Let two more attempts of 5 seconds pass, which must print nothing new.
+    std::thread::sleep(Duration::from_secs(12));
+    let (_, _, stderr) = listener.signal(Signal::TERM);
+    assert!(!stderr.contains(&format!("still reading the leader: {reason}")), "{stderr}");
 }
 
 /// With authentication, the proxy fails each stream of an election.

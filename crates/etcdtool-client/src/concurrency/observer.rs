@@ -28,8 +28,6 @@ pub struct Observer<'a> {
     name: &'a [u8],
     policy: RetryPolicy,
     connection: Connection,
-    /// Prints the messages. It outlasts each `connection`, so that repeated messages are left out.
-    messages: Connection,
     stream: Option<ObserveStream>,
     was_connected: bool,
     /// When the last working stream was lost.
@@ -52,7 +50,6 @@ impl<'a> Observer<'a> {
             name,
             policy,
             connection,
-            messages: connector.endless_connection(),
             stream: None,
             was_connected: false,
             lost_at: None,
@@ -120,7 +117,7 @@ impl<'a> Observer<'a> {
             Some(error) if is_new_loss => {
                 // The cause is only a detail, because it is often a balancer's idle timeout. A
                 // lasting cause is reported below.
-                let reporter = self.messages.reporter();
+                let reporter = self.connection.reporter();
                 reporter.status(
                     "the election's stream has ended: continuing at any member that answers",
                 );
@@ -136,11 +133,12 @@ impl<'a> Observer<'a> {
             let failed = self.connection.endpoint();
             // Start afresh, because the cluster may have been restored with another ID. Unlike a
             // watch, an observer has no revision that could then be wrong.
-            self.connection = self.connector.endless_connection().elsewhere(failed.as_deref());
+            let fresh = self.connector.endless_connection().elsewhere(failed.as_deref());
+            self.connection = fresh.with_messages_of(&self.connection);
             match self.check().await? {
                 Check::Answered(leader) => {
                     if has_reported {
-                        self.messages.reporter().status("observing the election again");
+                        self.connection.reporter().status("observing the election again");
                     }
                     return Ok(leader);
                 }
@@ -155,7 +153,7 @@ impl<'a> Observer<'a> {
         if !self.policy.allows(since.elapsed()) {
             return Err(error);
         }
-        self.messages.report_wait(&error);
+        self.connection.report_wait(&error);
         Ok(())
     }
 

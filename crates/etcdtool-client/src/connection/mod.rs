@@ -126,8 +126,20 @@ impl Connection {
 
     /// A new connection to other endpoints with the same log-in. `avoided` is dialled last.
     pub(crate) fn with_endpoints(&self, endpoints: Vec<Endpoint>, avoided: Option<String>) -> Self {
+        Self { shared: Arc::new(self.shared_for(endpoints, avoided)), ..*self }
+    }
+
+    /// A new connection like this one, which does not repeat the recent messages of `earlier`.
+    pub(crate) fn with_messages_of(&self, earlier: &Self) -> Self {
+        let mut shared =
+            self.shared_for(self.shared.endpoints.clone(), self.shared.avoided.clone());
+        shared.messages = Arc::clone(&earlier.shared.messages);
+        Self { shared: Arc::new(shared), ..*self }
+    }
+
+    fn shared_for(&self, endpoints: Vec<Endpoint>, avoided: Option<String>) -> Shared {
         let shared = &self.shared;
-        let shared = Shared {
+        Shared {
             settings: Arc::clone(&shared.settings),
             connect_locks: connect_locks(&endpoints),
             endpoints,
@@ -139,8 +151,7 @@ impl Connection {
             checks_nested: OnceCell::new(),
             is_kine: Arc::clone(&shared.is_kine),
             messages: Arc::clone(&shared.messages),
-        };
-        Self { shared: Arc::new(shared), ..*self }
+        }
     }
 
     /// A new connection that dials the failed endpoint last.

@@ -4,17 +4,17 @@
 //! starts. An interrupted run is resumed from the state of the files and the member list.
 
 use std::ffi::OsString;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
 use etcdtool_client::cluster::list_members;
-use etcdtool_client::{Error, Result};
+use etcdtool_client::{Endpoint, Error, Result};
 use etcdtool_cluster::causes::safety;
 use etcdtool_cluster::corruption::{self, Corruption, Standing, compare_members};
-use etcdtool_cluster::in_place::{running, wrong_level};
-use etcdtool_cluster::join::{Facts, Join, OldData};
+use etcdtool_cluster::in_place::running;
+use etcdtool_cluster::join::{Change, Facts, Join, OldData};
 use etcdtool_cluster::joining_member::initial_cluster;
 use etcdtool_cluster::member_files::{MemberFiles, State, WriteVerdict};
 use etcdtool_cluster::plan::MembershipPlan;
@@ -23,7 +23,7 @@ use etcdtool_cluster::{Survey, naming, write_check};
 
 use super::super::change::endpoints_without;
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
-use super::settings_file::{SettingsFile, WITHOUT_SETTINGS};
+use super::local_files::{Local, read_local};
 use super::{
     CONTINUE, ReplaceArgs, members_except, permission, replace, start, warn_of_corruption,
 };
@@ -31,6 +31,17 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 
 const EARLIER_CLUSTER: &str = "the files are from another cluster, or from before a recovery or a restore, and were not compared: they may have writes that this cluster lacks";
+
+/// The member that is replaced, and its place in the cluster.
+struct Replacement<'a> {
+    name: &'a str,
+    urls: Vec<String>,
+    join: Join,
+    /// The members apart from the old and the new one.
+    others: Vec<PbMember>,
+    /// The endpoints for changes of the membership.
+    endpoints: Vec<Endpoint>,
+}
 
 pub(super) async fn run(
     args: &ReplaceArgs,
@@ -43,19 +54,57 @@ pub(super) async fn run(
     process::check_command(start).map_err(|error| {
         error.add_hint("correct the command after --, or leave it out and start etcd yourself")
     })?;
-    let mut file =
-        args.settings.as_deref().map(SettingsFile::read).transpose()?.unwrap_or_default();
-    for warning in file.settings.force_warnings() {
-        cx.reporter().warn_always(&warning);
-    }
-    let wal_dir = check_directories(data_dir, args.wal_dir.as_deref(), &file)?;
-    let mut files = read_files(data_dir, wal_dir.as_deref())?;
+    let mut local = read_local(args, data_dir, cx)?;
     let survey = Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await?;
-    let members: Vec<_> = survey.members.iter().map(|it| it.member.clone()).collect();
-    let urls = peer_urls(name, given_urls.or(file.settings.peer_urls()), &survey, files.as_ref())?;
-    if args.settings.is_some() {
-        file.settings.check_member(name, &urls)?;
+    let replacement = plan_replacement(args, name, given_urls, &local, &survey, cx)?;
+    let Join { old, new, data } = &replacement.join;
+
+    let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
+    let is_running = local.files.as_ref().is_some_and(|it| it.state == State::InUse);
+    if let Some(new) = new
+        && is_running
+        && *data == OldData::Stays
+    {
+        check_running(new, &survey, &corruption, data_dir, cx)?;
+        cx.reporter()
+            .status(&format!("etcd is already running on {}: nothing to replace", shown(data_dir)));
+        return args.promote(new, Some(&local.file.settings), cx, printer).await;
     }
+
+    warn_of_corruption(&corruption, old.as_ref(), cx);
+    check_before_changes(args, &replacement, &local, cx).await?;
+    let prepared = prepare_files(args, &replacement, &mut local, survey, cx, printer);
+    if Box::pin(prepared).await? == Decision::DryRun {
+        return match new {
+            Some(new) => args.promote(new, Some(&local.file.settings), cx, printer).await,
+            None => Ok(Outcome::DONE),
+        };
+    }
+
+    let changed = change_membership(args, &replacement, cx).await;
+    let (new, all) = changed.map_err(|error| error.add_hint(CONTINUE))?;
+    let changes = local.file.settings.changes(name, &replacement.urls, &all);
+    let left = local.file.apply(changes, cx)?;
+    start_and_promote(args, &new, &local, &left, start, cx, printer).await
+}
+
+/// Finds the old and the new member in the cluster, and classifies the files.
+fn plan_replacement<'a>(
+    args: &ReplaceArgs,
+    name: &'a str,
+    given_urls: Option<Vec<String>>,
+    local: &Local<'_>,
+    survey: &Survey,
+    cx: &Context,
+) -> Result<Replacement<'a>> {
+    let settings = &local.file.settings;
+    let files = local.files.as_ref();
+    let urls = peer_urls(name, given_urls.or(settings.peer_urls()), survey, files)?;
+    if args.settings.is_some() {
+        settings.check_member(name, &urls)?;
+    }
+
+    let members: Vec<_> = survey.members.iter().map(|it| it.member.clone()).collect();
     let revisions = survey.answers().filter_map(|(_, status)| Some(status.header?.revision));
     let facts = Facts {
         name,
@@ -63,99 +112,134 @@ pub(super) async fn run(
         cluster_id: survey.header.unwrap_or_default().cluster_id,
         revision: revisions.max().unwrap_or(0),
         members: &members,
-        files: files.as_ref(),
-        own_revision: files.as_ref().map_or(0, MemberFiles::revision),
-        is_unwritten: files.as_ref().is_some_and(write_check::is_unwritten),
-        configured_urls: file.settings.member_urls(),
+        files,
+        own_revision: files.map_or(0, MemberFiles::revision),
+        is_unwritten: files.is_some_and(write_check::is_unwritten),
+        configured_urls: settings.member_urls(),
         is_forced: args.change.is_forced(),
     };
-    let Join { old, new, data } = facts.plan()?;
-    let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
-    let is_running = files.as_ref().is_some_and(|it| it.state == State::InUse);
-    if let Some(new) = &new
-        && is_running
-        && data == OldData::Stays
-    {
-        check_running(new, &survey, &corruption, data_dir, cx)?;
-        cx.reporter()
-            .status(&format!("etcd is already running on {}: nothing to replace", shown(data_dir)));
-        return args.promote(new, Some(&file.settings), cx, printer).await;
-    }
-    warn_of_corruption(&corruption, old.as_ref(), cx);
-    let old_id = old.as_ref().map(|old| old.id);
-    let new_id = new.as_ref().map(|new| new.id);
+    let join = facts.plan()?;
+
+    let old_id = join.old.as_ref().map(|old| old.id);
+    let new_id = join.new.as_ref().map(|new| new.id);
     let is_other = |member: &PbMember| Some(member.id) != old_id && Some(member.id) != new_id;
-    let others: Vec<_> = members.into_iter().filter(is_other).collect();
-    let changes = file.settings.changes(name, &urls, &initial_cluster(&others, name, &urls));
+    let others = members.into_iter().filter(is_other).collect();
+    let endpoints = endpoints_without(old_id.unwrap_or(0), survey, cx);
+    Ok(Replacement { name, urls, join, others, endpoints })
+}
+
+/// Fails if etcd would refuse the new member or this user, and warns if the directory has no data.
+async fn check_before_changes(
+    args: &ReplaceArgs,
+    replacement: &Replacement<'_>,
+    local: &Local<'_>,
+    cx: &Context,
+) -> Result<()> {
+    let Join { old, new, .. } = &replacement.join;
     if old.is_none() && new.is_none() && !args.change.is_forced() {
-        check_no_learner(&others)?;
+        check_no_learner(&replacement.others)?;
     }
-    if files.is_none() && new.is_none() {
+    if local.files.is_none() && new.is_none() {
         cx.reporter().warn_always(&format!(
             "{} has no data: check that etcd uses it as its data directory",
-            shown(data_dir)
+            shown(local.data_dir)
         ));
     }
-    let endpoints = endpoints_without(old_id.unwrap_or(0), &survey, cx);
-    permission::check(new.as_ref(), &endpoints, args.change, cx).await?;
-    let aside = match &mut files {
-        Some(files) => plan_moves(args, files, &data, args.settings.is_some(), cx).await?,
+    permission::check(new.as_ref(), &replacement.endpoints, args.change, cx).await
+}
+
+/// Shows the steps and asks for confirmation. Unless this is a dry run, it then changes the
+/// settings, and moves the old data aside.
+async fn prepare_files(
+    args: &ReplaceArgs,
+    replacement: &Replacement<'_>,
+    local: &mut Local<'_>,
+    survey: Survey,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Decision> {
+    let Replacement { name, urls, join: Join { old, new, data }, others, .. } = replacement;
+    let changes = local.file.settings.changes(name, urls, &initial_cluster(others, name, urls));
+    let aside = match &mut local.files {
+        Some(files) => plan_moves(args, files, data, args.settings.is_some(), cx).await?,
         None => None,
     };
-    file.check_changed(&changes, cx)?;
+    local.file.check_changed(&changes, cx)?;
+
     let mut steps: Vec<_> = aside
         .iter()
         .flat_map(|plan| &plan.moves)
         .map(|it| format!("move {} to {}", shown(&it.from), shown(&it.to)))
         .collect();
-    steps.extend(file.describe(&changes));
+    steps.extend(local.file.describe(&changes));
 
-    let plan = new.is_none().then(|| args.plan(survey, old.as_ref(), name, &urls));
+    let plan = new.is_none().then(|| args.plan(survey, old.as_ref(), name, urls));
     let plan_again = async |survey: Survey| {
         if old.is_none() {
             check_no_learner(&members_except(None, &survey))?;
         }
-        args.plan_again(survey, old.as_ref(), name, &urls, cx).await
+        args.plan_again(survey, old.as_ref(), name, urls, cx).await
     };
     if Box::pin(confirm(args, plan, plan_again, &steps, cx, printer)).await? == Decision::DryRun {
-        return match &new {
-            Some(new) => args.promote(new, Some(&file.settings), cx, printer).await,
-            None => Ok(Outcome::DONE),
-        };
+        return Ok(Decision::DryRun);
     }
-    file.apply(changes, cx)?;
+
+    local.file.apply(changes, cx)?;
     if let Some(plan) = &aside
-        && let Some(files) = &files
+        && let Some(files) = &local.files
     {
         move_aside(plan, files, cx)?;
     }
-    let joined = async {
-        let mut waiting = args.waiting();
-        let new = match new {
-            Some(new) => new,
-            None => replace(old.as_ref(), &others, &urls, &endpoints, &mut waiting, cx).await?,
-        };
-        // List the members again, because another one may have joined meanwhile and etcd requires
-        // the exact list.
-        let connection = cx.connector().connection_to(endpoints, cx.connector().fresh_deadline());
-        let mut others = list_members(&connection.with_command_timeout(), true).await?.members;
-        others.retain(|it| it.id != new.id && Some(it.id) != old_id);
-        Ok::<_, Error>((new, initial_cluster(&others, name, &urls)))
+    Ok(Decision::Proceed)
+}
+
+/// Replaces the member in the cluster, unless an earlier run has done so. Returns the new member,
+/// and its value of `--initial-cluster`.
+async fn change_membership(
+    args: &ReplaceArgs,
+    replacement: &Replacement<'_>,
+    cx: &Context,
+) -> Result<(PbMember, String)> {
+    let Replacement { name, urls, join: Join { old, new, .. }, others, endpoints } = replacement;
+    let new = match new {
+        Some(new) => new.clone(),
+        None => replace(old.as_ref(), others, urls, endpoints, &mut args.waiting(), cx).await?,
     };
-    let (new, all) = joined.await.map_err(|error| error.add_hint(CONTINUE))?;
-    let left = file.apply(file.settings.changes(name, &urls, &all), cx)?;
+
+    // List the members again, because another one may have joined meanwhile and etcd requires the
+    // exact list.
+    let connection =
+        cx.connector().connection_to(endpoints.clone(), cx.connector().fresh_deadline());
+    let mut others = list_members(&connection.with_command_timeout(), true).await?.members;
+    let old_id = old.as_ref().map(|old| old.id);
+    others.retain(|it| it.id != new.id && Some(it.id) != old_id);
+    Ok((new, initial_cluster(&others, name, urls)))
+}
+
+/// Starts etcd, or asks the user to, and promotes the member once it has caught up. `left` are the
+/// changes of the settings that the user still has to make, so etcd must not start before them.
+async fn start_and_promote(
+    args: &ReplaceArgs,
+    new: &PbMember,
+    local: &Local<'_>,
+    left: &[Change],
+    start: &[OsString],
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    let file = &local.file;
     if !left.is_empty() {
-        file.instruct(&left, &format!(", and then {}start etcd", file.reload_step()), cx);
+        file.instruct(left, &format!(", and then {}start etcd", file.reload_step()), cx);
     } else if start.is_empty() {
         cx.reporter().line(&format!("{}start etcd now", file.reload_step()));
     }
+
     let start = if left.is_empty() { start } else { &[] };
-    let has_wal_dir = wal_dir.is_some();
-    let wal = wal_dir.unwrap_or_else(|| data_dir.join("member/wal"));
+    let wal = local.wal_dir.clone().unwrap_or_else(|| local.data_dir.join("member/wal"));
     tokio::select! {
-        error = start::failure_of(start, &new, has_wal_dir, cx) => Err(error),
-        error = start::other_member(&new, &wal, cx) => Err(error),
-        promoted = args.promote(&new, Some(&file.settings), cx, printer) => promoted,
+        error = start::failure_of(start, new, local.wal_dir.is_some(), cx) => Err(error),
+        error = start::other_member(new, &wal, cx) => Err(error),
+        promoted = args.promote(new, Some(&file.settings), cx, printer) => promoted,
     }
 }
 
@@ -217,73 +301,6 @@ fn check_no_learner(others: &[PbMember]) -> Result<()> {
         "let it finish joining, or remove it with `{}`; --force is for a cluster that allows more learners",
         Suggestion::on_cluster("member remove").arg(format!("{:x}", learner.id))
     )))
-}
-
-/// Checks that the given directories match the settings, and returns the WAL directory if it is a
-/// separate one.
-fn check_directories(
-    data_dir: &Path,
-    wal_dir: Option<&Path>,
-    file: &SettingsFile,
-) -> Result<Option<PathBuf>> {
-    // A manifest's paths are inside its container, so compare such a path only if it holds data
-    // here and `data_dir` does not.
-    let has_data = |path: &Path| exists(&path.join("member"));
-    let is_local = |path: &Path| file.is_editable() || (has_data(path) && !has_data(data_dir));
-    let configured = |flag| {
-        file.settings.value(flag).map(Path::new).filter(|it| it.is_absolute() && is_local(it))
-    };
-
-    let real = |path: &Path| path.canonicalize().or_else(|_| std::path::absolute(path)).ok();
-    for (flag, given) in [("data-dir", Some(data_dir)), ("wal-dir", wal_dir)] {
-        if let Some(own) = configured(flag)
-            && let Some(given) = given
-            && real(own) != real(given)
-        {
-            let message =
-                format!("--{flag} is {}, but the settings have {}", shown(given), shown(own));
-            return Err(Error::usage(message).hint(format!(
-                "specify the directory that etcd uses; if etcd runs in a container that has the directory under another path, {WITHOUT_SETTINGS}"
-            )));
-        }
-    }
-
-    match (wal_dir.or(configured("wal-dir")), file.settings.value("wal-dir")) {
-        (None, Some(own)) => Err(Error::usage(format!(
-            "the settings have the wal-dir {}",
-            printable(own.as_bytes())
-        ))
-        .hint("pass that directory's local path as --wal-dir")),
-        (wal_dir, _) => Ok(wal_dir.map(Path::to_owned)),
-    }
-}
-
-/// Reads the member's files. Returns `None` if the directories are known to contain no data.
-fn read_files(data_dir: &Path, wal_dir: Option<&Path>) -> Result<Option<MemberFiles>> {
-    if let Some(error) = wrong_level(data_dir) {
-        return Err(error);
-    }
-    let is_missing = |path: &Path| matches!(path.try_exists(), Ok(false));
-    let wal_dir = wal_dir.filter(|it| !is_missing(it));
-    let has_log = wal_dir.is_some_and(|directory| {
-        directory.read_dir().map_or(true, |mut entries| entries.next().is_some())
-    });
-    // A missing data directory is fine if its parent exists, because etcd creates the last path
-    // component.
-    let has_parent =
-        std::path::absolute(data_dir).is_ok_and(|it| it.parent().is_some_and(Path::is_dir));
-    if is_missing(data_dir) && has_parent && !has_log {
-        return Ok(None);
-    }
-    let files = MemberFiles::read(data_dir, wal_dir).map_err(|error| {
-        error.hint(
-            "check the path and its mount, and run the command as root or as the user that runs etcd",
-        )
-    })?;
-    let is_empty = files.ids.is_none()
-        && !matches!(files.state, State::Unreadable(_))
-        && is_missing(&files.data_dir.join("member"));
-    Ok((!is_empty).then_some(files))
 }
 
 /// Returns the given peer URLs, or else the ones that the cluster or the old files list for this

@@ -7,6 +7,7 @@
 
 mod listener;
 mod local;
+mod local_files;
 mod permission;
 mod settings_file;
 mod start;

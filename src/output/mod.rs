@@ -19,7 +19,7 @@ pub mod undecided;
 
 use std::time::Duration;
 
-use etcdtool_client::base::golang::humanize;
+pub(crate) use etcdtool_client::base::readable_size;
 use serde::Serializer;
 
 pub use self::done::{DoneOutput, DoneTextOutput};
@@ -29,11 +29,6 @@ pub use self::header::Header;
 pub use self::strings::{FilePath, Id, LeaseId};
 pub(crate) use etcdtool_client::base::wrap::wrap;
 pub(crate) use etcdtool_client::base::{go_duration, readable_duration};
-
-/// A size with a unit, for example `2.1 GB`.
-pub(crate) fn readable_size(bytes: u64) -> String {
-    humanize::bytes(i64::try_from(bytes).unwrap_or(i64::MAX))
-}
 
 /// The sort key for member names: `etcd-2` comes before `etcd-10`, and an empty name last.
 pub(crate) fn name_order(name: &str) -> (bool, &str, usize, &str) {

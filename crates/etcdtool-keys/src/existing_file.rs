@@ -5,8 +5,7 @@ use std::io::BufReader;
 use std::path::Path;
 
 use etcd_files::{Backend, MappedFile, Member};
-use etcdtool_client::base::golang::humanize;
-use etcdtool_client::base::{printable, time};
+use etcdtool_client::base::{printable, readable_size, time};
 
 use crate::records::{ReadOptions, RecordFormat, Records, open_text};
 
@@ -17,7 +16,7 @@ pub fn describe(path: &Path) -> Option<String> {
     if !metadata.is_file() || metadata.len() == 0 {
         return None;
     }
-    let size = humanize::bytes(i64::try_from(metadata.len()).unwrap_or(i64::MAX));
+    let size = readable_size(metadata.len());
     let written = metadata.modified().map_or(0, time::unix);
     let file = format!("{size}, written {}", time::date_and_time(written));
     Some(match snapshot(path).or_else(|| export(path)) {

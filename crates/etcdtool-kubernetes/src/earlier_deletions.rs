@@ -7,6 +7,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use etcdtool_client::Result;
+use etcdtool_client::base::some_of;
 use kube_objects::{LeftOut, ObjectName, changes};
 
 use crate::conflicts::arguments;
@@ -196,9 +197,5 @@ pub(crate) fn deletion_warnings(deleted: &EarlierDeletions, flag: &str) -> Vec<S
 }
 
 fn listed(items: &[String]) -> String {
-    let first = items.get(..MAX_LISTED).unwrap_or(items).join(", ");
-    match items.len().saturating_sub(MAX_LISTED) {
-        0 => first,
-        more => format!("{first} and {more} more"),
-    }
+    some_of(items.iter().take(MAX_LISTED), items.len())
 }

@@ -1,6 +1,6 @@
 //! Objects as they are named in findings and in suggested commands.
 
-use etcdtool_client::base::{Suggestion, printable, shell_word};
+use etcdtool_client::base::{Suggestion, printable, shell_word, some_of};
 use kube_objects::ObjectName;
 
 /// The kubectl arguments that create objects without changing the last-applied annotation.
@@ -107,11 +107,6 @@ impl Sample {
     }
 
     pub fn listed(&self) -> String {
-        let names = self.names.get(..MAX_LISTED).unwrap_or(&self.names);
-        let names = names.join(", ");
-        match self.count.saturating_sub(MAX_LISTED as u64) {
-            0 => names,
-            more => format!("{names} and {more} more"),
-        }
+        some_of(self.names.iter().take(MAX_LISTED), self.count as usize)
     }
 }

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::io::{self, Write};
 
+use etcdtool_client::base::some_of;
 use kube_objects::{FieldChange, Manager, ObjectName};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -243,13 +244,8 @@ impl LoggedChange {
             Logged::Set => {
                 let limit =
                     if screen.is_some_and(Screen::is_wide) { usize::MAX } else { MAX_FIELDS };
-                let names: Vec<_> =
-                    self.fields.iter().take(limit).map(|it| it.field.as_str()).collect();
-                let mut text = format!("set {}", names.join(", "));
-                if let more @ 1.. = self.fields.len().saturating_sub(limit) {
-                    text += &format!(" and {more} more");
-                }
-                Some(text)
+                let names = self.fields.iter().take(limit).map(|it| &it.field);
+                Some(format!("set {}", some_of(names, self.fields.len())))
             }
             Logged::Changed => None,
             Logged::Recreated => Some("created again".to_owned()),

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Progress, counted};
+use etcdtool_client::base::{Progress, counted, some_of};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::{DELETE, RetryPolicy, WatchRequest, Watcher};
 use etcdtool_client::{Deadline, Error, Result, refusal};
@@ -189,12 +189,7 @@ impl Waiting<'_> {
     }
 
     fn listed(&self) -> String {
-        let names: Vec<_> = self.holders.iter().take(MAX_LISTED).map(Holder::to_string).collect();
-        let names = names.join(", ");
-        match self.holders.len().saturating_sub(MAX_LISTED) {
-            0 => names,
-            more => format!("{names} and {more} more"),
-        }
+        some_of(self.holders.iter().take(MAX_LISTED), self.holders.len())
     }
 
     fn timed_out(&self, limit: &Deadline) -> Error {

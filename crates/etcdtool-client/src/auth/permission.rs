@@ -7,7 +7,7 @@ use prost::encoding::{WireType, encode_key, encode_varint};
 use tonic::Status;
 
 use crate::base::error::{Kind, ServerError, Stage};
-use crate::base::printable;
+use crate::base::{printable, some_of};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::call::denied::{Account, Denied, DeniedUser};
@@ -110,12 +110,9 @@ fn needs(rpc: Rpc, message: &[u8]) -> String {
     }
 
     needs.dedup();
-    let more = needs.len().saturating_sub(MAX_LISTED);
-    needs.truncate(MAX_LISTED);
-    match (needs.as_slice(), more) {
-        ([need], _) => need.clone(),
-        (needs, 0) => format!("do all of this: {}", needs.join(", ")),
-        (needs, more) => format!("do all of this: {} and {more} more", needs.join(", ")),
+    match needs.as_slice() {
+        [need] => need.clone(),
+        all => format!("do all of this: {}", some_of(all.iter().take(MAX_LISTED), all.len())),
     }
 }
 

@@ -10,7 +10,7 @@ use tokio_rustls::rustls::{AlertDescription, CertificateError, Error, OtherError
 use super::certificate::{Certificate, CertificateFields, Timestamp};
 use super::{names, words_of};
 use crate::base::error::{DialFailure, Stage};
-use crate::base::time;
+use crate::base::{some_of, time};
 use crate::dial::error::{DialError, NOT_ETCD};
 
 const NO_CERTIFICATE: &str = "set the client certificate with --cert and --key";
@@ -334,11 +334,7 @@ fn names(presented: &[String]) -> String {
     names.dedup();
     match names.len() {
         0 => "no name at all".to_owned(),
-        1..=MAX_NAMES => names.join(", "),
-        all => {
-            names.truncate(MAX_NAMES);
-            format!("{} and {} more", names.join(", "), all - MAX_NAMES)
-        }
+        all => some_of(names.iter().take(MAX_NAMES), all),
     }
 }
 

@@ -1,7 +1,6 @@
 //! Alarms, and the size of the database.
 
-use etcdtool_client::base::golang::humanize;
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::{Suggestion, message, readable_size};
 use etcdtool_client::maintenance::AlarmKind;
 
 use super::check::Check;
@@ -178,8 +177,8 @@ fn size(
     let mut message = format!(
         "has used {:.0}% of its quota: {} of {}",
         used,
-        bytes(status.db_size),
-        bytes(quota as u64)
+        readable_size(status.db_size),
+        readable_size(quota as u64)
     );
     if let Some(seconds) = full_in {
         let time = readable(seconds.round());
@@ -204,7 +203,7 @@ fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)>
     let message = format!(
         "could free {:.0}% of its database file of {}",
         unused * 100.0,
-        bytes(status.db_size)
+        readable_size(status.db_size)
     );
     let finding = Finding::of(member, level, Check::Fragmentation, message).aside();
     (status.db_size > 0)
@@ -215,8 +214,4 @@ fn fragmentation((member, status): (&Member, &Status)) -> Option<(f64, Finding)>
 fn unused(status: &Status) -> f64 {
     let size = status.db_size.max(1) as f64;
     (1.0 - status.db_size_in_use as f64 / size).max(0.0)
-}
-
-fn bytes(size: u64) -> String {
-    humanize::bytes(i64::try_from(size).unwrap_or(i64::MAX))
 }

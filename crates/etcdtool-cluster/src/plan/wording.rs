@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcd_client::proto::PbMember;
 use etcdtool_client::Error;
-use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
+use etcdtool_client::base::{Message, Suggestion, counted, joined_with_and, message, printable};
 use etcdtool_client::majority_hint;
 
 use super::MembershipPlan;
@@ -114,9 +114,7 @@ impl MembershipPlan {
         let members = self.survey.members.iter().filter(|it| chosen(it));
         let mut names: Vec<_> = members.map(|it| naming::short_name(&it.member)).collect();
         names.sort();
-        let last = names.pop().unwrap_or_default();
-        let list = if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) };
-        printable(list.as_bytes()).into_owned()
+        printable(joined_with_and(&names).as_bytes()).into_owned()
     }
 
     /// Why the change needs `--force`.

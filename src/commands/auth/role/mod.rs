@@ -7,7 +7,7 @@ use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcd_client::proto::PbAuthUserListResponse;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::base::{Outcome, printable, some_of};
 use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
@@ -138,15 +138,11 @@ async fn holders(role: &str, auth: &mut AuthClient) -> Result<PbAuthUserListResp
 }
 
 fn deletion_prompt(role: &str, users: &[String]) -> String {
-    let named: Vec<_> = users.iter().take(MAX_NAMED).map(String::as_str).collect();
-    let named = named.join(", ");
-    let prompt = match users.len() {
-        0 => format!("Delete the role {role}, which no user has?"),
-        1..=MAX_NAMED => format!("Delete the role {role}, and revoke it from {named}?"),
-        all => {
-            let more = all - MAX_NAMED;
-            format!("Delete the role {role}, and revoke it from {named} and {more} more?")
-        }
+    let prompt = if users.is_empty() {
+        format!("Delete the role {role}, which no user has?")
+    } else {
+        let named = some_of(users.iter().take(MAX_NAMED), users.len());
+        format!("Delete the role {role}, and revoke it from {named}?")
     };
     printable(prompt.as_bytes()).into_owned()
 }

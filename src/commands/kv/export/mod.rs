@@ -12,10 +12,9 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::Address;
 use etcdtool_client::base::files::is_stdout;
-use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::output::while_writing;
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, Progress, counted, message};
+use etcdtool_client::base::{Outcome, Progress, counted, message, readable_size};
 use etcdtool_client::kv::GetRequest;
 use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Error, Result};
@@ -193,7 +192,7 @@ async fn export(
         cx.reporter().status(&format!(
             "exported {} ({}) as of revision {}",
             counted(exported.written.keys, "key", "keys"),
-            humanize::bytes(i64::try_from(exported.size).unwrap_or(i64::MAX)),
+            readable_size(exported.size),
             header.revision
         ));
         return Ok(());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use etcdtool_client::base::counted;
+use etcdtool_client::base::{counted, joined_with_and};
 
 use super::MoreRows;
 
@@ -31,8 +31,8 @@ impl Losses {
         match names.as_slice() {
             [] => {}
             [name] => parts.push(format!("{name} is hidden")),
-            [first @ .., last] if names.len() <= MAX_NAMED => {
-                parts.push(format!("{} and {last} are hidden", first.join(", ")));
+            _ if names.len() <= MAX_NAMED => {
+                parts.push(format!("{} are hidden", joined_with_and(&names)));
             }
             _ => parts.push(format!("{} columns are hidden", names.len())),
         }

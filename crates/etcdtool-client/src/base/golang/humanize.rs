@@ -5,7 +5,11 @@ const UNITS: &[&str] = &["B", "kB", "MB", "GB", "TB", "PB", "EB"];
 /// A size in powers of 1000 with two significant digits: `20 kB`, `2.1 GB`. A negative size, which
 /// only a broken server reports, counts as 0.
 pub fn bytes(size: i64) -> String {
-    let size = u64::try_from(size).unwrap_or(0);
+    readable_size(u64::try_from(size).unwrap_or(0))
+}
+
+/// Like [`bytes`], for an unsigned size.
+pub fn readable_size(size: u64) -> String {
     if size < 10 {
         return format!("{size} B");
     }

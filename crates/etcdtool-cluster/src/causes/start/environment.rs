@@ -1,8 +1,7 @@
 //! Causes that lie outside the member's data. Their remedies keep the data.
 
-use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::pattern::constant_regex;
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::{Suggestion, message, readable_size};
 use regex::Regex;
 
 use super::case::Case;
@@ -76,7 +75,7 @@ pub(super) fn wrong_permissions(case: &Case<'_>) -> Option<Cause> {
 pub(super) fn disk_full(case: &Case<'_>) -> Option<Cause> {
     let free = disk(case).and_then(|it| it.free).filter(|free| *free < RESERVED);
     let shortage = free.map(|free| {
-        let free = humanize::bytes(free.cast_signed());
+        let free = readable_size(free);
         format!("{free} are free; etcd reserves 64 MB for the next file of its write-ahead log")
     });
     let summary = format!("the disk of {} is full", case.who());

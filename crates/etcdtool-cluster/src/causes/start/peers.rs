@@ -1,10 +1,9 @@
 //! Problems between members. A log can reveal them for its own member and for its peers.
 
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::{Suggestion, joined_with_and, message};
 
 use super::case::{Case, quote, works};
 use super::data::OTHER_CLUSTER;
-use super::remedy::listing;
 use crate::causes::{Cause, RemedyAction};
 use crate::logs::{LogEvent, Peer, Tally};
 use crate::quorum::majority;
@@ -197,7 +196,7 @@ pub(super) fn alone(case: &Case<'_>) -> Option<Cause> {
     }
 
     let names: Vec<_> = failed.iter().map(|(id, _)| case.sources.name_of(id)).collect();
-    let names = listing(&names.iter().map(String::as_str).collect::<Vec<_>>());
+    let names = joined_with_and(&names.iter().map(String::as_str).collect::<Vec<_>>());
     let who = case.who();
     let evidence = failed.iter().map(|(_, probes)| Some(quote(log, probes)));
     let cause = case.cause(

@@ -3,7 +3,9 @@
 
 use std::path::Path;
 
-use etcdtool_client::base::{Message, Suggestion, message, shell_bytes, shell_word};
+use etcdtool_client::base::{
+    Message, Suggestion, joined_with_and, message, shell_bytes, shell_word,
+};
 
 use super::case::Case;
 use super::deployment::{Deployment, real_data_dir};
@@ -23,7 +25,8 @@ impl Case<'_> {
             Err(blocker) => return self.keep(cause, blocker),
         };
         let verb = if others.len() == 1 { "has" } else { "have" };
-        let cause = cause.evidence(format!("{} {verb} a quorum without it", listing(&others)));
+        let cause =
+            cause.evidence(format!("{} {verb} a quorum without it", joined_with_and(&others)));
         let (set_aside, evidence) = match self.check_data() {
             Ok(checked) => checked,
             Err(blocker) => {
@@ -306,12 +309,4 @@ fn unchecked(step: RemedyAction) -> RemedyAction {
 
 pub(super) fn shell_path(path: &Path) -> String {
     shell_bytes(path.as_os_str().as_encoded_bytes())
-}
-
-/// `m1, m2 and m3`.
-pub(super) fn listing(names: &[&str]) -> String {
-    match names {
-        [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
-        _ => names.concat(),
-    }
 }

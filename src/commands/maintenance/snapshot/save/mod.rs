@@ -18,9 +18,8 @@ use etcdtool_backups::save::{self, Check, Destination, Encoded, Fetched, Spool};
 use etcdtool_backups::store::Bucket;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Encoding, Form, OutputTarget, is_stdout};
-use etcdtool_client::base::golang::humanize;
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::base::{Outcome, Suggestion, message, readable_size};
 use etcdtool_client::{Connection, Deadline, Endpoint, Error, Result};
 use etcdtool_keys::kubernetes::is_of_kubernetes;
 
@@ -253,7 +252,7 @@ pub(in crate::commands) async fn mention_kubernetes(endpoint: &Endpoint, cx: &Co
 
 fn report(endpoint: &Endpoint, status: &PbStatusResponse, fetched: &Fetched, cx: &Context) {
     let revision = status.header.as_ref().map_or(0, |header| header.revision);
-    let size = humanize::bytes(i64::try_from(fetched.size).unwrap_or(i64::MAX));
+    let size = readable_size(fetched.size);
     cx.reporter()
         .status(&format!("from {endpoint} at revision {revision}: {size}, checksum verified"));
 }

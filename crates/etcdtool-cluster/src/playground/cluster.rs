@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use etcdtool_client::Error;
+use etcdtool_client::base::go_duration;
 use secrecy::SecretString;
 use tokio::time::{self, Instant};
 
@@ -148,7 +149,7 @@ impl Cluster {
                 Ok(()) => return Ok(()),
                 Err(_) => (
                     waiting_for,
-                    format!("was not ready within {:?}: {reason}", self.start_timeout),
+                    format!("was not ready within {}: {reason}", go_duration(self.start_timeout)),
                 ),
             },
         };

@@ -10,7 +10,7 @@ use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Kind, ServerError, Stage};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
-use etcdtool_client::base::{Outcome, env, printable};
+use etcdtool_client::base::{Outcome, env, go_duration, printable};
 use etcdtool_client::concurrency::{self, DEFAULT_TTL, QueueEntry, Session};
 use etcdtool_client::{Error, Result};
 use tokio::time;
@@ -124,20 +124,21 @@ impl Claim<'_> {
             }
         };
         tokio::select! {
-            biased;
-            waited = place.wait_behind(session, check_blocker) => waited.map_err(explain)?,
-            why = session.lost() => return Err(self.lost_while_waiting(&why)),
-            () = timeout => {
-                let message = match self.wait {
-                    Some(limit) if !limit.is_zero() => {
-                        format!("the {self} is still held by another client after {limit:?}")
+                    biased;
+                    waited = place.wait_behind(session, check_blocker) => waited.map_err(explain)?,
+                    why = session.lost() => return Err(self.lost_while_waiting(&why)),
+                    () = timeout => {
+                        let message = match self.wait {
+                            Some(limit) if !limit.is_zero() => {
+                                let limit = go_duration(limit);
+        format!("the {self} is still held by another client after {limit}")
+                            }
+                            _ => format!("the {self} is held by another client"),
+                        };
+                        let error = Error::new(Kind::ConditionNotMet, message);
+                        return Err(error.cause(Stage::ServerRefusal, None, held_by));
                     }
-                    _ => format!("the {self} is held by another client"),
-                };
-                let error = Error::new(Kind::ConditionNotMet, message);
-                return Err(error.cause(Stage::ServerRefusal, None, held_by));
-            }
-        }
+                }
         Ok(place)
     }
 

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{counted, printable};
+use etcdtool_client::base::{counted, go_duration, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::comparison;
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, OtherRuns};
@@ -187,7 +187,8 @@ async fn defragment_one(
 }
 
 fn too_slow(name: &str, took: Duration, limit: Duration) -> Error {
-    let message = format!("it took {}, longer than {limit:?}", readable_duration(took));
+    let message =
+        format!("it took {}, longer than {}", readable_duration(took), go_duration(limit));
     let name = Some(name.to_owned());
     Error::new(Kind::ConditionNotMet, "too slow").cause(Stage::Timeout, name, message)
 }

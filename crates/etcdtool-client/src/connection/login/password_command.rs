@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use secrecy::{ExposeSecret, SecretString};
 
 use crate::base::error::Stage;
-use crate::base::prompt;
+use crate::base::{go_duration, prompt};
 use crate::{Error, Result};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -35,10 +35,12 @@ impl PasswordCommand {
         let start = Instant::now();
         let allowed = self.allowed.unwrap_or(TIMEOUT);
         let late = || {
-            self.failed(&format!("it printed no password within {allowed:?}")).hint(format!(
-                "check that it does not wait for input, or increase {}-timeout",
-                self.setting
-            ))
+            self.failed(&format!("it printed no password within {}", go_duration(allowed))).hint(
+                format!(
+                    "check that it does not wait for input, or increase {}-timeout",
+                    self.setting
+                ),
+            )
         };
 
         let [program, arguments @ ..] = self.words.as_slice() else {

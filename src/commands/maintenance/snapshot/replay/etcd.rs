@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use etcd_files::{Backend, LogContent, MappedFile, Replay};
-use etcdtool_client::base::{Reporter, Unit};
+use etcdtool_client::base::{Reporter, Unit, go_duration};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::playground::{Cluster, Spec};
 use etcdtool_keys::past::wal::WriteAheadLog;
@@ -103,7 +103,7 @@ impl Etcd<'_> {
             }
             sleep(POLL_INTERVAL).await;
         }
-        Err(Error::failed(format!("etcd has applied no entry for {timeout:?}")))
+        Err(Error::failed(format!("etcd has applied no entry for {}", go_duration(timeout))))
     }
 }
 

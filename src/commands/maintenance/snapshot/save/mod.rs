@@ -19,7 +19,7 @@ use etcdtool_backups::store::Bucket;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Encoding, Form, OutputTarget, is_stdout};
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, Suggestion, message, readable_size};
+use etcdtool_client::base::{Outcome, Suggestion, go_duration, message, readable_size};
 use etcdtool_client::{Connection, Deadline, Endpoint, Error, Result};
 use etcdtool_keys::kubernetes::is_of_kubernetes;
 
@@ -225,14 +225,16 @@ fn snapshot_deadline(cx: &Context) -> Deadline {
 }
 
 fn slow_member(endpoint: &Endpoint, deadline: Deadline) -> Error {
-    let message = format!("not done within {:?}", deadline.allowed());
+    let message = format!("not done within {}", go_duration(deadline.allowed()));
     let error = Error::new(Kind::Unreachable, "taking the snapshot failed");
     error.cause(Stage::Timeout, Some(endpoint.as_str().to_owned()), message)
 }
 
 fn slow_receiver(deadline: Deadline) -> Error {
-    let message =
-        format!("the receiver did not read the whole snapshot within {:?}", deadline.allowed());
+    let message = format!(
+        "the receiver did not read the whole snapshot within {}",
+        go_duration(deadline.allowed())
+    );
     Error::new(Kind::Unreachable, "storing the snapshot failed")
         .cause(Stage::Timeout, None, message)
         .hint("check the command or storage that receives the snapshot, or raise --command-timeout")

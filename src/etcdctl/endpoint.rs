@@ -4,7 +4,7 @@
 use std::time::Instant;
 
 use etcdtool_client::base::{Outcome, exit};
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Endpoint};
 use etcdtool_cluster::comparison::{self, Hashes};
@@ -115,7 +115,7 @@ async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
     if !all {
         return Ok(cx.settings().connection.endpoints.clone());
     }
-    let listed = cluster::list_members(&cx.connection(), true).await;
+    let listed = cluster::list_members(&cx.connection(), Listing::Linearizable).await;
     let listed = listed.map_err(|error| match Failure::from(error) {
         failure if failure.has_no_client() => failure.with_code(exit::etcdctl::ERROR),
         failure => failure.about("failed to fetch endpoints from etcd cluster member list"),

@@ -6,7 +6,7 @@ use clap_complete::engine::CompletionCandidate;
 use etcd_client::GetResponse;
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::ServerError;
-use etcdtool_client::cluster::list_members;
+use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::lease::list_leases;
 use etcdtool_client::{Connection, Result, auth};
@@ -50,7 +50,7 @@ pub(super) async fn names(
         }
         Candidates::Members => {
             // Use a serializable read, so that completion also works without a leader.
-            let members = list_members(&connection, false).await?.members;
+            let members = list_members(&connection, Listing::Local).await?.members;
             let has_name = |it: &PbMember| !it.name.is_empty() && it.name.starts_with(typed);
             // etcdctl takes only IDs.
             let by_name = cx.settings().mode.is_native() && members.iter().any(has_name);

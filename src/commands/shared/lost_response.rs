@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberAddResponse, PbMemberListResponse};
 use etcdtool_client::base::error::{Kind, ServerError};
-use etcdtool_client::cluster::list_members;
+use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::{Connection, Result, maintenance};
 use etcdtool_cluster::peer_urls::is_at;
 
@@ -78,7 +78,7 @@ pub async fn added(
     learner: bool,
     before: &[u64],
 ) -> Result<Option<PbMemberAddResponse>> {
-    let list = list_members(reading, true).await?;
+    let list = list_members(reading, Listing::Linearizable).await?;
     let added = list.members.iter().find(|member| {
         is_at(member, urls) && member.is_learner == learner && !before.contains(&member.id)
     });
@@ -94,6 +94,6 @@ pub async fn changed(
     reading: &Connection,
     is_applied: impl Fn(&[PbMember]) -> bool,
 ) -> Result<Option<PbMemberListResponse>> {
-    let list = list_members(reading, true).await?;
+    let list = list_members(reading, Listing::Linearizable).await?;
     Ok(is_applied(&list.members).then_some(list))
 }

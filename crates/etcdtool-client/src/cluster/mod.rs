@@ -25,14 +25,21 @@ impl Connection {
     }
 }
 
-/// Lists the members: the cluster's current list if `linearizable`, otherwise the connected
-/// member's local view.
+/// Which list of members to read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Listing {
+    /// The list as the leader knows it, which needs a quorum.
+    Linearizable,
+    /// The connected member's own list.
+    Local,
+}
+
 pub async fn list_members(
     connection: &Connection,
-    linearizable: bool,
+    listing: Listing,
 ) -> Result<PbMemberListResponse> {
     // Bypasses etcd-client, which never asks for a linearizable list.
-    let request = MemberListRequest { linearizable };
+    let request = MemberListRequest { linearizable: listing == Listing::Linearizable };
     let list = connection.call(rpc::MEMBER_LIST, request).await?;
     if let Some(tunnel) = &connection.shared.settings.tunnel {
         Box::pin(connection.match_pods(tunnel, &list)).await;

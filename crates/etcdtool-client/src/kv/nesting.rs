@@ -6,7 +6,7 @@ use etcd_client::proto::PbStatusResponse;
 use futures_util::future::join_all;
 
 use crate::base::error::Kind;
-use crate::cluster::{self, has_fix, version_numbers};
+use crate::cluster::{self, Listing, has_fix, version_numbers};
 use crate::{Connection, Result, maintenance};
 
 /// Patches with the fix of CVE-2026-33343. Before them, every user can read and write all keys in
@@ -42,7 +42,9 @@ impl Connection {
         {
             return Ok(true);
         }
-        let members = cluster::list_members(&self.with_command_timeout(), true).await?.members;
+        let members = cluster::list_members(&self.with_command_timeout(), Listing::Linearizable)
+            .await?
+            .members;
         let mut unknown: HashSet<_> = members.iter().map(|member| member.id).collect();
         let settings = &self.shared.settings;
         let endpoints = settings.endpoint_map.with_advertised(&self.shared.endpoints, &members);

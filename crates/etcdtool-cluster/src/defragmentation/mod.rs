@@ -11,7 +11,7 @@ use std::time::Duration;
 use etcd_client::GetOptions;
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::error::{Kind, Stage};
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
 use tokio::time::{Instant, sleep};
@@ -127,7 +127,7 @@ impl DefragTargets {
         }
 
         // The list only supplies names, so continue without it if the call fails.
-        let listed = cluster::list_members(&connector.connection_within(deadline), false)
+        let listed = cluster::list_members(&connector.connection_within(deadline), Listing::Local)
             .await
             .map(|list| list.members)
             .unwrap_or_default();

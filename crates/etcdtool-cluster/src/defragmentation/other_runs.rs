@@ -7,6 +7,7 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use etcdtool_client::base::readable_duration;
+use etcdtool_client::cluster::Listing;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint, cluster};
 use tokio::time::{Instant, sleep};
 
@@ -56,7 +57,7 @@ impl<'a> OtherRuns<'a> {
     pub async fn in_cluster(connector: &'a Connector, metrics: &'a [Endpoint]) -> Self {
         let mut runs = Self { metrics, ..Self::at_endpoints(connector) };
         let connection = connector.connection_within(runs.side_deadline());
-        if let Ok(list) = Box::pin(cluster::list_members(&connection, false)).await {
+        if let Ok(list) = Box::pin(cluster::list_members(&connection, Listing::Local)).await {
             runs.members = crate::endpoints(&list.members, connector);
             runs.ids = Some(list.members.iter().map(|member| member.id).collect());
         }

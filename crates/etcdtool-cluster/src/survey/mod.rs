@@ -18,7 +18,7 @@ pub(crate) use self::traffic::Traffic;
 pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint, Error, MemberId, Result};
@@ -34,15 +34,6 @@ const KEEPS_LEARNERS_SINCE: [[u32; 3]; 2] = [[3, 5, 31], [3, 6, 12]];
 /// connected.
 const ADDS_WITH_QUORUM_SINCE: [[u32; 3]; 2] = [[3, 5, 30], [3, 6, 11]];
 const MAX_PEER_DIAL: Duration = Duration::from_secs(2);
-
-/// Which list of members a survey starts from.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Listing {
-    /// The list as the leader knows it, which needs a quorum.
-    Linearizable,
-    /// The connected member's own list.
-    Local,
-}
 
 #[derive(Clone, Debug)]
 pub struct Survey {
@@ -129,7 +120,7 @@ impl Survey {
 
     async fn query(connector: &Connector, deadline: Deadline, listing: Listing) -> Result<Self> {
         let connection = connector.connection_within(deadline);
-        let listed = cluster::list_members(&connection, listing == Listing::Linearizable).await?;
+        let listed = cluster::list_members(&connection, listing).await?;
         if kv::is_of_kine(&listed) {
             return Err(kv::missing_in_kine("checking the members", connection.endpoint()));
         }

@@ -9,7 +9,7 @@ use etcdtool_backups::changes::{ChangeListing, Changes, Selection};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Reporter, Suggestion, counted, message, shell_word, time};
-use etcdtool_client::cluster::{self, Position};
+use etcdtool_client::cluster::{self, Listing, Position};
 use etcdtool_client::{Connection, Error, Result, maintenance};
 
 use super::Access;
@@ -341,7 +341,7 @@ impl CurrentCluster {
             // Some etcd versions allow only root to read the status, so fall back to the member
             // list.
             Err(error) if error.kind() == Kind::Refused => {
-                (cluster::list_members(connection, false).await?.header, None)
+                (cluster::list_members(connection, Listing::Local).await?.header, None)
             }
             status => status.map(|status| (status.header, Some(Position::from(&status))))?,
         };

@@ -8,7 +8,7 @@ use etcd_client::proto::{PbMember, PbMemberAddResponse, PbResponseHeader};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, unix_word};
-use etcdtool_client::cluster::list_members;
+use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::maintenance::status;
 use etcdtool_client::{Connection, Error, Result, check_one_cluster, headers};
 use etcdtool_cluster::plan::{MembershipPlan, NewRole, name_conflict};
@@ -151,7 +151,8 @@ async fn show_if_listed(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     if args.if_absent
-        && let Ok(list) = list_members(&cx.connection().with_command_timeout(), false).await
+        && let Ok(list) =
+            list_members(&cx.connection().with_command_timeout(), Listing::Local).await
         && let Some(existing) = find(urls, list.header, list.members)
     {
         // Without a quorum, the list may come from an old member that returned after a recovery, so

@@ -5,6 +5,7 @@ use std::time::Instant;
 use clap::Args;
 use etcd_client::proto::PbMemberListResponse;
 use etcdtool_client::base::{Outcome, Suggestion, message};
+use etcdtool_client::cluster::Listing;
 use etcdtool_client::kv;
 use etcdtool_client::{Connection, Result};
 use etcdtool_client::{Error, cluster};
@@ -36,13 +37,18 @@ pub struct ListArgs {
 
 pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<MemberListOutput>()?;
-    let linearizable = !args.consistency.is_serializable();
+    let listing =
+        if args.consistency.is_serializable() { Listing::Local } else { Listing::Linearizable };
     let connection = cx.connection();
     let start = Instant::now();
 
-    match cluster::list_members(&connection, linearizable).await {
+    match cluster::list_members(&connection, listing).await {
         Ok(listed) => show(listed, &connection, start, cx, printer).await,
-        Err(error) if linearizable && error.lacks_quorum() && !error.login_lacks_quorum() => {
+        Err(error)
+            if listing == Listing::Linearizable
+                && error.lacks_quorum()
+                && !error.login_lacks_quorum() =>
+        {
             fail_without_quorum(error, cx, printer).await
         }
         Err(error) => Err(error),
@@ -54,7 +60,7 @@ async fn fail_without_quorum(error: Error, cx: &Context, printer: &mut Printer) 
     if shows_states(printer) {
         let connection = cx.connection_after_prompt();
         let start = Instant::now();
-        if let Ok(listed) = cluster::list_members(&connection, false).await {
+        if let Ok(listed) = cluster::list_members(&connection, Listing::Local).await {
             show(listed, &connection, start, cx, printer).await?;
             cx.reporter().status(
                 "note: this list comes from a single member, and no quorum has confirmed it",

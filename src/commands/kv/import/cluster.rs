@@ -1,6 +1,6 @@
 //! Checks that the keys and the cluster belong together.
 
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::import::{ImportOptions, WriteIf};
 use etcdtool_keys::records::Header;
@@ -30,6 +30,6 @@ pub(super) async fn check_cluster(
 }
 
 pub(super) async fn cluster_id(connection: &Connection) -> Result<u64> {
-    let members = cluster::list_members(connection, false).await?;
+    let members = cluster::list_members(connection, Listing::Local).await?;
     Ok(members.header.map_or(0, |header| header.cluster_id))
 }

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, Stage};
-use etcdtool_client::cluster::list_members;
+use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::{Connection, Error, can_pass};
 use etcdtool_keys::mirror::ContinuousMirror;
 use tokio::time::{Instant, sleep};
@@ -57,7 +57,7 @@ async fn poll(connection: &Connection, give_up_after: Option<Duration>) -> Error
     let mut handshakes = FailedHandshakes::new(give_up_after);
     loop {
         sleep(INTERVAL).await;
-        let error = list_members(&connection.with_command_timeout(), false).await.err();
+        let error = list_members(&connection.with_command_timeout(), Listing::Local).await.err();
         if handshakes.is_lasting(error.as_ref())
             && let Some(error) = error
         {

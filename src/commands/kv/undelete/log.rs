@@ -5,7 +5,7 @@ use std::sync::Arc;
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::maintenance;
 use etcdtool_keys::Notice;
 use etcdtool_keys::past::When;
@@ -101,7 +101,7 @@ async fn has_later_entries(log: &WriteAheadLog, cx: &Context) -> Result<bool> {
     if status.is_ok_and(|status| status.raft_index <= log.content().last_index) {
         return Ok(false);
     }
-    match cluster::list_members(&connection, false).await {
+    match cluster::list_members(&connection, Listing::Local).await {
         Ok(list) => Ok(list.members.iter().any(|member| member.id == log.content().member)),
         Err(error) if error.kind() == Kind::Unreachable => Err(error),
         Err(_) => Ok(true),

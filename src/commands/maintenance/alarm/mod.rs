@@ -6,7 +6,7 @@ use clap::{Args, Subcommand, ValueEnum};
 use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbMember};
 use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, Suggestion, message};
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::maintenance::{self, AlarmKind};
 use etcdtool_cluster::naming;
 
@@ -88,7 +88,7 @@ impl AlarmCommand {
 
         let selects_member = matches!(self, Self::Disarm(args) if args.member.is_some());
         let members = if selects_member {
-            cluster::list_members(&connection, false).await?.members
+            cluster::list_members(&connection, Listing::Local).await?.members
         } else if response.alarms.is_empty() || matches!(printer.format(), Format::Etcdctl(_)) {
             // An empty list and etcdctl's formats (-w) show no member names, so skip the lookup.
             Vec::new()

@@ -10,7 +10,7 @@ use clap::{Args, Subcommand};
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::kv;
 use etcdtool_client::{Endpoint, Error, Result};
 
@@ -56,7 +56,7 @@ pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> 
         return Ok(cx.settings().connection.endpoints.clone());
     }
     // A serializable read works without a majority.
-    let listed = cluster::list_members(&cx.connection(), false).await?;
+    let listed = cluster::list_members(&cx.connection(), Listing::Local).await?;
     if kv::is_of_kine(&listed) {
         // kine reports a made-up address, so keep the given endpoints.
         return Ok(cx.settings().connection.endpoints.clone());

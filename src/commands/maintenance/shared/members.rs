@@ -1,7 +1,7 @@
 //! Queries endpoints, and adds the names of their members, which most responses lack.
 
 use etcd_client::proto::{PbMember, PbMemberListResponse};
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::{Connection, Endpoint};
 use etcdtool_cluster::naming::Names;
 
@@ -16,7 +16,7 @@ pub(crate) async fn known(connection: &Connection) -> Vec<PbMember> {
 }
 
 async fn list(connection: &Connection) -> PbMemberListResponse {
-    let listed = cluster::list_members(connection, false).await;
+    let listed = cluster::list_members(connection, Listing::Local).await;
     listed.unwrap_or_default()
 }
 

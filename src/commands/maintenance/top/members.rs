@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbStatusResponse};
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::cluster;
+use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::kv;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Deadline, Endpoint, Result};
@@ -47,19 +47,20 @@ struct Response {
 impl<'c> Members<'c> {
     /// Lists the members. Fails if none can be reached.
     pub(super) async fn find(cx: &'c Context) -> Result<Self> {
-        let listed = match cluster::list_members(&cx.connection().expecting_denials(), false).await
-        {
-            // Some versions of etcd list the members for root only. They may still return their
-            // status.
-            Err(error) if error.kind() == Kind::Refused => {
-                maintenance::status(&cx.connection()).await?;
-                PbMemberListResponse::default()
-            }
-            Ok(listed) if kv::is_of_kine(&listed) => {
-                return Err(kv::missing_in_kine("measuring the members", None));
-            }
-            listed => listed?,
-        };
+        let listed =
+            match cluster::list_members(&cx.connection().expecting_denials(), Listing::Local).await
+            {
+                // Some versions of etcd list the members for root only. They may still return their
+                // status.
+                Err(error) if error.kind() == Kind::Refused => {
+                    maintenance::status(&cx.connection()).await?;
+                    PbMemberListResponse::default()
+                }
+                Ok(listed) if kv::is_of_kine(&listed) => {
+                    return Err(kv::missing_in_kine("measuring the members", None));
+                }
+                listed => listed?,
+            };
         if cluster::is_of_proxy(&listed) {
             let warning = "the endpoint is etcd's gRPC proxy: each interval shows one of the members behind it";
             cx.reporter().warn(warning);
@@ -224,7 +225,7 @@ async fn ask(
         // A learner refuses the list, and would count that as a failed request.
         None
     } else {
-        cluster::list_members(&bounded.expecting_denials(), false).await.ok()
+        cluster::list_members(&bounded.expecting_denials(), Listing::Local).await.ok()
     };
     Response { endpoint, status, listed }
 }

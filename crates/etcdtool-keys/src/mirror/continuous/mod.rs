@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering;
 use etcd_client::proto::PbRangeResponse;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Reporter, Suggestion, Unit, counted, message, printable};
-use etcdtool_client::cluster::{Position, list_members};
+use etcdtool_client::cluster::{Listing, Position, list_members};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Error, Result};
@@ -236,7 +236,7 @@ impl ContinuousMirror {
 
     async fn cluster_id(&self, connection: &Connection) -> Result<u64> {
         let members = retry_unreachable(connection, self.options.retry_policy, async || {
-            list_members(&connection.with_command_timeout(), false).await
+            list_members(&connection.with_command_timeout(), Listing::Local).await
         });
         let header = members.await?.header;
         Ok(header.map_or(0, |header| header.cluster_id))

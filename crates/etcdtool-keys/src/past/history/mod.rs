@@ -25,7 +25,7 @@ pub use self::file::each_change_in;
 pub use self::saved::SavedHistory;
 use etcdtool_client::base::error::{Kind, ServerError, Stage};
 use etcdtool_client::base::no_response_within;
-use etcdtool_client::cluster::list_members;
+use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
 use etcdtool_client::watch::{
     self, Event, Message, RetryPolicy, WatchNumber, WatchRequest, Watcher,
@@ -319,7 +319,7 @@ impl History {
 /// Whether the endpoint is a gRPC proxy or kine. Neither puts a cluster ID in its member list, and
 /// neither supports markers.
 async fn is_proxy(connection: &Connection) -> Result<bool> {
-    let members = list_members(&connection.with_command_timeout(), false).await?;
+    let members = list_members(&connection.with_command_timeout(), Listing::Local).await?;
     Ok(members.header.is_none_or(|header| header.cluster_id == 0))
 }
 

@@ -9,7 +9,7 @@ use std::path::Path;
 use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, process};
-use etcdtool_client::cluster::list_members;
+use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::{Endpoint, Error, Result};
 use etcdtool_cluster::causes::safety;
 use etcdtool_cluster::corruption::{self, Corruption, Standing, compare_members};
@@ -210,7 +210,8 @@ async fn change_membership(
     // exact list.
     let connection =
         cx.connector().connection_to(endpoints.clone(), cx.connector().fresh_deadline());
-    let mut others = list_members(&connection.with_command_timeout(), true).await?.members;
+    let mut others =
+        list_members(&connection.with_command_timeout(), Listing::Linearizable).await?.members;
     let old_id = old.as_ref().map(|old| old.id);
     others.retain(|it| it.id != new.id && Some(it.id) != old_id);
     Ok((new, initial_cluster(&others, name, urls)))

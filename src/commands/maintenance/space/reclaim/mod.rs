@@ -6,6 +6,7 @@ pub mod output;
 use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::cluster::Listing;
 use etcdtool_client::kv::CompactRequest;
 use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_client::{Connection, Endpoint, Error, Result, cluster, maintenance};
@@ -269,7 +270,7 @@ async fn compare_with_quotas(metrics: &[Endpoint], cx: &Context) -> Result<Datab
 /// Disarms all NOSPACE alarms; returns the names of their members.
 async fn disarm(connection: &Connection) -> Result<Vec<String>> {
     let alarms = maintenance::list_alarms(connection).await?.alarms;
-    let listed = cluster::list_members(connection, false).await?.members;
+    let listed = cluster::list_members(connection, Listing::Local).await?.members;
     let mut names = Vec::new();
     for alarm in
         alarms.iter().filter(|alarm| AlarmKind::of_number(alarm.alarm) == AlarmKind::NoSpace)

@@ -54,8 +54,7 @@ fn member_with_an_empty_log_is_the_only_or_the_named_one() {
             let recovered = recover(flags.trim()).expect(0);
             let steps = recovered.stdout_text();
             assert!(steps.contains(&members.client_urls[0]), "{recovered}");
-            assert!(!steps.contains("member add m1"), "{recovered}");
-            assert_eq!(steps.contains("member add m2"), size > 1, "{recovered}");
+            assert_eq!(steps.matches("member add ").count(), size - 1, "{recovered}");
         }
     }
 }

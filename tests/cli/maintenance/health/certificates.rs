@@ -55,11 +55,10 @@ fn peer_certificate_is_checked_or_named_as_unchecked() {
             authority.file("ca.pem").display()
         );
         let members = member(members, &version, &flags, "");
-        wait_for("the peer port", || {
-            let health = members.tool(words("health --sample 0 -o json")).run();
-            findings(&health, "certificates")
-                == [("critical".to_owned(), "the peer certificate of m1 has expired".to_owned())]
-        });
+        let health = members.tool(words("health --sample 0 -o json")).run();
+        let expired = ("critical".to_owned(), "the peer certificate of m1 has expired".to_owned());
+        assert_eq!(findings(&health, "certificates"), [expired], "{health}");
+
         let closed = free_url().replace("http://", "");
         let line =
             format!("health --sample 0 -o json --endpoint-map {}={closed}", members.peer_urls[0]);
@@ -85,11 +84,7 @@ fn renewed_peer_certificate_that_members_would_refuse_is_noted() {
         (certificate(&["other.test"], "peer"), "m1 lacks the host of its peer URL"),
     ] {
         authority.sign("peer", &renewed);
-        wait_for(flaw, || {
-            let health = members.tool(words("health --sample 0 -o json")).run();
-            findings(&health, "certificates")
-                .iter()
-                .any(|(level, text)| level == "note" && text.contains(flaw))
-        });
+        let health = members.tool(words("health --sample 0 -o json")).run();
+        expect(&health, "certificates", "note", flaw);
     }
 }

@@ -147,15 +147,10 @@ const EXCEPTIONS: &[Exception] = &[
         security: Security::Password,
         reason: "a login waits for the defragmentation, so the other members cannot be listed",
         rows: &[
-            (Defragmenting, Diagnose, 6, "connection-failed"),
+            (Defragmenting, Diagnose, 6, "defragmentation"),
             (Defragmenting, Health, 6, "unknown"),
-            (Defragmenting, Nagios, 2, "unknown"),
+            (Defragmenting, Nagios, 3, "unknown"),
         ],
-    },
-    Exception {
-        security: Security::Password,
-        reason: "the member refuses the status at once and has a leader, which ends the wait",
-        rows: &[(Defragmenting, Put, 3, "login failed")],
     },
 ];
 

@@ -6,12 +6,14 @@ use tokio::time::sleep;
 
 use crate::base::error::{Cause, DialFailure, Kind};
 use crate::connection::Connection;
+use crate::connection::member_state::MemberState;
 use crate::maintenance;
 use crate::{Error, Result};
 
 const INTERVAL: Duration = Duration::from_millis(100);
 /// If an attempt with less time than this runs out of time, that says little about the server.
 const SHORT_ATTEMPT: Duration = Duration::from_secs(1);
+const METRICS_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns once a member responds and has a leader. When the time is up, returns the last
 /// attempt's error, or the previous error if the last attempt had too little time.
@@ -22,14 +24,10 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
             Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
             Ok(_) => no_leader(),
             Err(error) if can_pass(&error) => error,
-            // With authentication, the status is refused whether or not the member has a leader.
-            Err(error) if error.kind() == Kind::Refused => {
-                let within = connection.deadline.capped(connection.command_timeout());
-                if connection.has_leader(within.left().unwrap_or_default()).await {
-                    return Ok(());
-                }
-                no_leader()
-            }
+            Err(error) if error.kind() == Kind::Refused => match reason_to_wait(connection).await {
+                Some(error) => error,
+                None => return Ok(()),
+            },
             // The server is running, so stop waiting. The command itself will report this error.
             Err(_) => return Ok(()),
         };
@@ -47,6 +45,21 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
         connection.leave_endpoint();
         sleep(INTERVAL).await;
     }
+}
+
+/// Why a member that has refused its status cannot serve requests yet. With authentication, it
+/// refuses at once, also without a leader and during a defragmentation.
+async fn reason_to_wait(connection: &Connection) -> Option<Error> {
+    let limit = connection.deadline.capped(connection.command_timeout());
+    if !connection.has_leader(limit.left().unwrap_or_default()).await {
+        return Some(no_leader());
+    }
+
+    let endpoint = connection.endpoint()?;
+    let limit = connection.deadline.capped(connection.side_timeout(METRICS_TIMEOUT));
+    let is_defragmenting = limit.limit(connection.is_defragmenting(&endpoint)).await?;
+    is_defragmenting
+        .then(|| Error::new(Kind::Unreachable, MemberState::Defragmenting.description()))
 }
 
 fn no_leader() -> Error {

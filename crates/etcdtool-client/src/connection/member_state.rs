@@ -50,6 +50,15 @@ impl MemberState {
         }
     }
 
+    /// This state, unless the defragmentation at the previous probe explains it. Otherwise, metrics
+    /// that are late once would turn a defragmentation into a lost quorum.
+    pub(crate) fn after(self, before: Option<Self>) -> Self {
+        match (before, self) {
+            (Some(Self::Defragmenting), Self::Undecided { behind: 0, .. }) => Self::Defragmenting,
+            _ => self,
+        }
+    }
+
     /// Whether the slow call can still be expected to finish. `before` is the state at the previous
     /// probe.
     pub(crate) fn is_progress(self, before: Option<Self>, access: Access) -> bool {
@@ -124,5 +133,18 @@ impl MemberState {
                 "add the other members to --endpoints; then check this member's machine and log".into()
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::MemberState::{Defragmenting, NoLeader, Undecided};
+
+    #[test]
+    fn defragmentation_explains_a_waiting_read_but_not_a_missing_leader() {
+        let waiting = Undecided { behind: 0, applied: 0 };
+        assert_eq!(waiting.after(Some(Defragmenting)), Defragmenting);
+        assert_eq!(waiting.after(None), waiting);
+        assert_eq!(NoLeader.after(Some(Defragmenting)), NoLeader);
     }
 }

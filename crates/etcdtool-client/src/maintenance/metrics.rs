@@ -62,20 +62,22 @@ impl Connection {
     /// Returns if the member at the first endpoint reports that it is defragmenting, and otherwise
     /// waits forever. A defragmenting member answers neither reads nor status requests.
     pub async fn defragmentation(&self) {
-        if let Ok(endpoint) = self.first_endpoint() {
-            self.defragmentation_at(endpoint.as_str()).await;
-        }
-    }
-
-    pub(crate) async fn defragmentation_at(&self, name: &str) {
-        if let Some(endpoint) =
-            self.shared.endpoints.iter().find(|endpoint| endpoint.as_str() == name)
-            && let Ok(metrics) = self.metrics_at(endpoint).await
-            && metrics.text.lines().any(|line| line == DEFRAGMENTS)
+        if let Ok(endpoint) = self.first_endpoint()
+            && self.is_defragmenting(endpoint.as_str()).await
         {
             return;
         }
         std::future::pending().await
+    }
+
+    /// Whether the metrics at this endpoint show a defragmentation; false if they cannot be read.
+    pub(crate) async fn is_defragmenting(&self, name: &str) -> bool {
+        let mut endpoints = self.shared.endpoints.iter();
+        let Some(endpoint) = endpoints.find(|endpoint| endpoint.as_str() == name) else {
+            return false;
+        };
+        let metrics = self.metrics_at(endpoint).await;
+        metrics.is_ok_and(|metrics| metrics.text.lines().any(|line| line == DEFRAGMENTS))
     }
 
     /// `/metrics` of the first endpoint.

@@ -86,6 +86,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             return Ok(Observation {
                 connection_failures: causes.map(ToString::to_string).collect(),
                 is_down: is_outage(&error),
+                is_blocked_by_defragmentation: error.is_defragmenting(),
                 ..Observation::new(Err(Problem::from(&error)), scope.sample)
             });
         }

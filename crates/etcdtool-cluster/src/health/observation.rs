@@ -59,6 +59,10 @@ pub struct Observation {
     /// Whether every endpoint has refused the connection or stayed silent.
     #[serde(default)]
     pub is_down: bool,
+    /// Whether the members could not be listed because the endpoint's member is defragmenting, which
+    /// blocks a login.
+    #[serde(default)]
+    pub is_blocked_by_defragmentation: bool,
     /// Alarms of members that the cluster does not have.
     #[serde(default)]
     pub stray_alarms: Vec<StrayAlarm>,
@@ -156,6 +160,7 @@ impl Observation {
             unanswered: Vec::new(),
             connection_failures: Vec::new(),
             is_down: false,
+            is_blocked_by_defragmentation: false,
             stray_alarms: Vec::new(),
             client_certificate_end: None,
             client_certificate_start: None,

@@ -3,9 +3,9 @@
 use etcdtool_client::Error;
 use etcdtool_client::base::error::{Cause, Stage};
 
-/// Whether every endpoint has refused or closed the connection, or stayed silent.
+/// Whether every endpoint has refused or closed the connection, or stayed silent without a reason.
 pub(super) fn is_outage(error: &Error) -> bool {
-    !error.causes().is_empty() && error.causes().iter().all(is_down)
+    !error.is_defragmenting() && !error.causes().is_empty() && error.causes().iter().all(is_down)
 }
 
 fn is_down(cause: &Cause) -> bool {

@@ -110,6 +110,7 @@ struct Inner {
     server_error: Option<ServerError>,
     is_unconnected: bool,
     is_of_login: bool,
+    is_defragmenting: bool,
     is_declined: bool,
     hint: Option<Message>,
     /// What etcdctl prints and exits with, if that differs from `message` and 1.
@@ -129,6 +130,7 @@ impl Error {
             server_error: None,
             is_unconnected: false,
             is_of_login: false,
+            is_defragmenting: false,
             is_declined: false,
             hint: None,
             etcdctl_message: None,
@@ -335,6 +337,17 @@ impl Error {
     /// Whether the login itself lacked a quorum, so that requests that need none cannot help.
     pub fn login_lacks_quorum(&self) -> bool {
         self.0.is_of_login && self.lacks_quorum() && !self.is(ServerError::TooManyRequests)
+    }
+
+    #[must_use]
+    pub(crate) fn with_defragmenting(mut self, is_defragmenting: bool) -> Self {
+        self.0.is_defragmenting = is_defragmenting;
+        self
+    }
+
+    /// Whether a call has timed out because its member is defragmenting.
+    pub fn is_defragmenting(&self) -> bool {
+        self.0.is_defragmenting
     }
 
     /// Whether the settings kept the program from contacting any endpoint.

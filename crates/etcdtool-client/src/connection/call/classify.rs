@@ -7,6 +7,7 @@ use crate::Error;
 use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
 use crate::connection::member_id::WrongMember;
+use crate::connection::member_state::MemberState;
 use crate::connection::refusals;
 use crate::rpc::{self, Access, Rpc};
 
@@ -72,6 +73,7 @@ impl From<CallError> for Error {
                     unanswered(rpc.access_if(sent), failed, hint)
                         .etcdctl_message(OUT_OF_TIME)
                         .cause(stage, endpoint, reason)
+                        .with_defragmenting(state == Some(MemberState::Defragmenting))
                 }
                 Failure::Denied(denied) => Error::new(Kind::Refused, failed)
                     .with_server_error(refusals::identify(denied.status.message()))

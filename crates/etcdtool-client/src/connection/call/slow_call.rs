@@ -45,13 +45,23 @@ pub(crate) async fn ask(
     token: Option<HeaderValue>,
     within: Duration,
 ) -> Option<MemberState> {
-    // Keep checking for a defragmentation during the read, because a member refuses the other two
-    // requests at once if they have no token.
-    tokio::select! {
+    let deadline = Deadline::after(within);
+    let mut requests = pin!(ask_requests(session, token, deadline));
+    let mut is_defragmenting = pin!(connection.is_defragmenting(session.endpoint()));
+    let state = tokio::select! {
         biased;
-        state = ask_requests(session, token, Deadline::after(within)) => state,
-        () = connection.defragmentation_at(session.endpoint()) => Some(MemberState::Defragmenting),
+        state = &mut requests => state,
+        found = &mut is_defragmenting => {
+            return if found { Some(MemberState::Defragmenting) } else { requests.await };
+        }
+    };
+
+    // Wait for the metrics, because a defragmenting member can refuse all three requests at once if
+    // they have no token.
+    if state == Some(MemberState::Busy) && deadline.limit(is_defragmenting).await == Some(true) {
+        return Some(MemberState::Defragmenting);
     }
+    state
 }
 
 /// The member's state as the three probes show it.
@@ -175,6 +185,7 @@ impl Connection {
                     return Err(session.timeout(rpc, limit, true).with_state(found));
                 }
                 state = request => if let Some(state) = state {
+                    let state = state.after(found);
                     limit = if state.is_progress(found, rpc.access) { latest } else { deadline };
                     found = Some(state);
                     self.report_waiting(rpc, &state.description());

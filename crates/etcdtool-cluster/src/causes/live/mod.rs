@@ -10,6 +10,7 @@ mod process;
 mod subject;
 
 use self::SymptomOf::{Leader, Nothing, Own};
+use self::process::DEFRAGMENTATION;
 use self::subject::Subject;
 use super::{Cause, Diagnosis, MEMBER_DOWN, separate};
 use crate::health::{Compared, Member, Observation, judge, leader};
@@ -31,7 +32,7 @@ type Rule = (&'static str, fn(&Subject<'_>) -> Option<Cause>, SymptomOf);
 #[rustfmt::skip]
 const RULES: &[Rule] = &[
     (MEMBER_DOWN,         outages::member_down,     Nothing),
-    ("defragmentation",   process::defragmentation, Own),
+    (DEFRAGMENTATION,     process::defragmentation, Own),
     ("disk-hangs",        disk::hangs,              Own),
     ("link-cut",          network::link_cut,        Leader),
     ("peer-port-blocked", network::port_blocked,    Leader),
@@ -66,6 +67,7 @@ pub(super) fn diagnose(seen: &Observation) -> Diagnosis {
     let has_rules = lost_quorum.is_none() && seen.proxy.is_none() && !seen.is_kine;
     let mut causes = Vec::new();
     causes.extend(lost_quorum);
+    causes.extend(process::defragmenting_endpoint(seen));
     causes.extend(separate::of_endpoints(seen));
     causes.extend(outages::alarms(&findings));
     if has_rules {

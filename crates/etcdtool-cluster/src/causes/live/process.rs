@@ -2,8 +2,10 @@
 
 use super::subject::Subject;
 use crate::causes::{Cause, RemedyAction};
-use crate::health::{MAX_CLOCK_DIFFERENCE, Member, readable};
+use crate::health::{MAX_CLOCK_DIFFERENCE, Member, Observation, readable};
 use crate::quorum::majority;
+
+pub(super) const DEFRAGMENTATION: &str = "defragmentation";
 
 /// The fraction of the sample that a compaction must take to be a cause. Routine compactions
 /// usually take much less.
@@ -13,14 +15,23 @@ pub(super) fn defragmentation(subject: &Subject<'_>) -> Option<Cause> {
     if !subject.member.work()?.is_defragmenting {
         return None;
     }
-    let cause = subject
-        .cause("", "defragments its database")
+    Some(with_defragmentation_steps(subject.cause("", "defragments its database")))
+}
+
+/// The defragmentation that has blocked the login, so that no member could be measured.
+pub(super) fn defragmenting_endpoint(seen: &Observation) -> Option<Cause> {
+    let summary = "the member at the endpoint defragments its database";
+    let cause = Cause::new(DEFRAGMENTATION, None, summary);
+    seen.is_blocked_by_defragmentation.then(|| with_defragmentation_steps(cause))
+}
+
+fn with_defragmentation_steps(cause: Cause) -> Cause {
+    cause
         .evidence("its metrics show a defragmentation, during which it serves no requests")
         .now(RemedyAction::advice(
             "wait until it has finished, and send clients to the other members",
         ))
-        .then(RemedyAction::advice("defragment when there is little load, one member at a time"));
-    Some(cause)
+        .then(RemedyAction::advice("defragment when there is little load, one member at a time"))
 }
 
 pub(super) fn compaction(subject: &Subject<'_>) -> Option<Cause> {

@@ -106,7 +106,12 @@ fn mirror_once_gives_up_on_failing_handshakes_at_its_start() {
     let member = Refusing::new();
     let closing = Proxy::balancing(&[member.url()]).endpoint();
 
-    let cases = [(&silent, "", 20), (&closing, "", 20), (&silent, "--give-up-after 28s", 28)];
+    let cases = [
+        (&silent, "", 20),
+        (&closing, "", 20),
+        (&silent, "--dial-timeout 6s --command-timeout 2s", 20),
+        (&silent, "--give-up-after 28s", 28),
+    ];
     in_parallel(&cases, |(address, flags, seconds)| {
         let line = format!(
             "mirror --once {} --endpoints https://{address} --insecure-skip-tls-verify {flags}",

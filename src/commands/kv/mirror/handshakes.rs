@@ -42,6 +42,13 @@ impl FailedHandshakes {
     }
 }
 
+/// The connection for one attempt. Its timeout outlasts the mirror's own dial and this one, because
+/// the error of an interrupted dial does not show that the handshake has failed.
+pub(super) fn with_time_to_dial(connection: &Connection) -> Connection {
+    let dials = connection.dial_timeout().saturating_mul(2);
+    connection.with_stall_timeout(dials.saturating_add(Duration::from_secs(1)))
+}
+
 /// Returns an error once the handshakes with either cluster have kept failing.
 pub(super) async fn lasting_error(
     mirror: &ContinuousMirror,
@@ -57,7 +64,7 @@ async fn poll(connection: &Connection, give_up_after: Option<Duration>) -> Error
     let mut handshakes = FailedHandshakes::new(give_up_after);
     loop {
         sleep(INTERVAL).await;
-        let error = list_members(&connection.with_command_timeout(), Listing::Local).await.err();
+        let error = list_members(&with_time_to_dial(connection), Listing::Local).await.err();
         if handshakes.is_lasting(error.as_ref())
             && let Some(error) = error
         {

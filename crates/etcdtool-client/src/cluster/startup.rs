@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 
 use crate::base::error::{Cause, DialFailure, Kind};
 use crate::connection::Connection;
@@ -16,10 +16,11 @@ const SHORT_ATTEMPT: Duration = Duration::from_secs(1);
 const METRICS_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns once a member responds and has a leader. When the time is up, returns the last
-/// attempt's error, or the previous error if the last attempt had too little time.
+/// attempt's error, or the previous error if the last attempt had less time than that one took.
 pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     let mut previous = None;
     loop {
+        let start = Instant::now();
         let error = match maintenance::status(connection).await {
             Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
             Ok(_) => no_leader(),
@@ -41,7 +42,8 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
         }
 
         connection.log_waiting(&format!("waiting for a server: {}", error.reason()));
-        previous = (left < SHORT_ATTEMPT).then_some(error);
+        let needed = SHORT_ATTEMPT.max(start.elapsed() + 2 * INTERVAL);
+        previous = (left < needed).then_some(error);
         connection.leave_endpoint();
         sleep(INTERVAL).await;
     }

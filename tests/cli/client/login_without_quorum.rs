@@ -24,6 +24,7 @@ fn failed_login_gets_a_cautious_verdict_and_hints_that_work() {
         let report = finished.stdout_text().split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(report.contains("it is cut off or the quorum is lost"), "{finished}");
         assert!(!report.contains("has no quorum"), "{finished}");
+        assert!(report.contains("`etcdtool endpoint status` shows which are up"), "{finished}");
         let first = report.find("ask the other members").unwrap();
         assert!(first < report.find("member recover").unwrap(), "{finished}");
     });

@@ -16,8 +16,16 @@ const UNSTABLE_WITHIN: f64 = 15.0 * 60.0;
 /// What a missing leader shows if the voters could not be counted, as after a failed login. The
 /// other members may still accept writes.
 pub(crate) const UNCOUNTED: &str =
-    "this member has no working leader, so it is cut off or the quorum is lost";
-pub(crate) const ASK_OTHERS: &str = "ask the other members: add their addresses to --endpoints";
+    "the member that responded has no working leader, so it is cut off or the quorum is lost";
+
+/// The first step after [`UNCOUNTED`].
+pub(crate) fn ask_others() -> Message {
+    let status = Suggestion::on_cluster("endpoint status");
+    message!(
+        "ask the other members: with all of them in --endpoints, `{}` shows which are up",
+        status
+    )
+}
 
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = match &seen.members {
@@ -91,7 +99,7 @@ fn unlisted(problem: &Problem) -> Finding {
     let finding = match problem.kind {
         ProblemKind::NoQuorum => {
             Finding::new(Level::Critical, Check::Quorum, format!("{UNCOUNTED}: {reason}"))
-                .advice(message!("{ASK_OTHERS}; {}", recovery_advice()))
+                .advice(message!("{}; {}", ask_others(), recovery_advice()))
         }
         _ => {
             let message = format!("the members cannot be listed: {reason}");

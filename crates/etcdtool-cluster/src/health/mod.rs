@@ -31,7 +31,7 @@ mod unreached;
 mod versions;
 mod work;
 
-pub(crate) use availability::{ASK_OTHERS, UNCOUNTED};
+pub(crate) use availability::{UNCOUNTED, ask_others};
 pub use bundle::{load, save};
 pub use check::Check;
 pub(crate) use clock::MAX_CLOCK_DIFFERENCE;

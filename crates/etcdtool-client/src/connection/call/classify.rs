@@ -125,7 +125,7 @@ fn of_login(error: Error) -> Error {
         return error;
     }
     error.hint(message!(
-        "a login with a password needs a quorum, and this member is cut off or the quorum is lost: with all members in --endpoints, `{}` shows which are up; root's client certificate, with --cert and --key instead of --user, needs no login; start the members that are down, or see `{}` if they are lost for good",
+        "a login with a password needs a quorum, and this member is cut off or the quorum is lost: with all members in --endpoints, `{}` shows which are up; if etcd runs with --client-cert-auth, root's certificate instead of --user needs no login; start the members that are down, or see `{}` if they are lost for good",
         Suggestion::on_cluster("endpoint status"),
         Suggestion::local("help lost-majority")
     ))

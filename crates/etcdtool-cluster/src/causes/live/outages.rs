@@ -5,7 +5,7 @@ use etcdtool_client::base::{Suggestion, message};
 use super::subject::{Subject, receives};
 use crate::causes::{Cause, NO_QUORUM, RemedyAction, separate};
 use crate::health::{
-    ASK_OTHERS, Check, Finding, Level, Member, Observation, ProblemKind, UNCOUNTED, has_quorum,
+    Check, Finding, Level, Member, Observation, ProblemKind, UNCOUNTED, ask_others, has_quorum,
 };
 use crate::quorum::majority;
 
@@ -54,7 +54,7 @@ pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {
         Ok(members) => members,
         Err(problem) if problem.kind == ProblemKind::NoQuorum => {
             let cause = Cause::new(NO_QUORUM, None, UNCOUNTED).evidence(&problem.reason);
-            let cause = cause.now(RemedyAction::advice(ASK_OTHERS));
+            let cause = cause.now(RemedyAction::advice(ask_others()));
             return Some(cause.now(start).then(RemedyAction::lost_majority()));
         }
         Err(_) => return None,

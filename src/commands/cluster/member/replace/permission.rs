@@ -32,7 +32,7 @@ pub(super) async fn check(
     };
 
     if options.is_dry_run() {
-        cx.reporter().warn(&format!("the command would fail: {DENIED}"));
+        cx.reporter().warn_always(&format!("the command would fail: {DENIED}"));
         return Ok(());
     }
     let error = Error::new(Kind::Refused, format!("{DENIED}; nothing was changed"));

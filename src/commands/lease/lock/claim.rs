@@ -124,21 +124,21 @@ impl Claim<'_> {
             }
         };
         tokio::select! {
-                    biased;
-                    waited = place.wait_behind(session, check_blocker) => waited.map_err(explain)?,
-                    why = session.lost() => return Err(self.lost_while_waiting(&why)),
-                    () = timeout => {
-                        let message = match self.wait {
-                            Some(limit) if !limit.is_zero() => {
-                                let limit = go_duration(limit);
-        format!("the {self} is still held by another client after {limit}")
-                            }
-                            _ => format!("the {self} is held by another client"),
-                        };
-                        let error = Error::new(Kind::ConditionNotMet, message);
-                        return Err(error.cause(Stage::ServerRefusal, None, held_by));
+            biased;
+            waited = place.wait_behind(session, check_blocker) => waited.map_err(explain)?,
+            why = session.lost() => return Err(self.lost_while_waiting(&why)),
+            () = timeout => {
+                let message = match self.wait {
+                    Some(limit) if !limit.is_zero() => {
+                        let limit = go_duration(limit);
+                        format!("the {self} is still held by another client after {limit}")
                     }
-                }
+                    _ => format!("the {self} is held by another client"),
+                };
+                let error = Error::new(Kind::ConditionNotMet, message);
+                return Err(error.cause(Stage::ServerRefusal, None, held_by));
+            }
+        }
         Ok(place)
     }
 

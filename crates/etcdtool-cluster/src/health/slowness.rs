@@ -133,7 +133,8 @@ impl Compared<'_> {
     fn network(&self, limit: Threshold) -> Option<Finding> {
         let own = self.member.confirmation_seconds?;
         let (time, partner) = self.round_trip()?;
-        if self.members.iter().any(|member| is_slow_by_itself(member, time)) {
+        // A disk counts only if it explains half, because it would otherwise hide a slow network.
+        if self.members.iter().any(is_slow_by_itself) || self.wait_for_disks() > time / 2.0 {
             return None;
         }
 
@@ -146,6 +147,17 @@ impl Compared<'_> {
         let message = format!("needs about {} for a round trip to {partner}", readable(time));
         let finding = Finding::of(self.member, level, Check::Network, message);
         (time >= limit.warning).then(|| finding.command(Suggestion::on_cluster("diagnose")))
+    }
+
+    /// How long a round trip can wait for slow disks. A member handles no message during a sync, and
+    /// a round trip passes the leader twice and a follower once.
+    fn wait_for_disks(&self) -> f64 {
+        let slow_sync = |member: &Member| {
+            MEAN_SYNC(member).filter(|sync| *sync >= WAL_FSYNC_MEAN.warning).unwrap_or(0.0)
+        };
+        let leader_id = self.leader.map(|leader| &leader.id);
+        let followers = self.members.iter().filter(|it| Some(&it.id) != leader_id);
+        2.0 * self.leader.map_or(0.0, slow_sync) + followers.map(slow_sync).fold(0.0, f64::max)
     }
 
     fn others(&self, measure: Measure) -> impl Iterator<Item = (&Member, f64)> {
@@ -188,11 +200,9 @@ pub(crate) fn has_backlog(member: &Member) -> bool {
     status.is_ok_and(|it| it.raft_index.saturating_sub(it.raft_applied_index) > MAX_BACKLOG)
 }
 
-/// Whether something other than the network may be delaying the member's reads. A slow disk counts
-/// only if it can explain half of `round_trip`, because it would otherwise hide a slow network.
-fn is_slow_by_itself(member: &Member, round_trip: f64) -> bool {
+/// Whether something other than the network and the disk may be delaying the member's reads.
+fn is_slow_by_itself(member: &Member) -> bool {
     has_backlog(member)
         || (member.status.is_ok() && member.metrics.is_err())
         || CPU(member).is_some_and(|it| it >= DELAY.warning)
-        || MEAN_SYNC(member).is_some_and(|it| it >= WAL_FSYNC_MEAN.warning && it > round_trip / 2.0)
 }

@@ -80,13 +80,13 @@ fn note_from_few_syncs_stays_out_of_stdout() {
 }
 
 #[test]
-fn slow_reads_are_blamed_on_the_network_unless_a_mean_sync_explains_half_or_the_cpu_is_slow() {
+fn slow_reads_are_blamed_on_the_network_unless_the_disks_explain_half_or_the_cpu_is_slow() {
     for (syncs, delay, is_blamed) in [
         (&[2; 5][..], 0.001, true),
         (&[30; 5], 0.001, true),
-        (&[99; 5], 0.001, true),
-        (&[101; 4], 0.001, true),
-        (&[101; 5], 0.001, false),
+        (&[33; 5], 0.001, true),
+        (&[34; 4], 0.001, true),
+        (&[34; 5], 0.001, false),
         (&[2; 5], 0.02, false),
     ] {
         let mut cluster = with_syncs([syncs; 3]);

@@ -117,7 +117,8 @@ fn longer_round_trips_or_a_slower_disk_beside_them() {
             return case.place == 0 && finding.message.ends_with("the leader");
         }
         let number: usize = finding.member.as_ref().unwrap()[1..].parse().unwrap();
-        changed.syncs[0] > case.after.0[number - 1].round_trip / 2.0
+        let passes = if case.place == 0 { 2.0 } else { 1.0 };
+        passes * changed.syncs[0] > case.after.0[number - 1].round_trip / 2.0
     };
     assert_never_better(Check::Network, new_case, is_explained);
 }

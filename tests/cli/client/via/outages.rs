@@ -8,7 +8,8 @@ use rustix::process::{Pid, Signal, kill_process};
 use super::processes_with;
 use super::ssh::{Site, append};
 use crate::support::{
-    Program, Running, Terminal, lines, run_within, signal, stderr_of, wait_for, words, write_script,
+    Link, Program, Running, Terminal, lines, run_within, signal, stderr_of, wait_for, words,
+    write_script,
 };
 
 /// Adds the host `relayed`, whose connection passes through `cat` after these commands have
@@ -185,6 +186,24 @@ fn lock_on_a_terminal_outlasts_a_silent_connection() {
         let _ = kill_process(Pid::from_raw(id).unwrap(), Signal::KILL);
     }
     assert_eq!(code, 0, "{shown}");
+}
+
+#[test]
+#[ignore = "full: sshd"]
+fn download_on_a_narrow_link_is_not_taken_for_a_silent_connection() {
+    let site = Site::start(1);
+    for key in ["a", "b"] {
+        site.inside(&format!("put {key}")).stdin("v".repeat(1_000_000)).run().expect(0);
+    }
+    let config = fs::read_to_string(site.bastion.file("config")).unwrap();
+    let port = config.lines().find_map(|line| line.trim().strip_prefix("Port ")).unwrap();
+    let link = Link::new(&format!("127.0.0.1:{port}"), Duration::from_millis(100), Some(80_000));
+    let via = link.address().replace("127.0.0.1", "ssh://bastion");
+
+    let file = site.bastion.file("keys.jsonl");
+    let export = site.tool(&format!("export {} --via {via}", file.display()));
+    let (shown, code) = Terminal::start(export).end();
+    assert_eq!((code, site.bastion.log_ins()), (0, 1), "{shown}");
 }
 
 #[test]

@@ -12,6 +12,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
+use tokio_util::io::InspectReader;
+
 use self::command::{SSH, destination, shown_destination, through};
 use self::forward::forward;
 use self::master::Master;
@@ -57,6 +59,10 @@ pub(super) struct Ssh {
     user: OnceLock<String>,
     /// Held while a command runs on the host, because sshd's `MaxSessions` can be as low as 1 or 2.
     session: tokio::sync::Mutex<()>,
+    /// Held while our own master is probed.
+    probe: Arc<tokio::sync::Mutex<()>>,
+    /// Whether any socket has received data since that probe began.
+    has_received: Arc<AtomicBool>,
 }
 
 impl Ssh {
@@ -74,6 +80,8 @@ impl Ssh {
             is_shared: Arc::default(),
             user: OnceLock::new(),
             session: tokio::sync::Mutex::default(),
+            probe: Arc::default(),
+            has_received: Arc::default(),
         }
     }
 
@@ -252,17 +260,32 @@ impl Ssh {
     fn test_own(&self, socket: Option<&Path>, waited: Duration) {
         if let (Some(Ok(Some(master))), Some(socket)) = (self.master.get(), socket)
             && master.daemon.has_long_keepalive.load(Ordering::Relaxed)
+            && let Ok(only_probe) = Arc::clone(&self.probe).try_lock_owned()
         {
             let probe = self.forwarding(Some(socket), PROBE_ADDRESS);
             let master = Arc::clone(master);
             let socket = socket.to_owned();
             let within = master.daemon.max_response_time().saturating_sub(waited);
+            let has_received = Arc::clone(&self.has_received);
+            has_received.store(false, Ordering::Relaxed);
+
             tokio::spawn(async move {
-                if !responds(probe, within.max(RETRY_DELAY)).await {
+                let has_responded = responds(probe, within.max(RETRY_DELAY)).await;
+                // On a narrow link, the response waits behind a download, so any data counts.
+                if !has_responded && !has_received.load(Ordering::Relaxed) {
                     master.stop(&socket);
                 }
+                drop(only_probe);
             });
         }
+    }
+
+    /// Makes the socket record that it receives data.
+    fn observed(&self, stream: Box<dyn Stream>) -> Box<dyn Stream> {
+        let has_received = Arc::clone(&self.has_received);
+        Box::new(InspectReader::new(stream, move |bytes: &[u8]| {
+            has_received.fetch_or(!bytes.is_empty(), Ordering::Relaxed);
+        }))
     }
 
     pub(super) async fn connect(
@@ -294,7 +317,7 @@ impl Ssh {
         let error = match limit.limit(opening).await {
             Some(Ok(stream)) => {
                 trace.is_tunneled = true;
-                return Ok(stream);
+                return Ok(self.observed(stream));
             }
             Some(Err(error)) => {
                 let reason = match &master {

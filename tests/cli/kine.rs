@@ -1,8 +1,10 @@
 //! kine, the server of k3s and k0s: a version that lists only directories, and a later one.
 
+mod listing;
 mod order;
 mod txn;
 
+use std::path::{Path, PathBuf};
 use std::process::{Child, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -30,10 +32,10 @@ impl Kine {
 
     /// Starts on the file `state.db` in this folder, which kine creates if it is missing.
     fn start_in(version: &str, folder: TempDir) -> Self {
-        let program = in_target(&format!("kine/{version}/kine"));
-        if !program.exists() {
-            skip("needs kine, which `make servers` builds with Go");
-        }
+        Self::start_program(&program(version), version, folder)
+    }
+
+    fn start_program(program: &Path, version: &str, folder: TempDir) -> Self {
         let endpoint = format!("unix://{}/kine.sock", folder.path().display());
         let process = spawn(|command| {
             command
@@ -86,6 +88,14 @@ impl Drop for Kine {
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
+}
+
+fn program(version: &str) -> PathBuf {
+    let program = in_target(&format!("kine/{version}/kine"));
+    if !program.exists() {
+        skip("needs kine, which `make servers` builds with Go");
+    }
+    program
 }
 
 const VERSIONS: [&str; 2] = ["0.14", "0.17"];

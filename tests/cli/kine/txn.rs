@@ -24,8 +24,9 @@ fn transaction_that_kine_would_misread_is_not_sent() {
         ] {
             runs.push(kine.tool("txn").stdin(txn).run());
         }
+        assert!(runs[0].stderr_text().contains("ignore all but one of the keys"), "{}", runs[0]);
         runs.push(kine.run(&format!("put /k/a --ignore-value --if-mod-rev {revision}")));
-        runs.push(kine.run(&format!("put /k/a new --ignore-lease --if-mod-rev {revision}")));
+        runs.push(kine.run("put /k/c new --ignore-lease --if-mod-rev 0"));
         runs.push(kine.run("del /k/a --if-mod-rev 0"));
 
         for refused in runs {
@@ -61,7 +62,7 @@ fn conditional_writes_have_the_results_of_etcd() {
 
 #[test]
 #[ignore = "full: kine"]
-fn edit_keeps_the_lease() {
+fn edit_and_conditional_put_keep_the_lease() {
     each(|kine| {
         kine.run("put /k/a old --ttl 600").expect(0);
         let read = || kine.run("get /k/a -o json").json()["kvs"][0].clone();
@@ -72,6 +73,17 @@ fn edit_keeps_the_lease() {
 
         let edited = read();
         assert_eq!((&edited["value"], &edited["lease"]), (&"bld".into(), &lease));
+
+        let revision = kine.mod_revision("/k/a");
+        let put = format!("put /k/a new --ignore-lease --if-mod-rev {revision} --prev-kv");
+        assert_eq!(kine.stdout(&put), "OK\n/k/a\nbld\n");
+        kine.run(&put).expect(5);
+        let written = read();
+        assert_eq!((&written["value"], &written["lease"]), (&"new".into(), &lease));
+
+        let revision = kine.put("/k/b", "old");
+        kine.run(&format!("put /k/b new --ignore-lease --if-mod-rev {revision}")).expect(0);
+        kine.run(&format!("put /k/c new --ignore-lease --if-mod-rev {revision}")).expect(5);
     });
 }
 

@@ -1,6 +1,7 @@
 //! The ranges that kine can list. Its database compares keys by its own collation, so only the
 //! bounds of a directory, a prefix that ends with `/`, enclose the same keys as in etcd. Before
-//! 0.16.3, any other range is empty.
+//! 0.16.3, any other range is empty. A later kine whose database compares bytes can list any part
+//! of a directory.
 
 use super::Result;
 use super::page::{Counted, missing_keys};
@@ -34,6 +35,28 @@ impl Connection {
         Ok(KeyRange::between(TEXT.0, TEXT.1))
     }
 
+    /// Counts `range` with bounds as close to its own as possible. Returns `None` unless kine is
+    /// known to select and sort those keys as etcd does.
+    pub(super) async fn count_in_byte_order(
+        &self,
+        range: &KeyRange,
+        revision: i64,
+    ) -> Result<Option<Counted>> {
+        // Only within a directory, because elsewhere kine counts `compact_rev_key` twice.
+        let (Some(directory), Some(end)) = (directory_around(range), range.end()) else {
+            return Ok(None);
+        };
+
+        // Use only printable ASCII in bounds, because a database can refuse or pad other bytes.
+        let start = range.key().split(|byte| !byte.is_ascii_graphic()).next().unwrap_or_default();
+        let is_printable =
+            start.starts_with(directory.key()) && end.iter().all(u8::is_ascii_graphic);
+        if !is_printable || !self.compares_bytes().await? {
+            return Ok(None);
+        }
+        self.count_in_kine(KeyRange::between(start, end), revision).await.map(Some)
+    }
+
     /// Widens `range` to one that kine can list, and counts its keys.
     pub(super) async fn count_around(&self, range: &KeyRange, revision: i64) -> Result<Counted> {
         if let Some(directory) = directory_around(range)
@@ -65,6 +88,14 @@ impl Connection {
     pub(super) async fn lists_only_directories(&self) -> Result<bool> {
         let counted = self.count_in_kine(KeyRange::between(LATIN.0, LATIN.1), 0).await?;
         Ok(counted.keys == 0)
+    }
+
+    /// Whether kine lists any range, and its database compares bytes. Only then is kine's own key
+    /// `/registry/health` within these bounds, because other collations sort `Z` after `h`.
+    async fn compares_bytes(&self) -> Result<bool> {
+        let range = KeyRange::between("/registry/healtZ", "/registry/healti");
+        let page = self.page(&range, range.key(), 0, 1, false).await?;
+        Ok(page.kvs.iter().any(|kv| kv.key == b"/registry/health"))
     }
 
     /// Whether the database sorts as if keys had no `/`, as PostgreSQL does with glibc's locales.

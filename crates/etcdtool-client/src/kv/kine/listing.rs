@@ -7,11 +7,10 @@ use std::collections::{HashMap, HashSet};
 use etcd_client::proto::PbKeyValue;
 
 use super::Result;
-use super::page::{Counted, missing_keys};
+use super::page::{Counted, PAGE, missing_keys};
 use crate::connection::Connection;
 use crate::kv::KeyRange;
 
-pub(super) const PAGE: usize = 500;
 const PAGE_WITHOUT_VALUES: usize = 10_000;
 /// A list that lacks keys is read again, because MySQL and PostgreSQL can commit a write after one
 /// with a later revision. That changes a revision that has already been counted.
@@ -21,6 +20,9 @@ const MAX_ATTEMPTS: usize = 3;
 pub(super) struct Entry {
     /// The index in kine's order.
     position: usize,
+    /// The preceding key in kine's order, or the start of the range. A page for this key starts
+    /// there, because kine up to 0.14.2 leaves out the key at which a page starts.
+    start: Vec<u8>,
     pub(super) kv: PbKeyValue,
 }
 
@@ -46,9 +48,27 @@ impl Connection {
         }
     }
 
+    /// Reads the first `size` counted keys in kine's order with one request. Returns `None` if any
+    /// are missing.
+    pub(super) async fn list_first(
+        &self,
+        counted: &Counted,
+        size: usize,
+        keys_only: bool,
+    ) -> Result<Option<Vec<Entry>>> {
+        let Counted { range, revision, keys, .. } = counted;
+        let kvs = self.page(range, range.key(), *revision, size, keys_only).await?.kvs;
+        if kvs.len() != size.min(*keys) {
+            return Ok(None);
+        }
+
+        let entry = |(position, kv)| Entry { position, start: range.key().to_vec(), kv };
+        Ok(Some(kvs.into_iter().enumerate().map(entry).collect()))
+    }
+
     async fn list_once(&self, counted: &Counted) -> Result<Vec<Entry>> {
         let Counted { range, revision, .. } = counted;
-        let mut entries = Vec::new();
+        let mut entries: Vec<Entry> = Vec::new();
         // Tell keys apart by their revision, which is the ID of their row, because kine lists two
         // rows under the name `compact_rev_key`.
         let mut seen = HashSet::new();
@@ -60,7 +80,8 @@ impl Connection {
             for kv in page.kvs {
                 if seen.insert(kv.mod_revision) {
                     let kv = PbKeyValue { value: Vec::new(), ..kv };
-                    entries.push(Entry { position: entries.len(), kv });
+                    let start = entries.last().map_or(range.key(), |last| &last.kv.key).to_vec();
+                    entries.push(Entry { position: entries.len(), start, kv });
                 }
             }
 
@@ -97,8 +118,11 @@ impl Connection {
         while let Some(first) = unread.first() {
             let distances = unread.iter().map(|entry| entry.position - first.position);
             let farthest = distances.take_while(|distance| *distance < PAGE).last().unwrap_or(0);
-            let start = &first.kv.key;
-            let page = self.page(&counted.range, start, counted.revision, farthest + 1, false);
+            // Leave room for the keys before the first one: all of them from the start of the
+            // range, otherwise the preceding key, which is two rows if it is `compact_rev_key`.
+            let preceding = if first.start == counted.range.key() { first.position } else { 2 };
+            let size = preceding + farthest + 1;
+            let page = self.page(&counted.range, &first.start, counted.revision, size, false);
             let kvs = page.await?.kvs.into_iter();
             let mut values: HashMap<_, _> = kvs.map(|kv| (kv.mod_revision, kv.value)).collect();
 

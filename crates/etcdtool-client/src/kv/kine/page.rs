@@ -12,6 +12,9 @@ use crate::kv::KeyRange;
 use crate::protocol::RangeRequest;
 use crate::rpc;
 
+/// How many keys to read at once with their values.
+pub(super) const PAGE: usize = 500;
+
 /// kine's own count of a range.
 pub(super) struct Counted {
     pub(super) range: KeyRange,
@@ -31,15 +34,15 @@ impl Connection {
         size: usize,
         keys_only: bool,
     ) -> Result<PbRangeResponse> {
-        let request = |keys_only| RangeRequest {
+        let request = |size: usize, keys_only| RangeRequest {
             limit: i64::try_from(size).unwrap_or(i64::MAX),
             keys_only,
             ..plain(range, start, revision)
         };
-        match self.ask_kine(rpc::RANGE, request(keys_only)).await {
-            // kine before 0.14 does not support `keys_only`, so read the values too.
+        match self.ask_kine(rpc::RANGE, request(size, keys_only)).await {
+            // kine before 0.14 does not support `keys_only`, so read a smaller page with values.
             Err(error) if keys_only && error.is(ServerError::Unsupported) => {
-                self.ask_kine(rpc::RANGE, request(false)).await
+                self.ask_kine(rpc::RANGE, request(size.min(PAGE), false)).await
             }
             page => page,
         }

@@ -11,8 +11,8 @@ use futures_util::{Stream, stream};
 use prost::Message;
 
 use super::Result;
-use super::listing::{Entry, PAGE};
-use super::page::Counted;
+use super::listing::Entry;
+use super::page::{Counted, PAGE};
 use crate::connection::Connection;
 use crate::kv::KeyRange;
 use crate::protocol::RangeRequest;
@@ -90,7 +90,20 @@ impl Connection {
 
     async fn select(&self, request: &RangeRequest) -> Result<Selection> {
         let range = KeyRange::between(request.key.clone(), request.range_end.clone());
-        let listed = self.count_around(&range, request.revision).await?;
+        let listed = match self.count_in_byte_order(&range, request.revision).await? {
+            Some(listed) => {
+                if listed.range == range
+                    && let Some(entries) = self.first_entries(&listed, request).await?
+                {
+                    let count = listed.keys;
+                    let more = !request.count_only && count > entries.len();
+                    let entries = entries.into_iter();
+                    return Ok(Selection { listed, entries, lacks_values: false, count, more });
+                }
+                listed
+            }
+            None => self.count_around(&range, request.revision).await?,
+        };
         let mut entries = self.list_all(&listed).await?;
 
         entries.retain(|entry| range.contains(&entry.kv.key));
@@ -105,7 +118,7 @@ impl Connection {
         }
         entries.sort_by(|one, other| order(&one.kv, &other.kv, request));
 
-        let limit = usize::try_from(request.limit).ok().filter(|it| *it > 0).unwrap_or(usize::MAX);
+        let limit = limit(request);
         let more = entries.len() > limit;
         entries.truncate(limit);
         if request.keys_only {
@@ -114,6 +127,32 @@ impl Connection {
 
         let lacks_values = !request.keys_only && !is_sorted_by_value;
         Ok(Selection { listed, entries: entries.into_iter(), lacks_values, count, more })
+    }
+
+    /// The complete entries of a response, if they are none or the first page of a range that kine
+    /// lists in byte order. Returns `None` if the whole range has to be listed.
+    async fn first_entries(
+        &self,
+        listed: &Counted,
+        request: &RangeRequest,
+    ) -> Result<Option<Vec<Entry>>> {
+        if request.count_only {
+            return Ok(Some(Vec::new()));
+        }
+
+        let is_sorted = request.sort_target != SortTarget::Key as i32
+            || request.sort_order == SortOrder::Descend as i32;
+        let bounds = [
+            request.min_mod_revision,
+            request.max_mod_revision,
+            request.min_create_revision,
+            request.max_create_revision,
+        ];
+        let size = limit(request).min(listed.keys.max(1));
+        if is_sorted || bounds != [0; 4] || size > PAGE {
+            return Ok(None);
+        }
+        self.list_first(listed, size, request.keys_only).await
     }
 
     /// Emulates a read-only transaction by running its reads one by one.
@@ -137,6 +176,10 @@ impl Connection {
         }
         Ok(result)
     }
+}
+
+fn limit(request: &RangeRequest) -> usize {
+    usize::try_from(request.limit).ok().filter(|it| *it > 0).unwrap_or(usize::MAX)
 }
 
 /// Whether the key's revisions are within the request's bounds. A bound of 0 means no bound.

@@ -21,7 +21,7 @@ use crate::rpc::{self, Rpc};
 
 /// The only key whose version kine compares.
 const COMPACTION_KEY: &[u8] = b"compact_rev_key";
-const OTHER_KEY: &str = "use the same key for the condition and all requests";
+const OTHER_KEY: &str = "ignore all but one of the keys in the transaction";
 
 /// How kine's result of a transaction differs from etcd's.
 enum Difference {
@@ -29,6 +29,8 @@ enum Difference {
     None,
     /// kine would do something else, which the text describes.
     Effect(&'static str),
+    /// kine would remove the lease despite `ignore_lease`, so the put has to name the lease.
+    Lease(Change),
     /// The response has to be corrected with the key's previous state.
     Response(Change),
 }
@@ -55,7 +57,11 @@ impl Connection {
             Difference::Effect(effect) if self.connects_to_kine(rpc).await? => {
                 return Err(self.refusal(rpc, effect));
             }
-            Difference::None | Difference::Effect(_) => return send.await,
+            Difference::Lease(change) if self.connects_to_kine(rpc).await? => {
+                let response = self.put_with_current_lease(rpc, txn, &change).await?;
+                return Ok(response_of(&response.encode_to_vec()));
+            }
+            Difference::None | Difference::Effect(_) | Difference::Lease(_) => return send.await,
             Difference::Response(change) => change,
         };
 
@@ -84,6 +90,35 @@ impl Connection {
         Ok(response_of(&corrected.encode_to_vec()))
     }
 
+    /// Emulates `ignore_lease`. The condition fails if the lease changes after it was read.
+    async fn put_with_current_lease(
+        &self,
+        rpc: Rpc,
+        mut txn: PbTxnRequest,
+        change: &Change,
+    ) -> Result<PbTxnResponse> {
+        let key = KeyRange::single(change.key.clone());
+        let mut read = self.page(&key, key.key(), 0, 0, false).await?;
+        read.kvs.retain(|kv| kv.key == change.key);
+        let Some(current) = read.kvs.pop_if(|kv| kv.mod_revision == change.revision) else {
+            return Ok(failed_condition(read));
+        };
+
+        for operation in &mut txn.success {
+            if let Some(PbTxnOpRequest::RequestPut(put)) = &mut operation.request {
+                put.lease = current.lease;
+                put.ignore_lease = false;
+            }
+        }
+        let mut response: PbTxnResponse = self.ask_kine(rpc, txn).await?;
+
+        let first = response.responses.first_mut().and_then(|it| it.response.as_mut());
+        if let Some(PbTxnOpResponse::ResponsePut(put)) = first {
+            put.prev_kv = change.prev_kv.then_some(current);
+        }
+        Ok(response)
+    }
+
     /// Adds the previous key if it was requested. kine also confirms the deletion of a key that
     /// does not exist, so that becomes a failed condition.
     async fn correct(&self, mut response: PbTxnResponse, change: &Change) -> Result<PbTxnResponse> {
@@ -94,9 +129,7 @@ impl Connection {
         let header = response.header;
         let previous = self.key_before(change, header.map_or(0, |it| it.revision)).await?;
         if change.is_deletion && previous.is_none() {
-            let missing = PbRangeResponse { header, ..PbRangeResponse::default() };
-            let read = PbResponseOp { response: Some(PbTxnOpResponse::ResponseRange(missing)) };
-            return Ok(PbTxnResponse { header, succeeded: false, responses: vec![read] });
+            return Ok(failed_condition(PbRangeResponse { header, ..PbRangeResponse::default() }));
         }
 
         let previous = previous.filter(|_| change.prev_kv);
@@ -125,6 +158,13 @@ impl Connection {
             .hint("kine can compare the mod revision of one key, then put or delete that key, and otherwise get it");
         CallError::local(rpc, Failure::Settings(error))
     }
+}
+
+/// The response to a transaction whose condition failed, with the result of its get.
+fn failed_condition(read: PbRangeResponse) -> PbTxnResponse {
+    let header = read.header;
+    let read = PbResponseOp { response: Some(PbTxnOpResponse::ResponseRange(read)) };
+    PbTxnResponse { header, succeeded: false, responses: vec![read] }
 }
 
 fn difference(txn: &PbTxnRequest) -> Difference {
@@ -166,8 +206,10 @@ fn difference_of_change(
         PbTxnOpRequest::RequestPut(put) if put.ignore_value => {
             return Difference::Effect("empty the value despite --ignore-value");
         }
-        PbTxnOpRequest::RequestPut(put) if put.ignore_lease => {
-            return Difference::Effect("remove the lease despite --ignore-lease");
+        PbTxnOpRequest::RequestPut(put)
+            if put.ignore_lease && (revision == 0 || put.lease != 0) =>
+        {
+            return Difference::Effect("ignore --ignore-lease and write the key");
         }
         PbTxnOpRequest::RequestPut(put) => (&put.key, false, put.prev_kv),
         PbTxnOpRequest::RequestDeleteRange(delete) if !delete.range_end.is_empty() => {
@@ -194,8 +236,12 @@ fn difference_of_change(
         return Difference::Effect("ignore the options of the get");
     }
 
+    let change = Change { key: key.clone(), revision, is_deletion, prev_kv };
+    if matches!(write, PbTxnOpRequest::RequestPut(put) if put.ignore_lease) {
+        return Difference::Lease(change);
+    }
     if is_deletion || prev_kv {
-        return Difference::Response(Change { key: key.clone(), revision, is_deletion, prev_kv });
+        return Difference::Response(change);
     }
     Difference::None
 }

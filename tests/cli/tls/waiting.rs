@@ -109,7 +109,7 @@ fn mirror_once_gives_up_on_failing_handshakes_at_its_start() {
     let cases = [
         (&silent, "", 20),
         (&closing, "", 20),
-        (&silent, "--dial-timeout 6s --command-timeout 2s", 20),
+        (&silent, "--dial-timeout 30s", 20),
         (&silent, "--give-up-after 28s", 28),
     ];
     in_parallel(&cases, |(address, flags, seconds)| {

@@ -222,6 +222,8 @@ impl Connection {
             if let Some(party) = trace.awaited_party() {
                 failure = DialFailure::Intermediary;
                 message += &format!(" from {party}");
+            } else if trace.is_in_handshake() {
+                failure = DialFailure::UnfinishedHandshake;
             }
             let late = DialError::new(Stage::Timeout, failure, message).hint(DIAL_TOO_LONG);
             Err(late.at(endpoint))

@@ -147,6 +147,10 @@ impl Trace {
         }
     }
 
+    pub(crate) fn is_in_handshake(&self) -> bool {
+        matches!(self.current, Some((ConnectionStep::Tls, _)))
+    }
+
     pub(crate) fn steps(&self) -> &[(ConnectionStep, Duration)] {
         &self.steps
     }

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use etcdtool_client::base::error::{Kind, Stage};
+use etcdtool_client::base::error::{Cause, DialFailure, Kind, Stage};
 use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::{Connection, Error, can_pass};
 use etcdtool_keys::mirror::ContinuousMirror;
@@ -37,16 +37,13 @@ impl FailedHandshakes {
 
     fn counts(&self, error: &Error) -> bool {
         let causes = error.causes();
-        let is_of_tls = !causes.is_empty() && causes.iter().all(|cause| cause.stage == Stage::Tls);
+        let is_of_tls = !causes.is_empty() && causes.iter().all(is_of_handshake);
         error.kind() == Kind::Unreachable && is_of_tls && !(self.has_own_limit && can_pass(error))
     }
 }
 
-/// The connection for one attempt. Its timeout outlasts the mirror's own dial and this one, because
-/// the error of an interrupted dial does not show that the handshake has failed.
-pub(super) fn with_time_to_dial(connection: &Connection) -> Connection {
-    let dials = connection.dial_timeout().saturating_mul(2);
-    connection.with_stall_timeout(dials.saturating_add(Duration::from_secs(1)))
+fn is_of_handshake(cause: &Cause) -> bool {
+    cause.stage == Stage::Tls || cause.dial == Some(DialFailure::UnfinishedHandshake)
 }
 
 /// Returns an error once the handshakes with either cluster have kept failing.
@@ -64,7 +61,7 @@ async fn poll(connection: &Connection, give_up_after: Option<Duration>) -> Error
     let mut handshakes = FailedHandshakes::new(give_up_after);
     loop {
         sleep(INTERVAL).await;
-        let error = list_members(&with_time_to_dial(connection), Listing::Local).await.err();
+        let error = list_members(&connection.with_command_timeout(), Listing::Local).await.err();
         if handshakes.is_lasting(error.as_ref())
             && let Some(error) = error
         {

@@ -234,16 +234,11 @@ async fn check(
 ) -> Result<()> {
     let is_dry_run = args.guard.dry_run;
     let retry_policy = if is_dry_run { RetryPolicy::NEVER } else { plan.retry_policy };
-    let with_timeout = if args.once && !is_dry_run && args.give_up_after.is_none() {
-        handshakes::with_time_to_dial
-    } else {
-        Connection::with_command_timeout
-    };
     let mut is_reported = false;
     let mut handshakes = FailedHandshakes::new(args.give_up_after);
     let checked = retry_unreachable(source, retry_policy, async || {
-        let source = with_timeout(source);
-        let destination = with_timeout(destination);
+        let source = source.with_command_timeout();
+        let destination = destination.with_command_timeout();
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
             Err(error) if args.once && handshakes.is_lasting(Some(&error)) => Ok(Err(error)),
             Err(error) if can_pass(&error) => {

@@ -9,6 +9,8 @@ pub enum DialFailure {
     NoRoute,
     /// There was no response in time: the machine is down, or the member is starting or frozen.
     Silent,
+    /// Like `Silent`, if the command's timeout has ended the dial during the TLS handshake.
+    UnfinishedHandshake,
     /// The server closed the connection without a reason, as a load balancer does if it has picked
     /// a dead member.
     Closed,
@@ -26,7 +28,11 @@ impl DialFailure {
     /// Whether the dial fails as it does for a member that is stopped, starting or frozen.
     pub fn is_down(self) -> bool {
         match self {
-            Self::NothingListens | Self::NoRoute | Self::Silent | Self::Closed => true,
+            Self::NothingListens
+            | Self::NoRoute
+            | Self::Silent
+            | Self::UnfinishedHandshake
+            | Self::Closed => true,
             Self::Certificate | Self::TlsMismatch | Self::Intermediary | Self::Other => false,
         }
     }

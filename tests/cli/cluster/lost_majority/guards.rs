@@ -38,7 +38,10 @@ fn member_with_an_empty_log_is_the_only_or_the_named_one() {
         let recover = |flags: &str| {
             offline(words(&format!("member recover m1 {flags}"))).in_folder(members.folder()).run()
         };
-        let report = recover("--dry-run -o json").json();
+        let dry_run = recover("--dry-run -o json");
+        let is_warned = dry_run.stderr_text().contains("does not show which member");
+        assert_eq!(is_warned, size > 1, "{dry_run}");
+        let report = dry_run.json();
         let until = format!("--until-index {}", report["survivors"][0]["last_index"]);
 
         let mut selections = vec![String::new()];

@@ -159,6 +159,10 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
     let mut output = compare([vec![files.survivor.clone()], others].concat(), reporter)?;
     check_old_cluster(args, &files, cx).await?;
 
+    if is_dry_run && !files.is_identified() {
+        reporter.warn_always(&format!("{UNIDENTIFIED}: pass the member's old name with --name"));
+    }
+
     // Return before the checks below, so that a dry run also shows a survivor that is damaged or
     // not the best.
     if is_dry_run && args.until_index.is_none() {

@@ -59,8 +59,8 @@ pub struct Observation {
     /// Whether every endpoint has refused the connection or stayed silent.
     #[serde(default)]
     pub is_down: bool,
-    /// Whether the members could not be listed because the endpoint's member is defragmenting, which
-    /// blocks a login.
+    /// Whether the members could not be listed because the endpoint's member is defragmenting,
+    /// which blocks a login.
     #[serde(default)]
     pub is_blocked_by_defragmentation: bool,
     /// Alarms of members that the cluster does not have.

@@ -149,8 +149,8 @@ impl Compared<'_> {
         (time >= limit.warning).then(|| finding.command(Suggestion::on_cluster("diagnose")))
     }
 
-    /// How long a round trip can wait for slow disks. A member handles no message during a sync, and
-    /// a round trip passes the leader twice and a follower once.
+    /// How long a round trip can wait for slow disks. A member handles no message during a sync,
+    /// and a round trip passes the leader twice and a follower once.
     fn wait_for_disks(&self) -> f64 {
         let slow_sync = |member: &Member| {
             MEAN_SYNC(member).filter(|sync| *sync >= WAL_FSYNC_MEAN.warning).unwrap_or(0.0)

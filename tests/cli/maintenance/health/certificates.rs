@@ -85,6 +85,10 @@ fn renewed_peer_certificate_that_members_would_refuse_is_noted() {
     ] {
         authority.sign("peer", &renewed);
         let health = members.tool(words("health --sample 0 -o json")).run();
-        expect(&health, "certificates", "note", flaw);
+        let found = findings(&health, "certificates");
+        assert!(
+            found.iter().any(|(level, text)| level == "note" && text.contains(flaw)),
+            "{health}"
+        );
     }
 }

@@ -20,8 +20,12 @@ const TABLE: &str = "create table kine (id integer primary key autoincrement, \
 /// Runs `test` on a table with `count` keys. `name` is SQL that derives a key from its number `n`,
 /// which is also its value.
 fn each_with_keys(count: usize, name: &str, test: impl Fn(&Kine) + Sync) {
+    each_with_table(TABLE, count, name, test);
+}
+
+fn each_with_table(table: &str, count: usize, name: &str, test: impl Fn(&Kine) + Sync) {
     let sql = format!(
-        "{TABLE}; with recursive numbers(n) as \
+        "{table}; with recursive numbers(n) as \
          (select 1 union all select n + 1 from numbers where n < {count}) \
          insert into kine select n, {name}, 1, 0, 0, 0, 0, cast(n as blob), null from numbers"
     );
@@ -33,6 +37,16 @@ fn each_with_keys(count: usize, name: &str, test: impl Fn(&Kine) + Sync) {
         });
         assert!(sqlite.wait().unwrap().success(), "`make servers` installs sqlite3");
         test(&Kine::start_in(version, folder));
+    });
+}
+
+#[test]
+#[ignore = "full: kine"]
+fn numeric_directory_is_found_in_the_table_of_an_older_kine() {
+    let table = TABLE.replace("name text collate nocase", "name integer");
+    each_with_table(&table, 2, "'2024/' || n", |kine| {
+        assert_eq!(kine.stdout("get 2024/ --prefix"), "2024/1\n1\n2024/2\n2\n");
+        assert_eq!(kine.stdout("count 2024/ --prefix"), "2\n");
     });
 }
 

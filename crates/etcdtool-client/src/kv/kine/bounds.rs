@@ -27,7 +27,7 @@ impl Connection {
         if range.is_single() {
             return Ok(range.clone());
         }
-        if let Some(directory) = directory_around(range) {
+        if let Some(directory) = self.usable_directory(range).await? {
             return Ok(directory);
         }
 
@@ -51,7 +51,7 @@ impl Connection {
         let start = range.key().split(|byte| !byte.is_ascii_graphic()).next().unwrap_or_default();
         let is_printable =
             start.starts_with(directory.key()) && end.iter().all(u8::is_ascii_graphic);
-        if !is_printable || !self.compares_bytes().await? {
+        if !is_printable || is_number(end) || !self.compares_bytes().await? {
             return Ok(None);
         }
         self.count_in_kine(KeyRange::between(start, end), revision).await.map(Some)
@@ -59,7 +59,7 @@ impl Connection {
 
     /// Widens `range` to one that kine can list, and counts its keys.
     pub(super) async fn count_around(&self, range: &KeyRange, revision: i64) -> Result<Counted> {
-        if let Some(directory) = directory_around(range)
+        if let Some(directory) = self.usable_directory(range).await?
             && !self.ignores_slashes().await?
         {
             return self.count_in_kine(directory, revision).await;
@@ -81,6 +81,17 @@ impl Connection {
             }
         }
         Err(missing_keys(all.keys, most, self.endpoint()))
+    }
+
+    /// The smallest directory that includes `range`, unless SQLite could take its end for a number.
+    /// kine before 0.16.3 sends a pattern instead of that end.
+    async fn usable_directory(&self, range: &KeyRange) -> Result<Option<KeyRange>> {
+        let directory = directory_around(range);
+        let end = directory.as_ref().and_then(KeyRange::end);
+        if end.is_some_and(is_number) && !self.lists_only_directories().await? {
+            return Ok(None);
+        }
+        Ok(directory)
     }
 
     /// Whether kine is older than 0.16.3. It always has keys of its own, so an empty result means
@@ -117,6 +128,12 @@ impl Connection {
             .hint("use a prefix that has a /: all keys of Kubernetes have the prefix /");
         Err(CallError::local(rpc::RANGE, Failure::Settings(error)))
     }
+}
+
+/// Whether the bound reads as a number, like `20240`, the end of `2024/`. A table from an older
+/// kine has a numeric column for keys, so SQLite sorts such a bound before all text.
+fn is_number(bound: &[u8]) -> bool {
+    std::str::from_utf8(bound).is_ok_and(|text| text.trim().parse::<f64>().is_ok())
 }
 
 /// The smallest directory that includes `range`.

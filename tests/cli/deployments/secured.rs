@@ -123,7 +123,7 @@ const TABLE: &[(State, Command, i32, &str)] = &[
     (StoppedThenStarted, Nagios, 0, "healthy"),
 ];
 
-/// Results of one cluster that replace those of [`TABLE`].
+/// Results of one cluster that replace the rows of [`TABLE`].
 struct Exception {
     security: Security,
     reason: &'static str,

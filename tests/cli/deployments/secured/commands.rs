@@ -156,7 +156,7 @@ impl<'a> User<'a> {
 /// delay one for seconds.
 fn timeout_flags(state: State, command: Command) -> &'static str {
     const LONG: &str = "--dial-timeout 30s --command-timeout 60s";
-    // For a command that needs a response from one member, but also waits for another one in vain.
+    // For a command that needs a response from one member, and also waits for a silent one.
     const MEDIUM: &str = "--dial-timeout 6s --command-timeout 12s";
     match (state, command) {
         (State::Healthy | State::Corrupt, _) => LONG,

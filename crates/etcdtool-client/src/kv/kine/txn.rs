@@ -1,4 +1,4 @@
-//! Transactions on kine. It recognises those of the API server by their shape alone, and ignores
+//! Transactions on kine. It recognises the API server's requests by their shape, and ignores
 //! most of their keys and options.
 
 use etcd_client::CompareOp;

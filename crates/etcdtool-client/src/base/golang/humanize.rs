@@ -8,7 +8,7 @@ pub fn bytes(size: i64) -> String {
     readable_size(u64::try_from(size).unwrap_or(0))
 }
 
-/// Like [`bytes`], for an unsigned size.
+/// Like [`bytes()`], for an unsigned size.
 pub fn readable_size(size: u64) -> String {
     if size < 10 {
         return format!("{size} B");

@@ -7,7 +7,11 @@ use etcdtool_client::base::files::without_url_secrets;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::shell_bytes;
 
+use super::grammar::grammar_for;
+use super::help_word::may_ask_for_help;
+use super::placement::command_first;
 use super::{Command, Parsed, parse};
+use crate::commands::shared::line::like_cobra;
 use crate::settings::table::{Setting, setting_named};
 
 /// The warning for the command line `words`, which was parsed as `command`.
@@ -28,17 +32,53 @@ pub(super) fn warning(command: &Command, words: &[OsString], mode: Mode) -> Opti
 /// The warning for a line that shows the help of `lock` instead of running COMMAND, as
 /// `lock backup pg_dump -h db` does.
 pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String> {
-    let help = words.iter().position(|it| it == "-h" || it == "--help")?;
+    if !has_job_without_help(words, mode) {
+        return None;
+    }
+    Some(match line_with_help(words, mode) {
+        Some(line) => format!(
+            "'{}' was not run, because lock showed its own help: to pass the flag on, write {}",
+            line.program,
+            line.with_separator()
+        ),
+        None => "the command was not run, because lock showed its own help".to_owned(),
+    })
+}
+
+/// Whether the line gives `lock` a COMMAND, if the help flags are left out.
+fn has_job_without_help(words: &[OsString], mode: Mode) -> bool {
+    // A help flag can be the value of another flag, which must keep a value.
+    let mut line = Vec::new();
+    let mut previous = None;
+    for word in words {
+        if !may_ask_for_help(word) || previous.and_then(value_follows).is_some() {
+            line.push(word.clone());
+        }
+        previous = Some(word);
+    }
+    // Spare the help of all other commands the time of another parse.
+    if !line.iter().skip(1).any(|word| b"lock".starts_with(word.as_encoded_bytes())) {
+        return false;
+    }
+
+    let grammar = grammar_for(&line, mode);
+    let line = command_first(&grammar, &line, mode);
+    // COMMAND's own flags are unknown to lock, so use what clap has read up to the first of them.
+    let Ok(matches) = like_cobra(grammar, mode).ignore_errors(true).try_get_matches_from(line)
+    else {
+        return false;
+    };
+    matches!(matches.subcommand(), Some(("lock", lock)) if lock.contains_id("command"))
+}
+
+/// The line, if its help flag follows the first word of COMMAND.
+fn line_with_help(words: &[OsString], mode: Mode) -> Option<Line> {
+    let help = words.iter().position(may_ask_for_help)?;
     let (before, rest) = words.split_at_checked(help)?;
     let Parsed::Run(cli) = parse(before.to_vec(), mode, false) else {
         return None;
     };
-    let line = Line::new(&[job_of(&cli.command)?, rest].concat(), words, mode)?;
-    Some(format!(
-        "'{}' was not run, because lock showed its own help: to pass the flag on, write {}",
-        line.program,
-        line.with_separator()
-    ))
+    Line::new(&[job_of(&cli.command)?, rest].concat(), words, mode)
 }
 
 /// A command line in which no `--` precedes COMMAND. The words are quoted for a shell.
@@ -176,6 +216,21 @@ mod tests {
     }
 
     #[test]
+    fn help_instead_of_the_command_has_a_warning() {
+        for line in [
+            "lock a dump -help",
+            "lock a dump -vh db -U admin",
+            "lock a dump --user -h -h",
+            "lock -h a dump -U admin",
+            "lock a --help -- dump",
+            "--ttl 5 -h lo a dump",
+        ] {
+            let warning = warning_for(line).unwrap_or_else(|| panic!("{line}"));
+            assert!(warning.contains("was not run"), "{warning}");
+        }
+    }
+
+    #[test]
     fn warning_has_no_secret() {
         for line in [
             "--password hunter lock a job --user=b:hunter",
@@ -200,6 +255,9 @@ mod tests {
     #[test]
     fn command_that_gets_all_its_words_has_no_warning() {
         for line in [
+            "lock -h",
+            "lock a --ttl 5 --help",
+            "put lock job -h",
             "lock a",
             "lock a --ttl 5",
             "lock a --ttl 5 job apply",

@@ -5,12 +5,14 @@ mod aliases;
 mod command;
 mod complete;
 mod description;
+mod dropped;
 mod etcdctl;
 mod flag_groups;
 mod from_glob;
 mod grammar;
 mod groups;
 mod help;
+mod help_word;
 mod hints;
 mod lock_command;
 mod other_members;
@@ -41,6 +43,8 @@ pub struct Cli {
     /// Whether the command runs natively or imitates etcdctl. This can differ from the name that
     /// the program was called by: `etcdctl` runs natively with a flag that only etcdtool has.
     pub behaviour: Mode,
+    /// A warning for each word of the line that takes no effect.
+    pub warnings: Vec<String>,
     abbreviation: Option<abbreviation::Abbreviation>,
     /// Whether the line has `--yes`.
     yes: bool,

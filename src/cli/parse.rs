@@ -20,6 +20,8 @@
 //!    - `--from DIR --wal` as `--wal DIR`
 //! 6. The last error of stage 4 becomes the help, the version, or a usage error ([`wrong`]).
 //!
+//! [`dropped::check`] looks at the line that clap has accepted, and changes nothing in it.
+//!
 //! Do not add stages: each one makes it harder to predict how a line is read.
 
 use std::ffi::OsString;
@@ -36,7 +38,7 @@ use super::hints::for_wrong_line;
 use super::own_flags::has_own_flag;
 use super::placement::command_first;
 use super::respell::readings;
-use super::{Cli, Command, yes};
+use super::{Cli, Command, dropped, help_word, yes};
 use crate::commands::kv::put::PutArgs;
 use crate::commands::shared::line::{
     explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text, turned_off,
@@ -106,9 +108,9 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
 
     mark(&mut words, mode);
     if let Some(grammar) = shortest_for(&words, mode)
-        && let Ok(cli) = read(grammar, &words, mode)
+        && let Ok(parsed) = read(grammar, &words, mode)
     {
-        return checked(cli, &words);
+        return parsed;
     }
 
     let is_plain = |word: &OsString| !matches!(word.as_encoded_bytes(), [] | [b'-', ..]);
@@ -121,7 +123,7 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
             grammar = ignoring(grammar);
         }
         let error = match read(grammar, &words, mode) {
-            Ok(cli) => return checked(cli, &words),
+            Ok(parsed) => return parsed,
             Err(error) => error,
         };
 
@@ -154,15 +156,19 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
 
         let reread = |words: Vec<_>| read(grammar_for(&words, mode), &words, mode).ok();
         if mode.is_native()
-            && let Some(cli) = readings(&words).find_map(reread)
+            && let Some(parsed) = readings(&words).find_map(reread)
         {
-            return checked(cli, &words);
+            return parsed;
         }
 
         return match error.kind() {
             ErrorKind::DisplayVersion => Parsed::Text(version(mode)),
             ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
-                Parsed::Text(help_for(&words, mode, color))
+                let grammar = || without_help(like_cobra(grammar_for(&words, mode), mode));
+                match help_word::unknown_flag(grammar, &words, mode) {
+                    Some(error) => Parsed::Wrong(error),
+                    None => Parsed::Text(help_for(&words, mode, color)),
+                }
             }
             ErrorKind::MissingSubcommand if mode.is_drop_in() => {
                 words.truncate(1);
@@ -184,7 +190,8 @@ fn wrong(error: &clap::Error, words: &[OsString], mode: Mode) -> Parsed {
     Parsed::Wrong(explained)
 }
 
-fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::Error> {
+/// Parses the words once. After an error of clap, a repair can help; a [`Parsed::Wrong`] is final.
+fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Parsed, clap::Error> {
     let mut grammar = without_help(like_cobra(grammar, mode));
     let mut matches = grammar.try_get_matches_from_mut(words)?;
     let abbreviation =
@@ -192,11 +199,22 @@ fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Cli, clap::E
     let behaviour =
         if mode.is_drop_in() && has_own_flag(&grammar, &matches) { Mode::Native } else { mode };
     let yes = yes::is_given(&matches);
-    let options = GlobalOptions::from_arg_matches_mut(&mut matches);
-    let command = Command::from_arg_matches_mut(&mut matches);
-    options
-        .and_then(|options| Ok(Cli { options, command: command?, behaviour, abbreviation, yes }))
-        .map_err(|error| error.format(&mut grammar))
+    let dropped = dropped::check(&grammar, &matches, words, mode, behaviour);
+
+    let options = GlobalOptions::from_arg_matches_mut(&mut matches)
+        .map_err(|error| error.format(&mut grammar))?;
+    let command =
+        Command::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut grammar))?;
+    if let Some(error) = missing_command(&command, words) {
+        return Ok(Parsed::Wrong(error));
+    }
+
+    Ok(match dropped {
+        Ok(warnings) => {
+            Parsed::Run(Box::new(Cli { options, command, behaviour, warnings, abbreviation, yes }))
+        }
+        Err(error) => Parsed::Wrong(error),
+    })
 }
 
 /// Stops clap from rendering the help, because `help_for` renders it instead.
@@ -235,17 +253,10 @@ fn flag_error(words: &[OsString], mode: Mode) -> Option<clap::Error> {
     (error.kind() != ErrorKind::DisplayHelp).then_some(error)
 }
 
-fn checked(cli: Cli, words: &[OsString]) -> Parsed {
-    match missing_command(&cli, words) {
-        Some(error) => Parsed::Wrong(error),
-        None => Parsed::Run(Box::new(cli)),
-    }
-}
-
 /// Rejects a `watch` line that ends in `--` without a command. clap would silently drop the
 /// trailing `--`.
-fn missing_command(cli: &Cli, words: &[OsString]) -> Option<Error> {
-    let lacks_command = matches!(cli.command, Command::Watch(_)) && words.last()? == "--";
+fn missing_command(command: &Command, words: &[OsString]) -> Option<Error> {
+    let lacks_command = matches!(command, Command::Watch(_)) && words.last()? == "--";
     lacks_command.then(nothing_after_separator)
 }
 
@@ -258,8 +269,10 @@ mod tests {
     fn short_grammar_has_every_flag_of_the_line() {
         let read = |grammar, line: &[String]| {
             let words: Vec<_> = line.iter().map(OsString::from).collect();
-            let cli = read(grammar, &words, Mode::Native);
-            format!("{:?}", cli.unwrap_or_else(|error| panic!("{line:?}: {error}")))
+            let Ok(Parsed::Run(cli)) = read(grammar, &words, Mode::Native) else {
+                panic!("{line:?} is refused");
+            };
+            format!("{cli:?}")
         };
         for setting in settings().filter(|setting| setting.sources.flag) {
             let long = format!("--{}=1", setting.name);

@@ -124,7 +124,11 @@ pub(super) fn find<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
 }
 
 /// Looks up a flag in the command, or in any of its subcommands that `words` names.
-fn find_below<'a>(command: &'a Command, flag: &str, words: &[OsString]) -> Option<&'a Arg> {
+pub(super) fn find_below<'a>(
+    command: &'a Command,
+    flag: &str,
+    words: &[OsString],
+) -> Option<&'a Arg> {
     let mut below = words
         .iter()
         .filter_map(|name| subcommand(command, name).or_else(|| aliased(command, name)));

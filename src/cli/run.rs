@@ -16,8 +16,8 @@ use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
 use crate::cli::{
-    self, Cli, Command, Parsed, complete, from_glob, lock_command, other_members, pasted_dash,
-    snapshot_of_etcdctl,
+    self, Cli, Command, Parsed, complete, from_glob, help_word, lock_command, other_members,
+    pasted_dash, snapshot_of_etcdctl,
 };
 use crate::etcdctl::{self, Failure};
 use crate::etcdutl;
@@ -104,7 +104,10 @@ fn run_etcdutl(process: Process) -> u8 {
     let outcome = match etcdutl::parse(&words) {
         Ok(line) => line.run(process.stdout, &reporter),
         Err(error) if !error.use_stderr() => {
-            return show_text(process.stdout, &error.to_string());
+            match help_word::unknown_flag(etcdutl::grammar, &words, Mode::Etcdutl) {
+                Some(error) => Err(error),
+                None => return show_text(process.stdout, &error.to_string()),
+            }
         }
         Err(error) => Err(etcdutl::wrong_line(&error, &words)),
     };
@@ -129,11 +132,12 @@ fn resolve_and_run(
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
         warn_of_glob(&process.words, cli.behaviour, style, reporter);
-        if let Some(warning) = pasted_dash::warning(&process.words, cli.behaviour) {
-            reporter.clone().structured(style.structured).warn_always(&warning);
-        }
+
+        let mut warnings = cli.warnings.clone();
+        warnings.extend(pasted_dash::warning(&process.words, cli.behaviour));
+        warnings.extend(lock_command::warning(&cli.command, &process.words, called_as));
         // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
-        if let Some(warning) = lock_command::warning(&cli.command, &process.words, called_as) {
+        for warning in warnings {
             reporter.clone().structured(style.structured).warn_always(&warning);
         }
     };

@@ -8,6 +8,7 @@ use etcdtool_client::base::Reporter;
 use etcdtool_client::base::mode::Mode;
 
 use super::grammar::root;
+use super::help_word;
 use super::placement::command_first;
 use super::process::{Process, show_text};
 use crate::commands::shared::line::{explain, like_cobra};
@@ -47,7 +48,10 @@ pub(super) fn run(words: &[OsString], process: Process) -> u8 {
             line.run(process.stdout, &reporter)
         }
         Err(error) if !error.use_stderr() => {
-            return show_text(process.stdout, &error.to_string());
+            match help_word::unknown_flag(grammar, words, Mode::Etcdctl) {
+                Some(error) => Err(error),
+                None => return show_text(process.stdout, &error.to_string()),
+            }
         }
         Err(error) => Err(explain(&error, words)),
     };

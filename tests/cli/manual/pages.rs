@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use etcdtool::internal::cli::{Parsed, parse};
+use etcdtool_client::base::mode::Mode;
 use regex::Regex;
 
 use super::{file, page, section};
@@ -76,6 +78,30 @@ fn commands_in_the_pages_are_accepted() {
         }
     }
     assert!(wrong.is_empty() && count > 150, "{count}: {wrong:#?}");
+}
+
+#[test]
+fn no_example_has_a_word_without_effect() {
+    let mut texts = Vec::new();
+    for path in [files_in("docs"), vec!["README.md".into()]].concat() {
+        texts.push(code_of(&file(&path)));
+    }
+    for (_, command) in all_commands() {
+        texts.extend(command.get_after_help().map(|it| it.to_string().replace("\\\n", " ")));
+    }
+
+    // Up to an operator of the shell.
+    let command = Regex::new(r"\betcdtool [^`|<>&;\n)]+").unwrap();
+    let mut count = 0;
+    for line in texts.iter().flat_map(|text| command.find_iter(text)) {
+        let words = shlex::split(line.as_str()).unwrap_or_default();
+        if let Parsed::Run(cli) = parse(words.iter().map(Into::into).collect(), Mode::Native, false)
+        {
+            count += 1;
+            assert_eq!(cli.warnings, [""; 0], "{}", line.as_str());
+        }
+    }
+    assert!(count > 500, "{count}");
 }
 
 #[test]

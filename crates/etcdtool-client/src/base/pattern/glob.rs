@@ -18,9 +18,14 @@ impl Glob {
     pub fn parse(text: OsString) -> Result<Self, String> {
         let all = characters(text.as_encoded_bytes());
         let glob = all.trim_start_matches('!');
-        let is_negated = (all.len() - glob.len()) % 2 == 1;
+        let is_negated = Self::is_exclusion(text.as_encoded_bytes());
         let pattern = Pattern::parse(&format!("(?s)^(?:{})$", translate(glob)?))?;
         Ok(Self { text, pattern, is_negated })
+    }
+
+    /// Whether a glob with this text selects the keys that do not match. Each `!` inverts it.
+    pub fn is_exclusion(text: &[u8]) -> bool {
+        text.iter().take_while(|byte| **byte == b'!').count() % 2 == 1
     }
 
     pub fn as_bytes(&self) -> &[u8] {

@@ -1,0 +1,198 @@
+//! Finds the words of a valid line that take no effect.
+//!
+//! As in cobra, the last of two flags wins, and a flag takes any next word as its value. Scripts
+//! rely on both, so most findings are warnings. The messages name flags, but never their values,
+//! which can be secrets.
+
+mod overridable;
+mod walk;
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+
+use clap::parser::ValueSource;
+use clap::{Arg, ArgAction, ArgMatches, Command as Grammar};
+use etcdtool_client::base::golang::{boolean, list};
+use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::pattern::Glob;
+use etcdtool_client::{Error, Result};
+
+use self::overridable::is_overridable;
+use self::walk::{GivenFlag, given_flags, long_flag};
+
+/// The arguments that a command does not read in one of its modes: the command, the switches that
+/// select such a mode, and the IDs of the arguments.
+#[rustfmt::skip]
+const UNREAD: &[(&str, &[&str], &[&str])] = &[
+    ("elect", &["leader", "listen", "proclaim"], &["wait", "ttl"]),
+    ("watch", &["interactive"], &["key", "prefix", "rev", "prev_kv", "progress_notify"]),
+];
+
+/// A line that clap has accepted.
+struct Line<'a> {
+    /// The command's full name, such as `auth apply`.
+    name: String,
+    command: &'a Grammar,
+    matches: &'a ArgMatches,
+    flags: Vec<GivenFlag<'a>>,
+}
+
+/// Returns a warning for each word that takes no effect, or a usage error if the command would then
+/// change keys or users that the line meant to spare.
+///
+/// `called_as` is the program's name. With the `behaviour` of etcdctl, the line has only etcdctl's
+/// flags, so it gets a warning only where the original reads it differently.
+pub(super) fn check(
+    root: &Grammar,
+    matches: &ArgMatches,
+    words: &[OsString],
+    called_as: Mode,
+    behaviour: Mode,
+) -> Result<Vec<String>> {
+    let line = Line::new(root, matches, words);
+    let mut warnings = Vec::new();
+    if called_as.is_drop_in() && line.loses_endpoint() {
+        warnings.push(
+            "--endpoints after the command replaces --endpoints before it, while the original etcdctl joins them: give all addresses in one place"
+                .to_owned(),
+        );
+    }
+    if behaviour.is_native() {
+        warnings.extend(line.swallowed_flags()?);
+        warnings.extend(line.replaced_values()?);
+        warnings.extend(line.unread_arguments());
+    }
+    Ok(warnings)
+}
+
+impl<'a> Line<'a> {
+    fn new(root: &'a Grammar, mut matches: &'a ArgMatches, words: &'a [OsString]) -> Self {
+        let mut command = root;
+        let mut path = vec![root];
+        let mut names = Vec::new();
+        while let Some((name, below)) = matches.subcommand()
+            && let Some(found) = command.find_subcommand(name)
+        {
+            command = found;
+            matches = below;
+            path.push(found);
+            names.push(name);
+        }
+        Self { name: names.join(" "), command, matches, flags: given_flags(&path, words) }
+    }
+
+    /// Whether the line has an address that the command will not use. clap joins repeated flags
+    /// only between two command names.
+    fn loses_endpoint(&self) -> bool {
+        let addresses = |value: &[u8]| list::items(&String::from_utf8_lossy(value));
+        let mut used = Vec::new();
+        for value in self.matches.try_get_raw("endpoints").into_iter().flatten().flatten() {
+            used.extend(addresses(value.as_encoded_bytes()));
+        }
+
+        let given = self.flags.iter().filter(|it| it.flag.get_id() == "endpoints");
+        given.flat_map(|it| addresses(it.value)).any(|it| !it.is_empty() && !used.contains(&it))
+    }
+
+    /// Finds flags that became the value of the flag before them, as in `--undo $UNSET --prune`.
+    fn swallowed_flags(&self) -> Result<Vec<String>> {
+        let mut warnings = Vec::new();
+        for given in self.flags.iter().filter(|it| it.is_separate) {
+            let Some((swallowed, joined)) = long_flag(self.command, given.value) else {
+                continue;
+            };
+            let flag = shown(given.flag);
+            let swallowed = shown(swallowed);
+            let advice = format!("add the missing value, or write {flag}=VALUE if that is meant");
+
+            let is_on =
+                joined.is_none_or(|it| boolean::parse(&String::from_utf8_lossy(it)) == Some(true));
+            if swallowed == "--dry-run" && is_on {
+                let message = format!("{flag} has no value, and would take --dry-run as its value");
+                return Err(Error::usage(message).hint(advice));
+            }
+            warnings.push(format!(
+                "{swallowed} has no effect, because {flag} takes it as its value: {advice}"
+            ));
+        }
+        Ok(warnings)
+    }
+
+    /// Finds flags whose last value replaces a different one.
+    fn replaced_values(&self) -> Result<Vec<String>> {
+        let mut by_flag: BTreeMap<&str, (&Arg, Vec<&[u8]>)> = BTreeMap::new();
+        for GivenFlag { flag, value, .. } in &self.flags {
+            if matches!(flag.get_action(), ArgAction::Set) {
+                let (_, values) =
+                    by_flag.entry(flag.get_id().as_str()).or_insert((flag, Vec::new()));
+                values.push(value);
+            }
+        }
+
+        let mut warnings = Vec::new();
+        for (flag, values) in by_flag.into_values() {
+            let differ = values.iter().any(|value| Some(value) != values.first());
+            if differ && !is_overridable(flag) {
+                let flag = shown(flag);
+                self.refuse_wider_deletion(&flag, &values)?;
+                warnings.push(format!("{flag} has different values, and only the last one counts"));
+            }
+        }
+        Ok(warnings)
+    }
+
+    /// Refuses different values of `flag` if the command would delete what one of them protects.
+    fn refuse_wider_deletion(&self, flag: &str, values: &[&[u8]]) -> Result<()> {
+        match (self.name.as_str(), flag) {
+            ("del", "--match") if values.iter().any(|it| Glob::is_exclusion(it)) => {
+                let hint = if values.iter().all(|it| Glob::is_exclusion(it)) {
+                    "to exclude both a and b, write --match '!{a,b}'"
+                } else {
+                    "select the keys with a longer prefix, and keep only the exclusion"
+                };
+                let message = "del takes only one --match: with several, it would delete keys that one of them leaves out";
+                Err(Error::usage(message).hint(hint))
+            }
+            ("auth apply", "--filename") if self.is_on("prune") => {
+                let message = "auth apply takes only one file: --prune would delete the users and roles of the others";
+                Err(Error::usage(message).hint("merge the files into one"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Finds arguments that the command's mode never reads.
+    fn unread_arguments(&self) -> Vec<String> {
+        let Some((_, modes, unread)) = UNREAD.iter().find(|(name, ..)| *name == self.name) else {
+            return Vec::new();
+        };
+        let Some(mode) = modes.iter().find(|mode| self.is_on(mode)) else {
+            return Vec::new();
+        };
+
+        let mut warnings = Vec::new();
+        for argument in self.command.get_arguments() {
+            let id = argument.get_id().as_str();
+            let is_given = self.matches.value_source(id) == Some(ValueSource::CommandLine);
+            if is_given && unread.contains(&id) {
+                warnings.push(format!("{} has no effect with --{mode}", shown(argument)));
+            }
+        }
+        warnings
+    }
+
+    fn is_on(&self, switch: &str) -> bool {
+        matches!(self.matches.try_get_one::<bool>(switch), Ok(Some(true)))
+    }
+}
+
+/// The name of a flag or of a positional argument, as the help writes it.
+fn shown(argument: &Arg) -> String {
+    match argument.get_long() {
+        Some(long) => format!("--{long}"),
+        None => argument.get_id().as_str().to_uppercase(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

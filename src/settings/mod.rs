@@ -205,6 +205,21 @@ impl Settings {
         self
     }
 
+    /// The flags on the line that say where the cluster is, without their dashes.
+    pub fn cluster_flags(&self) -> Vec<&'static str> {
+        let mut flags = vec!["context", "endpoints", "discovery-srv", "via"];
+        flags.retain(|name| self.given.settings.get(name).is_some_and(|value| !value.is_empty()));
+        flags
+    }
+
+    /// The settings on the line that only a connection to a cluster uses.
+    pub fn given_for_connection(&self) -> Vec<&'static table::Setting> {
+        let mut given: Vec<_> = table::settings().collect();
+        given.retain(|it| self.given.settings.get(it.name).is_some());
+        given.retain(|it| !table::is_local(it.name) && it.name != "config");
+        given
+    }
+
     /// Fails if the password file of the context cannot be read.
     pub fn check_password(&self) -> Result<()> {
         self.password_error.clone().map_or(Ok(()), Err)

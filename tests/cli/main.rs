@@ -19,6 +19,7 @@ mod client;
 mod cluster;
 mod deployments;
 mod distance;
+mod dropped_words;
 mod effects;
 mod error_table;
 mod errors;

@@ -219,6 +219,14 @@ impl KeyDiff {
 
     /// Returns the next difference, or `None` after the last one.
     pub async fn next(&mut self) -> Result<Option<KeyDifference>> {
+        self.next_with(|_| {}).await
+    }
+
+    /// Like [`KeyDiff::next`], and passes each equal key before that difference to `on_equal`.
+    pub async fn next_with(
+        &mut self,
+        mut on_equal: impl FnMut(&[u8]),
+    ) -> Result<Option<KeyDifference>> {
         loop {
             self.old.peek().await?;
             self.new.peek().await?;
@@ -238,6 +246,7 @@ impl KeyDiff {
                 }
                 (Some(one), Some(other)) if self.are_equal(one, other) => {
                     self.stats.equal += 1;
+                    on_equal(&other.key);
                     continue;
                 }
                 (Some(_), Some(_)) => self.stats.changed += 1,

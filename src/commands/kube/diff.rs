@@ -162,10 +162,13 @@ pub(super) async fn run(
     let mut differ = 0_u64;
     let mut undecoded = 0_u64;
     let mut of_plugin = 0_u64;
-    while let Some(difference) = diff.next().await? {
-        if range.as_ref().is_some_and(|range| !range.may_contain(difference.key())) {
+    let is_selected = |key: &[u8]| range.as_ref().is_none_or(|range| range.may_contain(key));
+    let mut has_selected = false;
+    while let Some(difference) = diff.next_with(|key| has_selected |= is_selected(key)).await? {
+        if !is_selected(difference.key()) {
             continue;
         }
+        has_selected = true;
         let KeyDifference { old, new } = difference;
         let old = old.map(|kv| old_reader.object(&(&kv).into()));
         let new = new.map(|kv| new_reader.object(&(&kv).into()));
@@ -199,6 +202,9 @@ pub(super) async fn run(
         return Err(
             Error::new(Kind::NotFound, message).hint("use --etcd-prefix to select another prefix")
         );
+    }
+    if !has_selected {
+        cx.reporter().warn_always("neither source has objects to compare in the namespace of -n");
     }
     for reader in [&old_reader, &new_reader] {
         if stats.equal == 0 && empty::is_prefix_unused(reader).await {

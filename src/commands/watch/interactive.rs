@@ -5,7 +5,9 @@ use std::ffi::OsString;
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::process::{Signal, Signals};
+use etcdtool_client::watch::EventKind;
 
+use super::GREP_OF_DELETIONS;
 use super::line::{self, Line};
 use super::watches::{End, Watches};
 use crate::commands::next_signal;
@@ -81,8 +83,13 @@ fn run_line(
     cx: &Context,
 ) -> Result<()> {
     match line::read(line, cx) {
-        Ok(Line::Watch(requests, own)) if !own.is_empty() => watches.add(requests, &own),
-        Ok(Line::Watch(requests, _)) => watches.add(requests, command),
+        Ok(Line::Watch(requests, own)) => {
+            let wants_deletions = requests.iter().any(|it| it.only == Some(EventKind::Delete));
+            if wants_deletions && watches.filter.value.is_some() {
+                cx.reporter().warn_always(GREP_OF_DELETIONS);
+            }
+            watches.add(requests, if own.is_empty() { command } else { &own });
+        }
         Ok(Line::Progress) => watches.request_progress(),
         // On a terminal, only report the error, because the line can be typed again.
         Err(error) if cx.is_interactive() => cx.reporter().line(&error.to_string()),

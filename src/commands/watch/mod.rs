@@ -60,6 +60,8 @@ the last one. After a signal, a running COMMAND has 10 seconds to end.
 When its member fails, a running watch continues at another one without losing or repeating events,
 and waits until one is reachable. At the start it fails if no member is reachable.";
 
+const GREP_OF_DELETIONS: &str = "--grep cannot select deletions, which have no value";
+
 /// Show changes of keys as they happen
 #[derive(Args, Clone, Debug)]
 // The aliases keep `w` and `wa` working, which would otherwise be ambiguous abbreviations.
@@ -169,20 +171,21 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
         return Err(Error::usage("--timestamps cannot be used with -w: use -o instead"));
     }
 
+    let is_filtered = !args.filter.is_empty() || watch.only.is_some();
     if watch.interactive {
         let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
+        watches.filter = args.filter.patterns();
+        watches.is_filtered = is_filtered;
         watches.shows_times = args.timestamps;
         return interactive::run(watches, &watch.command, cx).await;
     }
 
-    let is_filtered = !args.filter.is_empty() || watch.only.is_some();
     if is_filtered && args.resync {
         let message = "--resync needs all events of the range: remove --match, --grep and --only";
         return Err(Error::usage(message));
     }
     if watch.only == Some(EventKind::Delete) && args.filter.needs_values() {
-        let error = Error::usage("--grep cannot select deletions, which have no value");
-        return Err(error.hint("use --match to select keys by name"));
+        return Err(Error::usage(GREP_OF_DELETIONS).hint("use --match to select keys by name"));
     }
 
     let mut requests = watch.requests(cx)?;

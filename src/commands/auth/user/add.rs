@@ -130,10 +130,10 @@ impl AddArgs {
         given.filter(|password| !password.expose_secret().is_empty())
     }
 
-    /// Splits NAME:PASSWORD. With `--no-password` or `--new-user-password`, a colon is part of the
-    /// name.
+    /// Splits NAME:PASSWORD. If a flag provides the password or rules one out, a colon is part of
+    /// the name. `--interactive=false` does not count, because etcdctl splits the name there too.
     fn split(&self) -> Option<(&str, &str)> {
-        if self.no_password || self.given_password().is_some() {
+        if self.no_password || self.given_password().is_some() || self.source.names_source() {
             return None;
         }
         self.name.expose_secret().split_once(':')

@@ -34,6 +34,11 @@ pub(crate) struct NewPasswordOptions {
 }
 
 impl NewPasswordOptions {
+    /// Whether `--new-password-file` or `--new-password-stdin` provides the password.
+    pub(super) fn names_source(&self) -> bool {
+        self.new_password_file.is_some() || self.new_password_stdin
+    }
+
     /// Reads the password of the user `name`.
     pub(super) fn password(&self, name: &str, cx: &Context) -> Result<SecretString> {
         let password = if let Some(path) = &self.new_password_file {

@@ -13,7 +13,7 @@ pub mod view;
 use std::path::PathBuf;
 
 use clap::Subcommand;
-use etcdtool_client::base::Outcome;
+use etcdtool_client::base::{Outcome, Suggestion, joined_with_and, message};
 use etcdtool_client::{Error, Result};
 
 use crate::output::Printer;
@@ -66,4 +66,25 @@ fn file(cx: &Context) -> Result<PathBuf> {
 fn read(cx: &Context) -> Result<ConfigFile> {
     let path = file(cx)?;
     Ok(ConfigFile::read(&path)?.unwrap_or_else(|| ConfigFile::empty(&path)))
+}
+
+/// Warns that the connection flags on the line do not become part of the context `name`.
+fn warn_of_unstored_flags(name: &str, cx: &Context) {
+    let given = cx.settings().given_for_connection();
+    if given.is_empty() {
+        return;
+    }
+
+    let flags: Vec<_> = given.iter().map(|it| format!("--{}", it.name)).collect();
+    let mut warning =
+        message!("flags are not stored, so the context does not get {}", joined_with_and(&flags));
+    let keys: Vec<_> = given.iter().filter(|it| it.sources.config_file).collect();
+    if !keys.is_empty() {
+        let mut set = Suggestion::on_config("config set").arg(name);
+        for key in keys {
+            set = set.arg(format!("{}=VALUE", key.name));
+        }
+        warning = message!("{}: write settings as KEY=VALUE, as in `{}`", warning, set);
+    }
+    cx.reporter().warn_always(&warning);
 }

@@ -4,7 +4,7 @@ use etcdtool_client::base::golang::boolean;
 use etcdtool_client::{ApiServer, Error, Result, Via, api_server, current_context};
 
 use super::output::ConfigChangeOutput;
-use super::{file, read};
+use super::{file, read, warn_of_unstored_flags};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
@@ -40,6 +40,7 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let settings = args.settings.iter().map(|setting| pair(setting)).collect::<Result<Vec<_>>>()?;
     let path = file(cx)?;
     let name = args.name.as_str();
+    warn_of_unstored_flags(name, cx);
 
     let record = kube_record(name, &settings, cx).await?;
     let mut recorded = Vec::new();

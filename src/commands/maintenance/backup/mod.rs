@@ -17,7 +17,7 @@ use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{BackupName, Catalog, Location};
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_client::Result;
-use etcdtool_client::base::{Outcome, Suggestion, counted, message, printable};
+use etcdtool_client::base::{Outcome, Suggestion, counted, joined_with_and, message, printable};
 
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -60,7 +60,27 @@ impl SelectionArgs {
     /// Reads the selected backups. If the location has none, notes list snapshots of other
     /// programs, and backups further down.
     fn catalog(&self, cx: &Context) -> Result<Catalog> {
-        Ok(self.all_until(None, cx)?.of_cluster(self.cluster))
+        let catalog = self.all_until(None, cx)?;
+        let mut clusters = catalog.backups().iter().map(|backup| backup.name.cluster);
+        if let Some(first) = clusters.next()
+            && clusters.any(|cluster| cluster != first)
+        {
+            self.warn_of_cluster_flags("the backups of all clusters in the location are used", cx);
+        }
+        Ok(catalog.of_cluster(self.cluster))
+    }
+
+    /// Warns that flags such as `--context` select no backups, unless `--cluster-id` does.
+    fn warn_of_cluster_flags(&self, consequence: &str, cx: &Context) {
+        let flags = cx.settings().cluster_flags();
+        if self.cluster.is_some() || flags.is_empty() {
+            return;
+        }
+        let flags: Vec<_> = flags.iter().map(|name| format!("--{name}")).collect();
+        cx.reporter().warn_always_once(&format!(
+            "{} cannot select backups, so {consequence}: to select a cluster, pass --cluster-id",
+            joined_with_and(&flags)
+        ));
     }
 
     /// The snapshot, if the location ends with the name of one backup of the selected cluster.

@@ -35,6 +35,7 @@ pub mod watch;
 pub use auth::permission::denied_keys;
 pub use base::error::{Error, Result};
 pub use cluster::startup::{can_pass, wait_for_server};
+pub use connection::backoff::Backoff;
 pub use connection::call::call_error::{CallError, Failure};
 pub use connection::call::classify::refusal;
 pub(crate) use connection::cluster_id::ExpectedCluster;

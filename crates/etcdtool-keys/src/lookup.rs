@@ -8,11 +8,11 @@ use std::sync::atomic::Ordering::Relaxed;
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{GetRequest, KeyRange, OPERATIONS, Pair};
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::{Backoff, Connection, Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use tokio::time::Instant;
 
-use crate::retry::{is_unreachable, report_and_wait};
+use crate::retry::{RETRY_DELAY, is_unreachable, report_and_wait};
 use crate::scan::{Scan, ScanOptions, count_keys_with};
 
 /// The number of concurrent transactions.
@@ -142,6 +142,7 @@ async fn read_group(
     size: &GroupSize,
 ) -> Result<Vec<Found>> {
     let mut failing_since = None;
+    let mut backoff = Backoff::new(RETRY_DELAY);
     let mut found = Vec::with_capacity(group.len());
     let mut rest = vec![group];
     while let Some(group) = rest.pop() {
@@ -150,6 +151,7 @@ async fn read_group(
         let error = match connection.with_command_timeout().get_each(keys).await {
             Ok(kvs) => {
                 failing_since = None;
+                backoff.reset();
                 size.adapt(&kvs);
                 found.extend(items.zip(kvs.into_iter().map(Ok)));
                 continue;
@@ -164,9 +166,13 @@ async fn read_group(
 
         let error = Error::from(error);
         let failing_for = failing_since.get_or_insert_with(Instant::now).elapsed();
-        if is_unreachable(&error) && options.retry_policy.is_some_and(|it| it.allows(failing_for)) {
+        if is_unreachable(&error)
+            && let Some(policy) = options.retry_policy
+            && policy.allows(failing_for)
+        {
             connection.log_waiting(&format!("{}: trying again", error.message()));
-            report_and_wait(connection, &error).await;
+            let pause = backoff.pause(policy.time_left(failing_for));
+            report_and_wait(connection, &error, pause).await;
             rest.push(group);
             continue;
         }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::{Backoff, Connection, Error, Result};
 use tokio::time::{Instant, sleep};
 
 pub(super) const RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -33,11 +33,11 @@ impl Repetition {
 
     /// Reports the error, and waits before the write is sent again. Warns once if the failed
     /// attempt can still do harm.
-    pub(crate) async fn prepare(self, connection: &Connection, error: &Error) {
+    pub(crate) async fn prepare(self, connection: &Connection, error: &Error, pause: Duration) {
         if self == Self::WithWarning && error.kind() == Kind::OutcomeUnknown {
             connection.reporter().warn_always_once(LATE_COPY);
         }
-        report_and_wait(connection, error).await;
+        report_and_wait(connection, error, pause).await;
     }
 }
 
@@ -47,9 +47,9 @@ pub(super) fn is_unreachable(error: &Error) -> bool {
 }
 
 /// Prints the new causes of the error, and waits before the retry.
-pub(super) async fn report_and_wait(connection: &Connection, error: &Error) {
+pub(super) async fn report_and_wait(connection: &Connection, error: &Error, pause: Duration) {
     connection.report_wait(error);
-    sleep(RETRY_DELAY).await;
+    sleep(pause).await;
 }
 
 /// Repeats the call while no member is reachable, for as long as `retry_policy` allows.
@@ -59,14 +59,14 @@ pub async fn retry_unreachable<T>(
     retry_policy: RetryPolicy,
     call: impl AsyncFnMut() -> Result<T>,
 ) -> Result<T> {
-    let should_retry = |error: &Error, elapsed| {
-        let should_retry = is_unreachable(error) && retry_policy.allows(elapsed);
+    let should_retry = |error: &Error| {
+        let should_retry = is_unreachable(error);
         if should_retry {
             connection.report_wait(error);
         }
         should_retry
     };
-    retry_while(should_retry, call).await
+    retry_while(retry_policy, should_retry, call).await
 }
 
 /// Silently retries a write whose late copy is harmless, until a member answers or `timeout` has
@@ -75,19 +75,23 @@ pub(crate) async fn retry_repeatable<T>(
     timeout: Duration,
     call: impl AsyncFnMut() -> Result<T>,
 ) -> Result<T> {
-    retry_while(|error, elapsed| Repetition::Harmless.allows(error) && elapsed < timeout, call)
-        .await
+    let policy = RetryPolicy::Native { give_up_after: Some(timeout) };
+    retry_while(policy, |error| Repetition::Harmless.allows(error), call).await
 }
 
-/// `should_retry` receives each error, and the time since the first attempt.
+/// `should_retry` receives each error while `policy` allows another attempt.
 async fn retry_while<T>(
-    should_retry: impl Fn(&Error, Duration) -> bool,
+    policy: RetryPolicy,
+    should_retry: impl Fn(&Error) -> bool,
     mut call: impl AsyncFnMut() -> Result<T>,
 ) -> Result<T> {
     let start = Instant::now();
+    let mut backoff = Backoff::new(RETRY_DELAY);
     loop {
         match call().await {
-            Err(error) if should_retry(&error, start.elapsed()) => sleep(RETRY_DELAY).await,
+            Err(error) if policy.allows(start.elapsed()) && should_retry(&error) => {
+                sleep(backoff.pause(policy.time_left(start.elapsed()))).await;
+            }
             result => return result,
         }
     }

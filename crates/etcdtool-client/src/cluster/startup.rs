@@ -8,9 +8,9 @@ use crate::base::error::{Cause, DialFailure, Kind};
 use crate::connection::Connection;
 use crate::connection::member_state::MemberState;
 use crate::maintenance;
-use crate::{Error, Result};
+use crate::{Backoff, Error, Result};
 
-const INTERVAL: Duration = Duration::from_millis(100);
+const FIRST_PAUSE: Duration = Duration::from_millis(100);
 /// If an attempt with less time than this runs out of time, that says little about the server.
 const SHORT_ATTEMPT: Duration = Duration::from_secs(1);
 const METRICS_TIMEOUT: Duration = Duration::from_secs(2);
@@ -19,6 +19,7 @@ const METRICS_TIMEOUT: Duration = Duration::from_secs(2);
 /// attempt's error, or the previous error if the last attempt had less time than that one took.
 pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     let mut previous = None;
+    let mut backoff = Backoff::new(FIRST_PAUSE);
     loop {
         let start = Instant::now();
         let error = match maintenance::status(connection).await {
@@ -37,15 +38,16 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
         if left.is_zero() {
             return Err(previous.unwrap_or(error));
         }
-        if left <= INTERVAL {
+        if left <= FIRST_PAUSE {
             return Err(error);
         }
 
         connection.log_waiting(&format!("waiting for a server: {}", error.reason()));
-        let needed = SHORT_ATTEMPT.max(start.elapsed() + 2 * INTERVAL);
-        previous = (left < needed).then_some(error);
+        let pause = backoff.pause(Some(left));
+        let needed = SHORT_ATTEMPT.max(start.elapsed() + FIRST_PAUSE);
+        previous = (left < pause + needed).then_some(error);
         connection.leave_endpoint();
-        sleep(INTERVAL).await;
+        sleep(pause).await;
     }
 }
 

@@ -15,6 +15,7 @@ use tokio::time::{Instant, sleep};
 use crate::base::error::{DialFailure, ServerError, Stage};
 use crate::base::no_response_within;
 use crate::connection::Connection;
+use crate::connection::backoff::Backoff;
 use crate::connection::call::attempts::Endpoints;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::call::retry::{self, Retry};
@@ -32,7 +33,7 @@ use crate::{Deadline, Error, Result};
 /// The command timeout is divided by this to get the time after which a request is also sent to
 /// another member.
 const HEDGES: u32 = 4;
-const REDIAL_INTERVAL: Duration = Duration::from_millis(50);
+const FIRST_REDIAL_PAUSE: Duration = Duration::from_millis(50);
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 const MAX_HEAD_START: Duration = Duration::from_secs(5);
 const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout to see the reason";
@@ -40,7 +41,7 @@ const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout 
 impl Connection {
     /// Connects and logs in now rather than at the first call.
     pub async fn connect(&self) -> Result<()> {
-        let live = self.live(rpc::of_path(""), &self.endpoints()).await;
+        let live = self.live_with_retries(rpc::of_path("")).await;
         Ok(live.map(|_| ())?)
     }
 
@@ -177,10 +178,17 @@ impl Connection {
         endpoint: &Endpoint,
     ) -> std::result::Result<Session, DialError> {
         let waits = self.shared.settings.redials && !self.shared.cluster.is_known();
+        let mut deadline =
+            if self.deadline.is_soft() { self.deadline_of_step() } else { self.deadline };
+        if waits && self.has_user() {
+            deadline = deadline.capped(self.dial_timeout());
+        }
+
         let mut trace = Trace::default();
         let dial = async {
             let mut closed = 0;
             let mut renewed = None;
+            let mut backoff = Backoff::new(FIRST_REDIAL_PAUSE).up_to(self.longest_pause);
             loop {
                 trace = Trace::default();
                 trace.is_redial = closed > 0;
@@ -202,7 +210,7 @@ impl Connection {
                             let error = CallError::local(rpc::of_path(""), failure);
                             self.report_refused_credentials(&error.into());
                         }
-                        sleep(REDIAL_INTERVAL).await;
+                        sleep(backoff.pause(deadline.left())).await;
                         renewed = self.dialer().ok();
                         continue;
                     }
@@ -211,11 +219,6 @@ impl Connection {
             }
         };
 
-        let mut deadline =
-            if self.deadline.is_soft() { self.deadline_of_step() } else { self.deadline };
-        if waits && self.has_user() {
-            deadline = deadline.capped(self.dial_timeout());
-        }
         let dialled = deadline.limit(dial).await.unwrap_or_else(|| {
             let mut message = no_response_within(self.deadline.allowed());
             let mut failure = DialFailure::Silent;

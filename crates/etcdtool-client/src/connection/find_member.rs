@@ -83,7 +83,7 @@ impl Connection {
     /// Fails if a load balancer picks a member per request, as nginx and etcd's gRPC proxy do. Use
     /// it before a call whose response does not identify the member.
     pub(crate) async fn require_one_member(&self) -> Result<()> {
-        let live = self.live(rpc::STATUS, &self.endpoints()).await?;
+        let live = self.live_with_retries(rpc::STATUS).await?;
         for _ in 0..SAME_ANSWERS {
             self.identify(&live).await.map_err(|error| {
                 if !matches!(error.failure, Failure::WrongMember(_)) {

@@ -10,9 +10,10 @@
 //! 4. `call/classify.rs` turns a failure into the error for the user. `call/slow_call.rs` and
 //!    `auth/permission.rs` add why a call is not answered or not allowed.
 //!
-//! `rpc.rs` lists the properties of each RPC that these steps need, and `deadline.rs` the time
-//! limits.
+//! `rpc.rs` lists the properties of each RPC that these steps need, `deadline.rs` the time limits,
+//! and `backoff.rs` the pauses.
 
+pub(crate) mod backoff;
 pub(crate) mod call;
 pub(crate) mod call_log;
 pub(crate) mod cluster_id;
@@ -50,6 +51,7 @@ use tower::util::BoxCloneSyncService;
 
 use crate::base::error::ServerError;
 use crate::base::{ConnectionFlags, Reporter};
+use crate::connection::backoff::LONGEST_PAUSE;
 use crate::connection::call::attempts::Endpoints;
 use crate::connection::cluster_id::ExpectedCluster;
 use crate::connection::deadline::Deadline;
@@ -68,6 +70,8 @@ pub struct Connection {
     pub(crate) deadline: Deadline,
     /// See [`Connection::expecting_denials`].
     pub(crate) expects_denials: bool,
+    /// The longest pause between two attempts at the same member.
+    pub(crate) longest_pause: Duration,
 }
 
 pub(crate) struct Shared {
@@ -121,7 +125,12 @@ impl Connection {
             is_kine: Arc::default(),
             messages: Arc::default(),
         };
-        Self { shared: Arc::new(shared), deadline, expects_denials: false }
+        Self {
+            shared: Arc::new(shared),
+            deadline,
+            expects_denials: false,
+            longest_pause: LONGEST_PAUSE,
+        }
     }
 
     /// A new connection to other endpoints with the same log-in. `avoided` is dialled last.
@@ -235,6 +244,12 @@ impl Connection {
     #[must_use]
     pub fn expecting_denials(&self) -> Self {
         Self { expects_denials: true, ..self.clone() }
+    }
+
+    /// This connection with shorter pauses between attempts, for calls that must not be late.
+    #[must_use]
+    pub(crate) fn pausing_at_most(&self, pause: Duration) -> Self {
+        Self { longest_pause: pause.min(LONGEST_PAUSE), ..self.clone() }
     }
 
     /// See [`ConnectionSettings::side_timeout`].

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use etcd_client::proto::{PbMemberListResponse, PbStatusResponse};
+use http::HeaderValue;
 use prost::Message;
 
 use crate::base::error::ServerError;
@@ -10,8 +11,22 @@ use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
 use crate::connection::open_session::OpenSession;
+use crate::connection::session::Session;
 use crate::protocol::{RangeRequest, is_of_proxy};
 use crate::rpc::{self, Rpc};
+
+impl Session {
+    /// Sends a small read. It has no time limit, so run it beside a call that has one.
+    pub(crate) async fn read_health_key(
+        &self,
+        token: Option<HeaderValue>,
+        is_serializable: bool,
+    ) -> Result<(), Box<CallError>> {
+        let request = RangeRequest::for_health_key(is_serializable);
+        // Boxed to keep the futures small, because most calls finish before this probe.
+        Box::pin(self.ask(rpc::RANGE, request, token, Deadline::never())).await
+    }
+}
 
 impl Connection {
     /// Whether the connected member answers a status request within this time; `None` without a

@@ -17,6 +17,9 @@ use crate::{Connection, Error, Result};
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// Interval between two attempts to renew; less for a short TTL.
 const PAUSE: Duration = Duration::from_millis(500);
+/// While a member refuses a renewal, the pause between retries is at most the TTL divided by this.
+/// A longer one could lose a lease that had time left when the quorum returned.
+const RETRIES_PER_TTL: u32 = 50;
 
 /// Keeps a lease alive until the keeper is dropped or the lease is lost.
 ///
@@ -174,7 +177,8 @@ impl Task {
     async fn keep_through(&mut self, connection: &Connection) -> Result<Infallible> {
         time::sleep_until(self.clock.due).await;
         let requested_at = Instant::now();
-        let opened = self.in_time(Renewals::open(connection, self.id)).await?;
+        let urgent = connection.pausing_at_most(self.clock.ttl / RETRIES_PER_TTL);
+        let opened = self.in_time(Renewals::open(&urgent, self.id)).await?;
         let (mut renewals, renewed) = opened;
         self.renewed(connection, renewed, requested_at)?;
         loop {

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::{Batch, BatchAnswer, OPERATIONS};
-use etcdtool_client::{CallError, Connection, Error, Result};
+use etcdtool_client::{Backoff, CallError, Connection, Error, Result};
 use tokio::time::Instant;
 
 use super::{Stop, WriteResult};
-use crate::retry::Repetition;
+use crate::retry::{RETRY_DELAY, Repetition};
 
 /// The entries' results, in entry order. After an error, the remaining entries have no result.
 pub(super) struct Delivered {
@@ -123,6 +123,7 @@ impl Delivery {
     ) -> std::result::Result<BatchAnswer, CallError> {
         let start = Instant::now();
         let mut lost = None;
+        let mut backoff = Backoff::new(RETRY_DELAY);
         loop {
             let error = match self.connection.with_command_timeout().write(batch).await {
                 Ok(answer) => return Ok(answer),
@@ -152,7 +153,8 @@ impl Delivery {
             }
             let message = format!("{}: trying again", shown.message());
             self.connection.log_waiting(&message);
-            self.repetition.prepare(&self.connection, &shown).await;
+            let left = self.give_up_after.map(|time| time.saturating_sub(start.elapsed()));
+            self.repetition.prepare(&self.connection, &shown, backoff.pause(left)).await;
         }
     }
 

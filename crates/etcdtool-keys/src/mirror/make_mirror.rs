@@ -11,12 +11,12 @@ use etcdtool_client::kv::{
     Compare, DeleteRequest, GetRequest, KeyRange, Operation, PutRequest, TxnRequest,
 };
 use etcdtool_client::watch::{DELETE, Event, Message, PUT, RetryPolicy, WatchRequest, Watcher};
-use etcdtool_client::{Connection, Deadline, Error, Result};
+use etcdtool_client::{Backoff, Connection, Deadline, Error, Result};
 use futures_util::stream::{FuturesUnordered, StreamExt as _, TryStreamExt as _};
 use tokio::time::Instant;
 
 use super::{SharedStats, source_error, write_error};
-use crate::retry::{Repetition, is_unreachable};
+use crate::retry::{RETRY_DELAY, Repetition, is_unreachable};
 use crate::{PrefixRewrite, Scan, ScanOptions};
 
 /// The number of concurrent transactions of the first copy.
@@ -274,6 +274,7 @@ impl MakeMirror<'_> {
         let start = Instant::now();
         // Take the revision before sending, because concurrent writes respond in any order.
         let before = self.confirmed.revision.get();
+        let mut backoff = Backoff::new(RETRY_DELAY);
         loop {
             let sent = async { Ok(self.destination.kv().await?.txn(request.into()).await?) };
             match sent.await {
@@ -285,7 +286,7 @@ impl MakeMirror<'_> {
                     return Ok(response.succeeded());
                 }
                 Err(error) if self.should_retry(&error, start.elapsed()) => {
-                    self.repetition().prepare(self.destination, &error).await;
+                    self.repetition().prepare(self.destination, &error, backoff.pause(None)).await;
                 }
                 Err(error) => return Err(error),
             }

@@ -1,11 +1,11 @@
 //! Decides where and when a request is sent, until the first response.
 //!
 //! A call starts at the first member that connects. After a failure, or an interval without a
-//! response, another member is tried as well. A failed member is retried at most every 25 ms. So
-//! the call finishes as soon as any member can answer, and a hanging member does not block it. A
+//! response, another member is tried as well. A failed member is retried after growing pauses. So
+//! the call finishes soon after any member can answer, and a hanging member does not block it. A
 //! write goes to one member at a time, and is resent only if it was certainly not applied.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 
 use futures_util::StreamExt;
@@ -17,11 +17,12 @@ use super::call_error::{CallError, Failure};
 use super::retry::{self, Retry};
 use crate::Error;
 use crate::base::error::{Kind, ServerError};
+use crate::connection::backoff::Backoff;
 use crate::connection::deadline::Deadline;
 use crate::connection::response_end::Cuts;
 use crate::rpc::Rpc;
 
-/// Minimum time between two attempts at the same member.
+/// The first pause between two attempts at the same member.
 const PAUSE: Duration = Duration::from_millis(25);
 
 /// No attempt starts with less time left than this, or a fifth of a short timeout. An earlier
@@ -51,6 +52,11 @@ pub(crate) trait Members: Sync {
     fn failed(&self, error: &CallError, next: &str);
 
     fn silent(&self, endpoint: &str);
+
+    /// Whether a member is known to be working on the request, so that no other one should get it.
+    fn is_working(&self) -> bool {
+        false
+    }
 }
 
 pub(crate) struct Rules {
@@ -62,6 +68,8 @@ pub(crate) struct Rules {
     /// No attempt starts after this deadline. A soft deadline is restarted once if the request had
     /// to wait for an election.
     pub(crate) deadline: Deadline,
+    /// The longest pause between two attempts at the same member.
+    pub(crate) longest_pause: Duration,
     /// Whether several members may have the request at the same time.
     pub(crate) is_parallel: bool,
     /// Whether the call also waits while no member can be reached.
@@ -85,6 +93,8 @@ pub(crate) struct Attempts<'a, M: Members> {
     /// Endpoints where the request is in flight.
     asked: Endpoints,
     ready: VecDeque<(String, M::Session)>,
+    /// The pauses of the endpoints that have failed.
+    backoffs: BTreeMap<Endpoints, Backoff>,
 }
 
 impl<'a, M: Members> Attempts<'a, M> {
@@ -96,6 +106,7 @@ impl<'a, M: Members> Attempts<'a, M> {
             free: Endpoints::new(),
             asked: Endpoints::new(),
             ready: VecDeque::new(),
+            backoffs: BTreeMap::new(),
         };
         this.connect(endpoints, Instant::now());
         this
@@ -116,6 +127,9 @@ impl<'a, M: Members> Attempts<'a, M> {
                 biased;
                 Some(step) = self.steps.next() => step,
                 () = sleep(self.rules.interval), if self.may_ask() && !self.free.is_empty() => {
+                    if self.members.is_working() {
+                        continue;
+                    }
                     let others = std::mem::take(&mut self.free);
                     if self.retry(others, Instant::now()) {
                         self.asked.iter().for_each(|endpoint| self.members.silent(endpoint));
@@ -182,24 +196,44 @@ impl<'a, M: Members> Attempts<'a, M> {
             self.free.extend(endpoints);
             if self.steps.is_empty() && self.rules.waits_for_members {
                 let all = std::mem::take(&mut self.free);
-                self.retry(all, start + PAUSE);
+                self.retry_after_pause(all, start);
             }
             return "trying again";
         }
         let others = std::mem::take(&mut self.free);
         let joins = self.retry(others, Instant::now());
         if retry == Retry::Anywhere {
-            self.retry(endpoints, start + PAUSE);
+            // The member can answer now, so its earlier failures must not delay the retry.
+            if error.is_leader_change() {
+                self.backoffs.remove(&endpoints);
+            }
+            self.retry_after_pause(endpoints, start);
         }
         if joins { "trying another endpoint" } else { "trying again" }
+    }
+
+    /// Retries endpoints that have failed. The pause counts from the `start` of the failed attempt.
+    fn retry_after_pause(&mut self, endpoints: Endpoints, start: Instant) {
+        let left = self.latest_start().map(|latest| latest.saturating_duration_since(start));
+        let first = Backoff::new(PAUSE).up_to(self.rules.longest_pause);
+        let pause = self.backoffs.entry(endpoints.clone()).or_insert(first).pause(left);
+        // If the pause ends too late, drop the endpoints. As free ones, they would be tried at once
+        // after each failure of another member.
+        if left.is_none_or(|left| pause < left) {
+            self.retry(endpoints, start + pause);
+        }
+    }
+
+    /// The time from which no attempt starts.
+    fn latest_start(&self) -> Option<Instant> {
+        let deadline = self.rules.deadline;
+        deadline.end()?.checked_sub(TIME_TO_ANSWER.min(deadline.allowed() / 5))
     }
 
     /// Begins another attempt, if there is an endpoint, and if the number of retries and the time
     /// allow it.
     fn retry(&mut self, endpoints: Endpoints, start: Instant) -> bool {
-        let deadline = self.rules.deadline;
-        let needed = TIME_TO_ANSWER.min(deadline.allowed() / 5);
-        let is_late = deadline.end().is_some_and(|end| start + needed >= end);
+        let is_late = self.latest_start().is_some_and(|latest| start >= latest);
         if endpoints.is_empty() || is_late || self.rules.retries == Some(0) {
             self.free.extend(endpoints);
             return false;
@@ -266,6 +300,7 @@ mod tests {
 
     use super::*;
     use crate::base::error::{DialFailure, Stage};
+    use crate::connection::backoff::LONGEST_PAUSE;
     use crate::dial::error::DialError;
     use crate::rpc;
 
@@ -287,16 +322,27 @@ mod tests {
         Learner,
         /// Keeps reads until the election and then refuses them; works from then on.
         Voter,
+        /// Has no leader until the election; works from then on.
+        Candidate,
+        /// Has no leader until shortly before the election, and behaves like a voter from then on.
+        LateVoter,
     }
 
-    use Member::{Down, Freezing, Frozen, Isolated, Learner, Voter};
+    use Member::{Candidate, Down, Freezing, Frozen, Isolated, LateVoter, Learner, Voter};
 
     struct Simulation {
         members: [Member; 3],
         election: Instant,
         /// The members that have the request.
         at: Mutex<Vec<usize>>,
-        most_at_once: Mutex<usize>,
+        load: Mutex<Load>,
+    }
+
+    #[derive(Clone, Copy, Debug, Default)]
+    struct Load {
+        requests: usize,
+        /// How many members had the request at once.
+        most_at_once: usize,
     }
 
     impl Members for Simulation {
@@ -320,8 +366,11 @@ mod tests {
         async fn ask(&self, number: usize) -> Result<usize, CallError> {
             let at = || self.at.lock().unwrap();
             at().push(number);
-            let most = at().len().max(*self.most_at_once.lock().unwrap());
-            *self.most_at_once.lock().unwrap() = most;
+            {
+                let mut load = self.load.lock().unwrap();
+                load.requests += 1;
+                load.most_at_once = load.most_at_once.max(at().len());
+            }
             let refused = |message| {
                 at().retain(|one| *one != number);
                 let failure = Failure::Status(Status::unavailable(message));
@@ -331,11 +380,15 @@ mod tests {
             match self.members[number] {
                 Isolated => refused("etcdserver: no leader"),
                 Learner => refused("rpc not supported for learner"),
-                Voter if Instant::now() < self.election => {
+                Candidate if Instant::now() < self.election => refused("etcdserver: no leader"),
+                LateVoter if Instant::now() + LONGEST_PAUSE + PAUSE < self.election => {
+                    refused("etcdserver: no leader")
+                }
+                Voter | LateVoter if Instant::now() < self.election => {
                     sleep_until(self.election).await;
                     refused("etcdserver: leader changed")
                 }
-                Voter => Ok(number),
+                Voter | LateVoter | Candidate => Ok(number),
                 _ => std::future::pending().await,
             }
         }
@@ -345,25 +398,25 @@ mod tests {
         fn silent(&self, _: &str) {}
     }
 
-    /// Calls the members `0`, `1` and `2`. Returns the result, its time, and how many members had
-    /// the request at once.
+    /// Calls the members `0`, `1` and `2`. Returns the result, its time, and the load.
     async fn call(
         members: [Member; 3],
         election: Duration,
         rpc: Rpc,
-    ) -> (Result<usize, CallError>, Duration, usize) {
+    ) -> (Result<usize, CallError>, Duration, Load) {
         let start = Instant::now();
         let simulation = Simulation {
             members,
             election: start + election,
             at: Mutex::default(),
-            most_at_once: Mutex::default(),
+            load: Mutex::default(),
         };
         let rules = Rules {
             rpc,
             interval: INTERVAL,
             retries: None,
             deadline: Deadline::after(TIMEOUT),
+            longest_pause: LONGEST_PAUSE,
             is_parallel: rpc == rpc::RANGE,
             waits_for_members: false,
         };
@@ -371,8 +424,8 @@ mod tests {
         let attempts = Attempts::new(&simulation, endpoints, rules);
         let result = tokio::time::timeout(TIMEOUT * 2, attempts.run()).await;
         let result = result.expect("the call never ends");
-        let most = *simulation.most_at_once.lock().unwrap();
-        (result, start.elapsed(), most)
+        let load = *simulation.load.lock().unwrap();
+        (result, start.elapsed(), load)
     }
 
     fn all_members() -> impl Iterator<Item = [Member; 3]> {
@@ -399,10 +452,40 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn write_is_only_at_one_member_at_a_time() {
         for members in all_members().filter(|members| !members.contains(&Freezing)) {
-            let (result, took, most) = call(members, Duration::from_secs(1), rpc::TXN).await;
+            let (result, took, load) = call(members, Duration::from_secs(1), rpc::TXN).await;
             result.unwrap_or_else(|error| panic!("{members:?}: {error}"));
             assert!(took <= Duration::from_secs(1) + PAUSE, "{members:?}: {took:?}");
-            assert_eq!(most, 1, "{members:?}");
+            assert_eq!(load.most_at_once, 1, "{members:?}");
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn member_without_a_leader_gets_few_requests() {
+        for rpc in [rpc::RANGE, rpc::TXN] {
+            for (members, most) in [([Isolated, Down, Down], 22), ([Isolated; 3], 3 * 22)] {
+                let (result, _, load) = call(members, Duration::ZERO, rpc).await;
+                result.unwrap_err();
+                assert!(load.requests <= most, "{members:?}: {load:?}");
+            }
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn election_is_noticed_within_the_longest_pause_and_until_the_deadline() {
+        let last = TIMEOUT - TIME_TO_ANSWER - PAUSE * 2;
+        for election in [Duration::from_secs(1), Duration::from_secs(3), last] {
+            let (result, took, _) = call([Candidate, Down, Down], election, rpc::TXN).await;
+            result.unwrap_or_else(|error| panic!("{election:?}: {error}"));
+            assert!(took <= election + LONGEST_PAUSE + PAUSE, "{election:?}: {took:?}");
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn retry_after_a_leader_change_is_not_delayed_by_earlier_failures() {
+        for election in (2000..3000).step_by(100).map(Duration::from_millis) {
+            let (result, took, _) = call([LateVoter, Down, Down], election, rpc::RANGE).await;
+            result.unwrap();
+            assert!(took <= election + PAUSE * 2, "{election:?}: {took:?}");
         }
     }
 

@@ -134,6 +134,14 @@ impl CallError {
         }
     }
 
+    /// Whether the call or its login was refused because the member has a new leader.
+    pub(crate) fn is_leader_change(&self) -> bool {
+        match &self.failure {
+            Failure::LogIn(error) => error.is_leader_change(),
+            _ => self.is(ServerError::LeaderChanged),
+        }
+    }
+
     pub(crate) fn is_unreachable(&self) -> bool {
         match &self.failure {
             Failure::LogIn(error) => error.is_unreachable(),

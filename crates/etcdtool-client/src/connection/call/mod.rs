@@ -3,7 +3,9 @@
 pub(crate) mod attempts;
 pub(crate) mod call_error;
 pub(crate) mod classify;
+mod connecting;
 pub(crate) mod denied;
+mod heavy_read;
 pub(crate) mod retry;
 pub(crate) mod slow_call;
 
@@ -26,6 +28,7 @@ use tower::Service;
 
 use self::attempts::{Attempts, Endpoints, Members, Rules};
 use self::call_error::{CallError, Failure};
+use self::heavy_read::HeavyRead;
 use crate::Error;
 use crate::base::error::ServerError;
 use crate::base::no_response_within;
@@ -44,10 +47,6 @@ const ENCODER_BUFFER: usize = 8 * 1024;
 
 /// The largest HTTP/2 frame of a request.
 const FRAME: usize = 32 << 10;
-
-/// A small read that is forwarded to the leader is resent after this time without a response,
-/// because it may be lost.
-const LOST_AFTER: Duration = Duration::from_millis(500);
 
 impl Connection {
     pub(crate) fn service(
@@ -130,14 +129,34 @@ impl Connection {
             interval: self.interval(),
             retries: self.retries(),
             deadline: self.deadline.or(self.command_timeout()),
+            longest_pause: self.longest_pause,
             is_parallel: !is_stream && (rpc.access == Access::Read || rpc.is_repeatable),
             // Retry a repeatable write even while all members are down, so that a lock survives a
             // restart of its only member.
             waits_for_members: rpc.is_repeatable && self.shared.cluster.is_known(),
         };
+        let heavy_read = match &content {
+            Content::Whole(body) => HeavyRead::of(self, rpc, body),
+            Content::Stream(_) => None,
+        };
         let since = Instant::now();
-        let call = Call { connection: self, rpc, head, content, since, deadline: OnceLock::new() };
+        let deadline = OnceLock::new();
+        let call = Call { connection: self, rpc, head, content, since, deadline, heavy_read };
         Attempts::new(&call, self.endpoints(), rules).run().await
+    }
+
+    /// Logs a failure that is followed by another attempt.
+    fn log_retry(&self, doing: &str, error: &CallError, next: &str) {
+        // Skip unreachable endpoints, because their errors were already logged while dialling.
+        if error.is_unreachable() {
+            return;
+        }
+        let at = error.endpoint().map(|endpoint| format!(" at {endpoint}")).unwrap_or_default();
+        let reason = error.failure.reason();
+        let line = format!("{doing}{at}: {reason}; {next}");
+        if self.record_message(&line) {
+            self.log(&line);
+        }
     }
 }
 
@@ -149,6 +168,7 @@ struct Call<'a> {
     since: Instant,
     /// Starts when the request is first sent, because connecting has its own time limits.
     deadline: OnceLock<Deadline>,
+    heavy_read: Option<HeavyRead>,
 }
 
 enum Content {
@@ -204,15 +224,11 @@ impl Members for Call<'_> {
             let reason = MemberState::NoLeader.description();
             self.connection.report_waiting(self.rpc, &reason);
         }
-        // Skip unreachable endpoints, because their errors were already logged while dialling.
-        if !error.is_unreachable() {
-            let at = error.endpoint().map(|endpoint| format!(" at {endpoint}")).unwrap_or_default();
-            let reason = error.failure.reason();
-            let line = format!("{}{at}: {reason}; {next}", self.rpc.doing);
-            if self.connection.record_message(&line) {
-                self.connection.log(&line);
-            }
-        }
+        self.connection.log_retry(self.rpc.doing, error, next);
+    }
+
+    fn is_working(&self) -> bool {
+        self.heavy_read.as_ref().is_some_and(HeavyRead::is_running)
     }
 
     fn silent(&self, endpoint: &str) {
@@ -237,7 +253,17 @@ impl Call<'_> {
             deadline = deadline.renewed();
         }
         let answer = connection.wait_for_call(rpc, &live.session, &live.token, deadline, answer);
-        answer.await
+        let probe = async {
+            match &self.heavy_read {
+                Some(read) => read.probe(live).await,
+                None => std::future::pending().await,
+            }
+        };
+        tokio::select! {
+            biased;
+            answer = answer => answer,
+            never = probe => match never {},
+        }
     }
 
     async fn exchange_once(&self, live: &OpenSession) -> Outcome {
@@ -269,7 +295,7 @@ impl Call<'_> {
 
         let read = || async { read_whole(send().await?).await };
         if rpc.is_forwarded && self.connection.retries() != Some(0) {
-            retry::repeated(LOST_AFTER, read).await
+            retry::repeated(live, read).await
         } else {
             read().await
         }

@@ -12,6 +12,7 @@ use tonic::Code;
 use super::call_error::{CallError, Failure};
 use crate::base::error::ServerError;
 use crate::connection::deadline::Deadline;
+use crate::connection::open_session::OpenSession;
 use crate::protocol::RangeRequest;
 use crate::rpc::{self, Access, Rpc};
 
@@ -19,6 +20,9 @@ use crate::rpc::{self, Access, Rpc};
 /// Go's client. Each change takes milliseconds, but many can come in a row.
 const MAX_FOR_USERS: u32 = 100;
 const PAUSE_FOR_USERS: Duration = Duration::from_millis(25);
+
+/// A small read that is forwarded to the leader is first resent after this time without a response.
+const LOST_AFTER: Duration = Duration::from_millis(500);
 
 const MAX_MISSES: u32 = 64;
 const MAX_PAUSE_FOR_MEMBER_MS: u64 = 8;
@@ -89,11 +93,18 @@ pub(crate) fn needs_leader(rpc: Rpc, body: &[u8]) -> bool {
     if rpc.access == Access::Write {
         return rpc != rpc::DEFRAGMENT;
     }
-    if ![rpc::RANGE.path, rpc::RANGE_STREAM.path].contains(&rpc.path) {
-        return rpc == rpc::AUTHENTICATE || rpc == rpc::TXN_WITHOUT_WRITES;
+    match range_request(rpc, body) {
+        Some(range) => !range.serializable,
+        None => rpc == rpc::AUTHENTICATE || rpc == rpc::TXN_WITHOUT_WRITES,
     }
-    let range = RangeRequest::decode(body.get(rpc::FRAME_HEAD..).unwrap_or_default());
-    range.is_ok_and(|range| !range.serializable)
+}
+
+/// Decodes the framed request, if the call reads keys outside a transaction.
+pub(crate) fn range_request(rpc: Rpc, body: &[u8]) -> Option<RangeRequest> {
+    if ![rpc::RANGE.path, rpc::RANGE_STREAM.path].contains(&rpc.path) {
+        return None;
+    }
+    RangeRequest::decode(body.get(rpc::FRAME_HEAD..).unwrap_or_default()).ok()
 }
 
 /// Waits before retrying a call that was refused because users changed. Returns false if retries or
@@ -103,19 +114,28 @@ pub(crate) async fn pause_for_users(retries: u32, deadline: Deadline) -> bool {
     retries < MAX_FOR_USERS && deadline.limit(pause).await.is_some()
 }
 
-/// Resends a small request at this interval until one copy is answered. A request that a member
-/// forwards to the leader is lost if the leader fails.
+/// Resends a small request until one copy is answered. A request that a member forwards to the
+/// leader is lost if the leader fails.
+///
+/// Each copy can add an entry to the raft log, so the interval doubles. A copy also waits for a
+/// linearizable read, which returns as soon as the member has a working leader. Otherwise it would
+/// be lost as well, and the next one would come long after the election.
 pub(crate) async fn repeated<T, F: Future<Output = T>>(
-    interval: Duration,
+    live: &OpenSession,
     request: impl Fn() -> F,
 ) -> T {
     let mut running = FuturesUnordered::new();
+    let mut interval = LOST_AFTER;
     loop {
         running.push(request());
+        let next_copy = async {
+            sleep(interval).await;
+            let _ = live.session.read_health_key(live.token.value.clone(), false).await;
+        };
         tokio::select! {
             biased;
             Some(answer) = running.next() => return answer,
-            () = sleep(interval) => {}
+            () = next_copy => interval = interval.saturating_mul(2),
         }
     }
 }

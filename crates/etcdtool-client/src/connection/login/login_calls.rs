@@ -1,6 +1,6 @@
 //! The calls of a log-in.
 
-use etcd_client::proto::{PbAuthenticateResponse, PbRangeResponse};
+use etcd_client::proto::{PbAuthenticateResponse, PbRangeResponse, PbResponseHeader};
 use http::HeaderValue;
 use prost::Message;
 use secrecy::SecretString;
@@ -10,7 +10,7 @@ use crate::base::error::ServerError;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
-use crate::protocol::RangeRequest;
+use crate::protocol::{HEALTH_KEY, RangeRequest};
 use crate::rpc;
 
 /// Whether the member accepts the token, whatever its user may do.
@@ -23,12 +23,35 @@ pub(crate) async fn accepts_token(
     let answer = session.ask::<_, PbRangeResponse>(rpc::TRIAL, request, token, deadline);
     match answer.await {
         Ok(_) => true,
+        // Another member than the wanted one has answered the read, so a login would not help.
+        Err(error) if matches!(error.failure, Failure::WrongMember(_)) => true,
         Err(error) => has_code(&error, Code::PermissionDenied),
     }
 }
 
 fn has_code(error: &CallError, code: Code) -> bool {
     matches!(&error.failure, Failure::Status(status) if status.code() == code)
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct WatchRequest {
+    /// A message with only the key.
+    #[prost(message, optional, tag = "1")]
+    create: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Message)]
+struct WatchResponse {
+    #[prost(message, optional, tag = "1")]
+    header: Option<PbResponseHeader>,
+}
+
+/// The member's ID and raft term, or zeros if the server does not report them. They come from a
+/// watch, because its refusal has a header, so that no token is needed.
+pub(super) async fn read_header(session: &Session) -> PbResponseHeader {
+    let request = WatchRequest { create: Some(HEALTH_KEY.to_owned()) };
+    let response: Option<WatchResponse> = session.first_message(rpc::HEADER, request).await;
+    response.and_then(|response| response.header).unwrap_or_default()
 }
 
 /// `Debug` is skipped, because it would show the password.

@@ -4,16 +4,23 @@
 //! valid at all of them, but a member that has not received it yet waits for it, possibly forever
 //! if it belongs to another cluster or is cut off. So a token from another connection is tried with
 //! a small read first.
+//!
+//! `turns.rs` allows one login at a time at each endpoint, and `loss.rs` decides when to resend it.
 
 pub(crate) mod login_calls;
+mod loss;
 pub(crate) mod password_command;
 pub(crate) mod secret;
 pub mod token_cache;
+mod turns;
 
+use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex as Lock, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use futures_util::StreamExt;
+use futures_util::stream::FuturesUnordered;
 use http::HeaderValue;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::Mutex;
@@ -21,16 +28,17 @@ use tokio::time::{Instant, sleep};
 use tonic::Code;
 
 use self::login_calls::{accepts_token, authenticate};
+use self::loss::LossDetector;
 use self::token_cache::{Purpose, TokenFile, Unusable};
+use self::turns::Turns;
 use crate::base::Reporter;
 use crate::connection::call::call_error::{CallError, Failure};
-use crate::connection::call::retry::repeated;
 use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
 use crate::dial::endpoint::Endpoint;
-use crate::{ConnectionSettings, Identity, Secret};
+use crate::{ConnectionSettings, Identity, Secret, rpc};
 
-/// Maximum time to wait for the log-in of another connection, and for a member to accept a token.
+/// Maximum time to wait for a login at another member, and for a member to accept a token.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
 /// How long to wait before rereading a password file after a refusal, in case the file is still
@@ -41,13 +49,17 @@ const TIME_TO_WRITE: Duration = Duration::from_secs(1);
 pub struct Login {
     identity: Option<Identity>,
     latest: Lock<Latest>,
+    /// Held during a login, so that other endpoints can wait for its token.
     turn: Mutex<()>,
+    endpoint_turns: Turns,
     has_warned: AtomicBool,
 }
 
 #[derive(Default)]
 struct Latest {
     token: Token,
+    /// Each endpoint's last token, and when it arrived.
+    issued: HashMap<String, (Instant, Token)>,
     /// The token cache; `None` if there is none, or after it has failed.
     cache: Option<(TokenFile, Reporter)>,
     is_cache_read: bool,
@@ -75,6 +87,7 @@ impl Login {
             identity: settings.identity.clone(),
             latest: Lock::default(),
             turn: Mutex::default(),
+            endpoint_turns: Turns::default(),
             has_warned: AtomicBool::default(),
         }
     }
@@ -131,19 +144,44 @@ impl Login {
 
         self.read_cache();
         let start = Instant::now();
-        let turn = match self.latest_after(old) {
-            Some(_) => None,
-            None => deadline.capped(TIMEOUT).limit(self.turn.lock()).await,
-        };
-        if let Some(token) = self.latest_after(old) {
-            // Release the lock, so that other connections need not wait while this member checks
-            // the token.
-            drop(turn);
-            let deadline = deadline.capped(TIMEOUT);
-            if accepts_token(session, token.value.clone(), deadline).await {
-                return Ok(token);
+        let wait_for_others = deadline.capped(TIMEOUT);
+        let endpoint = session.endpoint();
+        let mut refused = None;
+        let mut turns = None;
+        loop {
+            let (token, limit) = match self.issued_since(start, endpoint, refused.as_ref()) {
+                // This endpoint has just issued the token, so a slow check means that it is busy.
+                Some(token) => (Some(token), deadline),
+                None if refused.is_none() => (self.latest_after(old), deadline.capped(TIMEOUT)),
+                None => (None, deadline),
+            };
+            if let Some(token) = token {
+                // Release the locks, so that other connections need not wait while this member
+                // checks the token.
+                turns = None;
+                if accepts_token(session, token.value.clone(), limit).await {
+                    return Ok(token);
+                }
+                refused = Some(token);
+                continue;
             }
-        } else if let Some(refusal) = self.refusal_since(start) {
+            if turns.is_some() {
+                break;
+            }
+
+            let own = deadline.limit(self.endpoint_turns.take(session)).await;
+            let own = own.ok_or_else(|| session.timeout(rpc::AUTHENTICATE, deadline, false))?;
+            let shared = match refused {
+                None => wait_for_others.limit(self.turn.lock()).await,
+                Some(_) => None,
+            };
+            turns = Some((own, shared));
+        }
+
+        // A member that has refused a token may be of another cluster, with other passwords.
+        if let Some(refusal) = self.refusal_since(start)
+            && (refused.is_none() || refusal.endpoint() == Some(endpoint))
+        {
             return Err(refusal);
         }
 
@@ -154,7 +192,7 @@ impl Login {
             // Stop using the cache, because it is encrypted with the original password.
             self.lock().cache = None;
         }
-        self.store(answer)
+        self.store(answer, endpoint)
     }
 
     /// Logs in with the current password. A password file and the cluster are never updated at the
@@ -195,10 +233,17 @@ impl Login {
         session: &Session,
         deadline: Deadline,
     ) -> Answer {
-        let log_in = || authenticate(session, name, password.expose_secret(), deadline);
-        // Resend only after a quarter of the timeout, because checking a password is slow on a busy
-        // member.
-        let token = Box::pin(repeated(deadline.allowed() / 4, log_in)).await?;
+        let mut detector = LossDetector::new(session);
+        // Keep waiting for the earlier copy, because a login can also survive an election.
+        let mut copies = FuturesUnordered::new();
+        let token = loop {
+            copies.push(authenticate(session, name, password.expose_secret(), deadline));
+            tokio::select! {
+                biased;
+                Some(answer) = copies.next() => break answer?,
+                () = Box::pin(detector.next_loss()) => {}
+            }
+        };
         self.lock().accepted = Some(password.clone());
         Ok(token)
     }
@@ -228,6 +273,19 @@ impl Login {
         is_newer.then(|| latest.token.clone())
     }
 
+    /// The token that the endpoint has issued since `start`, unless it is the refused one.
+    fn issued_since(
+        &self,
+        start: Instant,
+        endpoint: &str,
+        refused: Option<&Token>,
+    ) -> Option<Token> {
+        let latest = self.lock();
+        let (at, token) = latest.issued.get(endpoint)?;
+        let is_refused = refused.is_some_and(|refused| refused.number == token.number);
+        (*at >= start && !is_refused).then(|| token.clone())
+    }
+
     /// The login refusal that occurred since `start`, so that connections waiting for that login do
     /// not repeat it.
     fn refusal_since(&self, start: Instant) -> Option<CallError> {
@@ -236,7 +294,7 @@ impl Login {
         (*at >= start).then(|| refusal.clone())
     }
 
-    fn store(&self, answer: Answer) -> Result<Token, CallError> {
+    fn store(&self, answer: Answer, endpoint: &str) -> Result<Token, CallError> {
         let mut latest = self.lock();
         if is_refused(&answer) {
             latest.refusal = answer.clone().err().map(|error| (Instant::now(), error));
@@ -252,7 +310,9 @@ impl Login {
             value: token.as_ref().and_then(secret_header),
             number: latest.token.number + 1,
         };
-        Ok(latest.token.clone())
+        let token = latest.token.clone();
+        latest.issued.insert(endpoint.to_owned(), (Instant::now(), token.clone()));
+        Ok(token)
     }
 
     fn lock(&self) -> MutexGuard<'_, Latest> {

@@ -60,7 +60,7 @@ impl Connection {
 
     /// Like [`Self::is_kine`], but connects first, and fails if the server does not respond.
     async fn connects_to_kine(&self, rpc: Rpc) -> Result<bool> {
-        self.live(rpc, &self.endpoints()).await?;
+        self.live_with_retries(rpc).await?;
         self.ask_if_kine().await
     }
 
@@ -96,7 +96,7 @@ impl Connection {
     ) -> Result<Response<Body>> {
         // Check before sending, because kine confirms a compaction without doing it.
         if rpc == rpc::COMPACT && self.is_native() {
-            self.live(rpc, &self.endpoints()).await?;
+            self.live_with_retries(rpc).await?;
             if self.is_kine().await {
                 return Err(self.missing(rpc));
             }

@@ -33,6 +33,11 @@ impl RetryPolicy {
         self.limit(true).is_none_or(|limit| failing_for < limit)
     }
 
+    /// How much longer an outage is tolerated; `None` for no limit.
+    pub fn time_left(self, failing_for: Duration) -> Option<Duration> {
+        Some(self.limit(true)?.saturating_sub(failing_for))
+    }
+
     /// How long to keep looking for a member; `None` for no limit.
     pub(super) fn limit(self, was_connected: bool) -> Option<Duration> {
         match self {

@@ -19,10 +19,10 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{printable, to_hex};
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{Batch, Compare, KeyRange, NESTED_OPERATIONS, OPERATIONS, Write};
-use etcdtool_client::{Error, Result};
+use etcdtool_client::{Backoff, Error, Result};
 
 use super::{CHECKPOINT_PREFIX, write_error};
-use crate::retry::Repetition;
+use crate::retry::{RETRY_DELAY, Repetition};
 use crate::{PrefixRewrite, at_revision};
 
 /// Where the checkpoint is saved.
@@ -266,6 +266,7 @@ impl Checkpoint {
 
         let start = Instant::now();
         let mut has_reconnected = false;
+        let mut backoff = Backoff::new(RETRY_DELAY);
         while !(self.is_in_file() && writes.is_empty()) {
             let mut batch = Batch::guarded(&self.conditions(writes));
             if let Storage::Key { key, .. } = &self.storage {
@@ -314,7 +315,7 @@ impl Checkpoint {
                 }
                 Err(error) if error.is_request_too_large() => return Ok(Committed::TooLarge),
                 Err(error) => {
-                    self.wait_for_retry(error.into(), start).await?;
+                    self.wait_for_retry(error.into(), start, &mut backoff).await?;
                     has_reconnected = true;
                 }
             }
@@ -383,7 +384,7 @@ impl Checkpoint {
         }
     }
 
-    async fn wait_for_retry(&self, error: Error, start: Instant) -> Result<()> {
+    async fn wait_for_retry(&self, error: Error, start: Instant, backoff: &mut Backoff) -> Result<()> {
         self.note_error(&error);
         let repetition =
             if self.is_in_file() { Repetition::WithWarning } else { Repetition::Harmless };
@@ -399,7 +400,8 @@ impl Checkpoint {
                 write_error(error)
             });
         }
-        repetition.prepare(&self.destination.connection, &error).await;
+        let pause = backoff.pause(self.destination.retry_policy.time_left(start.elapsed()));
+        repetition.prepare(&self.destination.connection, &error, pause).await;
         Ok(())
     }
 

@@ -4,15 +4,17 @@ use std::time::Duration;
 
 use crate::measure::timed;
 use crate::support::{
-    Cluster, Link, Program, etcdctl, grant_leases, newest, run, tool, words, write_keys,
+    Cluster, Link, Program, etcdctl, grant_leases, newest, run, tool, txn_from_stdin, words,
+    write_keys,
 };
 
 const ROUND_TRIP: Duration = Duration::from_millis(200);
 const REPETITIONS: usize = 3;
 
 /// Each command with its number of endpoints.
-const COMMANDS: [(&str, usize); 10] = [
-    ("get app/1", 1),
+const COMMANDS: [(&str, usize); 11] = [
+    ("get app/001", 1),
+    ("get app/0 --prefix", 1),
     ("get app/ --prefix", 1),
     ("put k v", 1),
     ("del missing", 1),
@@ -26,29 +28,40 @@ const COMMANDS: [(&str, usize); 10] = [
 
 pub(crate) fn main() {
     let plain = Cluster::start(&newest(), 1, &[]);
-    write_keys(&plain, (0..100).map(|number| format!("app/{number}").into_bytes()), b"v");
+    let keys = Vec::from_iter((0..1_000).map(|number| format!("app/{number:03}")));
+    write_keys(&plain, keys.iter().map(|key| key.clone().into_bytes()), b"v");
     grant_leases(&plain, 200, 3600);
 
     // The functions that write directly support neither TLS nor passwords.
     let secure = Cluster::start(&newest(), 1, &["--tls", "--auth"]);
-    for number in 0..100 {
-        run(&secure, &format!("put app/{number} v")).expect(0);
+    for hundred in keys.chunks(100) {
+        let puts = String::from_iter(hundred.iter().map(|key| format!("put {key} v\n")));
+        txn_from_stdin(&secure, &format!("\n{puts}\n\n")).expect(0);
     }
     for _ in 0..200 {
         run(&secure, "lease grant 3600").expect(0);
     }
 
-    println!("100 keys and 200 leases; the second number is with TLS and a password");
+    println!("1,000 keys, 100 of them with the prefix app/0, and 200 leases");
+    println!("the second number is with TLS and a password");
     println!("{:<24}{:>10}{:>10}{:>10}", "command", "endpoints", "etcdtool", "etcdctl");
+    let cell = |endpoints: usize, program: &dyn Fn(&Cluster) -> Program| {
+        let [plain, secure] = [&plain, &secure].map(|it| round_trips(it, endpoints, program));
+        format!("{plain}, {secure}")
+    };
     for (line, endpoints) in COMMANDS {
-        let cell = |program: &dyn Fn(&Cluster) -> Program| {
-            let [plain, secure] = [&plain, &secure].map(|it| round_trips(it, endpoints, program));
-            format!("{plain}, {secure}")
-        };
-        let ours = cell(&|cluster| tool(cluster, words(line)));
-        let real = cell(&|cluster| etcdctl(&cluster.version, cluster, words(line)));
+        let ours = cell(endpoints, &|cluster| tool(cluster, words(line)));
+        let real = cell(endpoints, &|cluster| etcdctl(&cluster.version, cluster, words(line)));
         println!("{line:<24}{endpoints:>10}{ours:>10}{real:>10}");
     }
+
+    // etcdctl has no --each, so it reads the same keys in a transaction.
+    let each = format!("get --each {}", keys[..30].join(" "));
+    let gets = String::from_iter(keys[..30].iter().map(|key| format!("get {key}\n")));
+    let txn = format!("\n{gets}\n\n");
+    let ours = cell(1, &|cluster| tool(cluster, words(&each)));
+    let real = cell(1, &|cluster| etcdctl(&cluster.version, cluster, ["txn"]).stdin(txn.clone()));
+    println!("{:<24}{:>10}{ours:>10}{real:>10}", "get --each of 30 keys", 1);
 }
 
 /// The additional time over a distant link, in round trips.

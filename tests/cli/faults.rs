@@ -4,6 +4,7 @@ mod endless;
 pub(crate) mod endpoints;
 mod failover;
 mod fake_server;
+mod fast_failover;
 mod frozen_leader;
 mod http_status;
 mod key_commands;

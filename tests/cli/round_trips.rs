@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::support::{
     Action, Cluster, Link, Proxy, Terminal, calls_with_code, grant_leases, metric, newest, put,
-    run, successful_calls, tool, wait_for, words,
+    run, stdout_of, successful_calls, tool, versions, wait_for, words, write_keys,
 };
 
 /// The number of calls of a method that a member has received. Unlike the number
@@ -90,4 +90,82 @@ fn lease_list_requests_128_leases_at_once() {
     let line = format!("lease list -o jsonl {flags} --endpoints {}", proxy.endpoint());
     assert_eq!(run(&server, &line).expect(0).stdout_text().lines().count(), 200);
     assert_eq!(in_flight.get(), Some(&128));
+}
+
+#[test]
+fn thousand_small_keys_take_two_requests() {
+    for version in versions() {
+        let server = Cluster::start(&version, 1, &[]);
+        let keys = Vec::from_iter((0..3_000).map(|number| format!("jobs/{number:04}")));
+        write_keys(&server, keys.iter().map(|key| key.clone().into_bytes()), b"waiting");
+        let reads = || received_calls(&server.endpoints[0], "KV", "Range");
+
+        for range in ["jobs/0 --prefix", "jobs/ --prefix --limit 1000"] {
+            let before = reads();
+            let line = format!("get {range} --keys-only --dial-timeout 1m --command-timeout 1m");
+            let listed = stdout_of(&server, &line);
+            assert_eq!(Vec::from_iter(listed.split_whitespace()), keys[..1_000]);
+            assert_eq!(reads() - before, 2, "{range} on etcd {version}");
+        }
+    }
+}
+
+#[test]
+fn get_each_requests_16_keys_at_once_and_keeps_their_order() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let keys = Vec::from_iter((0..40).rev().map(|number| format!("app/{number}")));
+    write_keys(&server, keys.iter().map(|key| key.clone().into_bytes()), b"v");
+    let endpoint = server.endpoints[0].clone();
+    let before = received_calls(&endpoint, "KV", "Range");
+    let in_flight = Arc::new(OnceLock::new());
+    let counted = Arc::clone(&in_flight);
+
+    // The first key fixes the revision. Hold back the second one until the member has the batch.
+    let proxy = Proxy::filtering(&server.endpoints[0], move |_, _| {
+        let requests = || (received_calls(&endpoint, "KV", "Range") - before).saturating_sub(1);
+        if counted.get().is_none() && requests() > 0 {
+            wait_for("16 requests", || requests() >= 16);
+            counted.get_or_init(requests);
+        }
+        Action::Forward
+    });
+
+    let flags = "--keys-only --dial-timeout 1m --command-timeout 1m";
+    let line = format!("get --each {} {flags} --endpoints {}", keys.join(" "), proxy.endpoint());
+    assert_eq!(Vec::from_iter(stdout_of(&server, &line).split_whitespace()), keys);
+    assert_eq!(in_flight.get(), Some(&16));
+}
+
+#[test]
+fn get_each_stops_at_the_first_denied_key_and_explains_only_that_one() {
+    let server = Cluster::start(&newest(), 1, &["--auth"]);
+    for line in [
+        "put app/a 1",
+        "put app/b 2",
+        "put app/c 3",
+        "role add app",
+        "role grant-permission app read app/ --prefix",
+        "user add app:secret",
+        "user grant-role app app",
+    ] {
+        run(&server, line).expect(0);
+    }
+    let get = |keys: &str| {
+        let line = format!("get --each {keys} --dial-timeout 1m --command-timeout 1m");
+        let mut program = tool(&server, words(&line));
+        for prefix in ["ETCDTOOL", "ETCDCTL"] {
+            program = program.env(&format!("{prefix}_USER"), "app");
+            program = program.env(&format!("{prefix}_PASSWORD"), "secret");
+        }
+        program.run().expect(7)
+    };
+    let lookups = || received_calls(&server.endpoints[0], "Auth", "UserGet");
+
+    let at_first = lookups();
+    let alone = get("other/1");
+    let for_one_key = lookups() - at_first;
+    let among_others = get("app/a app/b other/1 app/c other/2 other/3");
+    assert_eq!(among_others.stdout_text(), "app/a\n1\napp/b\n2\n");
+    assert_eq!(among_others.stderr_text(), alone.stderr_text());
+    assert_eq!(lookups() - at_first, 2 * for_one_key);
 }

@@ -4,6 +4,7 @@ mod contended;
 mod detached;
 mod failures;
 mod interrupted;
+mod learner;
 mod lost;
 mod subcommand;
 mod two_clusters;

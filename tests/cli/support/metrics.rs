@@ -15,17 +15,22 @@ pub(crate) fn successful_calls(cluster: &Cluster, method: &str) -> u64 {
 pub(crate) fn calls_with_code(cluster: &Cluster, method: &str, code: &str) -> u64 {
     let method = format!("grpc_method=\"{method}\"");
     let code = format!("grpc_code=\"{code}\"");
-    let counts = cluster.endpoints.iter().flat_map(|endpoint| {
-        let metrics = metrics(endpoint);
-        let counts = metrics.lines().filter(|line| {
-            line.starts_with("grpc_server_handled_total")
-                && line.contains(&method)
-                && line.contains(&code)
-        });
-        let counts = counts.map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap());
-        counts.collect::<Vec<_>>()
-    });
-    counts.sum()
+    let count = |url: &String| metric_sum(url, "grpc_server_handled_total", &[&method, &code]);
+    cluster.endpoints.iter().map(count).sum()
+}
+
+/// The number of calls of this method that a member has received.
+pub(crate) fn started_calls(endpoint: &str, method: &str) -> u64 {
+    metric_sum(endpoint, "grpc_server_started_total", &[&format!("grpc_method=\"{method}\"")])
+}
+
+/// The sum of a counter over all series whose labels contain each of these texts.
+pub(crate) fn metric_sum(endpoint: &str, name: &str, labels: &[&str]) -> u64 {
+    let metrics = metrics(endpoint);
+    let series = metrics
+        .lines()
+        .filter(|line| line.starts_with(name) && labels.iter().all(|label| line.contains(label)));
+    series.map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap()).sum()
 }
 
 /// The value of a metric, at an address without TLS. The name includes the labels.

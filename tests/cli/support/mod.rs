@@ -62,7 +62,7 @@ pub(crate) use link::Link;
 pub(crate) use member::{AUTO_TLS, Member};
 pub(crate) use members::Members;
 pub(crate) use memory::{measure_memory, peak_memory};
-pub(crate) use metrics::{calls_with_code, metric, successful_calls};
+pub(crate) use metrics::{calls_with_code, metric, metric_sum, started_calls, successful_calls};
 pub(crate) use namespaces::require_namespaces;
 pub(crate) use new_member::NewMember;
 pub(crate) use parallel::{both, in_parallel};

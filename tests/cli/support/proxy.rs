@@ -34,22 +34,29 @@ impl Proxy {
     /// `filters` returns the filters for requests and responses of a new connection from this
     /// client port.
     fn start(endpoint: &str, filters: impl Fn(u16) -> (Filter, Filter) + Send + 'static) -> Self {
-        Self::to_each(&[endpoint], filters)
+        Self::to_each(0, &[endpoint], filters)
     }
 
     /// Connects each client to the next of these endpoints, whether its member runs or not.
     pub(crate) fn balancing(endpoints: &[impl AsRef<str>]) -> Self {
-        Self::to_each(endpoints, |_| (forward_all(), forward_all()))
+        Self::to_each(0, endpoints, |_| (forward_all(), forward_all()))
     }
 
+    /// Forwards everything, and listens on this port.
+    pub(crate) fn on_port(port: u16, endpoint: &str) -> Self {
+        Self::to_each(port, &[endpoint], |_| (forward_all(), forward_all()))
+    }
+
+    /// Port 0 stands for any free port.
     fn to_each(
+        port: u16,
         endpoints: &[impl AsRef<str>],
         filters: impl Fn(u16) -> (Filter, Filter) + Send + 'static,
     ) -> Self {
         let members =
             endpoints.iter().map(|it| it.as_ref().trim_start_matches("http://").to_owned());
         let members: Vec<_> = members.collect();
-        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let listener = TcpListener::bind(("127.0.0.1", port)).unwrap();
         let address = listener.local_addr().unwrap();
         thread::spawn(move || {
             for (client, member) in listener.incoming().flatten().zip(members.iter().cycle()) {

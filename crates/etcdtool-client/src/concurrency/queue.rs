@@ -16,6 +16,8 @@ use crate::watch::{DELETE, WatchRequest};
 use crate::{Connection, Error, Result};
 
 const PAUSE: Duration = Duration::from_millis(250);
+/// The pause after a refusal, which usually lasts longer than a lost connection.
+const PAUSE_AFTER_REFUSAL: Duration = Duration::from_secs(1);
 
 #[derive(Clone, Debug)]
 pub struct QueueEntry {
@@ -113,7 +115,10 @@ impl QueueEntry {
         let mut connection = session.connection().clone();
         while self.holder.is_some() {
             if let Err(error) = Box::pin(self.wait_through(&connection, &mut on_blocker)).await {
-                connection = after(error, session, &connection).await?;
+                if !is_transient(&error) {
+                    return Err(error);
+                }
+                connection = retry_after(&error, session, &connection).await;
             }
         }
         Ok(())
@@ -152,23 +157,20 @@ impl QueueEntry {
         Ok(())
     }
 
-    /// Waits until the key is deleted, even if the lease still exists.
+    /// Waits until the key is deleted, even if the lease still exists. It retries after every
+    /// error, because a holder that misses the deletion would run beside the next one.
     pub async fn gone(&self, session: &Session) {
         let mut connection = session.connection().clone();
         let mut revision = self.revision;
         loop {
             let seen = async {
                 wait_for_deletion(&connection, &self.key, revision).await?;
-                get(&connection, &self.request()).await
+                get(&connection.expecting_denials(), &self.request()).await
             };
             match seen.await {
                 Ok((None, _)) => return,
                 Ok((Some(_), seen)) => revision = seen,
-                Err(error) => match after(error, session, &connection).await {
-                    Ok(other) => connection = other,
-                    // The key cannot be watched, so wait forever rather than report it as gone.
-                    Err(_) => std::future::pending().await,
-                },
+                Err(error) => connection = retry_after(&error, session, &connection).await,
             }
         }
     }
@@ -183,15 +185,25 @@ impl QueueEntry {
     }
 }
 
-/// Another connection to try after a transient error.
-async fn after(error: Error, session: &Session, failed: &Connection) -> Result<Connection> {
-    if !matches!(error.kind(), Kind::OutcomeUnknown | Kind::Unreachable) {
-        return Err(error);
+fn is_transient(error: &Error) -> bool {
+    matches!(error.kind(), Kind::OutcomeUnknown | Kind::Unreachable)
+}
+
+/// Pauses after an error, and returns a new connection that dials the failed endpoint last.
+async fn retry_after(error: &Error, session: &Session, failed: &Connection) -> Connection {
+    if is_transient(error) {
+        failed.report_refused_credentials(error);
+        time::sleep(PAUSE).await;
+    } else {
+        let message = format!("the key cannot be watched: {}; trying again", error.summary());
+        if failed.record_message(&message) {
+            failed.log(&message);
+        }
+        time::sleep(PAUSE_AFTER_REFUSAL).await;
     }
-    failed.report_refused_credentials(&error);
-    time::sleep(PAUSE).await;
+
     let endpoint = failed.endpoint();
-    Ok(session.connection().elsewhere(endpoint.as_deref()))
+    session.connection().elsewhere(endpoint.as_deref())
 }
 
 /// The first key, and the revision of the response.

@@ -49,6 +49,10 @@ impl MetricsResponse {
         let line = self.text.lines().find(|it| it.starts_with("etcd_server_id{"))?;
         u64::from_str_radix(line.split('"').nth(1)?, 16).ok()
     }
+
+    pub(crate) fn shows_defragmentation(&self) -> bool {
+        self.text.lines().any(|line| line == DEFRAGMENTS)
+    }
 }
 
 /// A failed attempt to read the metrics of a particular member.
@@ -72,12 +76,13 @@ impl Connection {
 
     /// Whether the metrics at this endpoint show a defragmentation; false if they cannot be read.
     pub(crate) async fn is_defragmenting(&self, name: &str) -> bool {
-        let mut endpoints = self.shared.endpoints.iter();
-        let Some(endpoint) = endpoints.find(|endpoint| endpoint.as_str() == name) else {
-            return false;
-        };
-        let metrics = self.metrics_at(endpoint).await;
-        metrics.is_ok_and(|metrics| metrics.text.lines().any(|line| line == DEFRAGMENTS))
+        self.metrics_of(name).await.is_some_and(|metrics| metrics.shows_defragmentation())
+    }
+
+    /// The metrics at the endpoint with this name; `None` if they cannot be read.
+    pub(crate) async fn metrics_of(&self, name: &str) -> Option<MetricsResponse> {
+        let endpoint = self.shared.endpoints.iter().find(|endpoint| endpoint.as_str() == name)?;
+        self.metrics_at(endpoint).await.ok()
     }
 
     /// `/metrics` of the first endpoint.

@@ -5,6 +5,7 @@ mod file;
 mod filter;
 mod progress;
 mod reader;
+mod rest;
 mod room;
 mod source;
 
@@ -19,6 +20,7 @@ use self::filter::Filter;
 pub use self::filter::KeyFilter;
 use self::progress::SearchProgress;
 use self::reader::Reader;
+use self::rest::{KeyResponse, Next, Rest};
 use self::room::Room;
 pub use self::source::KeySource;
 use etcdtool_client::kv::{Chunk, GetRequest, RangeSummary};
@@ -100,13 +102,6 @@ pub struct Scan {
     rest: Option<Rest>,
 }
 
-/// The ranges that are read after the first one.
-struct Rest {
-    source: KeySource,
-    requests: std::vec::IntoIter<GetRequest>,
-    options: ScanOptions,
-}
-
 /// The reader sends one header, any number of keys, and one end.
 enum Part {
     Header(PbResponseHeader),
@@ -178,11 +173,8 @@ impl Scan {
                 request.revision = self.header.revision;
             }
         }
-        self.rest = Some(Rest {
-            source,
-            requests: requests.into_iter(),
-            options: ScanOptions { is_continued: true, ..options },
-        });
+        let options = ScanOptions { is_continued: true, ..options };
+        self.rest = Some(Rest::new(source, requests, options));
         self
     }
 
@@ -191,13 +183,16 @@ impl Scan {
         let Some(rest) = &mut self.rest else {
             return Ok(false);
         };
-        let Some(request) = rest.requests.next() else {
-            return Ok(false);
-        };
-        let next = Self::start(rest.source.clone(), request, rest.options);
-        let mut next = Box::pin(next).await?;
-        std::mem::swap(&mut self.parts, &mut next.parts);
-        std::mem::swap(&mut self.reader, &mut next.reader);
+        match rest.next().await {
+            None => return Ok(false),
+            Some(Next::Read(response)) => self.parts = parts_of(response),
+            Some(Next::Unread(request)) => {
+                let next = Self::start(rest.source.clone(), request, rest.options);
+                let mut next = Box::pin(next).await?;
+                std::mem::swap(&mut self.parts, &mut next.parts);
+                std::mem::swap(&mut self.reader, &mut next.reader);
+            }
+        }
         Ok(true)
     }
 
@@ -291,6 +286,18 @@ impl Scan {
             Err(error.local_cause("the reader has ended"))
         })
     }
+}
+
+/// The parts that a reader would send for this response, without the header.
+fn parts_of(response: KeyResponse) -> mpsc::UnboundedReceiver<Result<Part>> {
+    let (sender, parts) = mpsc::unbounded_channel();
+    let sink = Sink { parts: sender, room: Room::fixed() };
+    sink.send(Ok(Part::Total(response.summary.count)));
+    if let Some(chunk) = response.key {
+        sink.send(Ok(Part::Keys(HeldKeys { read: chunk.len() as u64, chunk, _permit: None })));
+    }
+    sink.send(Ok(Part::End(response.summary)));
+    parts
 }
 
 impl Drop for Scan {

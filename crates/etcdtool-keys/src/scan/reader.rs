@@ -24,6 +24,11 @@ const FIRST_PAGE: usize = 100;
 const PAGE_SIZE: usize = 32 << 20;
 /// The maximum growth factor from one page to the next, because later keys may be larger.
 const PAGE_GROWTH: usize = 8;
+/// The rest of a range is read as one page if it has at most this many keys, and its expected size
+/// is below `LAST_PAGE_SIZE`. The number of keys limits the server's memory if later values are
+/// larger.
+const LAST_PAGE: usize = 1_000;
+const LAST_PAGE_SIZE: usize = 1 << 20;
 
 type Result<T> = std::result::Result<T, CallError>;
 
@@ -131,6 +136,7 @@ impl Reader {
         let mut max_page = self.options.max_page;
         let mut page = FIRST_PAGE.min(max_page);
         let mut first = None;
+        let mut has_tried_stream = false;
 
         loop {
             let keys_before = self.keys;
@@ -148,13 +154,23 @@ impl Reader {
 
             // Stop after an empty page, because the same request would otherwise repeat forever.
             let has_more = summary.more && self.keys > keys_before;
-            let is_first = first.is_none();
+            let keys_left = left(self.keys).min(summary.count.saturating_sub(self.keys));
             let first = first.get_or_insert(summary).clone();
             if !has_more || left(self.keys) == 0 {
                 return Ok(self.summary(first, limit));
             }
 
-            if is_first {
+            let page_keys = usize::try_from(self.keys - keys_before).unwrap_or(usize::MAX);
+            let page_bytes = self.bytes - bytes_before;
+            // Skip the stream for a small rest, because a server without streams takes a round trip
+            // to refuse it.
+            if is_last_page(keys_left, page_keys, page_bytes, max_page) {
+                page = LAST_PAGE.min(max_page);
+                continue;
+            }
+
+            if !has_tried_stream {
+                has_tried_stream = true;
                 self.rest.limit = if limit == 0 { 0 } else { left(self.keys) };
                 match self.read(RangeCall::Streamed).await {
                     Ok(_) => return Ok(self.summary(first, limit)),
@@ -168,8 +184,7 @@ impl Reader {
                 }
             }
 
-            let page_keys = usize::try_from(self.keys - keys_before).unwrap_or(usize::MAX);
-            page = next_page(page_keys, self.bytes - bytes_before).min(max_page);
+            page = next_page(page_keys, page_bytes).min(max_page);
         }
     }
 
@@ -350,6 +365,14 @@ impl Reader {
     }
 }
 
+/// Whether the remaining keys fit into one small page, given the keys and bytes in the previous
+/// page.
+fn is_last_page(keys_left: i64, keys: usize, bytes: usize, max_page: usize) -> bool {
+    let keys_left = usize::try_from(keys_left).unwrap_or(usize::MAX);
+    let expected_size = (bytes / keys.max(1)).saturating_mul(keys_left);
+    (1..=LAST_PAGE.min(max_page)).contains(&keys_left) && expected_size < LAST_PAGE_SIZE
+}
+
 /// The size of the next page in keys, given the keys and bytes in the previous page.
 fn next_page(keys: usize, bytes: usize) -> usize {
     let average = (bytes / keys.max(1)).max(1);
@@ -367,5 +390,15 @@ mod tests {
         assert_eq!(next_page(8_000, 8_000 << 12), 8_192);
         assert_eq!(next_page(10, 10 << 30), 1);
         assert_eq!(next_page(0, 0), 1);
+    }
+
+    #[test]
+    fn last_page_is_limited_in_keys_and_in_expected_size() {
+        assert!(is_last_page(1_000, 100, 100_000, usize::MAX));
+        assert!(!is_last_page(1_001, 100, 100, usize::MAX));
+        assert!(!is_last_page(1_000, 100, 110_000, usize::MAX));
+        assert!(!is_last_page(1_000, 100, 100, 999));
+        // A server that reports more keys but counts none gives no basis for an estimate.
+        assert!(!is_last_page(0, 100, 100, usize::MAX));
     }
 }

@@ -15,8 +15,8 @@ static SERVERS: Servers = Servers::new();
 static SAME: Servers = Servers::new();
 static CUT: Servers = Servers::new();
 
-/// The number of keys in a test's range: more than the first page, which isn't streamed.
-const KEYS: usize = 1_100;
+/// The number of keys in a test's range: so many that those after the first page are streamed.
+const KEYS: usize = 1_200;
 
 /// Writes [`KEYS`] keys, 100 in each transaction.
 fn seed(server: &Cluster, prefix: &str) {
@@ -46,8 +46,8 @@ fn streamed_and_whole_ranges_are_equal_in_every_format() {
             "-0",
             "--keys-only",
             "--print-value-only",
-            "--limit 1050",
-            "--limit 1050 -o json",
+            "--limit 1150",
+            "--limit 1150 -o json",
             "--order ascend",
         ] {
             let line = format!("get same/ --prefix {flags}");
@@ -68,10 +68,12 @@ fn only_ranges_sorted_by_key_are_streamed() {
     let mut asked = 0;
     for (line, streamed) in [
         ("get order/ --prefix", true),
-        ("get order/ --prefix --rev 12", true),
+        ("get order/ --prefix --rev 13", true),
         ("get order/ --prefix --consistency s", true),
         ("get order/ --prefix --sort-by key --order ascend", true),
         ("get order/ --prefix --limit 50", false),
+        ("get order/ --prefix --limit 1101", true),
+        ("get order/ --prefix --limit 1100", false),
         ("get order/001", false),
         ("get order/ --prefix --count-only", false),
         ("get order/ --prefix --order descend", false),
@@ -142,9 +144,9 @@ fn interrupted_stream_is_resumed_up_to_the_limit() {
         for flags in [
             "-o json",
             "-o json --limit 900",
-            "-o json --limit 1050",
+            "-o json --limit 1150",
             "-o json --limit -1",
-            "-o json --rev 12",
+            "-o json --rev 13",
             "-w json --limit 900",
             "--order ascend --limit 900",
         ] {
@@ -247,7 +249,7 @@ fn refused_stream_is_read_in_pages() {
         let counted = run(&server, &format!("get learner/ --count-only -o json {at_it}"));
         counted.code == 0 && counted.json()["count"] == KEYS
     });
-    for flags in ["", "-o json", "--limit 1050", "--limit 1050 -o json"] {
+    for flags in ["", "-o json", "--limit 1150", "--limit 1150 -o json"] {
         let whole = run(&server, &format!("get learner/ --prefix {flags}")).expect(0);
         let paged = run(&server, &format!("get learner/ {at_it} {flags}")).expect(0);
         if flags.ends_with("json") {

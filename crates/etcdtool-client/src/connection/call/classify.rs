@@ -38,6 +38,7 @@ impl From<etcd_client::Error> for Error {
 
 impl From<CallError> for Error {
     fn from(error: CallError) -> Self {
+        let is_cut_off = is_cut_off(&error);
         let CallError { rpc, endpoint, failure, second_cluster } = error;
         let failed = format!("{} failed", rpc.doing);
         let error =
@@ -105,7 +106,7 @@ impl From<CallError> for Error {
                 }
                 Failure::Status(status) => refused(rpc, failed, endpoint, &status),
             };
-        let error = if rpc == rpc::AUTHENTICATE { of_login(error) } else { error };
+        let error = if rpc == rpc::AUTHENTICATE { of_login(error, is_cut_off) } else { error };
 
         match (second_cluster, error.hint_message()) {
             (Some(cluster), Some(hint)) => {
@@ -117,11 +118,22 @@ impl From<CallError> for Error {
     }
 }
 
-/// Marks the error of a login. Without a quorum, it replaces the usual hints, because their
-/// commands would fail at the same login.
-fn of_login(error: Error) -> Error {
+/// Whether the member has no leader, or leads alone. A timeout does not show that, because a slow
+/// disk causes one, too.
+fn is_cut_off(error: &CallError) -> bool {
+    match error.failure {
+        Failure::Deadline { state, .. } => {
+            matches!(state, Some(MemberState::NoLeader | MemberState::LeadsAlone))
+        }
+        _ => error.is(ServerError::NoLeader),
+    }
+}
+
+/// Marks the error of a login. For a member that is cut off, it replaces the usual hints, because
+/// their commands would fail at the same login.
+fn of_login(error: Error, is_cut_off: bool) -> Error {
     let error = error.of_login();
-    if !error.login_lacks_quorum() {
+    if !is_cut_off {
         return error;
     }
     error.hint(message!(

@@ -10,7 +10,7 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use etcd_client::proto::{PbMemberListResponse, PbRangeResponse};
+use etcd_client::proto::{PbMemberListResponse, PbRangeResponse, PbStatusResponse};
 use futures_util::future::join;
 use http::HeaderValue;
 use tokio::time::Instant;
@@ -46,31 +46,30 @@ pub(crate) async fn ask(
     within: Duration,
 ) -> Option<MemberState> {
     let deadline = Deadline::after(within);
-    let mut requests = pin!(ask_requests(session, token, deadline));
-    let mut is_defragmenting = pin!(connection.is_defragmenting(session.endpoint()));
-    let state = tokio::select! {
-        biased;
-        state = &mut requests => state,
-        found = &mut is_defragmenting => {
-            return if found { Some(MemberState::Defragmenting) } else { requests.await };
-        }
-    };
+    let ask_metrics = deadline.limit(connection.metrics_of(session.endpoint()));
+    let ((state, member), metrics) =
+        join(ask_requests(session, token, deadline), ask_metrics).await;
 
-    // Wait for the metrics, because a defragmenting member can refuse all three requests at once if
-    // they have no token.
-    if state == Some(MemberState::Busy) && deadline.limit(is_defragmenting).await == Some(true) {
-        return Some(MemberState::Defragmenting);
+    // Behind a balancer, the metrics can come from another member, so compare the IDs. There is no
+    // ID if the requests were refused or late, as they can be during a defragmentation.
+    let is_defragmenting = metrics.flatten().is_some_and(|metrics| {
+        metrics.shows_defragmentation() && (member.is_none() || member == metrics.member())
+    });
+    match state? {
+        MemberState::NoLeader => Some(MemberState::NoLeader),
+        _ if is_defragmenting => Some(MemberState::Defragmenting),
+        state => Some(state),
     }
-    state
 }
 
-/// The member's state as the three probes show it.
+/// The member's state as the three probes show it, and its ID if a response has it.
 async fn ask_requests(
     session: &Session,
     token: Option<HeaderValue>,
     deadline: Deadline,
-) -> Option<MemberState> {
-    let ask_status = session.ask(rpc::STATUS_WITH_LEADER, (), token.clone(), deadline);
+) -> (Option<MemberState>, Option<u64>) {
+    let ask_status =
+        session.ask::<_, PbStatusResponse>(rpc::STATUS_WITH_LEADER, (), token.clone(), deadline);
     // Also request the member's local member list, which needs neither a quorum nor the store.
     let ask_members = session.ask::<_, PbMemberListResponse>(
         rpc::MEMBER_LIST,
@@ -80,6 +79,23 @@ async fn ask_requests(
     );
     let (status, members) = join(ask_status, ask_members).await;
 
+    let header = match (&status, &members) {
+        (Ok(status), _) => status.header,
+        (_, Ok(members)) => members.header,
+        _ => None,
+    };
+    let state = find_state(session, token, deadline, status, members).await;
+    (state, header.map(|header| header.member_id))
+}
+
+/// Derives the state from the first two probes, and sends the small read if they leave it open.
+async fn find_state(
+    session: &Session,
+    token: Option<HeaderValue>,
+    deadline: Deadline,
+    status: Result<PbStatusResponse, Box<CallError>>,
+    members: Result<PbMemberListResponse, Box<CallError>>,
+) -> Option<MemberState> {
     let is_late = |error: &CallError| matches!(error.failure, Failure::Deadline { .. });
     let is_proxy = members.as_ref().is_ok_and(is_of_proxy);
     let state = match status {

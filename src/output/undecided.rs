@@ -3,7 +3,6 @@
 use std::io;
 
 use etcd_files::model::Candidate;
-use etcdtool_keys::diff::KeyDifference;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -68,23 +67,18 @@ struct PreviewDocument<'a> {
 
 impl<'a> Preview<'a> {
     /// `undecided` must be sorted by key.
-    pub fn new(difference: KeyDifference, undecided: Option<&'a [UndecidedKey]>) -> Self {
+    pub fn new(change: DiffOutput, undecided: Option<&'a [UndecidedKey]>) -> Self {
         let undecided = undecided.unwrap_or_default();
-        let position = undecided.binary_search_by_key(&difference.key(), |it| it.key.bytes());
+        let position =
+            undecided.binary_search_by_key(&change.difference.key(), |it| it.key.bytes());
         let found = position.ok().and_then(|position| undecided.get(position));
-        Self {
-            candidates: found.map(|it| &*it.candidates),
-            change: DiffOutput { difference, with_values: true },
-        }
+        Self { candidates: found.map(|it| &*it.candidates), change }
     }
 }
 
 impl View for Preview<'_> {
     fn view(&self) -> impl Serialize {
-        PreviewDocument {
-            change: DiffDocument::from(&self.change.difference),
-            candidates: self.candidates,
-        }
+        PreviewDocument { change: DiffDocument::from(&self.change), candidates: self.candidates }
     }
 }
 

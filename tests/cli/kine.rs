@@ -119,6 +119,16 @@ fn terminal_claims_no_state_of_members() {
 
 #[test]
 #[ignore = "full: kine"]
+fn preview_works_without_the_lookup_of_a_lease() {
+    each(|kine| {
+        let preview = kine.run("put /k v --lease 3c --dry-run").expect(0);
+        assert!(!preview.stderr_text().contains("does not exist"), "{preview}");
+        kine.run("put /k v --lease 3c").expect(0);
+    });
+}
+
+#[test]
+#[ignore = "full: kine"]
 fn reads_are_those_of_etcd() {
     each(|kine| {
         let etcd = Cluster::start(&newest(), 1, &[]);

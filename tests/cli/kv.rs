@@ -21,6 +21,7 @@ mod many_keys;
 mod mirror;
 mod model;
 mod moved_secrets;
+mod previews;
 mod put;
 mod quota;
 mod recorded;

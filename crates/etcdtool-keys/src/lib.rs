@@ -18,8 +18,10 @@
 pub mod bulk;
 pub mod contents;
 pub mod copy_rename;
+mod counted_keys;
 pub mod diff;
 mod existing_file;
+pub mod expiry;
 mod export;
 pub mod import;
 mod key_file;
@@ -46,6 +48,7 @@ pub mod undo;
 pub mod watch;
 mod write_checksum;
 
+pub use counted_keys::CountedKeys;
 pub use existing_file::describe as describe_file;
 pub use export::{Exported, export, export_in_thread, export_tree, is_compressed};
 pub use key_file::{KeyFile, Purpose};

@@ -17,8 +17,8 @@ use tokio::sync::watch;
 use super::copy::output::{CopyOutput, Relocation};
 use super::copy::source::{check_names, select};
 use super::copy::{check_refused, slash};
-use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
+use super::shared::{expiry, kubernetes};
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -109,6 +109,9 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
     drop(progress);
     check_new_names(args, &preview)?;
     kubernetes::warn(&preview.stats.broken_objects, cx);
+    if is_dry {
+        expiry::report(&preview.stats.lease_changes, cx);
+    }
 
     let offers_batches = asks && !args.batched && is_too_large(args, &preview, &request).await;
     if asks {
@@ -203,14 +206,20 @@ fn ask(preview: &RenamePreview, offers_batches: bool, cx: &Context) -> Result<()
     if is_harmless && !offers_batches {
         return Ok(());
     }
+
+    expiry::report(&preview.stats.lease_changes, cx);
     let some = preview.first_keys.iter().map(Vec::as_slice);
     cx.reporter().some_keys(some, usize::try_from(all).unwrap_or(usize::MAX));
     let keys = counted(all, "key", "keys");
+    let overwriting = match preview.stats.changed {
+        0 => String::new(),
+        changed => format!(", overwriting {changed}"),
+    };
     if !offers_batches {
-        return cx.agree(&format!("Rename {keys}?"));
+        return cx.agree(&format!("Rename {keys}{overwriting}?"));
     }
     cx.reporter().line(&format!("The keys do not fit into one transaction.\n{HINT}."));
-    cx.agree(&format!("Rename {keys} with --batched?"))
+    cx.agree(&format!("Rename {keys} with --batched{overwriting}?"))
 }
 
 /// Renames the keys in one transaction. A dry run only asks the server to check that transaction.

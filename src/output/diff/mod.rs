@@ -6,10 +6,12 @@ use std::io::{self, Write};
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::printable;
+use etcdtool_client::lease::hex_id;
 use etcdtool_keys::diff::KeyDifference;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use self::values::INDENT;
 use super::key_value::{Key, lease_id, text_or_base64};
 use super::{Output, Table, Text, Tone, View, table};
 
@@ -19,7 +21,18 @@ pub(crate) use self::values::{write_value, write_values};
 pub struct DiffOutput {
     pub difference: KeyDifference,
     pub with_values: bool,
+    /// Whether the new state gets a lease that has not been granted yet, and so has no ID.
+    pub is_lease_new: bool,
 }
+
+impl DiffOutput {
+    pub fn with_values(difference: KeyDifference) -> Self {
+        Self { difference, with_values: true, is_lease_new: false }
+    }
+}
+
+/// Stands for the ID of a lease that has not been granted yet.
+const NEW_LEASE: &str = "new";
 
 /// A key that differs. `diff` writes a list of these, in the order of the keys.
 #[derive(Serialize, JsonSchema)]
@@ -56,7 +69,7 @@ struct StateView<'a> {
     mod_revision: i64,
     /// Number of writes since the key was created.
     version: i64,
-    /// ID of the attached lease, in hex.
+    /// ID of the attached lease, in hex; in a dry run, `new` for a lease that the run would grant.
     lease: Option<String>,
     /// Size of the value, in bytes.
     size: usize,
@@ -92,53 +105,57 @@ impl<'a> StateView<'a> {
     }
 }
 
-impl<'a> DiffDocument<'a> {
-    fn new(difference: &'a KeyDifference, with_values: bool) -> Self {
-        let state = |kv: &'a PbKeyValue| StateView::new(kv, with_values);
+impl<'a> From<&'a DiffOutput> for DiffDocument<'a> {
+    fn from(output: &'a DiffOutput) -> Self {
+        let difference = &output.difference;
+        let state = |kv: &'a PbKeyValue| StateView::new(kv, output.with_values);
+        let mut new = difference.new.as_ref().map(state);
+        if output.is_lease_new
+            && let Some(new) = &mut new
+        {
+            new.lease = Some(NEW_LEASE.to_owned());
+        }
+
         Self {
             change: DiffKind::of(difference),
             key: difference.key().into(),
             old: difference.old.as_ref().map(state),
-            new: difference.new.as_ref().map(state),
+            new,
         }
     }
 }
 
-/// Includes the old and the new value.
-impl<'a> From<&'a KeyDifference> for DiffDocument<'a> {
-    fn from(difference: &'a KeyDifference) -> Self {
-        Self::new(difference, true)
-    }
-}
-
-/// Writes the sign and the key, and below them the values.
-pub(crate) fn write_difference(
-    difference: &KeyDifference,
-    with_values: bool,
-    out: &mut Text<'_>,
-) -> io::Result<()> {
-    let (sign, tone) = match DiffKind::of(difference) {
-        DiffKind::Added => ("+ ", Tone::Good),
-        DiffKind::Removed => ("- ", Tone::Bad),
-        DiffKind::Changed => ("~ ", Tone::Plain),
-    };
-    out.in_tone(tone, |out| {
-        out.write_all(sign.as_bytes())?;
-        out.key(difference.key())
-    })?;
-    out.write_all(b"\n")?;
-    if with_values { write_values(difference, out) } else { Ok(()) }
-}
-
 impl View for DiffOutput {
     fn view(&self) -> DiffDocument<'_> {
-        DiffDocument::new(&self.difference, self.with_values)
+        self.into()
     }
 }
 
 impl Output for DiffOutput {
+    /// Writes the sign and the key, and below them the values.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        write_difference(&self.difference, self.with_values, out)
+        let difference = &self.difference;
+        let (sign, tone) = match DiffKind::of(difference) {
+            DiffKind::Added => ("+ ", Tone::Good),
+            DiffKind::Removed => ("- ", Tone::Bad),
+            DiffKind::Changed => ("~ ", Tone::Plain),
+        };
+        out.in_tone(tone, |out| {
+            out.write_all(sign.as_bytes())?;
+            out.key(difference.key())
+        })?;
+        out.write_all(b"\n")?;
+
+        if !self.with_values {
+            return Ok(());
+        }
+        if self.is_lease_new
+            && let (Some(old), Some(new)) = (&difference.old, &difference.new)
+            && old.value == new.value
+        {
+            return writeln!(out, "{INDENT}lease: {} -> {NEW_LEASE}", hex_id(old.lease));
+        }
+        write_values(difference, out)
     }
 
     fn table(&self) -> Table {

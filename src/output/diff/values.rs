@@ -16,7 +16,7 @@ use similar::{Algorithm, ChangeTag, DiffableStr, capture_diff_slices_deadline, g
 use crate::output::key_value::object_as_yaml;
 use crate::output::{Text, Tone, entry, literal, readable_size};
 
-const INDENT: &str = "    ";
+pub(super) const INDENT: &str = "    ";
 /// The number of equal lines around a change.
 const CONTEXT: usize = 3;
 /// The time limit for the diff algorithm. After it, the diff is still correct but may not be

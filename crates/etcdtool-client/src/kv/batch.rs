@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use etcd_client::proto::{
     PbCompare, PbKeyValue, PbRangeResponse, PbResponseHeader, PbTxnOpRequest, PbTxnOpResponse,
-    PbTxnRequest, PbTxnResponse,
+    PbTxnRequest, PbTxnRequestOp, PbTxnResponse,
 };
 use etcd_client::{CompareOp, PutOptions, Txn, TxnOp};
 use prost::Message;
@@ -110,6 +110,25 @@ struct WriteRequest {
     compare: Vec<PbCompare>,
     #[prost(bytes = "vec", repeated, tag = "2")]
     success: Vec<Vec<u8>>,
+}
+
+impl WriteRequest {
+    /// Replaces the first two conditions with conditions on `key`: one that never holds, and one
+    /// that pads the request to `size` bytes. The padding alone could equal the key's value.
+    fn disable_and_pad(&mut self, key: &[u8], size: usize) {
+        // Measure with too much padding, because its length prefixes grow with it.
+        self.disable(key, size);
+        let excess = self.encoded_len() - size;
+        self.disable(key, size.saturating_sub(excess));
+    }
+
+    fn disable(&mut self, key: &[u8], padding: usize) {
+        let never = etcd_client::Compare::mod_revision(key, CompareOp::Equal, -1);
+        let padding = etcd_client::Compare::value(key, CompareOp::Equal, vec![0; padding]);
+        let conditions = PbTxnRequest::from(Txn::new().when([never, padding])).compare;
+        let end = self.compare.len().min(conditions.len());
+        self.compare.splice(..end, conditions);
+    }
 }
 
 /// etcd's `TxnResponse` without the responses of the writes.
@@ -219,6 +238,21 @@ impl Batch {
         txn.success.extend(writes.chunks(size).map(group));
         txn
     }
+
+    /// This batch with an empty value in each put.
+    fn without_values(&self) -> Self {
+        let mut batch = self.clone();
+        for write in &mut batch.txn.success {
+            if let Ok(mut operation) = PbTxnRequestOp::decode(write.as_slice())
+                && let Some(PbTxnOpRequest::RequestPut(put)) = &mut operation.request
+            {
+                put.value.clear();
+                *write = operation.encode_to_vec();
+            }
+        }
+        batch.bytes = batch.txn.encoded_len();
+        batch
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -240,13 +274,14 @@ impl Connection {
     }
 
     /// Has the server validate the transaction of [`Self::write_atomically`] without applying it.
-    /// The first condition is replaced by one on `key` that never holds.
+    /// `key` is any key that the user may read.
+    ///
+    /// etcd charges the puts of any transaction to its quota, and raises NOSPACE if they do not
+    /// fit. So the values are left out, and a condition, which is not charged, makes up their size.
     pub async fn check_atomically(&self, batch: &Batch, key: &[u8]) -> Result<(), CallError> {
-        let mut txn = self.atomic_txn(batch).await;
-        let never = etcd_client::Compare::mod_revision(key, CompareOp::Equal, -1);
-        let never = PbTxnRequest::from(Txn::new().when([never])).compare;
-        let end = txn.compare.len().min(1);
-        txn.compare.splice(..end, never);
+        let size = self.atomic_txn(batch).await.encoded_len();
+        let mut txn = self.atomic_txn(&batch.without_values()).await;
+        txn.disable_and_pad(key, size);
         let _: PbTxnResponse = self.try_call(rpc::TXN_CHECK, txn).await?;
         Ok(())
     }
@@ -387,6 +422,25 @@ mod tests {
             assert_eq!(half.txn.compare.len(), 1 + entries);
             assert_eq!(half.txn.success.len(), 2 * entries);
             assert_eq!(half.bytes(), half.txn.encoded_len());
+        }
+    }
+
+    #[test]
+    fn check_has_the_size_and_the_operations_of_the_write_but_no_values() {
+        let value = vec![7; 30_000];
+        for entries in [1, 2, 64] {
+            let mut batch = Batch::default();
+            for _ in 0..entries {
+                let put = Write::Put { key: b"b", value: &value, lease: 7 };
+                batch
+                    .add(&[Compare::unchanged_since(b"a", 1)], &[put, Write::Delete { key: b"a" }]);
+            }
+
+            let mut check = batch.without_values().txn;
+            check.disable_and_pad(b"a", batch.bytes());
+            assert_eq!(check.encoded_len(), batch.bytes());
+            assert!(check.success.iter().all(|write| write.len() < 10));
+            assert_eq!(check.compare.len().max(check.success.len()), batch.operations_with(0, 0));
         }
     }
 

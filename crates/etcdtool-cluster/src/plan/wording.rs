@@ -80,6 +80,26 @@ impl MembershipPlan {
         ))
     }
 
+    /// The warning for a new member that etcd would refuse, although the quorum allows it.
+    pub fn admission_warning(&self) -> Option<String> {
+        if self.is_acceptable() || self.assessment.refusal.is_some() {
+            return None;
+        }
+        // A member in an unknown state may be unreachable only from this machine.
+        let verb = if self.has_unknown_members() { "may fail" } else { "would fail" };
+        Some(format!(
+            "the change {verb}: {}, unless the servers have --strict-reconfig-check=false",
+            self.too_few_voters()
+        ))
+    }
+
+    fn too_few_voters(&self) -> String {
+        let names: Vec<_> = self.voters_down().map(naming::short_name).collect();
+        let verb = if names.len() == 1 { "is" } else { "are" };
+        let names = printable(names.join(" and ").as_bytes()).into_owned();
+        format!("etcd accepts no new member while {names} {verb} down")
+    }
+
     /// The warning for voters that are known only from a follower's connections.
     pub fn unchecked_warning(&self) -> Option<String> {
         if self.may_have_frozen_peer {
@@ -135,12 +155,7 @@ impl MembershipPlan {
             Refusal::OtherVoterDown => {
                 "another voter is down, and etcd could then refuse to add the new member".to_owned()
             }
-            Refusal::TooFewVoters => {
-                let names: Vec<_> = self.voters_down().map(naming::short_name).collect();
-                let verb = if names.len() == 1 { "is" } else { "are" };
-                let names = printable(names.join(" and ").as_bytes()).into_owned();
-                format!("etcd accepts no new member while {names} {verb} down")
-            }
+            Refusal::TooFewVoters => self.too_few_voters(),
             Refusal::OtherLearner => {
                 "there is another learner, and etcd could then refuse to add the new member"
                     .to_owned()
@@ -205,6 +220,9 @@ impl MembershipPlan {
             }
             (_, Some(Refusal::Responds)) if self.has_unknown_members() => {
                 "use an endpoint of the leader, which shows the state of all members, or reach them with --endpoint-map; --force does it anyway"
+            }
+            (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) if !self.is_acceptable() => {
+                "start the members that are down first, or remove those that are lost for good; --force is for a cluster with --strict-reconfig-check=false"
             }
             (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) => {
                 "add it with --learner, start it, then promote it; or start the members that are down first; --force adds it anyway"

@@ -15,6 +15,7 @@ use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};
 use etcdtool_client::{Connection, Error, Result};
 
 use crate::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
+use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
 use crate::{PrefixRewrite, SortedKeys, at_revision, count_keys};
 
@@ -90,9 +91,18 @@ pub struct CopyStats {
     pub refusal: Option<Box<Error>>,
     #[serde(skip)]
     pub broken_objects: BrokenObjects,
+    /// The keys at the destination that would begin or cease to expire. Only a dry run counts them.
+    #[serde(skip)]
+    pub lease_changes: LeaseChanges,
 }
 
 impl CopyStats {
+    /// Counts a write that a dry run leaves out.
+    fn add_planned(&mut self, copy: &KeyCopy) {
+        self.add_written(copy.result());
+        self.lease_changes.add(&copy.new_key, copy.target_lease, copy.new_lease != 0);
+    }
+
     fn add_written(&mut self, (state, is_lease_dropped): (TargetState, bool)) {
         match state {
             TargetState::Absent => self.new += 1,
@@ -143,6 +153,8 @@ pub struct KeyCopy {
     state: TargetState,
     /// The destination key's modification revision; 0 if it is absent.
     target_revision: i64,
+    /// The destination key's lease; `None` if the key is absent.
+    target_lease: Option<i64>,
 }
 
 impl KeyCopy {
@@ -205,6 +217,7 @@ impl KeyCopies {
         let new_lease = if self.request.is_one_cluster { kv.lease } else { 0 };
         let current = self.destination.find(&new_key).await?;
         let target_revision = current.as_ref().map_or(0, |current| current.mod_revision);
+        let target_lease = current.as_ref().map(|current| current.lease);
         let state = match current {
             None => TargetState::Absent,
             Some(current) if current.value == kv.value && current.lease == new_lease => {
@@ -216,7 +229,7 @@ impl KeyCopies {
                 TargetState::Different
             }
         };
-        Ok(Some(KeyCopy { kv, new_key, new_lease, state, target_revision }))
+        Ok(Some(KeyCopy { kv, new_key, new_lease, state, target_revision, target_lease }))
     }
 }
 
@@ -266,7 +279,7 @@ async fn write_all(
                 TargetState::Equal if !is_rename => stats.equal += 1,
                 TargetState::Different if !is_rename && if_absent => stats.unmet += 1,
                 _ if copy.target_revision > confirmed_at => stats.unmet += 1,
-                _ if is_dry_run => stats.add_written(copy.result()),
+                _ if is_dry_run => stats.add_planned(&copy),
                 _ => {
                     let unchanged = is_rename.then(|| copy.is_unchanged());
                     let absent = if_absent.then(|| copy.is_absent());

@@ -34,7 +34,7 @@ pub async fn preview_rename(request: &CopyRequest, progress: &Progress) -> Resul
     let mut bytes = 0;
     while let Some(copy) = copies.next().await? {
         progress.advance(1);
-        preview.stats.add_written(copy.result());
+        preview.stats.add_planned(&copy);
         if preview.first_keys.len() < EXAMPLES {
             preview.first_keys.push(copy.kv.key.clone());
         }

@@ -1,5 +1,6 @@
 //! Imports files: compares them with the cluster, or writes their records.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -13,12 +14,14 @@ use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
 use super::line_writer::{Decision, LineChange, LineWriter};
 use super::options::{ImportOptions, WriteIf};
+use super::repeated::SharedKeys;
 use super::revert::Revert;
-use super::stats::{CountedKeys, ImportStats, LineProblem};
+use super::stats::{ImportStats, LineProblem};
 use super::{Feed, UndoLog};
 use crate::WriteChecksum;
 use crate::bulk::Stop;
 use crate::diff::KeyDifference;
+use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
 use crate::lookup::{read_keys, without_duplicates};
 use crate::records::{Record, RecordError, RecordFormat};
@@ -56,16 +59,43 @@ pub struct ImportPreview {
     /// Records that could not be compared, and keys that are not written because they have changed.
     pub failed: ImportStats,
     pub broken_objects: BrokenObjects,
-    /// Keys that would lose their lease.
-    pub removed_leases: CountedKeys,
+    pub lease_changes: LeaseChanges,
+    /// The leases that the import attaches without granting them, so that they must exist.
+    pub needed_leases: HashSet<i64>,
+    pub shared_keys: SharedKeys,
     pub first_keys: Vec<Vec<u8>>,
-    /// The first keys that would be overwritten, with both values.
+    /// The first keys that would be overwritten, with both values. A lease that the import would
+    /// replace still has its ID from the file.
     pub first_changes: Vec<KeyDifference>,
     /// Keys that would be deleted.
     pub pruned: u64,
     pub first_pruned: Vec<Vec<u8>>,
     /// The format of each file.
     pub formats: Vec<RecordFormat>,
+}
+
+impl ImportPreview {
+    /// Counts a record that changes its key, or creates it.
+    fn add_write(&mut self, record: &Record, current: Option<Pair<'_>>, leases: LeaseMode) {
+        let lease = if leases == LeaseMode::Drop { 0 } else { record.lease };
+        self.lease_changes.add(&record.key, current.map(|current| current.lease), lease != 0);
+        if lease != 0 && leases == LeaseMode::Keep(None) {
+            self.needed_leases.insert(lease);
+        }
+
+        let Some(current) = current else {
+            self.new += 1;
+            return;
+        };
+        self.changed += 1;
+        self.broken_objects.check(&record.key, current.value, &record.value);
+        if self.first_changes.len() < FIRST_KEYS {
+            self.first_changes.push(KeyDifference {
+                old: Some(current.into()),
+                new: Some(Pair { lease, ..Pair::from(record) }.into()),
+            });
+        }
+    }
 }
 
 /// The maximum number of [`ImportPreview::first_keys`] and [`ImportPreview::first_changes`].
@@ -128,6 +158,9 @@ impl Importer {
         preview.formats.push(feed.format());
         while let Some(chunk) = feed.next(stop).await {
             let mut records = self.valid_records(chunk);
+            for record in records.iter().filter(|record| !self.options.skips(record, None)) {
+                preview.shared_keys.add(&record.key, preview.formats.len());
+            }
             preview.skipped += self.remove_overridden(&mut records, progress);
             let missing = FIRST_KEYS.saturating_sub(preview.first_keys.len());
             let first_keys = records.iter().take(missing).map(|record| record.key.clone());
@@ -149,25 +182,10 @@ impl Importer {
                         let key = &record.key;
                         stats.add_problem(LineProblem::changed(line, key, current));
                     }
-                    Ok(None) => preview.new += 1,
                     Ok(Some(_)) if self.options.write_if == WriteIf::Absent => {
                         preview.skipped += 1;
                     }
-                    Ok(Some(pair)) => {
-                        preview.changed += 1;
-                        let has_none = record.lease == 0 || self.options.leases == LeaseMode::Drop;
-                        if has_none && pair.lease != 0 {
-                            preview.removed_leases.add(&record.key);
-                        }
-                        if preview.first_changes.len() < FIRST_KEYS {
-                            preview.first_changes.push(KeyDifference {
-                                old: Some(pair.into()),
-                                new: Some(Pair::from(record).into()),
-                            });
-                        }
-                        let broken = &mut preview.broken_objects;
-                        broken.check(&record.key, pair.value, &record.value);
-                    }
+                    Ok(current) => preview.add_write(record, current, self.options.leases),
                     Err(error) => {
                         let reason = error.reason();
                         stats.add_problem(LineProblem::failed(record.line, &record.key, reason));

@@ -1,4 +1,4 @@
-//! Finds duplicate keys in a file. Only one value of each duplicate survives the import.
+//! Finds duplicate keys in a file, or in several files. Only one value of each duplicate survives the import.
 
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
@@ -6,6 +6,7 @@ use std::hash::BuildHasher;
 
 use foldhash::fast::RandomState;
 
+use crate::CountedKeys;
 use crate::records::Record;
 
 /// How many keys to track, to limit memory use. Exports can be longer, but they have no duplicates.
@@ -40,6 +41,32 @@ impl RepeatedKeys {
             }
             Entry::Vacant(entry) if !is_full => {
                 entry.insert(record.line);
+            }
+            Entry::Vacant(_) => {}
+        }
+    }
+}
+
+/// The keys that are in more than one file.
+#[derive(Clone, Debug, Default)]
+pub struct SharedKeys {
+    pub keys: CountedKeys,
+    hasher: RandomState,
+    /// The number of the first file with each key, by the key's hash; `None` once it is counted.
+    files: HashMap<u64, Option<usize>>,
+}
+
+impl SharedKeys {
+    pub(super) fn add(&mut self, key: &[u8], file: usize) {
+        let is_full = self.files.len() >= MAX_KEYS;
+        match self.files.entry(self.hasher.hash_one(key)) {
+            Entry::Occupied(mut first) => {
+                if first.get_mut().take_if(|first| *first != file).is_some() {
+                    self.keys.add(key);
+                }
+            }
+            Entry::Vacant(entry) if !is_full => {
+                entry.insert(Some(file));
             }
             Entry::Vacant(_) => {}
         }

@@ -16,6 +16,7 @@ use super::stats::{ImportStats, LineProblem};
 use super::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
 use crate::bulk::{BulkOptions, Stop};
 use crate::diff::KeyDifference;
+use crate::expiry::LeaseChanges;
 use crate::lookup::without_duplicates;
 
 /// The number of keys that are read together.
@@ -69,6 +70,7 @@ impl From<KeyDifference> for Undoable {
 struct Simulation {
     hasher: RandomState,
     states: HashMap<u64, u64>,
+    lease_changes: LeaseChanges,
 }
 
 impl Simulation {
@@ -76,6 +78,11 @@ impl Simulation {
         let key = self.hasher.hash_one(&undoable.key);
         let state = self.hasher.hash_one(&undoable.old);
         self.states.insert(key, state);
+
+        if let Some(restored) = &undoable.old {
+            let current = undoable.new.as_ref().map(|current| current.lease);
+            self.lease_changes.add(&undoable.key, current, restored.lease != 0);
+        }
     }
 
     /// Whether the key would have this state. `None` if the dry run has not restored the key.
@@ -119,6 +126,11 @@ impl Revert {
 
     pub fn stats(&self) -> &ImportStats {
         &self.writer.stats
+    }
+
+    /// The keys that would begin or cease to expire; `None` unless this is a dry run.
+    pub fn lease_changes(&self) -> Option<&LeaseChanges> {
+        self.simulation.as_ref().map(|simulation| &simulation.lease_changes)
     }
 
     /// Counts keys as conflicts: they are not restored, because another client changed them.

@@ -13,7 +13,7 @@ use etcdtool_client::{Error, Result};
 use tokio::sync::{mpsc, watch};
 
 use super::feed::{Feed, Input};
-use super::stats::CountedKeys;
+use crate::CountedKeys;
 use crate::FileKeys;
 use crate::bulk::Stop;
 use crate::records::RecordFormat::{Env, Properties, Toml, Tree};

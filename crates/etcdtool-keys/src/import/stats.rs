@@ -1,13 +1,12 @@
 //! Counts the results of an import, and keeps its first problems.
 
-use std::fmt;
 use std::sync::Arc;
 
-use etcdtool_client::base::{printable, shortened};
+use etcdtool_client::base::shortened;
 use etcdtool_client::kv::{Pair, Write};
 
 use crate::records::RecordError;
-use crate::{Revisions, WriteChecksum};
+use crate::{CountedKeys, Revisions, WriteChecksum};
 
 /// The maximum number of problems that are kept.
 const MAX_PROBLEMS: usize = 20;
@@ -52,39 +51,6 @@ pub struct ImportStats {
     problems: Vec<LineProblem>,
     /// The current file, if there are several.
     file: Option<Arc<str>>,
-}
-
-/// A key count, with the first key as an example for messages.
-#[derive(Clone, Debug, Default)]
-pub struct CountedKeys {
-    pub count: u64,
-    first: Vec<u8>,
-}
-
-impl CountedKeys {
-    pub fn add(&mut self, key: &[u8]) {
-        if self.count == 0 {
-            self.first = key.to_vec();
-        }
-        self.count += 1;
-    }
-
-    /// The warning that these keys of a file lack the selected prefix.
-    pub fn left_out_warning(&self, file: &str) -> String {
-        format!(
-            "--prefix leaves out {self} of {file}: check the prefix, and the indentation of a tree"
-        )
-    }
-}
-
-impl fmt::Display for CountedKeys {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let first = printable(&self.first);
-        match self.count {
-            1 => write!(f, "1 key ('{first}')"),
-            count => write!(f, "{count} keys (first '{first}')"),
-        }
-    }
 }
 
 /// Why a line was not written.

@@ -13,10 +13,11 @@ use serde::Serialize;
 use super::checkpoint::is_checkpoint;
 use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
 use crate::bulk::{BulkWriter, Entry, WriteResult};
+use crate::expiry::LeaseChanges;
 use crate::{PrefixRewrite, ScanOptions, SortedKeys};
 
 /// The number of keys by difference.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 pub struct Differences {
     /// Source revision at which the keys were compared.
     pub revision: i64,
@@ -38,6 +39,9 @@ pub struct Differences {
     /// Number of keys that have a lease at the source but end up without one at the destination.
     #[serde(skip)]
     pub leases_dropped: u64,
+    /// The keys at the destination that lose their own lease when they are overwritten.
+    #[serde(skip)]
+    pub lease_changes: LeaseChanges,
 }
 
 impl Differences {
@@ -138,6 +142,7 @@ impl Comparison<'_> {
                         Some(_) => differences.changed += 1,
                         None => differences.new += 1,
                     }
+                    differences.lease_changes.add(key, old.as_ref().map(|old| old.lease), false);
                     self.rewrite.warn_if_undecryptable(key, value, self.source.reporter());
                     Write::Put { key, value, lease: 0 }
                 }

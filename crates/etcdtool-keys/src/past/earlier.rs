@@ -5,15 +5,12 @@ use std::time::Duration;
 
 use etcdtool_client::base::Progress;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
-use etcdtool_client::{Connection, Error, Result, lease};
-use futures_util::{StreamExt, TryStreamExt, stream};
+use etcdtool_client::{Connection, Result};
 
 use super::restoration::take_unleased;
 use crate::diff::KeyDifference;
+use crate::expiry::missing_leases;
 use crate::{KeySource, SortedKeys};
-
-/// The number of leases that are looked up at the same time.
-const CONCURRENT_LOOKUPS: usize = 16;
 
 pub struct Changes {
     /// The keys whose value, lease or existence differs.
@@ -78,12 +75,7 @@ pub(crate) async fn ended_leases(
         .map(|kv| kv.lease)
         .filter(|it| *it != 0)
         .collect();
-    let lookups = stream::iter(leases).map(async |lease| {
-        let found = lease::time_to_live(&cluster.with_command_timeout(), lease, false).await?;
-        Ok::<_, Error>((found.ttl < 0).then_some(lease))
-    });
-    let ended: Vec<_> = lookups.buffer_unordered(CONCURRENT_LOOKUPS).try_collect().await?;
-    Ok(ended.into_iter().flatten().collect())
+    missing_leases(leases, cluster).await
 }
 
 /// Checks which of the old leases have ended, and passes them to `take_unleased`.

@@ -195,6 +195,13 @@ impl ChangeOptions {
             cx.reporter().warn_always(&warning);
         }
 
+        // A run without a prompt needs no such warning, because etcd's refusal follows at once.
+        if (self.guard.dry_run || asks)
+            && let Some(warning) = plan.admission_warning()
+        {
+            cx.reporter().warn(&warning);
+        }
+
         if self.guard.dry_run {
             plan.check_peer_urls()?;
             // A real run needs no such warning, because etcd then applies its own limit.

@@ -63,7 +63,7 @@ impl DiffText {
         if !shows_secrets && states.any(is_secret) {
             return Ok("    a secret: x shows it\n".to_owned());
         }
-        self.text(&DiffOutput { difference, with_values: true })
+        self.text(&DiffOutput::with_values(difference))
     }
 
     pub(super) fn text(&mut self, difference: &DiffOutput) -> Result<String> {

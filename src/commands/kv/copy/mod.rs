@@ -16,10 +16,10 @@ use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
 
 use self::output::{CopyOutput, Relocation};
-use self::source::{check_names, select};
+use self::source::{Selection, check_names, select};
 use super::mirror::{connect, is_same_cluster};
-use super::shared::kubernetes;
 use super::shared::stoppable::{report_interruption, run_until_signal};
+use super::shared::{expiry, kubernetes};
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -129,27 +129,24 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     let selection = select(&mut request, asks, cx).await?;
     slash::warn(&request, &selection, args.without_names(), cx).await?;
     let total = selection.keys;
-    if asks && selection.is_ambiguous {
-        cx.agree(&format!("Copy {total} keys?"))?;
-    }
 
     let (stopper, stop) = tokio::sync::watch::channel(false);
+    let may_prompt = asks && (selection.is_ambiguous || !args.if_absent);
     let mut confirmed_at = None;
-    if !is_dry {
+    if may_prompt {
+        confirmed_at = ask(args, &request, &selection, &stop, cx).await?;
+    } else if !is_dry {
         request.destination.confirm("copying").await?;
-        if !args.if_absent && asks {
-            confirmed_at = ask(&request, total, &stop, cx).await?;
-        }
     }
 
     let work = async {
         let pass = Pass { if_absent: args.if_absent, confirmed_at, is_dry_run: is_dry };
         let (revision, counts) = copy_or_count(&request, pass, total, &stop, cx).await?;
-        kubernetes::warn(&counts.broken_objects, cx);
-        if counts.leases_dropped > 0 {
-            let dropped = counts.leases_dropped;
-            let message = format!("keys without their lease in the other cluster: {dropped}");
-            cx.reporter().warn(&message);
+        if !may_prompt {
+            warn(&counts, cx);
+        }
+        if is_dry {
+            expiry::report(&counts.lease_changes, cx);
         }
 
         let is_complete = !*stop.borrow();
@@ -177,20 +174,44 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     run_until_signal(Box::pin(work), stopper, cx).await
 }
 
-/// Asks before overwriting more than one key, or replacing a Kubernetes object with other data. If
-/// it asked, returns the destination's revision from before the keys were counted.
-async fn ask(request: &CopyRequest, total: u64, stop: &Stop, cx: &Context) -> Result<Option<i64>> {
+/// Counts the keys and prints the copy's warnings. Then asks before copying an ambiguous source,
+/// overwriting more than one key, or replacing a Kubernetes object with other data. If it asked
+/// about overwriting, returns the destination's revision from before the keys were counted.
+async fn ask(
+    args: &CopyArgs,
+    request: &CopyRequest,
+    selection: &Selection,
+    stop: &Stop,
+    cx: &Context,
+) -> Result<Option<i64>> {
     let range = request.destination_keys();
     let before = watch::now(&request.destination.with_command_timeout(), &range).await?;
-    let counting = Pass { if_absent: false, confirmed_at: None, is_dry_run: true };
-    let (_, counts) = copy_or_count(request, counting, total, stop, cx).await?;
-    kubernetes::warn(&counts.broken_objects, cx);
-    if counts.changed <= 1 && counts.broken_objects.count() == 0 {
+    let counting = Pass { if_absent: args.if_absent, confirmed_at: None, is_dry_run: true };
+    let (_, counts) = copy_or_count(request, counting, selection.keys, stop, cx).await?;
+    warn(&counts, cx);
+
+    let is_harmful = counts.changed > 1 || counts.broken_objects.count() > 0;
+    if selection.is_ambiguous || is_harmful {
+        expiry::report(&counts.lease_changes, cx);
+    }
+    if selection.is_ambiguous {
+        cx.agree(&format!("Copy {} keys?", selection.keys))?;
+    }
+    request.destination.confirm("copying").await?;
+    if !is_harmful {
         return Ok(None);
     }
     let keys = counted(counts.changed, "key", "keys");
     cx.agree(&format!("Overwrite {keys}?"))?;
     Ok(Some(before.revision))
+}
+
+fn warn(counts: &CopyStats, cx: &Context) {
+    kubernetes::warn(&counts.broken_objects, cx);
+    let dropped = counts.leases_dropped;
+    if dropped > 0 {
+        cx.reporter().warn(&format!("keys without their lease in the other cluster: {dropped}"));
+    }
 }
 
 fn written_meanwhile(keys: u64) -> Error {

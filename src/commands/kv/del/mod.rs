@@ -134,6 +134,9 @@ impl DelArgs {
             }
             cx.reporter().warn(message);
         }
+        if is_filtered && self.filter.accepts_all() && !self.all {
+            cx.reporter().warn("the filter accepts every key");
+        }
         Ok(())
     }
 }
@@ -148,9 +151,6 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
 
     printer.check::<DelOutput>()?;
     if !args.filter.is_empty() {
-        if args.filter.accepts_all() && !args.all {
-            cx.reporter().warn("the filter accepts every key");
-        }
         return matching::run(args, cx, printer).await;
     }
 

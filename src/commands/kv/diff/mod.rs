@@ -138,7 +138,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     let mut diff = started.map_err(|error| mention_format(args, error))?;
     while let Some(difference) = diff.next().await? {
         if let Some(show) = &mut show {
-            show.add(&DiffOutput { difference, with_values: args.values })?;
+            show.add(&DiffOutput { difference, with_values: args.values, is_lease_new: false })?;
             // One difference decides the verdict, so the others are of no use without a reader.
             if show.require_written().is_err() {
                 return Err(Error::already_reported(Kind::ConditionNotMet));

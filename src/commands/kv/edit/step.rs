@@ -259,10 +259,8 @@ pub(super) fn binary_warning(current: &PbKeyValue) -> Option<String> {
 
 pub(super) fn difference(current: &PbKeyValue, value: &[u8]) -> DiffOutput {
     let new = PbKeyValue { value: value.to_vec(), ..current.clone() };
-    DiffOutput {
-        difference: KeyDifference { old: exists(current).then(|| current.clone()), new: Some(new) },
-        with_values: true,
-    }
+    let old = exists(current).then(|| current.clone());
+    DiffOutput::with_values(KeyDifference { old, new: Some(new) })
 }
 
 /// Describes the first syntax error in `value`.

@@ -12,8 +12,8 @@ use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
 use etcdtool_keys::kubernetes::has_objects;
 
 use super::ImportArgs;
-use super::dry_run::preview;
-use super::report::warn_removed_leases;
+use super::dry_run::{announce, preview};
+use super::prepare::Prepared;
 use super::source::{ImportSource, total_keys};
 use crate::commands::kv::shared::kubernetes;
 use crate::settings::context::Context;
@@ -25,8 +25,7 @@ pub(super) async fn confirm(
     args: &ImportArgs,
     plan: &ImportOptions,
     sources: &[ImportSource],
-    inspected: &[Inspected],
-    stale: &[KeyDifference],
+    Prepared { inspected, stale, .. }: &Prepared,
     cx: &Context,
     stop: &Stop,
 ) -> Result<Option<i64>> {
@@ -53,7 +52,7 @@ pub(super) async fn confirm(
     let (preview, _) = preview(args, plan, sources, total, cx, stop).await?;
     kubernetes::warn(&preview.broken_objects, cx);
     let changed = preview.changed;
-    let is_harmful = preview.broken_objects.count() > 0 || preview.removed_leases.count > 0;
+    let is_harmful = preview.broken_objects.count() > 0 || preview.lease_changes.removed.count > 0;
     let must_ask = asks && (changed > 1 || is_harmful || !stale.is_empty());
     if !must_ask {
         return Ok(None);
@@ -62,7 +61,7 @@ pub(super) async fn confirm(
         return Ok(None);
     };
 
-    warn_removed_leases(&preview.removed_leases, cx);
+    announce(args, plan, &preview, cx).await;
     let key = KeyRange::single(first.key());
     let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
 

@@ -4,14 +4,15 @@ use etcdtool_client::Result;
 use etcdtool_client::base::MAX_LISTED_KEYS;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::prune::plan::check_limit;
-use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer};
+use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer, LeaseMode, WriteIf};
 
 use super::cluster::check_cluster;
 use super::output::ImportDryRunOutput;
+use super::prepare::Prepared;
 use super::report::{check_end, check_tally, report_problems, warn_left_out, warn_removed_leases};
-use super::source::{Check, ImportSource, overridden, progress, total_keys};
-use super::{ImportArgs, parts, prune};
-use crate::commands::kv::shared::kubernetes;
+use super::source::{Check, ImportSource, progress, total_keys};
+use super::{ImportArgs, parts};
+use crate::commands::kv::shared::{expiry, kubernetes};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -19,45 +20,48 @@ pub(super) async fn run(
     args: &ImportArgs,
     plan: &ImportOptions,
     sources: &[ImportSource],
+    Prepared { inspected, stale, .. }: &Prepared,
     cx: &Context,
     printer: &mut Printer,
     stop: &Stop,
 ) -> Result<()> {
-    printer.check::<ImportDryRunOutput<'_>>()?;
-
-    let mut inspected = Vec::new();
-    for source in sources {
-        if let Some(file) = source.inspect(plan, cx, stop).await? {
-            // With --prune, check the file first, because the keys on unreadable lines would be
-            // listed as deleted.
-            if args.prune {
-                source.check(args, plan, &file, cx)?;
-            }
-            inspected.push(file);
-        }
-    }
-
-    let plan = &ImportOptions { overridden: overridden(&mut inspected), ..plan.clone() };
-    let headers = parts::headers(&inspected);
-    parts::check(&headers)?;
-    let stale = prune::find(plan, &inspected, cx).await?;
-    parts::warn_missing(&headers, cx);
-    check_cluster(plan, &headers, cx).await?;
-
-    let total = total_keys(sources, &inspected);
+    let total = total_keys(sources, inspected);
     let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
     preview.pruned = stale.len() as u64;
     preview.first_pruned = stale.iter().take(MAX_LISTED_KEYS).map(|it| it.key().to_vec()).collect();
 
     report_problems(&preview.failed, cx);
     kubernetes::warn(&preview.broken_objects, cx);
-    warn_removed_leases(&preview.removed_leases, cx);
-    warn_left_out(args, &preview.failed, &preview.formats, cx);
-    printer.print(&ImportDryRunOutput(&preview))?;
+    announce(args, plan, &preview, cx).await;
+    printer.print(&ImportDryRunOutput::new(&preview, matches!(plan.leases, LeaseMode::New(_))))?;
 
     ended?;
-    check_limit(&stale, args.max_deletes)?;
+    check_limit(stale, args.max_deletes)?;
     check_tally(&preview.failed)
+}
+
+/// Reports the effects that the counts do not show, in a preview or before the prompt.
+pub(super) async fn announce(
+    args: &ImportArgs,
+    plan: &ImportOptions,
+    preview: &ImportPreview,
+    cx: &Context,
+) {
+    warn_removed_leases(&preview.lease_changes.removed, cx);
+    expiry::report_expiring(&preview.lease_changes, cx);
+    let effect = "keys with a missing lease would not be written; --lease-ttl creates it";
+    expiry::warn_of_missing(preview.needed_leases.clone(), effect, cx).await;
+    warn_left_out(args, &preview.failed, &preview.formats, cx);
+
+    let shared = &preview.shared_keys.keys;
+    if shared.count > 0 {
+        let winner = match plan.write_if {
+            WriteIf::Always | WriteIf::Different => "later",
+            // The first write makes the condition of the next one fail.
+            WriteIf::Absent | WriteIf::Unchanged => "earlier",
+        };
+        cx.reporter().status(&format!("note: several files have {shared}: the {winner} file wins"));
+    }
 }
 
 /// Compares the files with the cluster. Also returns the first error that cut a file short.
@@ -79,6 +83,15 @@ pub(super) async fn preview(
         let Some(mut feed) = source.open(Check::NotDone, cx, &mut stop).await? else {
             break;
         };
+        // A stream was not inspected in advance, so take its header from the opened feed.
+        if source.is_stream() {
+            let headers = Vec::from_iter(feed.header().cloned());
+            parts::warn_missing(&headers, cx);
+            if let Err(error) = check_cluster(plan, &headers, cx).await {
+                cx.reporter().warn(&format!("the import would fail: {}", error.summary()));
+            }
+        }
+
         importer.begin_file(source.label());
         importer.preview(&mut feed, &mut stop, &progress, &mut preview).await?;
         source.report_warnings_of_stream(&feed, cx);

@@ -6,6 +6,7 @@ mod dry_run;
 pub mod output;
 mod parts;
 mod plan;
+mod prepare;
 mod prune;
 mod report;
 mod source;
@@ -23,7 +24,9 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::UndoFile;
 use tokio::sync::watch;
 
+use self::output::{ImportDryRunOutput, ImportOutput};
 use self::plan::LeaseChoice;
+use self::prepare::prepare;
 use self::source::ImportSource;
 use super::shared::file_options::FileOptions;
 use crate::commands::shared::git_bash;
@@ -132,7 +135,7 @@ pub struct ImportArgs {
 
 pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let (stopper, stop) = watch::channel(false);
-    let plan = args.plan(&stop)?;
+    let mut plan = args.plan(&stop)?;
     git_bash::warn_if_converted(args.add_prefix.as_encoded_bytes(), cx);
     let sources = ImportSource::all(args, cx)?;
     let undoing =
@@ -150,9 +153,16 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
         return undo::run(args, source.path(), cx, printer, stopper).await;
     }
+
     if args.guard.dry_run {
-        dry_run::run(args, &plan, &sources, cx, printer, &stop).await?;
+        printer.check::<ImportDryRunOutput<'_>>()?;
+    } else {
+        printer.check::<ImportOutput>()?;
+    }
+    let prepared = prepare(args, &mut plan, &sources, cx, &stop).await?;
+    if args.guard.dry_run {
+        dry_run::run(args, &plan, &sources, &prepared, cx, printer, &stop).await?;
         return Ok(Outcome::DONE);
     }
-    write::run(args, plan, &sources, cx, printer, stopper).await
+    write::run(args, plan, &sources, prepared, cx, printer, stopper).await
 }

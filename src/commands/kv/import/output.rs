@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::summary::{self, RestoredKeys};
-use crate::output::diff::{DiffDocument, write_difference};
+use crate::output::diff::{DiffDocument, DiffOutput};
 use crate::output::key_value::Key;
 use crate::output::undecided::UndecidedKey;
 use crate::output::{Output, Table, Text, View, table};
@@ -194,11 +194,27 @@ pub struct ImportDryRunDocument<'a> {
     first_pruned: Vec<Key<'a>>,
 }
 
-pub(super) struct ImportDryRunOutput<'a>(pub(super) &'a ImportPreview);
+pub(super) struct ImportDryRunOutput<'a> {
+    preview: &'a ImportPreview,
+    first_changes: Vec<DiffOutput>,
+}
+
+impl<'a> ImportDryRunOutput<'a> {
+    /// `replaces_leases` means that the import grants a new lease for each one in the files.
+    pub(super) fn new(preview: &'a ImportPreview, replaces_leases: bool) -> Self {
+        let mut first_changes = Vec::new();
+        for difference in preview.first_changes.iter().cloned() {
+            let has_lease = difference.new.as_ref().is_some_and(|new| new.lease != 0);
+            let is_lease_new = has_lease && replaces_leases;
+            first_changes.push(DiffOutput { difference, with_values: true, is_lease_new });
+        }
+        Self { preview, first_changes }
+    }
+}
 
 impl View for ImportDryRunOutput<'_> {
     fn view(&self) -> ImportDryRunDocument<'_> {
-        let Self(preview) = self;
+        let preview = self.preview;
         ImportDryRunDocument {
             new: preview.new,
             changed: preview.changed,
@@ -210,7 +226,7 @@ impl View for ImportDryRunOutput<'_> {
             problems: problems(&preview.failed),
             formats: names(&preview.formats),
             first_keys: preview.first_keys.iter().map(Key::from).collect(),
-            first_changes: preview.first_changes.iter().map(DiffDocument::from).collect(),
+            first_changes: self.first_changes.iter().map(DiffDocument::from).collect(),
             first_pruned: preview.first_pruned.iter().map(Key::from).collect(),
         }
     }
@@ -218,7 +234,7 @@ impl View for ImportDryRunOutput<'_> {
 
 impl Output for ImportDryRunOutput<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let Self(preview) = self;
+        let preview = self.preview;
         let new = preview.new;
         let changed = preview.changed;
         let equal = preview.equal;
@@ -243,11 +259,11 @@ impl Output for ImportDryRunOutput<'_> {
         if !preview.first_changes.is_empty() {
             writeln!(out, "first changes:")?;
         }
-        preview.first_changes.iter().try_for_each(|change| write_difference(change, true, out))
+        self.first_changes.iter().try_for_each(|change| change.plain(out))
     }
 
     fn table(&self) -> Table {
-        let Self(preview) = self;
+        let preview = self.preview;
         if preview.pruned > 0 {
             return table!(
                 "NEW" => preview.new,

@@ -3,9 +3,9 @@
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{counted, message, printable};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::Notice;
-use etcdtool_keys::import::{CountedKeys, ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
+use etcdtool_keys::import::{ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
 use etcdtool_keys::records::{RecordError, RecordFormat};
+use etcdtool_keys::{CountedKeys, Notice};
 
 use super::ImportArgs;
 use super::output::ImportOutput;

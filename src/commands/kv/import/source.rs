@@ -91,7 +91,7 @@ impl ImportSource {
     }
 
     /// Whether the source can be read only once.
-    fn is_stream(&self) -> bool {
+    pub(super) fn is_stream(&self) -> bool {
         let is_file = self.snapshot.is_some() || self.path.is_file();
         self.is_stdin() || (self.path.exists() && !is_file && !self.path.is_dir())
     }
@@ -201,9 +201,22 @@ impl ImportSource {
             ));
         }
 
-        if let Some(broken) = &inspected.file_error
-            && !(args.partial && inspected.is_truncated())
-        {
+        let is_accepted = args.partial && inspected.is_truncated();
+        let broken = if is_accepted { None } else { inspected.file_error.as_ref() };
+        let invalid = inspected.invalid.failed;
+        let has_invalid_lines = invalid > 0 && !args.keep_going;
+        // A preview goes on to compare the readable lines, and fails at its end. With --prune it
+        // cannot, because the keys on the other lines would be listed as deleted.
+        if args.guard.dry_run && !args.prune {
+            if broken.is_some() || has_invalid_lines {
+                cx.reporter().status(&format!(
+                    "note: the import would write nothing, because {name} has errors"
+                ));
+            }
+            return Ok(());
+        }
+
+        if let Some(broken) = broken {
             let error = broken.explained(&name);
             return Err(if inspected.is_truncated() && !args.prune {
                 error.hint("nothing was sent; use --partial to import the complete lines")
@@ -212,8 +225,7 @@ impl ImportSource {
             });
         }
 
-        let invalid = inspected.invalid.failed;
-        if invalid > 0 && !args.keep_going {
+        if has_invalid_lines {
             report_problems(&inspected.invalid, cx);
             let lines = counted(invalid, "line", "lines");
             let message = format!("{lines} of {name} cannot be imported; nothing was sent");

@@ -14,6 +14,7 @@ use super::output::ImportOutput;
 use super::report::report_restored;
 use super::source::progress;
 use super::summary::RestoredKeys;
+use crate::commands::kv::shared::expiry;
 use crate::commands::kv::shared::stoppable::run_until_signal;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -62,6 +63,9 @@ async fn undo(
     drop(progress);
 
     let is_stopped = *stop.borrow();
+    if let Some(changes) = revert.lease_changes() {
+        expiry::report(changes, cx);
+    }
     if is_dry {
         cx.reporter().status("dry run: nothing is written; the import would report:");
     }

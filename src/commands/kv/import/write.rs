@@ -6,18 +6,18 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
-use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::prune::plan::check_limit;
-use etcdtool_keys::import::{ImportOptions, Importer, Inspected, UndoLog};
+use etcdtool_keys::import::{ImportOptions, Importer, UndoLog};
 use tokio::sync::watch;
 
 use super::cluster::{check_cluster, cluster_id};
 use super::confirm::confirm;
 use super::output::ImportOutput;
+use super::prepare::Prepared;
 use super::report::{
     check_end, check_tally, report_formats, report_problems, warn_left_out, warn_removed_leases,
 };
-use super::source::{Check, ImportSource, overridden, progress, total_keys};
+use super::source::{Check, ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::output::Printer;
@@ -27,42 +27,24 @@ pub(super) async fn run(
     args: &ImportArgs,
     mut plan: ImportOptions,
     sources: &[ImportSource],
+    prepared: Prepared,
     cx: &Context,
     printer: &mut Printer,
     stopper: watch::Sender<bool>,
 ) -> Result<Outcome> {
-    printer.check::<ImportOutput>()?;
     let stop = stopper.subscribe();
-    let mut inspected = Vec::new();
-    for source in sources {
-        if let Some(file) = source.inspect(&plan, cx, &stop).await? {
-            source.check(args, &plan, &file, cx)?;
-            inspected.push(file);
-        }
-    }
-    plan.overridden = overridden(&mut inspected);
-    parts::check(&parts::headers(&inspected))?;
-    let stale = prune::find(&plan, &inspected, cx).await?;
-    check_limit(&stale, args.max_deletes)?;
-    plan.confirmed_at = confirm(args, &plan, sources, &inspected, &stale, cx, &stop).await?;
+    check_limit(&prepared.stale, args.max_deletes)?;
+    plan.confirmed_at = confirm(args, &plan, sources, &prepared, cx, &stop).await?;
     cx.endless_connection().confirm("importing").await?;
-    let checked = Checked { inspected, stale };
-    let work = write(args, plan, sources, checked, cx, printer, stop);
+    let work = write(args, plan, sources, prepared, cx, printer, stop);
     run_until_signal(Box::pin(work), stopper, cx).await
-}
-
-/// The results of the checks before the first write.
-struct Checked {
-    inspected: Vec<Inspected>,
-    /// The keys that `--prune` deletes.
-    stale: Vec<KeyDifference>,
 }
 
 async fn write(
     args: &ImportArgs,
     plan: ImportOptions,
     sources: &[ImportSource],
-    Checked { inspected, stale }: Checked,
+    Prepared { inspected, stale, mut lacks_parts }: Prepared,
     cx: &Context,
     printer: &mut Printer,
     mut stop: Stop,
@@ -75,13 +57,12 @@ async fn write(
     };
 
     let total = total_keys(sources, &inspected).map(|keys| keys + stale.len() as u64);
-    let mut headers = parts::headers(&inspected);
     // A stream was not inspected in advance, so take its header from the opened feed.
-    if headers.is_empty() {
-        headers.extend(first.header().cloned());
+    if source.is_stream() {
+        let headers = Vec::from_iter(first.header().cloned());
+        lacks_parts = parts::warn_missing(&headers, cx);
+        check_cluster(&plan, &headers, cx).await?;
     }
-    let lacks_parts = parts::warn_missing(&headers, cx);
-    check_cluster(&plan, &headers, cx).await?;
 
     let undo = start_undo_log(args.undo.as_deref(), cx).await?;
     let progress = progress("importing", total, cx);
@@ -135,7 +116,7 @@ async fn write(
     let is_stopped = *stop.borrow();
     let tally = importer.stats().clone();
     report_problems(&tally, cx);
-    // If the user was asked, this warning was already shown before the prompt.
+    // If the user was asked, the warnings were already shown before the prompt.
     if !is_confirmed {
         warn_removed_leases(&tally.removed_leases, cx);
     }
@@ -154,7 +135,7 @@ async fn write(
         Err(error) => return Err(error.after_writing(tally.written)),
     };
 
-    if !is_stopped {
+    if !is_stopped && !is_confirmed {
         warn_left_out(args, &tally, &formats, cx);
     }
     if args.reading.format.is_none() {

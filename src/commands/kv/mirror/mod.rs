@@ -27,6 +27,7 @@ use etcdtool_keys::{PrefixRewrite, retry_unreachable};
 use self::handshakes::FailedHandshakes;
 use self::output::MirrorOutput;
 use self::progress::{Mirroring, show_until_end};
+use super::shared::expiry;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -104,9 +105,10 @@ impl MirrorArgs {
         let to = self.dest_prefix.as_ref().map(bytes_of).unwrap_or_else(|| prefix.clone());
         let checkpoint_key = self.checkpoint_key.as_ref().map(bytes_of);
         let checkpoint = match (&checkpoint_key, &self.checkpoint_file) {
-            // A dry run writes no checkpoint, so do not open the checkpoint file.
-            _ if self.guard.dry_run => CheckpointLocation::DefaultKey,
             (Some(key), _) => CheckpointLocation::Key(key.clone()),
+            (None, Some(file)) if self.guard.dry_run => {
+                CheckpointLocation::File(Arc::new(CheckpointFile::read_only(file)))
+            }
             (None, Some(file)) => CheckpointLocation::File(Arc::new(CheckpointFile::open(file)?)),
             (None, None) => CheckpointLocation::DefaultKey,
         };
@@ -117,13 +119,19 @@ impl MirrorArgs {
             return Err(Error::usage("the checkpoint key is one of the mirrored keys")
                 .hint("use a --checkpoint-key outside the prefix at the destination"));
         }
+
+        let retry_policy = if self.guard.dry_run {
+            RetryPolicy::NEVER
+        } else {
+            RetryPolicy::Native { give_up_after: self.give_up_after }
+        };
         Ok(MirrorOptions {
             rewrite: PrefixRewrite::new(prefix, to),
             prune: self.prune,
             once: self.once,
             checkpoint,
             max_changes: self.max_changes.map(|most| most as usize),
-            retry_policy: RetryPolicy::Native { give_up_after: self.give_up_after },
+            retry_policy,
         })
     }
 }
@@ -163,8 +171,10 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
 
     if args.guard.dry_run {
         printer.check::<Differences>()?;
+        // Ignore a failure, because the comparison can work without this check.
+        let _ = mirror.warn_of_reverse_mirror().await;
         let differences = mirror.preview().await?;
-        mirror.warn_of_leases(differences.leases_dropped);
+        expiry::report(&differences.lease_changes, cx);
         printer.print(&differences)?;
         if differences.extra > 0 {
             // A running mirror repeats each deletion of the source, even of a key that it has never
@@ -180,6 +190,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
 
     let is_plain_number = args.once && !printer.audience().is_person();
     let show = printer.stream::<MirrorOutput>()?;
+    mirror.warn_of_reverse_mirror().await?;
     destination.confirm("mirroring").await?;
     if cx.must_ask(args.guard) {
         ask(&mirror, cx).await?;
@@ -212,11 +223,17 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
     if !prune && !is_first_start {
         return Ok(());
     }
-    let Differences { changed, extra, .. } = mirror.preview().await?;
-    if is_first_start && changed > 1 {
+
+    let Differences { changed, extra, lease_changes, .. } = mirror.preview().await?;
+    let overwrites = is_first_start && changed > 1;
+    let deletes = prune && extra > 0;
+    if overwrites || deletes {
+        expiry::report(&lease_changes, cx);
+    }
+    if overwrites {
         cx.agree(&format!("Overwrite {changed} keys at the destination?"))?;
     }
-    if prune && extra > 0 {
+    if deletes {
         let keys = counted(extra, "key", "keys");
         cx.agree(&format!("Delete {keys} that only the destination has?"))?;
     }
@@ -233,10 +250,9 @@ async fn check(
     cx: &Context,
 ) -> Result<()> {
     let is_dry_run = args.guard.dry_run;
-    let retry_policy = if is_dry_run { RetryPolicy::NEVER } else { plan.retry_policy };
     let mut is_reported = false;
     let mut handshakes = FailedHandshakes::new(args.give_up_after);
-    let checked = retry_unreachable(source, retry_policy, async || {
+    let checked = retry_unreachable(source, plan.retry_policy, async || {
         let source = source.with_command_timeout();
         let destination = destination.with_command_timeout();
         match is_same_cluster(&source, &destination, &plan.rewrite).await {

@@ -1,5 +1,6 @@
 //! `put`: writes a key.
 
+mod dry_run;
 mod keep_alive;
 pub mod output;
 
@@ -10,12 +11,10 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use etcd_client::TxnOp;
 use etcd_client::proto::{PbPutResponse, PbTxnOpResponse};
-use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, files, printable, process};
+use etcdtool_client::base::{Outcome, files, process};
 use etcdtool_client::kv::{self, CompareTarget, PutRequest};
 use etcdtool_client::lease::{self, lease_id};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_keys::diff::KeyDifference;
 
 use self::output::PutOutput;
 use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
@@ -198,7 +197,7 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     let ttl = args.ttl.as_ref().map(Ttl::seconds).transpose()?;
 
     if args.dry_run {
-        return printer.run(dry_run(args, request, cx)).await;
+        return printer.run(dry_run::run(args, request, ttl, cx)).await;
     }
 
     let replacing = if args.if_absent { None } else { Some(&request) };
@@ -225,35 +224,6 @@ fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcom
         printer.print(put)?;
     }
     Err(condition::not_met(&bytes_of(&args.key), put.present.as_ref().map(|kv| &kv.0), "written"))
-}
-
-/// The change that the request would make. Fails as the write would if a condition does not hold.
-async fn dry_run(args: &PutArgs, request: PutRequest, cx: &Context) -> Result<DiffOutput> {
-    let key = request.key.as_slice();
-    let connection = cx.connection();
-    let fence = &args.conditions.fence;
-    let conditions = args.conditions();
-    if !conditions.is_empty() || fence.is_given() {
-        let checked = run_if(&connection, fence, key, &conditions, None).await?;
-        if let Err(present) = checked.result {
-            return Err(condition::not_met(key, present.as_ref(), "written"));
-        }
-    }
-    let old = connection.kv().await?.get(key, None).await?.0.kvs.pop();
-    if old.is_none() && (request.ignore_value || request.ignore_lease) {
-        let message = format!("no such key: '{}'", printable(key));
-        return Err(Error::new(Kind::NotFound, message));
-    }
-    let mut new = old.clone().unwrap_or_default();
-    new.key = request.key;
-    if !request.ignore_value {
-        new.value = request.value;
-    }
-    if !request.ignore_lease {
-        new.lease = request.lease;
-    }
-    cx.reporter().status("dry run: nothing was written");
-    Ok(DiffOutput { difference: KeyDifference { old, new: Some(new) }, with_values: true })
 }
 
 pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result<PutOutput> {

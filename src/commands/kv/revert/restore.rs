@@ -14,6 +14,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::Purpose;
 use etcdtool_keys::bulk::{BulkOptions, Stop};
 use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::import::Revert;
 use etcdtool_keys::past::earlier::{Changes, changes_since, replace_ended_leases};
 use etcdtool_keys::past::restoration::{self, EndedLeases, Restoration};
@@ -22,8 +23,10 @@ use etcdtool_keys::past::{State, When};
 use tokio::sync::watch;
 
 use crate::commands::kv::import::{RestoredKeys, report_notices, report_restored, start_undo_log};
+use crate::commands::kv::shared::expiry;
 use crate::commands::kv::shared::stoppable::run_until_signal;
 use crate::output::Printer;
+use crate::output::diff::DiffOutput;
 use crate::output::undecided::{Preview, UndecidedKey};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, WhenOptions, bytes_of};
@@ -141,18 +144,14 @@ pub(crate) async fn restore(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let Restoration { differences, conflicts, .. } = &restoration;
+    let differences = &restoration.differences;
     report_notices(&restoration.notice, cx);
     let has_warned = !cx.reporter().warnings().is_empty();
     report_notices(&restoration.risk, cx);
 
     if options.guard.dry_run {
-        if !conflicts.is_empty() {
-            let keys = counted(conflicts.len(), "key", "keys");
-            let message = format!("would leave {keys} that other clients have changed since");
-            cx.reporter().warn(&message);
-        }
-        show(restoration.differences, undecided.as_deref(), cx, printer)?;
+        announce(&restoration, cx);
+        show(restoration, undecided.as_deref(), cx, printer)?;
         return Ok(Outcome::DONE);
     }
 
@@ -165,6 +164,8 @@ pub(crate) async fn restore(
         doubtful.is_some() || (options.when.time.backups().is_some() && has_warned);
     let min_keys = if confirms_single_key { 1 } else { 2 };
     if cx.must_ask(options.guard) && differences.len() >= min_keys {
+        announce(&restoration, cx);
+
         // Use the signs of `diff`, going from the current state to the earlier one.
         let mut lines = Vec::new();
         for key in differences {
@@ -189,6 +190,22 @@ pub(crate) async fn restore(
     run_until_signal(Box::pin(work), stopper, cx).await
 }
 
+/// Reports the conflicts and the effects on leases, in a preview or before the prompt.
+fn announce(restoration: &Restoration, cx: &Context) {
+    if !restoration.conflicts.is_empty() {
+        let keys = counted(restoration.conflicts.len(), "key", "keys");
+        cx.reporter().warn(&format!("would leave {keys} that other clients have changed since"));
+    }
+
+    let mut changes = LeaseChanges::default();
+    for KeyDifference { old: restored, new: current } in &restoration.differences {
+        if let Some(restored) = restored {
+            changes.add(&restored.key, current.as_ref().map(|kv| kv.lease), restored.lease != 0);
+        }
+    }
+    expiry::report(&changes, cx);
+}
+
 fn summary(differences: &[KeyDifference], write: &str, delete: &str) -> String {
     let deleted = differences.iter().filter(|key| key.old.is_none()).count();
     let written = counted(differences.len() - deleted, "key", "keys");
@@ -199,17 +216,20 @@ fn summary(differences: &[KeyDifference], write: &str, delete: &str) -> String {
 }
 
 fn show(
-    differences: Vec<KeyDifference>,
+    restoration: Restoration,
     undecided: Option<&[UndecidedKey]>,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<()> {
+    let Restoration { differences, renewals, .. } = restoration;
     let message = summary(&differences, "would write", "delete");
     cx.reporter().status(&message);
     let mut show = printer.series::<Preview<'_>>()?;
     for KeyDifference { old, new } in differences {
+        let is_lease_new = old.as_ref().is_some_and(|kv| renewals.contains_key(&kv.lease));
         let difference = KeyDifference { old: new, new: old };
-        show.add(&Preview::new(difference, undecided))?;
+        let change = DiffOutput { difference, with_values: true, is_lease_new };
+        show.add(&Preview::new(change, undecided))?;
     }
     show.end()
 }

@@ -1,6 +1,7 @@
 //! Code shared by the key commands.
 
 pub mod condition;
+pub(super) mod expiry;
 pub mod fence;
 pub mod file_options;
 pub mod kubernetes;

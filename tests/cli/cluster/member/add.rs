@@ -2,7 +2,8 @@
 
 use super::changes::members;
 use crate::support::{
-    Cluster, Program, Terminal, USUAL_ELECTIONS, file, free_url, newest, run, tool, words,
+    Cluster, Members, Program, Terminal, USUAL_ELECTIONS, file, free_url, metric, newest, run,
+    tool, wait_for, words,
 };
 
 #[test]
@@ -116,4 +117,35 @@ fn preview_of_a_second_learner_warns() {
     let second = run(&cluster, &format!("{} --dry-run", add("m3"))).expect(0);
     assert!(second.stderr_text().contains("etcd allows only one by default"), "{second}");
     run(&cluster, &add("m3")).expect(5);
+}
+
+#[test]
+#[ignore = "slow: stops a member"]
+fn learner_is_not_recommended_while_etcd_would_refuse_it() {
+    let mut members = Members::start(&newest(), 3, &[]);
+    let add = |members: &Members, flags: &str| {
+        let line = format!("member add m4 --peer-urls {} {flags}", free_url());
+        members.tool(words(&line)).run()
+    };
+    let healthy = add(&members, "--learner --dry-run").expect(0);
+    assert!(!healthy.stderr_text().contains("warning"), "{healthy}");
+
+    members.tool(words("move-leader m1")).run().expect(0);
+    let list = members.tool(words("member list -o json")).run().expect(0).json();
+    let [leader, stopped] = ["m1", "m3"].map(|name| {
+        let member = list["members"].as_array().unwrap().iter().find(|it| it["name"] == name);
+        member.unwrap()["id"].as_str().unwrap().trim_start_matches('0')
+    });
+    members.stop(2);
+    let preview = add(&members, "--learner --dry-run").expect(0);
+    assert!(preview.stderr_text().contains("accepts no new member while m3 is down"), "{preview}");
+    let voter = add(&members, "").expect(5);
+    assert!(voter.stderr_text().contains("hint: start the members that are down"), "{voter}");
+    assert!(!voter.stderr_text().contains("--learner"), "{voter}");
+
+    let link = format!("etcd_network_active_peers{{Local=\"{leader}\",Remote=\"{stopped}\"}}");
+    wait_for("the leader to lose its peer", || metric(&members.client_urls[0], &link) == 0.0);
+    let refused = add(&members, &format!("--learner --endpoints {}", members.client_urls[0]));
+    assert!(refused.stderr_text().contains("unhealthy cluster"), "{refused}");
+    assert!(!refused.stderr_text().contains("warning"), "{refused}");
 }

@@ -4,9 +4,10 @@ use etcdtool_client::base::{counted, printable};
 use etcdtool_client::kv::KeyRange;
 
 use super::StaleKeys;
+use crate::CountedKeys;
 use crate::PrefixRewrite;
 use crate::diff::KeyDifference;
-use crate::import::{CountedKeys, Inspected};
+use crate::import::Inspected;
 use crate::records::Range;
 
 /// Returns the most specific description of a likely mistake, if there is one. `prefix` is the

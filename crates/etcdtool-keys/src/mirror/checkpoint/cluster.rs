@@ -9,7 +9,7 @@ use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 
-use super::{CheckpointData, CheckpointLocation, default_key};
+use super::CheckpointData;
 use crate::PrefixRewrite;
 use crate::mirror::{CHECKPOINT_PREFIX, SharedStats};
 use crate::retry::retry_unreachable;
@@ -50,31 +50,6 @@ impl Cluster {
         };
         let ask = async || write.is_missing_in(&self.connection).await;
         retry_unreachable(&self.connection, self.retry_policy, ask).await
-    }
-
-    /// The saved checkpoint, if a run has completed its first comparison. The checkpoint is not
-    /// claimed.
-    pub(in crate::mirror) async fn completed_checkpoint(
-        &self,
-        place: &CheckpointLocation,
-        source_cluster: u64,
-        rewrite: &PrefixRewrite,
-    ) -> Result<Option<CheckpointData>> {
-        let data = match place {
-            CheckpointLocation::DefaultKey => {
-                self.read_data(default_key(source_cluster, rewrite)).await?
-            }
-            CheckpointLocation::Key(key) => self.read_data(key.clone()).await?,
-            CheckpointLocation::File(file) => file.read()?,
-        };
-        let ours = CheckpointData::new(source_cluster, rewrite);
-        Ok(data.filter(|data| data.revision > 0 && data.has_same_mirror(&ours)))
-    }
-
-    async fn read_data(&self, key: Vec<u8>) -> Result<Option<CheckpointData>> {
-        let found = self.read(KeyRange::single(key)).await?;
-        // Ignore an unreadable checkpoint here, because `resume` reports it.
-        Ok(found.kvs.first().and_then(|kv| CheckpointData::parse(&kv.value).ok()))
     }
 
     /// Finds a mirror from a different source cluster that writes to the same prefix in this

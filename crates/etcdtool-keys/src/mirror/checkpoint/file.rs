@@ -1,18 +1,29 @@
 //! Checkpoint files, for destinations that must have no other keys.
 
-use std::path::Path;
+use std::fs::File;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
 
 use etcdtool_client::base::error::{Kind, Stage};
-use etcdtool_client::base::files::{Draft, Locked};
+use etcdtool_client::base::files::{Draft, LARGE, Locked, read_at_most};
 use etcdtool_client::{Error, Result};
 
 use super::data::CheckpointData;
 
-/// A checkpoint file, locked so that only one process uses it.
 #[derive(Debug)]
-pub struct CheckpointFile(Locked);
+pub struct CheckpointFile {
+    path: PathBuf,
+    /// Ensures that only one process writes the file; `None` in a preview.
+    lock: Option<Locked>,
+}
 
 impl CheckpointFile {
+    /// The file for a preview, which creates nothing and also works beside a running mirror.
+    pub fn read_only(path: &Path) -> Self {
+        Self { path: path.to_owned(), lock: None }
+    }
+
+    /// Locks the file, and checks that it can be used.
     pub fn open(path: &Path) -> Result<Self> {
         // Create a draft now, to fail early if the file cannot be written.
         Draft::beside(path)?;
@@ -26,17 +37,23 @@ impl CheckpointFile {
                     .hint("each mirror needs its own checkpoint file")
             }
         })?;
-        let file = Self(locked);
+        let file = Self { path: locked.path().to_owned(), lock: Some(locked) };
         file.read()?;
         Ok(file)
     }
 
     /// Returns none if the file does not exist.
     pub(super) fn read(&self) -> Result<Option<CheckpointData>> {
-        let bytes = self.0.read().map_err(|error| self.unusable(error))?;
-        let Some(bytes) = bytes else {
-            return Ok(None);
+        // Check the type first, because opening a named pipe would block.
+        if self.path.metadata().is_ok_and(|metadata| !metadata.is_file()) {
+            return Err(self.unusable("it is not a regular file"));
+        }
+        let bytes = match File::open(&self.path).and_then(|file| read_at_most(LARGE, file)) {
+            Ok(bytes) => bytes,
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+            Err(error) => return Err(self.unusable(error)),
         };
+
         let data = CheckpointData::parse(&bytes).and_then(|data| match data.destination {
             Some(_) => Ok(data),
             None => Err("the destination is missing".to_owned()),
@@ -46,11 +63,15 @@ impl CheckpointFile {
     }
 
     pub(super) fn save(&self, data: &CheckpointData) -> Result<()> {
+        let Some(lock) = &self.lock else {
+            return Err(self.unusable("it is open only for reading"));
+        };
+
         // Pretty-print, so that a later parse error can point to a line.
         let mut text = serde_json::to_vec_pretty(data).map_err(anyhow::Error::from)?;
         text.push(b'\n');
-        self.0.save(&text).map_err(|error| {
-            let path = self.0.path().display();
+        lock.save(&text).map_err(|error| {
+            let path = self.path.display();
             Error::failed(format!("saving the checkpoint {path} failed")).because(&error).hint(
                 "the last saved checkpoint is still valid: changes since then will be repeated",
             )
@@ -58,7 +79,7 @@ impl CheckpointFile {
     }
 
     pub(super) fn unusable(&self, reason: impl ToString) -> Error {
-        unusable(self.0.path(), reason)
+        unusable(&self.path, reason)
     }
 }
 

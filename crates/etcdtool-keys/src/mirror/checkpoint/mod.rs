@@ -90,9 +90,9 @@ fn default_key(source_cluster: u64, rewrite: &PrefixRewrite) -> Vec<u8> {
 }
 
 impl Checkpoint {
-    /// Takes over the saved checkpoint and resumes from it. Any other process running this mirror
-    /// then fails on its next transaction.
-    pub(super) async fn claim(
+    /// Reads the checkpoint from which a run would resume, without writing anything. Its revision
+    /// is 0 if there is none.
+    pub(super) async fn read(
         destination: Cluster,
         place: &CheckpointLocation,
         source_cluster: u64,
@@ -103,7 +103,7 @@ impl Checkpoint {
             CheckpointLocation::DefaultKey => default_key(source_cluster, rewrite),
             CheckpointLocation::Key(key) => key.clone(),
             CheckpointLocation::File(file) => {
-                return Self::claim_file(destination, file, data, rewrite).await;
+                return Self::read_file(destination, file, data, rewrite).await;
             }
         };
 
@@ -113,26 +113,39 @@ impl Checkpoint {
             storage: Storage::Key { key: key.clone(), mod_revision: 0 },
             is_destination_restored: false,
         };
-
-        for _ in 0..MAX_CLAIMS {
-            if let Some((saved, revision)) = checkpoint.read_key(&key).await? {
-                if !saved.has_same_mirror(&checkpoint.data) {
-                    let key = printable(&key);
-                    let message = format!("'{key}' is the checkpoint of another mirror");
-                    return Err(Error::new(Kind::ConditionNotMet, message)
-                        .hint(format!("it belongs to {}", saved.mirror())));
-                }
-                checkpoint.data.resume_from(&saved);
-                checkpoint.set_mod_revision(revision);
-            }
-            if checkpoint.advance(checkpoint.data.clone(), &[]).await? == Committed::Done {
-                return Ok(checkpoint);
-            }
-        }
-        Err(checkpoint.taken_over())
+        checkpoint.resume_from_key(&key).await?;
+        Ok(checkpoint)
     }
 
-    async fn claim_file(
+    /// Takes over the checkpoint. Any other process running this mirror then fails on its next
+    /// transaction.
+    pub(super) async fn claim(&mut self) -> Result<()> {
+        for _ in 0..MAX_CLAIMS {
+            if self.advance(self.data.clone(), &[]).await? == Committed::Done {
+                return Ok(());
+            }
+            if let Storage::Key { key, .. } = &self.storage {
+                self.resume_from_key(&key.clone()).await?;
+            }
+        }
+        Err(self.taken_over())
+    }
+
+    async fn resume_from_key(&mut self, key: &[u8]) -> Result<()> {
+        let Some((saved, revision)) = self.read_key(key).await? else {
+            return Ok(());
+        };
+        if !saved.has_same_mirror(&self.data) {
+            let message = format!("'{}' is the checkpoint of another mirror", printable(key));
+            return Err(Error::new(Kind::ConditionNotMet, message)
+                .hint(format!("it belongs to {}", saved.mirror())));
+        }
+        self.data.resume_from(&saved);
+        self.set_mod_revision(revision);
+        Ok(())
+    }
+
+    async fn read_file(
         destination: Cluster,
         file: &Arc<CheckpointFile>,
         mut data: CheckpointData,
@@ -159,9 +172,9 @@ impl Checkpoint {
             }
         }
 
-        let mut checkpoint = Self {
+        Ok(Self {
             destination,
-            data: data.clone(),
+            data,
             storage: Storage::File {
                 file: Arc::clone(file),
                 destination: position,
@@ -169,9 +182,7 @@ impl Checkpoint {
                 checked: Instant::now(),
             },
             is_destination_restored,
-        };
-        checkpoint.advance(data, &[]).await?;
-        Ok(checkpoint)
+        })
     }
 
     pub(super) fn data(&self) -> &CheckpointData {

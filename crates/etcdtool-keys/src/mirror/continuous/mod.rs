@@ -1,26 +1,26 @@
 //! The `mirror` command: resumes from a checkpoint, and waits out outages of either cluster.
 
+mod checks;
 mod following;
+mod preview;
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use etcd_client::proto::PbRangeResponse;
 use etcdtool_client::base::error::{Kind, ServerError};
-use etcdtool_client::base::{Reporter, Suggestion, Unit, counted, message, printable};
+use etcdtool_client::base::{Reporter, Unit, counted, printable};
 use etcdtool_client::cluster::{Listing, Position, list_members};
-use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Error, Result};
 use tokio::time::{Instant, sleep};
 
 use self::following::{Following, Gap};
-use super::checkpoint::{Checkpoint, CheckpointData, CheckpointLocation, Cluster, OtherMirror};
+use super::checkpoint::{Checkpoint, CheckpointData, CheckpointLocation, Cluster};
 use super::comparison::{Comparison, Delete, Differences};
 use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
 use crate::bulk::{BulkOptions, BulkWriter};
-use crate::pruning::empties_target;
 use crate::retry::{RETRY_DELAY, Repetition, retry_unreachable};
 
 #[derive(Clone, Debug)]
@@ -45,39 +45,6 @@ pub struct ContinuousMirror {
 }
 
 impl ContinuousMirror {
-    /// Compares both clusters without writing anything. Refuses what `run` would refuse.
-    pub async fn preview(&self) -> Result<Differences> {
-        if self.options.prune {
-            let source_cluster = self.source_cluster().await?;
-            self.refuse_other_source(source_cluster).await?;
-            if !self.is_started().await? {
-                self.refuse_empty_source().await?;
-            }
-            return self.compare(Delete::All).await;
-        }
-        let delete = match self.completed_checkpoint().await? {
-            Some(checkpoint) => self.deletions(&checkpoint),
-            None => Delete::None,
-        };
-        match self.compare(delete).await {
-            // A run would no longer know which keys the mirror wrote, and so would delete none.
-            Err(error) if error.is(ServerError::Compacted) && delete != Delete::None => {
-                let differences = self.compare(Delete::None).await?;
-                self.warn_of_missed_deletions(&differences);
-                Ok(differences)
-            }
-            // The source was restored from a snapshot, after which a run deletes nothing either.
-            Err(error) if error.is(ServerError::FutureRevision) => self.compare(Delete::None).await,
-            compared => compared,
-        }
-    }
-
-    async fn compare(&self, delete: Delete) -> Result<Differences> {
-        self.report_emptied_key().await?;
-        let comparison = self.comparison(delete, "comparing");
-        comparison.run(None).await
-    }
-
     /// Which of the keys that only the destination has are deleted.
     fn deletions(&self, checkpoint: &CheckpointData) -> Delete {
         match checkpoint.revision {
@@ -106,7 +73,6 @@ impl ContinuousMirror {
         // comparison completes.
         let mut source = Position::default();
         let mut checkpoint = self.resume(source_cluster, &mut source).await?;
-        self.warn_of_reverse_mirror().await?;
 
         // `--prune` starts with a comparison, because only that finds keys that the source lacks.
         let mut must_compare = self.options.once || self.options.prune;
@@ -119,7 +85,8 @@ impl ContinuousMirror {
                         // Claim a new checkpoint before retrying, so that transactions still in
                         // flight have no effect.
                         None => {
-                            checkpoint = self.claim(source_cluster).await?;
+                            checkpoint = self.read_checkpoint(source_cluster).await?;
+                            checkpoint.claim().await?;
                             self.check_source(&mut checkpoint, &mut source).await?;
                         }
                     }
@@ -162,20 +129,13 @@ impl ContinuousMirror {
 
     /// Claims the checkpoint, and checks that both clusters can continue from it.
     async fn resume(&self, source_cluster: u64, source: &mut Position) -> Result<Checkpoint> {
-        if self.options.prune {
-            self.refuse_other_source(source_cluster).await?;
-        }
-        let mut checkpoint = self.claim(source_cluster).await?;
-        if checkpoint.is_destination_restored() {
-            self.reporter.status(
-                "the destination lacks mirrored changes, probably because it was restored from a snapshot: comparing all keys",
-            );
-        }
-        self.report_emptied_key().await?;
+        self.refuse_other_source(source_cluster).await?;
+        let mut checkpoint = self.read_checkpoint(source_cluster).await?;
+        // Check before the claim, because a checkpoint of the wrong source would block the right
+        // one.
+        self.check_start(Some(&checkpoint)).await?;
+        checkpoint.claim().await?;
         self.check_source(&mut checkpoint, source).await?;
-        if self.options.prune && checkpoint.data().revision == 0 {
-            self.refuse_empty_source().await?;
-        }
         Ok(checkpoint)
     }
 
@@ -184,12 +144,8 @@ impl ContinuousMirror {
     /// compared next.
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
-        let saved = checkpoint.data();
-        let cluster = self.cluster(&self.source);
-        let lacks_write = cluster.lacks(saved.last_writes.as_ref()).await;
-        let is_restored = lacks_write.map_err(|error| error.about("querying the source"))?
-            || saved.is_source_restored(&source)
-            || source.has_left(last);
+        let is_restored =
+            self.is_source_restored(checkpoint.data(), &source).await? || source.has_left(last);
         *last = source;
         if is_restored {
             self.accept_restored_source(checkpoint).await?;
@@ -201,24 +157,18 @@ impl ContinuousMirror {
         Ok(is_restored)
     }
 
-    /// Whether an earlier run has completed the first comparison.
-    pub async fn is_started(&self) -> Result<bool> {
-        Ok(self.completed_checkpoint().await?.is_some())
+    /// Whether the source, which is at `now`, lacks changes that the checkpoint has recorded.
+    async fn is_source_restored(&self, saved: &CheckpointData, now: &Position) -> Result<bool> {
+        let lacks_write = self.cluster(&self.source).lacks(saved.last_writes.as_ref()).await;
+        let lacks_write = lacks_write.map_err(|error| error.about("querying the source"))?;
+        Ok(lacks_write || saved.is_source_restored(now))
     }
 
-    async fn completed_checkpoint(&self) -> Result<Option<CheckpointData>> {
-        let source_cluster = self.source_cluster().await?;
+    async fn read_checkpoint(&self, source_cluster: u64) -> Result<Checkpoint> {
         let destination = self.cluster(&self.destination);
         let place = &self.options.checkpoint;
         let rewrite = &self.options.rewrite;
-        destination.completed_checkpoint(place, source_cluster, rewrite).await
-    }
-
-    async fn claim(&self, source_cluster: u64) -> Result<Checkpoint> {
-        let destination = self.cluster(&self.destination);
-        let place = &self.options.checkpoint;
-        let rewrite = &self.options.rewrite;
-        Checkpoint::claim(destination, place, source_cluster, rewrite).await
+        Checkpoint::read(destination, place, source_cluster, rewrite).await
     }
 
     fn cluster(&self, connection: &Connection) -> Cluster {
@@ -242,98 +192,18 @@ impl ContinuousMirror {
         Ok(header.map_or(0, |header| header.cluster_id))
     }
 
-    /// Warns if a mirror in the opposite direction exists, because the two would echo each other's
-    /// changes forever.
-    async fn warn_of_reverse_mirror(&self) -> Result<()> {
-        let destination = self.cluster_id(&self.destination).await;
-        let destination = destination.map_err(|error| error.about("querying the destination"))?;
-        let source = self.cluster(&self.source);
-        let reverse = source.reverse_mirror(destination, &self.options.rewrite);
-        if let Some(OtherMirror { key, description }) = reverse.await? {
-            self.reporter.warn(&message!(
-                "the source has been the destination of a mirror, {description}: is this the right direction? If that mirror is still running, the two will copy each change back and forth forever. If it is not, remove its checkpoint at the source: `{}`",
-                Suggestion::on_cluster("del").operand(key)
-            ));
-        }
-        Ok(())
-    }
-
     /// Prepares to compare all keys after the source was restored from a snapshot. Fails with
     /// `--prune`, which would delete the keys that the snapshot lacks.
     async fn accept_restored_source(&self, checkpoint: &mut Checkpoint) -> Result<()> {
-        let message = "the source lacks changes that were mirrored, probably because it was restored from a snapshot";
         checkpoint.forget_write();
         if self.options.prune {
             checkpoint.save_restored_source().await?;
-            let message = format!("{message}: --prune would delete the keys that it lacks");
-            return Err(Error::new(Kind::ConditionNotMet, message).hint(
-                "run it without --prune, which compares all keys and deletes none; then --prune --dry-run counts the keys that only the destination has",
-            ));
         }
-        self.reporter.status(&format!("{message}: comparing all keys"));
-        Ok(())
-    }
-
-    /// Fails if the destination holds keys mirrored from another cluster, which `--prune` would
-    /// delete.
-    async fn refuse_other_source(&self, source_cluster: u64) -> Result<()> {
-        let destination = self.cluster(&self.destination);
-        let other = destination.other_source(source_cluster, &self.options.rewrite);
-        let Some(OtherMirror { key, description }) = other.await? else {
-            return Ok(());
-        };
-        let message = format!(
-            "the destination holds the keys of another mirror, {description}: --prune would delete the keys that this source, cluster {source_cluster:x}, lacks"
-        );
-        Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-            "check that the source is the right cluster; if it replaces the previous source, delete the old mirror's checkpoint from the destination: `{}`",
-            self.delete_at_destination(&key, "")
-        )))
-    }
-
-    /// Fails if the source has no keys and `--prune` would empty the destination, because the
-    /// source is probably the wrong cluster.
-    async fn refuse_empty_source(&self) -> Result<()> {
-        let keys = KeyRange::prefix(self.options.rewrite.from());
-        let source_keys = self.count_source(keys).await?.count.unsigned_abs();
-        if !empties_target(source_keys, None) {
-            return Ok(());
-        }
-        let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
-            self.compare(Delete::None).await
-        });
-        if !empties_target(source_keys, Some(compared.await?.extra)) {
-            return Ok(());
-        }
-        let message = "the source has no keys to mirror, and --prune would delete all of them at the destination";
-        Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-            "check that the source is the right cluster, and that --prefix is right; only then, delete the keys: `{}`",
-            self.delete_at_destination(self.options.rewrite.to(), "--prefix")
-        )))
-    }
-
-    /// Renders a `del` command with the destination's connection flags; the running command's own
-    /// flags select the source. Always includes `--endpoints`, because a context may have none, and
-    /// an environment variable would then select the source.
-    fn delete_at_destination(&self, key: &[u8], options: &'static str) -> String {
-        let command = Suggestion::on_cluster("--endpoints").without_endpoints();
-        let command = command.arg(self.destination.endpoint_list());
-        let command = command.words("del").operand(key).words(options);
-        command.render(&self.destination.destination_flags())
-    }
-
-    /// Reports the key that would be empty at the destination, if it exists.
-    async fn report_emptied_key(&self) -> Result<()> {
-        if let Some(key) = self.options.rewrite.emptied_key()
-            && self.count_source(KeyRange::single(key)).await?.count > 0
-        {
-            self.report_left_out(key);
-        }
-        Ok(())
+        self.report_restored_source()
     }
 
     /// Warns once that mirrored copies of leased keys do not expire.
-    pub fn warn_of_leases(&self, keys: u64) {
+    fn warn_of_leases(&self, keys: u64) {
         if keys > 0 && !self.stats.has_warned_of_leases.swap(true, Ordering::Relaxed) {
             self.reporter.warn(&format!(
                 "keys without their lease at the destination: {keys}; they do not expire there unless the mirror is running"
@@ -356,16 +226,6 @@ impl ContinuousMirror {
         // lower one.
         self.stats.update(|stats| stats.source_revision = position.revision);
         Ok(position)
-    }
-
-    async fn count_source(&self, keys: KeyRange) -> Result<PbRangeResponse> {
-        let request = GetRequest { count_only: true, ..GetRequest::of(keys.for_reading()) };
-        let read = retry_unreachable(&self.source, self.options.retry_policy, async || {
-            let mut kv = self.source.with_command_timeout().kv().await?;
-            let options = Some(request.options());
-            Ok(kv.get(request.range.key(), options).await?.0)
-        });
-        read.await.map_err(|error| error.about("querying the source"))
     }
 
     fn comparison(&self, delete: Delete, activity: &str) -> Comparison<'_> {

@@ -1,0 +1,207 @@
+//! What previews and prompts report beyond the changed keys.
+
+use super::Site;
+use crate::support::{Cluster, Finished, Member, Running, newest, put, run, tool, wait_for, words};
+
+const MIRROR: &str = "mirror DESTINATION --prefix @src/ --dest-prefix @dst/";
+
+#[track_caller]
+fn assert_reports(finished: &Finished, text: &str) {
+    assert!(finished.stderr_text().contains(text), "{text}: {finished}");
+}
+
+#[test]
+fn put_shows_the_new_lease_of_a_ttl_and_the_loss_of_a_lease() {
+    let site = Site::new("ttl/", true);
+    let renewed = site.run("put @src/a 1 --ttl 30m --dry-run").expect(0);
+    assert_eq!(renewed.stdout_text(), site.expand("~ @src/a\n    lease: LEASE -> new\n"));
+    assert_reports(&renewed, "expires after 1800 s");
+
+    let permanent = site.run("put @src/a 2 --dry-run").expect(0);
+    assert_eq!(permanent.stdout_text(), "~ ttl/src/a\n    -1\n    +2\n");
+    assert_reports(&permanent, "warning: 1 key ('ttl/src/a') would be left without a lease");
+}
+
+#[test]
+fn missing_lease_is_a_warning() {
+    let site = Site::new("missing/", true);
+    site.prepare("export keys.jsonl --prefix @src/; lease revoke LEASE");
+    for (line, code) in [("put @a 1 --lease LEASE", 4), ("import keys.jsonl --leases keep", 1)] {
+        let preview = site.run(&format!("{line} --dry-run")).expect(0);
+        assert_reports(&preview, &site.expand("warning: the lease LEASE does not exist"));
+        site.run(line).expect(code);
+    }
+
+    let granting = site.run("import keys.jsonl --leases keep --lease-ttl 1h --dry-run").expect(0);
+    assert!(!granting.stderr_text().contains("warning"), "{granting}");
+    let dropping = site.run("import keys.jsonl --dry-run").expect(0);
+    assert_reports(&dropping, "the leases of 2 keys in keys.jsonl are not imported");
+}
+
+#[test]
+fn import_names_the_file_that_wins() {
+    let site = Site::new("files/", false);
+    site.write("base.yaml", "files: {db: localhost, port: 1}\n");
+    site.write("prod.yaml", "files: {db: internal}\n");
+    for (flags, winner, value) in
+        [("--if-absent", "earlier", "localhost"), ("", "later", "internal")]
+    {
+        let line = format!("import base.yaml prod.yaml {flags}");
+        let note = format!("note: several files have 1 key ('files/db'): the {winner} file wins");
+        assert_reports(&site.run(&format!("{line} --dry-run")).expect(0), &note);
+        assert!(!site.run(&line).expect(0).stderr_text().contains("note"));
+        assert_eq!(site.run("get @db --raw").stdout_text(), value);
+    }
+}
+
+#[test]
+fn import_says_that_a_bad_line_stops_all_writes() {
+    let site = Site::new("bad/", false);
+    site.write("keys.jsonl", "{\"key\":\"@a\",\"value\":\"1\"}\n{\"key\":\"\",\"value\":\"2\"}\n");
+    let note = "the import would write nothing";
+    assert_reports(&site.run("import keys.jsonl --dry-run").expect(1), note);
+    assert_reports(&site.run("import keys.jsonl").expect(1), "nothing was sent");
+    let going_on = site.run("import keys.jsonl --keep-going --dry-run").expect(1);
+    assert!(!going_on.stderr_text().contains(note), "{going_on}");
+}
+
+#[test]
+fn import_of_a_stream_warns_of_another_cluster() {
+    let site = Site::new("stream/", false);
+    let export = site.run("export --prefix @src/ --endpoints DESTINATION").expect(0).stdout;
+    let import =
+        |flags| site.tool(&format!("import - --if-unchanged {flags}")).stdin(&*export).run();
+    assert_reports(&import("--dry-run"), "warning: the import would fail: --if-unchanged cannot");
+    import("").expect(2);
+}
+
+#[test]
+fn warnings_come_before_the_prompt() {
+    let site = Site::new("prompt/", true);
+    site.write("tree.yaml", "prompt: {dst: {b: 1, c: 1}, other: 1}\n");
+    site.prepare("put @src/c 5 --lease LEASE; put @src/d 5");
+    let before = site.keys();
+    let mirror = format!("{MIRROR} --once");
+    #[rustfmt::skip]
+    let cases = [
+        ("copy @src/ @dst/ --to DESTINATION", "Overwrite 3 keys?", "without their lease in the other"),
+        ("copy @src/ @dst/", "Overwrite 3 keys?", "begin to expire"),
+        ("rename @src/ @dst/ --overwrite", "Rename 4 keys, overwriting 3?", "begin to expire"),
+        ("import tree.yaml --prefix @dst/", "Overwrite 2 keys?", "--prefix leaves out 1 key"),
+        ("revert @src/ --prefix --rev REVISION", "Write 2 keys?", "never expire"),
+        (&mirror, "Overwrite 3 keys at the destination?", "without their lease at the destination"),
+    ];
+    for (line, prompt, warning) in cases {
+        let shown = site.before_prompt(line, prompt);
+        assert!(shown.contains(warning), "{line}: {shown}");
+    }
+    assert_eq!(site.keys(), before);
+}
+
+#[test]
+fn mirror_questions_its_direction_in_a_preview_and_before_the_prompt() {
+    let site = Site::new("back/", false);
+    site.prepare(&format!("{MIRROR} --once; put @src/new 1"));
+    let source = &site.clusters[0].endpoints[0];
+    let back = format!(
+        "mirror {source} --endpoints DESTINATION --prefix @dst/ --dest-prefix @src/ --once --prune"
+    );
+
+    let question = "is this the right direction?";
+    assert_reports(&site.run(&format!("{back} --dry-run")).expect(0), question);
+    let shown = site.before_prompt(&back, "Delete 1 key that only the destination has?");
+    assert!(shown.contains(question), "{shown}");
+    assert_eq!(site.run(&back).expect(0).stderr_text().matches(question).count(), 1);
+}
+
+#[test]
+fn mirror_reads_its_checkpoint_file_without_a_lock() {
+    let site = Site::new("lock/", false);
+    let mirror = format!("{MIRROR} --checkpoint-file checkpoint.json");
+    site.run(&format!("{mirror} --dry-run")).expect(0);
+    assert_eq!(site.folder.path().read_dir().unwrap().count(), 0);
+
+    let mut running = Running::start(site.tool(&mirror));
+    running.wait_for_stderr("are copied");
+    let beside = site.run(&format!("{mirror} --dry-run")).expect(0);
+    assert!(!beside.stderr_text().contains("warning"), "{beside}");
+}
+
+#[test]
+fn mirror_warns_of_a_checkpoint_that_its_run_refuses() {
+    let site = Site::new("refused/", false);
+    site.write("text", "no checkpoint");
+    for (flag, code) in [("file text", 2), ("file .", 2), ("key @src/a", 5)] {
+        let mirror = format!("{MIRROR} --once --checkpoint-{flag}");
+        let preview = site.run(&format!("{mirror} --dry-run")).expect(0);
+        assert_reports(&preview, "warning: the mirror would not start");
+        site.run(&mirror).expect(code);
+    }
+}
+
+#[test]
+fn mirror_that_is_refused_for_an_empty_source_leaves_no_checkpoint() {
+    let site = Site::new("empty/", false);
+    let empty = Cluster::start(&newest(), 1, &[]);
+    for checkpoint in ["--checkpoint-file checkpoint.json", ""] {
+        let mirror = format!("{MIRROR} --once --prune {checkpoint}");
+        let refused = site.run(&format!("{mirror} --endpoints {}", empty.endpoints[0]));
+        assert_reports(&refused.expect(5), "the source has no keys");
+        site.run(&mirror).expect(0);
+    }
+}
+
+#[test]
+#[ignore = "slow: restarts a member"]
+fn mirror_announces_no_deletions_after_a_restore_of_its_source() {
+    let destination = Cluster::start(&newest(), 1, &[]);
+    let mut source = Member::start(&newest(), &[]);
+    let mirror = |source: &Member, flags: &str| {
+        let line = format!("mirror {} --prefix k/ --once {flags}", destination.endpoints[0]);
+        source.tool(words(&line)).run()
+    };
+    source.tool(words("put k/a 1")).run().expect(0);
+    mirror(&source, "").expect(0);
+    // The new timeline has the key at the checkpoint's revision, too, but with another value.
+    source.restart_empty();
+    for line in ["put k/a 2", "put k/b 2", "del k/a"] {
+        source.tool(words(line)).run().expect(0);
+    }
+
+    assert_reports(&mirror(&source, "--prune --dry-run").expect(0), "would not start");
+    mirror(&source, "--prune").expect(5);
+    assert_eq!(mirror(&source, "--dry-run -o json").expect(0).json()["deletes"], 0);
+    mirror(&source, "").expect(0);
+    run(&destination, "get k/a --exit-code").expect(0);
+}
+
+#[test]
+fn check_of_a_rename_is_not_charged_for_its_values() {
+    let quota = 1_200_000;
+    let flag = format!("--etcd-arg=--quota-backend-bytes={quota}");
+    let cluster = Cluster::start(&newest(), 1, &[&flag]);
+    put(&cluster, "app/a", &"v".repeat(700_000));
+    wait_for("the value in the database", || {
+        let status = run(&cluster, "endpoint status -w json").expect(0).json();
+        status[0]["Status"]["dbSize"].as_u64().unwrap() > 700_000
+    });
+
+    run(&cluster, "rename app/ new/ --dry-run").expect(0);
+    put(&cluster, "small", "v");
+    assert_reports(&run(&cluster, "rename app/ new/"), "space");
+}
+
+#[test]
+fn rename_that_is_too_large_fails_its_preview() {
+    let cluster = Cluster::start(&newest(), 1, &["--etcd-arg=--max-request-bytes=100000"]);
+    for (prefix, size, code) in [("fits/", 49_000, 0), ("exceeds/", 51_000, 1)] {
+        for key in ["a", "b"] {
+            put(&cluster, &format!("{prefix}{key}"), &"v".repeat(size));
+        }
+        for flags in ["--dry-run", ""] {
+            let line = format!("rename {prefix} new/{prefix} {flags}");
+            let renamed = tool(&cluster, words(&line)).run().expect(code);
+            assert_eq!(renamed.stderr_text().contains("--batched"), code != 0, "{renamed}");
+        }
+    }
+}

@@ -168,6 +168,11 @@ fn resolve_and_run(
         .on_terminal(terminals.stderr)
         .structured(style.structured);
     warn_of_line(style, &reporter);
+    if called_as.is_native()
+        && let Some(warning) = settings.warning_for_child(cli.command.child(), &process.environment)
+    {
+        reporter.warn_always(&warning);
+    }
 
     if let Err(error) =
         reach_cluster(&cli.command, called_as, &mut settings, &process.environment, &reporter)
@@ -220,6 +225,7 @@ fn run_command(
     let outcome = ready.and_then(|()| block_on(cli.command.run(context, printer)));
     printer.conclude(outcome).map_err(|error| {
         let has_user = context.settings().connection.identity.is_some();
+        let error = context.settings().blame_variables(error, context.environment());
         other_members::add_hint(for_failure(cli, error, has_user), &cli.command, context)
     })
 }

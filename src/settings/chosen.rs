@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf, is_separator};
 
 use etcdtool_client::{PasswordCommand, Via, path_on_host};
 
-use super::config::{Entry, NamedContext};
+use super::config::{Entry, NamedContext, in_home};
 use super::origin::{Origin, Rank};
 use super::table::{Kind, Setting, setting_named};
 use super::values;
@@ -86,9 +86,7 @@ impl Chosen {
     /// Resolves a path from the config file: relative to the file's folder, or to the home folder
     /// if it starts with `~/`.
     fn path(&self, text: &str) -> String {
-        let in_home = text.strip_prefix('~');
-        let in_home = in_home.and_then(|rest| rest.strip_prefix(is_separator));
-        let path = match (in_home, &self.home) {
+        let path = match (in_home(text), &self.home) {
             (Some(rest), Some(home)) => home.join(rest),
             _ => self.file.with_file_name("").join(text),
         };

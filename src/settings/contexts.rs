@@ -8,10 +8,11 @@ use etcdtool_client::base::exit;
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::golang::list;
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::{Endpoint, Error, ProtectedContexts, Protection, Result, Via};
+use etcdtool_client::{Discovery, Endpoint, Error, ProtectedContexts, Protection, Result, Via};
 
 use super::chosen::{Chosen, implied_endpoint, own_via};
 use super::config::{self, ConfigFile, NamedContext};
+use super::domain::Domain;
 use super::merge::{Values, given};
 use super::options::GlobalOptions;
 use super::origin::{Origin, Rank};
@@ -33,6 +34,8 @@ pub struct Contexts {
     current: Option<Origin>,
     /// The protected contexts with their endpoints and their tunnel.
     protected: Vec<(String, Vec<Endpoint>, Option<Via>)>,
+    /// The protected contexts that have `discovery-srv`.
+    protected_domains: Vec<(String, Domain)>,
 }
 
 impl Contexts {
@@ -75,10 +78,14 @@ impl Contexts {
             None => ConfigFile::empty(&path),
         };
 
-        let protected = file.config.contexts.iter().filter(|it| it.is_protected());
-        contexts.protected = protected
-            .map(|context| (context.name.clone(), own_endpoints(context), own_via(context)))
-            .collect();
+        for context in file.config.contexts.iter().filter(|it| it.is_protected()) {
+            let name = &context.name;
+            contexts.protected.push((name.clone(), own_endpoints(context), own_via(context)));
+            if let Some(domain) = context.text("discovery-srv") {
+                let domain = Domain::new(&domain, context.text("discovery-srv-name").as_deref());
+                contexts.protected_domains.push((name.clone(), domain));
+            }
+        }
 
         let context = match (&name, &file.config.current) {
             (Some(name), _) if name.is_empty() => None,
@@ -93,8 +100,15 @@ impl Contexts {
         contexts.chosen = context.map(|context| context.name.clone());
         contexts.check_confirmation(options)?;
 
+        let is_elsewhere = context.is_some_and(|it| is_elsewhere(it, rank, options, environment));
+        if is_elsewhere && name.is_none() && is_playground(options, environment) {
+            // The current context has nothing to do with a playground, and its warnings would
+            // advise running the command on the context's cluster.
+            return Ok((Self { chosen: None, current: None, ..contexts }, None));
+        }
+
         let chosen = context.map(|context| Chosen {
-            is_elsewhere: is_elsewhere(context, rank, options, environment),
+            is_elsewhere,
             has_other_tunnel: has_other_tunnel(context, rank, options, environment),
             context: context.clone(),
             file: path,
@@ -176,6 +190,19 @@ impl Contexts {
         })
     }
 
+    /// The protection of the context that has the same SRV records, if there is one.
+    pub(super) fn protecting_domain(
+        &self,
+        discovery: &Discovery,
+        confirmed: Option<&String>,
+    ) -> Option<Arc<ProtectedContexts>> {
+        let domain = Domain::of_discovery(discovery);
+        let (name, _) = self.protected_domains.iter().find(|(_, own)| *own == domain)?;
+        let given = Some(discovery.domain.clone());
+        let protection = Protection::new(name.clone(), given, confirmed.cloned());
+        Some(Arc::new(ProtectedContexts::in_use(protection)))
+    }
+
     /// `--confirm-context` must name the context in use or a protected one.
     fn check_confirmation(&self, options: &GlobalOptions) -> Result<()> {
         let Some(confirmed) = &options.confirm_context else {
@@ -218,6 +245,20 @@ fn own_endpoints(context: &NamedContext) -> Vec<Endpoint> {
         .chain(implied_endpoint(context))
         .filter_map(|text| Endpoint::parse(text, is_secure).ok())
         .collect()
+}
+
+/// Whether the given endpoints all belong to the playground in which this command runs.
+fn is_playground(options: &GlobalOptions, environment: &Environment) -> bool {
+    let given = |name| given(setting_named(name)?, options, environment);
+    let (Some(playground), Some((endpoints, _)), None) =
+        (environment.playground_endpoints(), given("endpoints"), given("discovery-srv"))
+    else {
+        return false;
+    };
+
+    let address = |text: &String| Some(Endpoint::parse(text.trim(), false).ok()?.address().clone());
+    let own: Vec<_> = list::items(playground).iter().filter_map(address).collect();
+    list::items(&endpoints).iter().all(|text| address(text).is_some_and(|it| own.contains(&it)))
 }
 
 /// Whether a flag or variable that outranks the context replaces or disables the context's tunnel.

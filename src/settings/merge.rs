@@ -112,7 +112,7 @@ impl<'a> Values<'a> {
         Some(value.as_str()).filter(|value| !value.is_empty())
     }
 
-    fn text_or_default(&self, name: &str) -> &str {
+    pub(super) fn text_or_default(&self, name: &str) -> &str {
         let default = || table::setting_named(name).map_or("", |setting| setting.default);
         self.text(name).unwrap_or_else(default)
     }

@@ -7,11 +7,13 @@ pub mod context;
 mod contexts;
 mod debug;
 mod destination;
+mod domain;
 mod identity;
 mod merge;
 mod misspelled;
 pub mod options;
 mod origin;
+mod other_cluster;
 mod suggested;
 pub mod table;
 mod values;
@@ -158,7 +160,15 @@ impl Settings {
                 let protection = Protection::new(own.name().to_owned(), given, confirmed.clone());
                 Some(Arc::new(ProtectedContexts::in_use(protection)))
             }
-            None => contexts.protected(confirmed.as_ref(), values.via().as_ref()),
+            None => {
+                let by_domain = match (&connection.discovery, values.origin("discovery-srv")) {
+                    (Some(given), Origin::Flag(_) | Origin::Variable(_)) => {
+                        contexts.protecting_domain(given, confirmed.as_ref())
+                    }
+                    _ => None,
+                };
+                by_domain.or_else(|| contexts.protected(confirmed.as_ref(), values.via().as_ref()))
+            }
         };
 
         let (warnings, visible_secrets) = if mode.is_native() {

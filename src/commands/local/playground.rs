@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::{Args, ValueHint};
-use etcdtool_client::base::env::Environment;
+use etcdtool_client::base::env::{Environment, PLAYGROUND_ENDPOINTS};
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::process::{self, Signals};
 use etcdtool_client::base::{Outcome, Reporter, shell_word};
@@ -30,7 +30,7 @@ Examples:
 /// Start a local cluster of real etcd members
 ///
 /// It runs until Ctrl-C, or until COMMAND ends, which gets ETCDTOOL_* and ETCDCTL_* variables for
-/// the cluster. `kill $PLAYGROUND_M3_PID` stops the member m3; the others keep running. Members
+/// the cluster; the current context does not apply to it. `kill $PLAYGROUND_M3_PID` stops the member m3; the others keep running. Members
 /// listen on 127.0.0.1 only. There, every user of the machine can connect, unless --tls or --auth
 /// is given.
 #[derive(Args, Clone, Debug)]
@@ -184,6 +184,10 @@ impl Output for PlaygroundOutput {
         }
         for (name, value) in &self.environment {
             writeln!(out, "export {name}={}", shell_word(value))?;
+        }
+        if out.audience().is_person() {
+            let endpoints = self.endpoints.join(",");
+            writeln!(out, "export {PLAYGROUND_ENDPOINTS}={}", shell_word(&endpoints))?;
         }
         if out.audience().is_person() && self.members.len() > 1 {
             for StartedMember { name, pid, .. } in &self.members {

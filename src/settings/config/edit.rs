@@ -8,7 +8,7 @@ use etcdtool_client::base::files::{Draft, behind_links, open_private};
 use etcdtool_client::{Error, Result};
 use toml_edit::{DocumentMut, InlineTable, Item, TableLike, Value as TomlValue};
 
-use super::file::{ConfigFile, mistaken, text_of};
+use super::file::{ConfigFile, is_null_device, mistaken, text_of};
 use super::parse::{parse, text_to_toml};
 use super::{CONTEXTS, CURRENT_CONTEXT};
 use crate::settings::table::Setting;
@@ -24,6 +24,12 @@ pub struct Editor {
 /// Changes or creates the file at `path`. Holds a lock, so that other processes calling this
 /// function wait.
 pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<T>) -> Result<T> {
+    // As root, the new file would replace the device.
+    if is_null_device(path) {
+        let error = Error::usage(format!("cannot store contexts in {}", path.display()));
+        return Err(error.hint("choose another file with --config or ETCDTOOL_CONFIG"));
+    }
+
     // Write to the link's target, so that a symbolic link is not replaced.
     let path = &behind_links(path).map_err(|error| unwritable(path, &error))?;
     let folder = path.parent().unwrap_or(Path::new(""));
@@ -33,9 +39,10 @@ pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<
         let before = ConfigFile::read(path)?.unwrap_or_else(|| ConfigFile::empty(path));
         let document = before.text.parse::<DocumentMut>();
         let document = document.map_err(|error| Error::failed(error.message()))?;
+        let unchanged = document.to_string();
         let mut editor = Editor { document };
         let answer = change(&before, &mut editor)?;
-        let after = editor.document.to_string();
+        let after = with_top_comments(&unchanged, editor.document.to_string());
         parse(&after).map_err(|mistake| mistaken(path, &mistake))?;
         if after == before.text {
             return Ok(answer);
@@ -48,6 +55,33 @@ pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<
         }
     }
     Err(Error::failed(format!("{} keeps changing: nothing was written", path.display())))
+}
+
+/// Keeps the comments at the top of the file. toml_edit attaches them to the first key or table, so
+/// they would be removed with that item, or move down with it.
+fn with_top_comments(before: &str, after: String) -> String {
+    let mut comments = String::new();
+    let mut header = String::new();
+    for line in before.split_inclusive('\n') {
+        let is_blank = line.trim().is_empty();
+        if !is_blank && !line.trim_start().starts_with('#') {
+            break;
+        }
+        comments += line;
+        // Comments that a blank line follows are about the file, and later ones about the item.
+        if is_blank && comments.contains('#') {
+            header.clone_from(&comments);
+        }
+    }
+
+    if !header.is_empty() && !after.starts_with(&header) {
+        return format!("{header}{}", after.replacen(&header, "\n", 1).trim_start());
+    }
+    // Without a blank line, the comments may be about either, so keep them.
+    if header.is_empty() && comments.contains('#') && !after.contains(&comments) {
+        return format!("{comments}\n{}", after.trim_start());
+    }
+    after
 }
 
 fn make_folder(folder: &Path) -> std::io::Result<()> {

@@ -2,7 +2,7 @@
 
 use std::fs::File;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::{Path, PathBuf, is_separator};
 
 use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::error::Stage;
@@ -90,6 +90,9 @@ pub(super) fn text_of(path: &Path) -> Result<Option<String>> {
         let message = format!("cannot read the config file {shown}");
         Error::usage(message).cause(Stage::Settings, None, reason)
     };
+    if is_null_device(path) {
+        return Ok(Some(String::new()));
+    }
     let file = match File::open(path) {
         Ok(file) => file,
         Err(error) => match error.kind() {
@@ -113,6 +116,18 @@ pub(super) fn text_of(path: &Path) -> Result<Option<String>> {
     saved.text().map(Some)
 }
 
+/// Whether the path leads to `/dev/null`, which scripts name in order to use no config file.
+pub(super) fn is_null_device(path: &Path) -> bool {
+    // Look at the type first, because resolving each file's path would slow down every command.
+    path.metadata().is_ok_and(|found| !found.is_file())
+        && path.canonicalize().is_ok_and(|path| path == Path::new("/dev/null"))
+}
+
+/// The rest of a path in the config file that begins with `~/`.
+pub fn in_home(path: &str) -> Option<&str> {
+    path.strip_prefix('~')?.strip_prefix(is_separator)
+}
+
 /// Whether this user cannot enter a directory on the way to the file, so that it is unknown whether
 /// the file exists.
 pub fn is_out_of_reach(path: &Path) -> bool {
@@ -124,7 +139,7 @@ pub fn is_out_of_reach(path: &Path) -> bool {
 /// their own server. ssh applies the same rules to its config file.
 #[cfg(unix)]
 fn check_owner(path: &Path, file: &File) -> Result<()> {
-    use std::os::unix::fs::MetadataExt;
+    use std::os::unix::fs::{FileTypeExt, MetadataExt};
     let shown = shown_name(path);
     let refused = |reason: &str| {
         let message = format!("the config file {shown} is not used");
@@ -133,6 +148,10 @@ fn check_owner(path: &Path, file: &File) -> Result<()> {
     let metadata = file.metadata().map_err(|error| refused(&error.to_string()))?;
     if metadata.is_dir() {
         return Err(refused("it is a directory"));
+    }
+    // The advice below would change a device that the whole system uses.
+    if metadata.file_type().is_char_device() && metadata.mode() & 0o022 != 0 {
+        return Err(refused("it is a device"));
     }
     let user = rustix::process::geteuid().as_raw();
     if metadata.uid() != user && metadata.uid() != 0 {

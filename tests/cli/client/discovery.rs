@@ -4,7 +4,7 @@ mod name_server;
 
 use self::name_server::{NameServer, srv};
 use crate::support::{
-    Authority, Cluster, NAMES, Program, Servers, TlsMember, certificate, folder, newest,
+    Authority, Cluster, NAMES, Program, Servers, TlsMember, certificate, file, folder, newest,
     offline_line, run, stderr_of, tool, tool_as, words,
 };
 
@@ -57,6 +57,33 @@ fn context_of_a_second_cluster_is_discovered() {
         program.run().expect(0);
     }
     assert_eq!(run(server, "get near/a --raw").expect(0).stdout, b"1");
+}
+
+#[test]
+fn protected_context_protects_its_domain() {
+    let server = SERVERS.newest();
+    let records = || vec![srv(0, 0, port(server), "localhost")];
+    let names = NameServer::start(&[
+        ("_etcd-client._tcp.shop.test", records()),
+        ("_etcd-client-blue._tcp.shop.test", records()),
+    ]);
+    let text = "current-context = 'prod'\n[contexts.prod]\ndiscovery-srv = 'shop.test'\nprotected = true\n";
+    let config = file("discovery-protected.toml", text);
+    let put = |flags: &str| {
+        discover(&names, &format!("put protected v {flags}")).env("ETCDTOOL_CONFIG", &config)
+    };
+
+    for program in [
+        put("-d shop.test"),
+        put("-d shop.test. --context ''"),
+        put("").env("ETCDCTL_DISCOVERY_SRV", "shop.test"),
+    ] {
+        assert!(stderr_of(program, 2).contains("the context prod is protected"));
+    }
+    assert_eq!(run(server, "get protected").expect(0).stdout_text(), "");
+
+    put("-d shop.test --confirm-context prod").run().expect(0);
+    put("-d shop.test --discovery-srv-name blue").run().expect(0);
 }
 
 #[test]

@@ -4,6 +4,7 @@ mod changes;
 mod invalid;
 mod passwords;
 mod protected;
+mod several_clusters;
 
 use std::path::PathBuf;
 

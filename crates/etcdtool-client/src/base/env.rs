@@ -77,6 +77,9 @@ pub const LOCK_KEY: &str = "ETCD_LOCK_KEY";
 /// The revision at which that key was created.
 pub const LOCK_REV: &str = "ETCD_LOCK_REV";
 
+/// Set in a playground: the endpoints of its members.
+pub const PLAYGROUND_ENDPOINTS: &str = "PLAYGROUND_ENDPOINTS";
+
 /// The proxy variables, in order of precedence.
 const HTTPS_PROXY: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
 const NO_PROXY: [&str; 2] = ["NO_PROXY", "no_proxy"];
@@ -168,14 +171,13 @@ impl Environment {
         self
     }
 
-    /// The name of the variable that would provide this setting, including variables that this
-    /// command ignores.
-    pub fn for_other_commands(&self, variable: Variable) -> Option<String> {
+    /// Like [`Self::get`], but also finds the variables that this command ignores.
+    pub fn for_other_commands(&self, variable: Variable) -> Option<Found> {
         let all = Self {
             settings: [self.unused.as_slice(), &self.settings].concat(),
             ..Self::new(self.mode, [])
         };
-        Some(all.get(variable)?.name)
+        all.get(variable)
     }
 
     /// Looks up this program's variable first, then etcdctl's. The drop-in reads only etcdctl's.
@@ -224,6 +226,10 @@ impl Environment {
     pub fn of_enclosing_lock(&self, name: &str) -> Option<&str> {
         let (_, value) = find(&self.others, |it| it == name)?;
         Some(value)
+    }
+
+    pub fn playground_endpoints(&self) -> Option<&str> {
+        self.plain(PLAYGROUND_ENDPOINTS)
     }
 
     pub fn is_ci(&self) -> bool {

@@ -4,6 +4,7 @@ use std::ffi::OsString;
 
 use anyhow::{Context, Result};
 use etcdtool_client::base::Reporter;
+use etcdtool_client::base::env::PLAYGROUND_ENDPOINTS;
 use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 
 use super::cluster::Cluster;
@@ -27,6 +28,7 @@ pub async fn run_command(
     for member in cluster.members() {
         command.env(pid_variable(&member.name), member.pid.to_string());
     }
+    command.env(PLAYGROUND_ENDPOINTS, cluster.endpoints().join(","));
     let job = Job::spawn_supervised(command.envs(cluster.environment()), reporter);
     let mut job = job.with_context(|| format!("cannot run {}", program.display()))?;
     let code = job.supervise(signals, OnHangup::Stop).await;

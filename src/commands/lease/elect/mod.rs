@@ -57,7 +57,7 @@ pub struct ElectArgs {
         allow_hyphen_values = true,
         conflicts_with_all = ["listen", "leader", "proclaim"]
     )]
-    exec: Vec<OsString>,
+    pub(crate) exec: Vec<OsString>,
     /// Lease TTL in seconds, or as a duration such as 5m [default: 60]
     #[arg(long, value_name = "TTL", value_parser = ttl_seconds, default_value_t = DEFAULT_TTL, hide_default_value = true)]
     pub(crate) ttl: i64,

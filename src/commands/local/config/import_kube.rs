@@ -24,7 +24,7 @@ use crate::settings::table::setting_named;
 
 const EXAMPLES: &str = "\
 Examples:
-  sudo -E etcdtool config import-kube
+  sudo etcdtool config import-kube
   etcdtool config import-kube prod --via ssh://admin@node1
 
 The flags of the running API server have the endpoints, the certificates and the key prefix. Without
@@ -234,7 +234,7 @@ fn not_one(found: &[EtcdAccess], name: &str, tunnel: Option<&Tunnel>) -> Error {
         let error = Error::new(Kind::NotFound, message);
         return error.hint(message!(
             "run it as root on a control-plane node; for another machine, add --via ssh://NODE, or copy the CA, the certificate and the key from there, then run `{}` with the node's address",
-            Suggestion::on_config("config set").arg(name).words("endpoints=https://10.0.0.1:2379 cacert=ca.crt cert=client.crt key=client.key")
+            Suggestion::on_config("config set").arg(name).words("endpoints=https://10.0.0.1:2379 cacert=/path/ca.crt cert=/path/client.crt key=/path/client.key")
         ));
     }
     let endpoints: Vec<_> =

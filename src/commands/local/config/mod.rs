@@ -5,6 +5,7 @@ pub mod explain;
 pub mod get_contexts;
 pub mod import_env;
 pub mod import_kube;
+mod mistakes;
 pub mod output;
 pub mod set;
 pub mod use_context;
@@ -19,6 +20,7 @@ use etcdtool_client::{Error, Result};
 use crate::output::Printer;
 use crate::settings::config::ConfigFile;
 use crate::settings::context::Context;
+use crate::settings::table::setting_named;
 
 /// Manage contexts: named clusters in a config file
 #[derive(Clone, Debug, Subcommand)]
@@ -87,4 +89,20 @@ fn warn_of_unstored_flags(name: &str, cx: &Context) {
         warning = message!("{}: write settings as KEY=VALUE, as in `{}`", warning, set);
     }
     cx.reporter().warn_always(&warning);
+}
+
+/// Warns if a variable keeps commands from using the `current` context.
+fn warn_of_overriding_variable(current: &str, cx: &Context) {
+    for name in ["context", "endpoints", "discovery-srv", "via"] {
+        let variable = setting_named(name).map(|setting| setting.variable());
+        let Some(found) = variable.and_then(|it| cx.environment().for_other_commands(it)) else {
+            continue;
+        };
+        if name != "context" || found.value != current {
+            return cx.reporter().warn(&format!(
+                "{} has priority over the current context: unset it, or specify the context with --context",
+                found.name
+            ));
+        }
+    }
 }

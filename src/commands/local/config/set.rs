@@ -4,7 +4,7 @@ use etcdtool_client::base::golang::boolean;
 use etcdtool_client::{ApiServer, Error, Result, Via, api_server, current_context};
 
 use super::output::ConfigChangeOutput;
-use super::{file, read, warn_of_unstored_flags};
+use super::{file, mistakes, read, warn_of_unstored_flags};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
@@ -13,7 +13,7 @@ use crate::settings::table::{Setting, setting_named};
 
 const EXAMPLES: &str = "\
 Examples:
-  etcdtool config set prod endpoints=https://a:2379 cacert=ca.pem protected=true
+  etcdtool config set prod endpoints=a:2379 cacert=~/ca.pem protected=true
   etcdtool config set prod user=root password-command='pass show etcd/prod'
   etcdtool config set prod via=ssh://bastion
   etcdtool config set milvus via=kube://milvus/etcd kube-context=staging
@@ -75,6 +75,8 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
         ));
     }
 
+    warn_of_mistakes(name, &settings, cx);
+
     let done = if is_new { "created" } else { "changed" };
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),
@@ -82,6 +84,22 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
         message: format!("the context {name} is {done}"),
     })?;
     Ok(Outcome::DONE)
+}
+
+/// Warns about the context as it is now stored. `settings` are the keys that were set.
+fn warn_of_mistakes(name: &str, settings: &[(&Setting, &str)], cx: &Context) {
+    // The change is saved, so it must not fail now if another process has replaced the file.
+    let Ok(file) = read(cx) else { return };
+    let Ok(context) = file.context(name) else { return };
+
+    for (setting, _) in settings {
+        if let Some(warning) = mistakes::missing_file(setting, context, &file) {
+            cx.reporter().warn(&warning);
+        }
+    }
+    if let Some(warning) = mistakes::unprotected(context) {
+        cx.reporter().warn_always(&warning);
+    }
 }
 
 /// The new values for `kube-context` and `kube-server`. Existing values are kept unless the user

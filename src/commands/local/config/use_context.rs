@@ -2,13 +2,12 @@ use clap::Args;
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 
-use super::file;
 use super::output::ConfigChangeOutput;
+use super::{file, warn_of_overriding_variable};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::edit;
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
-use crate::settings::table::setting_named;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -44,15 +43,7 @@ pub fn run(args: &UseArgs, cx: &Context, printer: &mut Printer) -> Result<Outcom
         format!("the current context is {name}")
     };
 
-    let mut variables = ["context", "endpoints", "via"]
-        .into_iter()
-        .filter_map(|name| Some(setting_named(name)?.variable()));
-    let environment = cx.environment();
-    if let Some(variable) = variables.find_map(|it| environment.for_other_commands(it)) {
-        cx.reporter().warn(&format!(
-            "{variable} has priority over the current context: unset it, or specify the context with --context"
-        ));
-    }
+    warn_of_overriding_variable(name, cx);
 
     printer.print(&ConfigChangeOutput {
         file: FilePath(path),

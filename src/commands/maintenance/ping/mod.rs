@@ -112,6 +112,15 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
 fn warn(pinged: &PingOutput, cx: &Context) {
     let warnings = pinged.endpoints.iter().flat_map(|(endpoint, probed)| probed.warnings(endpoint));
     endpoint::warn(warnings, cx);
+
+    let mut failures = pinged.endpoints.iter().filter_map(|(_, probed)| probed.failure());
+    let is_of_credentials =
+        |step| matches!(step, ConnectionStep::Tls | ConnectionStep::Authentication);
+    if failures.any(|(step, _)| is_of_credentials(step))
+        && let Some(note) = cx.settings().note_on_variables(cx.environment())
+    {
+        cx.reporter().warn_always_once(&note);
+    }
 }
 
 async fn ping(endpoints: &[Endpoint], args: &PingArgs, cx: &Context) -> Result<PingOutput> {

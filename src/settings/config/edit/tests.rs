@@ -112,3 +112,36 @@ fn concurrent_changes_are_kept() {
     let text = fs::read_to_string(path).unwrap();
     assert!(text.contains("# edited") && text.contains("[contexts.a]"), "{text}");
 }
+
+#[test]
+fn comments_at_the_top_outlast_the_first_item() {
+    let edited = |before: &str, change: fn(&mut Editor)| {
+        let folder = folder();
+        let path = folder.path().join("config.toml");
+        fs::write(&path, before).unwrap();
+        private(&path);
+        let changed = edit(&path, |_, editor| {
+            change(editor);
+            Ok(())
+        });
+        changed.unwrap();
+        fs::read_to_string(path).unwrap()
+    };
+    let unset: fn(&mut Editor) = |editor| editor.set_current(None);
+    let delete: fn(&mut Editor) = |editor| editor.remove("a");
+    let select: fn(&mut Editor) = |editor| editor.set_current(Some("a"));
+
+    #[rustfmt::skip]
+    let cases = [
+        ("# top\n\ncurrent-context = 'a'\n\n[contexts.a]\n", unset, "# top\n\n[contexts.a]\n"),
+        ("# top\r\n\r\ncurrent-context = 'a'\r\n[contexts.a]\r\n", unset, "# top\n\n[contexts.a]\n"),
+        ("# top\ncurrent-context = 'a'\n[contexts.a]\n", unset, "# top\n\n[contexts.a]\n"),
+        ("# top\n\n# a\n[contexts.a]\n\n# b\n[contexts.b]\n", delete, "# top\n\n# b\n[contexts.b]\n"),
+        ("# top\n\n[contexts.a]\n", delete, "# top\n\n"),
+        ("# top\n\n[contexts.a]\n", select, "# top\n\ncurrent-context = \"a\"\n\n[contexts.a]\n"),
+        ("# a\n[contexts.a]\n", select, "current-context = \"a\"\n# a\n[contexts.a]\n"),
+    ];
+    for (before, change, after) in cases {
+        assert_eq!(edited(before, change), after, "{before}");
+    }
+}

@@ -6,22 +6,10 @@ use std::ffi::OsString;
 use clap::{ArgMatches, Command as Grammar};
 use etcdtool_client::Result;
 
+use super::groups::has;
+use super::row::Fact;
 use crate::commands::shared::likely_mistake;
 use crate::settings::context::Context;
-
-/// Commands that are read-only by default, so their abbreviations need no confirmation. All others,
-/// including new ones, are guarded.
-#[rustfmt::skip]
-pub(super) const READING: &[&str] = &[
-    "get", "ls", "tree", "browse", "count", "du", "history", "export", "diff", "watch", "wait",
-    "lease list", "lease timetolive",
-    "member list", "upgrade check", "downgrade status", "downgrade validate",
-    "auth status", "auth can-i", "auth who-can", "auth export", "user get", "user list", "role get", "role list",
-    "health", "diagnose", "top", "ping", "endpoint health", "endpoint status", "endpoint hashkv", "alarm list", "space", "hashkv",
-    "check disk", "snapshot status", "snapshot check", "backup list", "backup check", "backup status",
-    "kube get", "kube diff", "kube log", "kube encryption", "kube check", "kube du",
-    "config get-contexts", "config view", "config explain", "completion", "options", "version", "help",
-];
 
 /// A modifying command whose name was abbreviated on the command line.
 #[derive(Debug)]
@@ -48,7 +36,7 @@ impl Abbreviation {
         }
         let name = path.into_iter().map(Grammar::get_name).collect::<Vec<_>>().join(" ");
         let is_set = |flag| matches!(matches.try_get_one::<bool>(flag), Ok(Some(true)));
-        let is_safe = READING.contains(&name.as_str()) || is_set("yes") || is_set("dry_run");
+        let is_safe = has(&name, Fact::Reads) || is_set("yes") || is_set("dry_run");
         let about = command.get_about().map(ToString::to_string);
         (!is_safe).then(|| Self { command: name, about: about.unwrap_or_default() })
     }
@@ -75,17 +63,7 @@ mod tests {
     use etcdtool_client::base::mode::Mode;
 
     use super::*;
-    use crate::cli::{Parsed, command, parse};
-
-    #[test]
-    fn reading_commands_exist() {
-        let root = command();
-        for path in READING {
-            let mut names = path.split(' ');
-            let found = names.try_fold(&root, |parent, name| parent.find_subcommand(name));
-            assert!(found.is_some(), "{path}");
-        }
-    }
+    use crate::cli::{Parsed, parse};
 
     #[test]
     fn only_abbreviated_changes_are_guarded() {

@@ -1,37 +1,20 @@
-//! Command aliases known from docker, gh and shells. They are kept out of the grammar, so that they
-//! neither make an abbreviation ambiguous nor appear in the help.
+//! Finds a command by one of the aliases in its row.
 
 use std::ffi::OsString;
 
 use clap::Command;
 
-/// Each row has the parent command, the aliases separated by spaces, and the real command name.
-#[rustfmt::skip]
-const ALIASES: &[(&str, &str, &str)] = &[
-    ("etcdtool", "list",                 "ls"),
-    ("etcdtool", "rm remove delete",     "del"),
-    ("etcdtool", "cp",                   "copy"),
-    ("etcdtool", "mv",                   "rename"),
-    ("lease",    "ls",                   "list"),
-    ("lease",    "ttl",                  "timetolive"),
-    ("lease",    "rm remove del delete", "revoke"),
-    ("member",   "ls",                   "list"),
-    ("member",   "rm del delete",        "remove"),
-    ("user",     "ls",                   "list"),
-    ("user",     "rm remove",            "delete"),
-    ("role",     "ls",                   "list"),
-    ("role",     "rm remove",            "delete"),
-    ("alarm",    "ls",                   "list"),
-    ("backup",   "ls",                   "list"),
-    ("config",   "rm remove",            "delete"),
-];
+use super::groups::{row_of, rows};
+use super::row::Row;
 
 /// The subcommand that has this alias.
 pub(super) fn aliased<'a>(parent: &'a Command, word: &OsString) -> Option<&'a Command> {
-    let (.., name) = ALIASES.iter().find(|(of, aliases, _)| {
-        *of == parent.get_name() && aliases.split(' ').any(|alias| word == alias)
-    })?;
-    parent.find_subcommand(name)
+    let has_alias = |row: &&Row| row.aliases.iter().any(|alias| word == alias);
+    let row = match parent.get_name() {
+        "etcdtool" => rows().find(has_alias),
+        name => row_of(name)?.subcommands.iter().find(has_alias),
+    };
+    parent.find_subcommand(row?.name)
 }
 
 #[cfg(test)]
@@ -52,9 +35,9 @@ mod tests {
 
     #[test]
     fn alias_is_its_command_in_each_line() {
-        for (parent, aliases, name) in ALIASES {
-            let parent = parent.trim_start_matches("etcdtool");
-            for alias in aliases.split(' ') {
+        let below = rows().flat_map(|row| row.subcommands.iter().map(|it| (row.name, it)));
+        for (parent, Row { name, aliases, .. }) in rows().map(|row| ("", row)).chain(below) {
+            for alias in *aliases {
                 for line in ["{}", "{} 1", "-o json {} 1 2", "{} -h", "{} 1 --dry-run"] {
                     let [typed, full] = [alias, name].map(|word| {
                         let line = line.replace("{}", &format!("{parent} {word}"));

@@ -6,8 +6,9 @@ use std::ffi::OsString;
 use clap::{Args, Command as Grammar};
 use etcdtool_client::base::mode::Mode;
 
-use super::groups::{Entry, GROUPS, OURS_BELOW, Origin, UNLISTED};
+use super::groups::rows;
 use super::placement::{find, first_argument, takes_value};
+use super::row::{Origin, Row};
 use super::yes::with_yes;
 use crate::settings::options::GlobalOptions;
 use crate::settings::table::{self, Setting};
@@ -17,14 +18,14 @@ const OUR_FLAGS: &[&str] = &["config", "confirm_context", "context", "identity",
 
 /// The grammar with all commands.
 pub(super) fn whole(mode: Mode) -> Grammar {
-    root(mode).subcommands(entries(mode).map(|entry| build(entry, mode)))
+    root(mode).subcommands(available(mode).map(|row| build(row, mode)))
 }
 
 /// The grammar with only the command that the line names, or with all commands if it names none.
 pub(super) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
     let root = root(mode);
     match command_in(words, &root, mode) {
-        Some(entry) => root.subcommand(build(entry, mode)),
+        Some(row) => root.subcommand(build(row, mode)),
         None => whole(mode),
     }
 }
@@ -34,8 +35,8 @@ pub(super) fn grammar_for(words: &[OsString], mode: Mode) -> Grammar {
 /// takes longer than running a short command.
 pub(super) fn shortest_for(words: &[OsString], mode: Mode) -> Option<Grammar> {
     let root = root_with(|setting| setting.may_be_in(words), mode);
-    let entry = command_in(words, &root, mode)?;
-    let command = build(entry, mode).mut_subcommands(|below| {
+    let row = command_in(words, &root, mode)?;
+    let command = build(row, mode).mut_subcommands(|below| {
         if may_be_named(&below, words) { below } else { Grammar::new(below.get_name().to_owned()) }
     });
     Some(root.subcommand(command))
@@ -74,22 +75,14 @@ fn root_with(has_flag: impl Fn(&Setting) -> bool, mode: Mode) -> Grammar {
     })
 }
 
-fn entries(mode: Mode) -> impl Iterator<Item = &'static Entry> {
-    GROUPS
-        .iter()
-        .flat_map(|(_, entries)| *entries)
-        .chain(UNLISTED)
-        .filter(move |entry| is_available(entry, mode))
-}
-
-/// Whether the command exists in this mode.
-fn is_available((_, origin, _): &Entry, mode: Mode) -> bool {
-    mode.is_native() || *origin != Origin::Ours
+/// The top-level commands that exist in this mode.
+fn available(mode: Mode) -> impl Iterator<Item = &'static Row> {
+    rows().filter(move |row| mode.is_native() || row.origin != Origin::Ours)
 }
 
 /// The grammar of one command.
-pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
-    let command = with_yes(augment(Grammar::new(name)), name, mode);
+fn build(row: &Row, mode: Mode) -> Grammar {
+    let command = with_yes((row.augment)(Grammar::new(row.name)), row, mode);
     // A command whose arguments conflict with its subcommands can run without a subcommand.
     let is_runnable = command.is_args_conflicts_with_subcommands_set();
     if !command.has_subcommands() || is_runnable {
@@ -104,12 +97,12 @@ pub(super) fn build(&(name, _, augment): &Entry, mode: Mode) -> Grammar {
     let remove = |command: Grammar, ours: &str| {
         command.mut_subcommand(ours, |it| it.name(format!("\0{ours}")).hide(true))
     };
-    let ours = OURS_BELOW.iter().filter(|(parent, ..)| *parent == name);
-    ours.fold(command, |command, (_, ours)| remove(command, ours))
+    let ours = row.subcommands.iter().filter(|below| below.origin == Origin::Ours);
+    ours.fold(command, |command, ours| remove(command, ours.name))
 }
 
 /// Finds the command that a line names, possibly abbreviated. Only top-level flags may precede it.
-fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static Entry> {
+fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static Row> {
     let words = words.get(1..)?;
     let index = first_argument(words, |flag| find(root, flag).map(takes_value))?;
     let (before, rest) = words.split_at_checked(index)?;
@@ -119,30 +112,12 @@ fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static
         return None;
     }
     let word = rest.first()?.to_str()?;
-    if let Some(exact) = entries(mode).find(|(name, ..)| *name == word) {
+    if let Some(exact) = available(mode).find(|row| row.name == word) {
         return Some(exact);
     }
-    let mut candidates = entries(mode).filter(|(name, ..)| name.starts_with(word));
+    let mut candidates = available(mode).filter(|row| row.name.starts_with(word));
     match (candidates.next(), candidates.next()) {
         (Some(only), None) => Some(only),
         _ => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeSet;
-
-    use clap::Subcommand;
-
-    use super::*;
-    use crate::cli::Command;
-
-    #[test]
-    fn every_command_can_be_built_and_run() {
-        let runnable = Command::augment_subcommands(Grammar::new("etcdtool"));
-        let runnable = runnable.get_subcommands().map(Grammar::get_name);
-        let built = entries(Mode::Native).map(|(name, ..)| *name);
-        assert_eq!(built.collect::<BTreeSet<_>>(), runnable.collect());
     }
 }

@@ -8,7 +8,8 @@ use etcdtool_client::base::mode::Mode;
 
 use super::flag_groups::{common, grouped};
 use super::grammar::{grammar_for, root, whole};
-use super::groups::{GROUPS, Origin};
+use super::groups::GROUPS;
+use super::row::Origin;
 use super::placement::{command_first, subcommand};
 use crate::commands::local::help::topics;
 use crate::commands::local::version::version_of_original;
@@ -278,11 +279,11 @@ fn summary(name: &str) -> &'static str {
 fn groups(mode: Mode, styles: &Styles) -> String {
     let heading = styles.get_header();
     let mut list = String::new();
-    for (group, entries) in GROUPS {
-        let commands: String = entries
+    for (group, rows) in GROUPS {
+        let commands: String = rows
             .iter()
-            .filter(|(_, origin, _)| mode.is_native() || *origin == Origin::Both)
-            .map(|(name, ..)| line_of(name, NAME_WIDTH, summary(name), styles))
+            .filter(|row| mode.is_native() || row.origin == Origin::Both)
+            .map(|row| line_of(row.name, NAME_WIDTH, summary(row.name), styles))
             .collect();
         if !commands.is_empty() {
             list += &format!("{heading}{group}:{heading:#}\n{commands}\n");

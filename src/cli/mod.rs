@@ -22,6 +22,7 @@ mod pasted_dash;
 mod placement;
 pub mod process;
 mod respell;
+mod row;
 pub mod run;
 pub mod schema;
 mod snapshot_of_etcdctl;

@@ -33,6 +33,8 @@ use etcdtool_client::base::mode::Mode;
 
 use super::abbreviation::Abbreviation;
 use super::grammar::{grammar_for, shortest_for, whole};
+use super::groups::has;
+use super::row::Fact;
 use super::help::{help_for, version};
 use super::hints::for_wrong_line;
 use super::own_flags::has_own_flag;
@@ -41,7 +43,7 @@ use super::respell::readings;
 use super::{Cli, Command, dropped, help_word, yes};
 use crate::commands::kv::put::PutArgs;
 use crate::commands::shared::line::{
-    explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text, turned_off,
+    command, explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text, turned_off,
 };
 use crate::settings::options::GlobalOptions;
 
@@ -180,7 +182,7 @@ fn parse_line(mut words: Vec<OsString>, mode: Mode, color: bool) -> Parsed {
 }
 
 fn wrong(error: &clap::Error, words: &[OsString], mode: Mode) -> Parsed {
-    let explained = explain(error, words);
+    let explained = explain(error, words, has(&command(error), Fact::Secrets));
     // The drop-in prints no hints.
     if mode.is_native()
         && let Some(hint) = for_wrong_line(error, words, &whole(mode))

@@ -53,7 +53,7 @@ pub(super) fn run(words: &[OsString], process: Process) -> u8 {
                 None => return show_text(process.stdout, &error.to_string()),
             }
         }
-        Err(error) => Err(explain(&error, words)),
+        Err(error) => Err(explain(&error, words, false)),
     };
     etcdctl::finish(outcome, &reporter)
 }

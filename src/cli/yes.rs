@@ -5,19 +5,18 @@
 use clap::{Arg, ArgAction, ArgMatches, Command as Grammar};
 use etcdtool_client::base::mode::Mode;
 
-/// The commands that have a prompt, but no `--yes` among their own arguments. Their help shows the
-/// flag.
-const WITH_PROMPT: &[&str] = &["put", "txn", "auth enable", "backup create"];
+use super::row::{Fact, Row};
 
-/// Adds the flag to the command named `path`, or to its subcommands, where it is missing.
-pub(super) fn with_yes(command: Grammar, path: &str, mode: Mode) -> Grammar {
+/// Adds the flag to the command, or to its subcommands, where it is missing.
+pub(super) fn with_yes(command: Grammar, row: &Row, mode: Mode) -> Grammar {
     if command.has_subcommands() {
-        return command.mut_subcommands(|below| {
-            let path = format!("{path} {}", below.get_name());
-            with_yes(below, &path, mode)
+        return command.mut_subcommands(|below| match row.subcommand(below.get_name()) {
+            Some(row) => with_yes(below, row, mode),
+            None => below,
         });
     }
-    let has_prompt = WITH_PROMPT.contains(&path);
+
+    let has_prompt = row.has(Fact::Prompts);
     let has_flag = command.get_arguments().any(|it| it.get_id() == "yes");
     // The drop-in does not ask about abbreviations, so it refuses the flag as etcdctl does.
     if has_flag || mode.is_drop_in() && !has_prompt {

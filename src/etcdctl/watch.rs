@@ -173,7 +173,7 @@ fn parse(mut words: Vec<OsString>) -> Result<OneWatchArgs> {
     let parsed = line::read_line::<WatchLine>(&mut words, Mode::Etcdctl);
     let line = parsed.map_err(|error| {
         let message = line::etcdctl_message(&error, &words);
-        Failure::usage(message.unwrap_or_else(|| line::reason(&error)))
+        Failure::usage(message.unwrap_or_else(|| line::reason(&error, false)))
     })?;
     Ok(line.args)
 }

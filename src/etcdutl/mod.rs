@@ -50,7 +50,7 @@ pub fn parse(words: &[OsString]) -> std::result::Result<Line, clap::Error> {
 pub fn wrong_line(error: &clap::Error, words: &[OsString]) -> Error {
     let flag = text(error, ContextKind::InvalidArg);
     let flag = flag.and_then(|flag| Some(flag.strip_prefix("--")?.split(' ').next()?.to_owned()));
-    let error = explain(error, words).etcdctl_code(etcdctl::ERROR);
+    let error = explain(error, words, false).etcdctl_code(etcdctl::ERROR);
     let message = match flag {
         Some(flag) if error.etcdctl_text().contains(" were not provided") => {
             format!("required flag(s) \"{flag}\" not set")

@@ -3,11 +3,9 @@
 use clap::{Arg, ValueEnum};
 use clap_complete::engine::{ArgValueCandidates, possible_value_candidates};
 
+use crate::cli::groups::has;
+use crate::cli::row::Fact;
 use crate::settings::options::OutputChoice;
-
-/// The commands whose output is a stream without a table.
-#[rustfmt::skip]
-const STREAMS: &[&str] = &["export", "diff", "mirror", "make-mirror", "lease keep-alive", "elect", "top", "kube diff"];
 
 /// If the argument is `-o`, makes it complete only the formats that this command accepts.
 pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {
@@ -15,9 +13,9 @@ pub(super) fn with_formats(argument: Arg, command: &str) -> Arg {
         return argument;
     }
     let is_accepted = |format: &&OutputChoice| match format {
-        OutputChoice::Table | OutputChoice::Wide => !STREAMS.contains(&command),
-        OutputChoice::Metrics => matches!(command, "health" | "backup status"),
-        OutputChoice::Name => command == "kube get",
+        OutputChoice::Table | OutputChoice::Wide => !has(command, Fact::NoTable),
+        OutputChoice::Metrics => has(command, Fact::Metrics),
+        OutputChoice::Name => has(command, Fact::Names),
         _ => true,
     };
     let formats: Vec<_> = OutputChoice::value_variants()

@@ -9,9 +9,10 @@ use clap::{Arg, Command as Grammar};
 use etcdtool_client::base::{nearest, shell_word};
 
 use super::synonyms::{kind_of, synonyms};
-use crate::cli::abbreviation::READING;
+use crate::cli::groups::has;
+use crate::cli::row::Fact;
 use crate::cli::placement::{find, subcommand, takes_value};
-use crate::commands::shared::line::{is_short, may_be_secret, suggestion, switch_with_value, text};
+use crate::commands::shared::line::{is_short, suggestion, switch_with_value, text};
 
 /// The key under which the suggestion table lists advice for an extra argument.
 const SUPERFLUOUS: &str = "...";
@@ -48,7 +49,7 @@ pub(in crate::cli) fn for_wrong_line(
 
     match error.kind() {
         ErrorKind::UnknownArgument if argument.starts_with('-') => {
-            typed.for_flag(&argument, may_be_secret(error))
+            typed.for_flag(&argument, has(&typed.path, Fact::Secrets))
         }
         ErrorKind::UnknownArgument => typed.for_superfluous(&argument),
         ErrorKind::InvalidSubcommand => {
@@ -191,7 +192,7 @@ impl<'a> Typed<'a> {
         let similar = || self.similar_command(name).map(did_you_mean);
         let elsewhere = || {
             let mut all = commands(self.program);
-            all.retain(|(path, it)| it.get_name() == name && READING.contains(&path.as_str()));
+            all.retain(|(path, it)| it.get_name() == name && has(path, Fact::Reads));
             Some(did_you_mean(listed(&all, "or")?))
         };
         let hint = self.advice(name).or_else(synonym).or_else(similar);
@@ -253,7 +254,7 @@ impl<'a> Typed<'a> {
         let mut all = commands(self.program);
         all.retain(|(path, other)| {
             let has_flag = find(other, flag).is_some_and(|it| !it.is_hide_set());
-            has_flag && (READING.contains(&path.as_str()) || is_namesake(other))
+            has_flag && (has(path, Fact::Reads) || is_namesake(other))
         });
         let mut related = all.clone();
         related.retain(|(path, other)| {

@@ -58,7 +58,7 @@ fn read_watch(words: &[Vec<u8>], cx: &Context) -> Result<Line> {
     let parsed = line::read_line::<WatchLine>(&mut words, Mode::Native);
     let args = parsed
         .map_err(|error| {
-            let reason = line::reason(&error);
+            let reason = line::reason(&error, false);
             Error::usage("invalid watch").cause(Stage::Settings, None, reason)
         })?
         .args;

@@ -175,7 +175,9 @@ fn operations(
         }
 
         let request = Request::parse(line, Mode::Native).map_err(|(_, error)| {
-            let refusal = invalid(&format!("line {}: {}", line.number, line::reason(&error)));
+            let has_value = line::command(&error) == "put";
+            let reason = line::reason(&error, has_value);
+            let refusal = invalid(&format!("line {}: {reason}", line.number));
             match error.kind() {
                 ErrorKind::InvalidSubcommand => refusal.hint(layout_hint(section)),
                 _ => refusal,

@@ -186,7 +186,7 @@ pub(super) fn lacks_value(error: &Error, words: &[String]) -> bool {
 }
 
 /// The command that the error is about, taken from the error's usage line.
-pub(super) fn command(error: &Error) -> String {
+pub fn command(error: &Error) -> String {
     let usage = error.get(ContextKind::Usage).map(ToString::to_string).unwrap_or_default();
     let names: Vec<_> = usage
         .split_whitespace()

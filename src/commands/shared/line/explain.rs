@@ -6,19 +6,16 @@ use std::ffi::OsString;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use etcdtool_client::Error;
 
-use super::etcdctl_errors::{self, command, text};
+use super::etcdctl_errors::{self, text};
 use super::{etcdctl_code, lossy};
 
 /// The longest argument that an error may quote. Longer ones are probably a key or a token.
 const MAX_LENGTH: usize = 40;
-/// Commands whose arguments include values or passwords, so an apparent unknown flag may be part of
-/// a secret.
-const WITH_SECRETS: &[&str] = &["put", "elect", "user add", "user passwd"];
 
-/// Converts a clap error, and adds the usage line as its hint.
-pub fn explain(error: &clap::Error, words: &[OsString]) -> Error {
+/// Converts a clap error, and adds the usage line as its hint. See [`reason`] for `has_secrets`.
+pub fn explain(error: &clap::Error, words: &[OsString], has_secrets: bool) -> Error {
     let words = lossy(words);
-    let message = reason(error);
+    let message = reason(error, has_secrets);
     let native_message = match switch_with_value(error) {
         Some(name) => format!("{name} takes no value other than true or false"),
         None => message.clone(),
@@ -40,13 +37,14 @@ fn usage_hint(error: &clap::Error) -> Option<String> {
     Some(format!("usage: {}", line.strip_prefix("Usage: ")?))
 }
 
-/// The reason for the error, in one line.
-pub fn reason(error: &clap::Error) -> String {
+/// The reason for the error, in one line. `has_secrets` means that the command takes values or
+/// passwords, so that an apparent unknown flag may be a part of one.
+pub fn reason(error: &clap::Error, has_secrets: bool) -> String {
     let argument = text(error, ContextKind::InvalidArg).unwrap_or_default();
     match error.kind() {
         ErrorKind::UnknownArgument if !argument.starts_with('-') => "too many arguments".to_owned(),
         ErrorKind::UnknownArgument
-            if is_short(&argument) && (!may_be_secret(error) || is_in_words(&argument)) =>
+            if is_short(&argument) && (!has_secrets || is_in_words(&argument)) =>
         {
             format!("unknown flag {argument}")
         }
@@ -69,11 +67,6 @@ pub fn switch_with_value(error: &clap::Error) -> Option<String> {
     let argument = text(error, ContextKind::InvalidArg)?;
     let name = argument.strip_suffix("[=<BOOL>]")?;
     (error.kind() == ErrorKind::ValueValidation).then(|| name.to_owned())
-}
-
-/// Whether an unknown flag may be a part of a value or a password.
-pub fn may_be_secret(error: &clap::Error) -> bool {
-    WITH_SECRETS.contains(&command(error).as_str())
 }
 
 /// Whether `flag` looks like one of our long flags, a few lowercase words, and so is unlikely to be

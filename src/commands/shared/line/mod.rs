@@ -21,8 +21,8 @@ use etcdtool_client::base::mode::Mode;
 use crate::settings::options::superfluous_words;
 
 pub use self::cobra::like_cobra;
-pub use self::etcdctl_errors::text;
-pub use self::explain::{explain, is_short, may_be_secret, reason, switch_with_value};
+pub use self::etcdctl_errors::{command, text};
+pub use self::explain::{explain, is_short, reason, switch_with_value};
 pub use self::pasted_dash::dash_warning;
 pub use self::suggestions::suggestion;
 pub use self::values::mark;

@@ -63,6 +63,7 @@ jobs:
           ./etcdtool playground -- sh -ec '
               ./etcdtool put k v
               ./etcdtool get k
+              ./etcdtool watch k --rev 2 -o jsonl | head -n 1
               ./etcdtool member list
               ./etcdtool snapshot save backup.db
               ./etcdtool snapshot status backup.db'

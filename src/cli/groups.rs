@@ -28,8 +28,8 @@ use crate::commands::maintenance::bench::BenchCommand;
 use crate::commands::maintenance::check::CheckCommand;
 use crate::commands::maintenance::diagnose::DiagnoseArgs;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
-use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space};
 use crate::commands::maintenance::top::TopArgs;
+use crate::commands::maintenance::{defrag, endpoint, hashkv, health, migrate, ping, space};
 use crate::commands::watch::{self, wait};
 
 /// The groups of the help. Each is a folder of `commands/`. Commands for the same task stand

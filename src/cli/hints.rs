@@ -5,7 +5,7 @@ mod wrong_line;
 
 pub(super) use self::wrong_line::for_wrong_line;
 use etcdtool_client::Error;
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, ServerError, Subject};
 
 use super::description::Target;
 use super::{Cli, Command};
@@ -44,7 +44,7 @@ pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
 
 /// The hint for an error in the settings, if one of their flags was probably meant as another flag.
 pub(super) fn for_wrong_setting(cli: &Cli, error: &Error) -> Option<&'static str> {
-    if error.summary().contains("password") {
+    if error.is_about(Subject::Credentials) {
         return for_new_password(cli);
     }
     for_output_file(cli).or_else(|| for_raw_value(cli))

@@ -34,16 +34,17 @@ use etcdtool_client::base::mode::Mode;
 use super::abbreviation::Abbreviation;
 use super::grammar::{grammar_for, shortest_for, whole};
 use super::groups::has;
-use super::row::Fact;
 use super::help::{help_for, version};
 use super::hints::for_wrong_line;
 use super::own_flags::has_own_flag;
 use super::placement::command_first;
 use super::respell::readings;
+use super::row::Fact;
 use super::{Cli, Command, dropped, help_word, yes};
 use crate::commands::kv::put::PutArgs;
 use crate::commands::shared::line::{
-    command, explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text, turned_off,
+    command, explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text,
+    turned_off,
 };
 use crate::settings::options::GlobalOptions;
 

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use etcdtool_client::base::error::Subject;
 use etcdtool_client::base::files::shown_password_file;
 use etcdtool_client::base::prompt;
 use etcdtool_client::{Error, Identity, Passphrase, Password, Result, Secret};
@@ -18,6 +19,10 @@ const PASSPHRASES: &[&str] = &["key-passphrase-command", "key-passphrase-file", 
 /// Returns the identity, and the error from reading the context's password file, which matters only
 /// to commands that log in.
 pub(super) fn identity(values: &mut Values) -> Result<(Option<Identity>, Option<Error>)> {
+    resolve(values).map_err(|error| error.with_subject(Subject::Credentials))
+}
+
+fn resolve(values: &mut Values) -> Result<(Option<Identity>, Option<Error>)> {
     let token = strongest(values, TOKENS)?;
     let password = strongest(values, PASSWORDS)?;
     let rank = |name: Option<&str>| name.map(|name| values.rank(name));

@@ -2,7 +2,9 @@
 
 use rustix::process::Signal;
 
-use crate::support::{Program, Running, Servers, in_target, run, signal, words};
+use crate::support::{
+    Program, Running, Servers, in_target, require_namespaces, run, signal, tool, words,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -41,6 +43,18 @@ fn program_below_nohup_ignores_sighup() {
         let (code, _, stderr) = running.signal(Signal::TERM);
         assert_eq!(code, 143, "{stderr}");
     }
+}
+
+/// macOS has no /proc.
+#[test]
+#[ignore = "needs: namespaces"]
+fn lock_below_nohup_ignores_sighup_without_proc() {
+    let hide = "mount -t tmpfs none /proc && exec nohup \"$@\"";
+    let unshare = ["unshare", "-rm", "sh", "-c", hide, "-"];
+    require_namespaces(&unshare);
+    // The job succeeds only if it has inherited the ignored signal.
+    let lock = tool(SERVERS.newest(), words("lock no-proc -- sh -c").chain(["kill -HUP $$"]));
+    lock.started_by(&unshare).run().expect(0);
 }
 
 const SIGNALS_TEST: &str = "nohup::programs_of_the_tests_have_default_signals";

@@ -14,8 +14,8 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::{
-    Cluster, Running, Servers, Terminal, deployments, lines, put, run, scratch, tool, versions,
-    words, write_keys,
+    Cluster, Running, Servers, Terminal, deployments, lines, put, run, scratch, tool,
+    versions_since, words, write_keys,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -192,11 +192,10 @@ fn watch_of_a_compacted_revision_exits_with_1() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn watch_prints_progress_notifications() {
-    for version in versions() {
-        let Some(flag) = version.progress_notify() else {
-            continue;
-        };
+    for version in versions_since(&[3, 5]) {
+        let flag = version.progress_notify();
         let server = Cluster::start(&version, 1, &[flag]);
         let first = put(&server, "progress", "1");
         let line = watch(&server, "watch progress --progress-notify").line();

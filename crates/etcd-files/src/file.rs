@@ -1,4 +1,4 @@
-//! The memory map. This file and `fault.rs` have the only unsafe code.
+//! The memory map. This file and `fault.rs` have this crate's only unsafe code.
 
 use std::fs::{File, TryLockError};
 use std::io::{self, Read, Seek};

@@ -10,8 +10,8 @@ use etcdtool_client::base::{nearest, shell_word};
 
 use super::synonyms::{kind_of, synonyms};
 use crate::cli::groups::has;
-use crate::cli::row::Fact;
 use crate::cli::placement::{find, subcommand, takes_value};
+use crate::cli::row::Fact;
 use crate::commands::shared::line::{is_short, suggestion, switch_with_value, text};
 
 /// The key under which the suggestion table lists advice for an extra argument.

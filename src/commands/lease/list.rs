@@ -21,6 +21,7 @@ const CATCH_UP: Duration = Duration::from_secs(2);
 const EXAMPLES: &str = "\
 Examples:
   etcdtool lease list
+  etcdtool lease list -w simple    # only the IDs, with one request
   etcdtool lease list --empty
   etcdtool lease list --empty | etcdtool lease revoke -";
 

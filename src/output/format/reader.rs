@@ -27,9 +27,21 @@ pub async fn reader_gone() {
     let Ok(stdout) = stdout.and_then(Sender::from_owned_fd_unchecked) else {
         return std::future::pending().await;
     };
-    if stdout.ready(Interest::ERROR).await.is_err() {
-        std::future::pending().await
+
+    // For a pipe without a reader, epoll reports an error, and kqueue that writing is closed.
+    let interest = if cfg!(target_os = "linux") {
+        Interest::ERROR
+    } else {
+        Interest::ERROR | Interest::WRITABLE
+    };
+    while let Ok(ready) = stdout.ready(interest).await {
+        if ready.is_error() || ready.is_write_closed() {
+            return;
+        }
+        // The pipe is only writable. Clear that state, so that the next call waits for a new event.
+        let _ = stdout.try_io(|| Err::<(), _>(std::io::ErrorKind::WouldBlock.into()));
     }
+    std::future::pending().await
 }
 
 /// Waits for ever: this system does not report a closed reader.

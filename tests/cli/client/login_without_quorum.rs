@@ -1,7 +1,7 @@
 //! A member without a leader refuses a login, which shows nothing about the other members.
 
 use crate::support::{
-    Members, Running, in_parallel, metric, newest, offline_line, stderr_of, wait_for, words,
+    Members, Running, both, in_parallel, metric, newest, offline_line, stderr_of, wait_for, words,
 };
 
 #[test]
@@ -36,6 +36,15 @@ fn failed_login_gets_a_cautious_verdict_and_hints_that_work() {
         assert!(!stderr.contains("--cluster") && !stderr.contains("--consistency"), "{stderr}");
         assert_eq!(stderr.contains("data directory"), line.starts_with("snapshot"), "{stderr}");
     });
+
+    let with_all =
+        |line: &str| as_root(line).env("ETCDTOOL_ENDPOINTS", members.client_urls.join(","));
+    let (health, status) =
+        both(|| with_all("health --sample 0").run(), || with_all("endpoint status").run());
+    let dead = format!("{} is unreachable", members.client_urls[1]);
+    assert!(health.stdout_text().contains(&dead), "{health}");
+    assert!(status.stderr_text().contains("start the members that are down"), "{status}");
+    assert!(!status.stderr_text().contains("endpoint status"), "{status}");
 
     let mut put = Running::start(as_root("put k v --wait-for-server 100s"));
     put.wait_for_stderr("waiting for a server: the member has no leader");

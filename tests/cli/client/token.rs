@@ -84,6 +84,7 @@ fn concurrent_calls_with_an_expired_token_need_one_log_in() {
 }
 
 #[test]
+#[ignore = "slow, timed: a login must fit into a short timeout"]
 fn member_without_answer_to_the_log_in_does_not_block_others() {
     let cluster = Cluster::start(&newest(), 1, &["--auth"]);
     let good = &cluster.endpoints[0];

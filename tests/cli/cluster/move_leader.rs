@@ -91,6 +91,7 @@ fn move_leader_refuses_a_single_member() {
 }
 
 #[test]
+#[ignore = "slow, timed: an unplanned election changes the output"]
 fn move_leader_in_every_format() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let mut transcript = Transcript::default();

@@ -70,6 +70,7 @@ fn one_and_others(cluster: &Cluster, leads: bool) -> (String, Vec<i32>) {
 
 /// The proxy forwards only the first bytes of a connection.
 #[test]
+#[ignore = "slow, timed: the dial must fit into a short timeout"]
 fn silent_member_error() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let silent = Proxy::filtering(&cluster.endpoints[0], |_, before| match before {

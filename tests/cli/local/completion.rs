@@ -378,6 +378,9 @@ fn commands_flags_and_values_are_candidates() {
     assert_eq!(complete("etcdtool get --order=a"), ["--order=ascend"]);
     assert_eq!(complete("etcdtool get -o js"), ["json", "jsonl"]);
     assert_eq!(complete("etcdtool ping -o t"), ["table"]);
+    for line in ["export keys.jsonl", "diff --summary", "lease keep-alive 1 --once"] {
+        assert_eq!(complete(&format!("etcdtool {line} -o t")), ["table"]);
+    }
     assert!(complete("etcdtool mirror -o t").is_empty());
     assert_eq!(complete("etcdtool endpoint status --cl"), ["--cluster"]);
     assert_eq!(complete("etcdtool role grant-permission readers w"), ["write"]);

@@ -26,17 +26,13 @@ impl Version {
         self.numbers[1]
     }
 
-    /// The playground's flag that makes members send progress notifications every 100 ms. etcd 3.4
-    /// has no such setting.
-    pub(crate) fn progress_notify(&self) -> Option<&'static str> {
-        match () {
-            () if self.at_least(&[3, 6]) => {
-                Some("--etcd-arg=--watch-progress-notify-interval=100ms")
-            }
-            () if self.at_least(&[3, 5]) => {
-                Some("--etcd-arg=--experimental-watch-progress-notify-interval=100ms")
-            }
-            () => None,
+    /// The playground's flag that makes members send progress notifications every 100 ms. It needs
+    /// etcd 3.5.
+    pub(crate) fn progress_notify(&self) -> &'static str {
+        if self.at_least(&[3, 6]) {
+            "--etcd-arg=--watch-progress-notify-interval=100ms"
+        } else {
+            "--etcd-arg=--experimental-watch-progress-notify-interval=100ms"
         }
     }
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::support::{
     Action, Cluster, Finished, Member, Program, Proxy, Running, Servers, deployments, lines,
-    newest, put, run, scratch, tool, versions, wait_for, words,
+    newest, put, run, scratch, tool, versions_since, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -229,11 +229,10 @@ fn cursor_mistakes_are_usage_errors() {
 
 /// Progress notifications move the cursor while no watched key changes. They are not printed.
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn cursor_moves_on_while_no_watched_key_changes() {
-    for version in versions() {
-        let Some(flag) = version.progress_notify() else {
-            continue;
-        };
+    for version in versions_since(&[3, 5]) {
+        let flag = version.progress_notify();
         let server = Cluster::start(&version, 1, &[flag]);
         let folder = folder();
         let cursor = folder.path().join("at");

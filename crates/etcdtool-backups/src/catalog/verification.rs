@@ -2,6 +2,7 @@
 
 use etcd_files::Backend;
 use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::Subject;
 use etcdtool_client::base::{Reporter, time};
 use etcdtool_client::{Error, Result};
 
@@ -9,7 +10,6 @@ use super::backup::Backup;
 use super::location::Location;
 use crate::Storage;
 use crate::snapshot::error::damaged;
-use crate::snapshot::open::lacks_key;
 use crate::snapshot::{Verify, summarize};
 
 const WRONG_CHECKSUM: &str = "the checksum is wrong";
@@ -57,7 +57,7 @@ impl Backup {
     /// Refines a decryption error. A damaged header looks like a wrong key, so this verifies the
     /// checksum to distinguish the two.
     pub fn explain(&self, error: Error, location: &Location) -> Error {
-        if !lacks_key(&error) || !self.has_record {
+        if !error.is_about(Subject::DecryptionKey) || !self.has_record {
             return error;
         }
         match location.is_intact(self) {

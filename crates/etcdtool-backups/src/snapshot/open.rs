@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use etcd_files::{Checksum, Database, MappedFile};
 use etcdtool_client::base::Unit;
-use etcdtool_client::base::error::{Kind, Stage, system_reason};
+use etcdtool_client::base::error::{Kind, Stage, Subject, system_reason};
 use etcdtool_client::base::files::{
     Compression, Form, Identities, Undecryptable, is_encrypted, is_unsupported, peek,
 };
@@ -26,7 +26,6 @@ const SAMPLE: usize = 512;
 /// How many leading bytes are searched for a database that follows text.
 const LONG_SAMPLE: usize = 4096;
 const BUFFER: usize = 1 << 20;
-const CANNOT_DECRYPT: &str = "cannot decrypt";
 
 type Input<'r> = Box<dyn BufRead + Send + 'r>;
 
@@ -299,19 +298,14 @@ fn start_of<'r>(input: impl BufRead + Send + 'r) -> io::Result<(Vec<u8>, Input<'
     Ok((start, Box::new(input)))
 }
 
-/// Whether the error means that no key was given or none matches. A damaged file header causes the
-/// same error.
-pub(crate) fn lacks_key(error: &Error) -> bool {
-    error.message().starts_with(CANNOT_DECRYPT)
-}
-
 fn cannot_decrypt(path: &Path) -> Error {
-    Error::failed(format!("{CANNOT_DECRYPT} {} without a key", name_of(path)))
+    Error::failed(format!("cannot decrypt {} without a key", name_of(path)))
+        .with_subject(Subject::DecryptionKey)
 }
 
 fn wrong_key(path: &Path, identities: &Identities) -> Error {
     let reason = format!("no key in {} fits", identities.file_names());
-    Error::usage(format!("{CANNOT_DECRYPT} {}", name_of(path)))
+    Error::usage(format!("cannot decrypt {}", name_of(path))).with_subject(Subject::DecryptionKey)
         .cause(Stage::Settings, None, reason)
         .hint("--identity needs a private key for one of the public keys of --encrypt-to; the file can contain several keys")
 }

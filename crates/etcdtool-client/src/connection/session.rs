@@ -35,6 +35,7 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::root_cause;
 use crate::dial::reset::UnansweredWrites;
 use crate::dial::transfer::Transfer;
+use crate::kv::kine::traits::Traits;
 use crate::rpc::{self, Access, Rpc};
 
 /// Headers that this module adds to a response: its RPC and its endpoint.
@@ -66,6 +67,7 @@ pub(crate) struct Session {
     pub(crate) unanswered_writes: UnansweredWrites,
     /// The server's certificate chain.
     pub(crate) certificates: Arc<[CertificateDer<'static>]>,
+    pub(crate) kine: Arc<Traits>,
 }
 
 impl Session {
@@ -89,6 +91,7 @@ impl Session {
             transfer,
             unanswered_writes: UnansweredWrites::default(),
             certificates: Arc::default(),
+            kine: Arc::default(),
         }
     }
 

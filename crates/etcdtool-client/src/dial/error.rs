@@ -29,6 +29,8 @@ pub struct DialError {
     /// Whether a server has accepted and kept the connection, so that the address is not the
     /// problem.
     pub(crate) is_accepted: bool,
+    /// Whether a tunnel's program is missing or cannot be started, so that waiting does not help.
+    pub(crate) lacks_program: bool,
 }
 
 impl DialError {
@@ -41,6 +43,7 @@ impl DialError {
             hint: None,
             is_scheme_suspect: false,
             is_accepted: false,
+            lacks_program: false,
         }
     }
 

@@ -164,7 +164,7 @@ async fn tunnel(
     })
 }
 
-pub(crate) const REFUSED: &str = "connection refused, nothing listens there";
+const REFUSED: &str = "connection refused, nothing listens there";
 
 async fn tcp(
     host: &str,

@@ -74,6 +74,12 @@ impl Connection {
         std::future::pending().await
     }
 
+    /// Whether the member at the first endpoint reports a defragmentation within this time.
+    pub async fn reports_defragmentation(&self, within: Duration) -> bool {
+        let metrics = self.deadline.capped(within).limit(self.metrics()).await;
+        matches!(metrics, Some(Ok(metrics)) if metrics.shows_defragmentation())
+    }
+
     /// Whether the metrics at this endpoint show a defragmentation; false if they cannot be read.
     pub(crate) async fn is_defragmenting(&self, name: &str) -> bool {
         self.metrics_of(name).await.is_some_and(|metrics| metrics.shows_defragmentation())

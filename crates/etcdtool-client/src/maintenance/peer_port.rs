@@ -4,9 +4,10 @@
 use tokio::time::Instant;
 use tokio_rustls::rustls::pki_types::ServerName;
 
-use crate::base::error::Kind;
+use crate::base::error::{DialFailure, Kind, Stage};
 use crate::base::no_response_within;
 use crate::connection::deadline::Deadline;
+use crate::dial::error::DialError;
 use crate::dial::first_byte::FirstByte;
 use crate::dial::socket;
 use crate::dial::stream::Stream;
@@ -19,6 +20,9 @@ pub enum PeerPort {
     Responds,
     /// The machine is up, but nothing listens on the port.
     Closed,
+    /// The tunnel's host was refused at the port; holds the tunnel's message. Nothing listens
+    /// there, but the port's address may stand for another machine than it does here.
+    ClosedBehindTunnel(String),
     /// No response, with the reason. The machine may be down, the process frozen, or a firewall in
     /// the way.
     Silent(String),
@@ -40,8 +44,13 @@ impl Connection {
     pub async fn peer_port(&self) -> PeerPort {
         let this = self.with_open_tunnel().await;
         match this.socket(&mut Trace::default()).await {
-            Err(error) if error.message() == socket::REFUSED => PeerPort::Closed,
-            Err(error) => PeerPort::Silent(error.message().to_owned()),
+            Err(error) if error.failure != DialFailure::NothingListens => {
+                PeerPort::Silent(error.message)
+            }
+            Err(error) if self.shared.settings.tunnel.is_some() => {
+                PeerPort::ClosedBehindTunnel(error.message)
+            }
+            Err(_) => PeerPort::Closed,
             Ok(_) => match this.probe().await {
                 Probe::Responds { .. } => PeerPort::Responds,
                 Probe::Silent => PeerPort::Silent(no_response_within(self.deadline.allowed())),
@@ -81,7 +90,9 @@ impl Connection {
     /// is verified.
     pub async fn presented_certificates(&self) -> Result<Vec<Certificate>> {
         let this = self.with_open_tunnel().await;
-        let (socket, name) = this.socket(&mut Trace::default()).await?;
+        let socket = this.socket(&mut Trace::default()).await;
+        let (socket, name) =
+            socket.map_err(|error| Error::new(Kind::Unreachable, error.message))?;
         let presented = self.shared.settings.tls.presented_by(socket, name, None);
         let chain = this.deadline.limit(presented).await;
         chain.ok_or_else(|| {
@@ -101,8 +112,13 @@ impl Connection {
         this
     }
 
-    async fn socket(&self, trace: &mut Trace) -> Result<(Box<dyn Stream>, ServerName<'static>)> {
-        let endpoint = self.first_endpoint()?;
+    async fn socket(
+        &self,
+        trace: &mut Trace,
+    ) -> std::result::Result<(Box<dyn Stream>, ServerName<'static>), DialError> {
+        let no_endpoint =
+            |error: Error| DialError::new(Stage::Settings, DialFailure::Other, error.message());
+        let endpoint = self.first_endpoint().map_err(no_endpoint)?;
         let socket = socket::connect_to_member(
             endpoint,
             &self.shared.settings,
@@ -110,8 +126,7 @@ impl Connection {
             trace,
             self.reporter(),
         )
-        .await;
-        let socket = socket.map_err(|error| Error::new(Kind::Unreachable, error.message))?;
+        .await?;
         // Fall back to an IP address, so that the handshake sends no server name.
         let none = ServerName::from(std::net::Ipv4Addr::UNSPECIFIED);
         let name = tls::server_name(endpoint.server_name());

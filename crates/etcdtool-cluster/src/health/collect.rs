@@ -83,11 +83,17 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         }
         Err(error) => {
             let causes = error.causes().iter().filter(|it| it.endpoint.is_some());
+            let mut problem = Problem::from(&error);
+            if error.login_lacks_quorum() {
+                for endpoint in endpoints_down(connector).await {
+                    problem.reason += &format!("; {endpoint}");
+                }
+            }
             return Ok(Observation {
                 connection_failures: causes.map(ToString::to_string).collect(),
                 is_down: is_outage(&error),
                 is_blocked_by_defragmentation: error.is_defragmenting(),
-                ..Observation::new(Err(Problem::from(&error)), scope.sample)
+                ..Observation::new(Err(problem), scope.sample)
             });
         }
     };
@@ -162,6 +168,22 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         seen.undecided = undecided(&survey, connector);
     }
     Ok(seen)
+}
+
+/// Describes each endpoint that cannot be connected to. It asks for the metrics, which need no
+/// login.
+async fn endpoints_down(connector: &Connector) -> Vec<String> {
+    let endpoints = &connector.settings().endpoints;
+    let ask = async |connection: Connection| connection.metrics().await.err();
+    let deadline = Deadline::after(connector.side_timeout(Duration::from_secs(1)));
+
+    let mut down = Vec::new();
+    for (endpoint, error) in connector.ask_each_within(deadline, endpoints, ask).await {
+        if let Some(error) = error.filter(is_outage) {
+            down.push(format!("{endpoint} is unreachable ({})", error.reason()));
+        }
+    }
+    down
 }
 
 /// Returns endpoint pairs with equal IDs that may be separate servers. Both must be in --endpoints,

@@ -70,7 +70,7 @@ async fn ask_peer_port(member: &Member, connector: &Connector) -> Option<Sightin
                 let name = if member.name.is_empty() { &url } else { &member.name };
                 silent = Some(Sighting::Silent(name.clone(), reason));
             }
-            PeerPort::Closed => {}
+            PeerPort::Closed | PeerPort::ClosedBehindTunnel(_) => {}
         }
     }
     silent

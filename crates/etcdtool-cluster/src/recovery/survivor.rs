@@ -16,6 +16,9 @@ use crate::corruption::{Corruption, Standing};
 /// secret.
 pub(super) const CHECKSUM_DIGITS: usize = 2;
 
+/// The cluster ID of a survivor whose write-ahead log is empty. Only the log records that ID.
+const UNKNOWN_CLUSTER: &str = "0";
+
 /// A stopped member. Its JSON is read on other machines.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 pub struct Survivor {
@@ -213,7 +216,8 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
 }
 
 fn check_one_cluster(survivors: &[Survivor]) -> Result<()> {
-    let mut pairs = survivors.iter().zip(survivors.iter().skip(1));
+    let known = || survivors.iter().filter(|survivor| survivor.cluster_id != UNKNOWN_CLUSTER);
+    let mut pairs = known().zip(known().skip(1));
     if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {
         let one = one.label();
         let other = other.label();

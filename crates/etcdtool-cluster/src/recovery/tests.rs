@@ -158,6 +158,17 @@ fn survivors_of_different_clusters_are_refused_by_name() {
 }
 
 #[test]
+fn survivor_without_a_cluster_id_is_compared_and_hides_no_other_cluster() {
+    let of_cluster = |id: &str, survivor| Survivor { cluster_id: id.to_owned(), ..survivor };
+    let empty = Survivor { damage: Some("it is empty".to_owned()), ..voter("a", 3) };
+    let mut survivors = vec![of_cluster("1", voter("b", 3)), of_cluster("0", empty)];
+    assert_eq!(best(&survivors).unwrap().id, "b");
+
+    survivors.push(of_cluster("2", voter("c", 3)));
+    assert!(best(&survivors).unwrap_err().to_string().contains("different clusters"));
+}
+
+#[test]
 fn member_that_lags_by_several_entries_is_no_fork() {
     let behind = Survivor { commit_index: 5, checksums: "aabbcc".to_owned(), ..voter("a", 5) };
     let ahead = Survivor { commit_index: 7, checksums: "ccddee".to_owned(), ..voter("b", 5) };

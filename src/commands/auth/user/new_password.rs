@@ -96,7 +96,7 @@ pub(super) async fn check_effect(
                 _ => {
                     message!(
                         "delete the user and add it again, with the roles that `{}` shows",
-                        Suggestion::on_cluster("user get")
+                        Suggestion::on_cluster("user get").operand(name)
                     )
                 }
             };

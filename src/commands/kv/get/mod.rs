@@ -29,7 +29,7 @@ Examples:
   etcdtool get greeting
   etcdtool get config --raw > app.toml          # the value, byte for byte
   etcdtool get --each db/host db/port mode      # these keys, as of one revision
-  etcdtool get jobs/ --prefix --keys-only -o jsonl | jq .key
+  etcdtool get jobs/ --prefix -o jsonl | jq .value
   etcdtool get jobs/ --prefix --match 'jobs/**/state' --grep '^fail'
   etcdtool get greeting --from backup.db        # needs no server
   etcdtool get greeting --at '2 hours ago' --backups /var/backups/etcd";

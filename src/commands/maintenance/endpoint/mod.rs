@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 
 use clap::{Args, Subcommand};
 use etcd_client::proto::PbMember;
-use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Subject};
+use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::kv;
 use etcdtool_client::{Endpoint, Error, Result};
@@ -82,7 +82,18 @@ fn left_out(member: &PbMember) -> String {
 pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Error>>) -> Error {
     let verdict = Error::already_reported(kind);
     let errors: Option<Vec<_>> = errors.collect();
-    match errors.and_then(|errors| errors.first()?.hint_message()) {
+    let Some(&first) = errors.iter().flatten().next() else {
+        return verdict;
+    };
+
+    // The usual hint advises `endpoint status`, but the rows already show which members are up.
+    if first.is_about(Subject::CutOffLogin) {
+        return verdict.hint(message!(
+            "a login with a password needs a quorum: check that --endpoints has all members; start the members that are down, or see `{}` if they are lost for good",
+            Suggestion::local("help lost-majority")
+        ));
+    }
+    match first.hint_message() {
         Some(hint) => verdict.hint(hint),
         None => verdict,
     }

@@ -21,6 +21,7 @@ pub(super) enum Probe {
 }
 
 const CORRUPT: &str = "the alarm CORRUPT is raised";
+const DEFRAGMENTING: &str = "the member is defragmenting";
 
 /// The evidence for a good result, or the reason for a bad one.
 type Probed = std::result::Result<&'static str, String>;
@@ -112,7 +113,7 @@ async fn live(
             }
             _ => {
                 metrics.unwrap_or(connection).defragmentation().await;
-                "the member is defragmenting"
+                DEFRAGMENTING
             }
         }
     };
@@ -143,15 +144,18 @@ async fn ready(connection: &Connection) -> Probed {
         connection.kv().await?.get(etcdtool_client::kv::HEALTH_KEY, None).await?;
         Ok::<_, Error>(())
     };
-    // A refused status hides the alarm, so ask without a login. Do that beside the read, so that a
-    // slow response cannot use up the read's time.
-    let is_corrupt = async {
-        let within = connection.command_timeout() / 2;
-        is_etcd && !has_status && connection.reports_corruption(within).await
-    };
-    let (read, is_corrupt) = tokio::join!(read, is_corrupt);
+    // A refused status hides the alarm and a defragmentation, so ask without a login. Do that
+    // beside the read, so that a slow response cannot use up the read's time.
+    let is_hidden = is_etcd && !has_status;
+    let within = connection.command_timeout() / 2;
+    let is_corrupt = async { is_hidden && connection.reports_corruption(within).await };
+    let is_defragmenting = async { is_hidden && connection.reports_defragmentation(within).await };
+    let (read, is_corrupt, is_defragmenting) = tokio::join!(read, is_corrupt, is_defragmenting);
     if is_corrupt {
         return Err(CORRUPT.to_owned());
+    }
+    if is_defragmenting {
+        return Err(DEFRAGMENTING.to_owned());
     }
     let serves_reads = unless_refused(read)?.is_some();
 

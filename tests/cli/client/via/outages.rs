@@ -130,6 +130,18 @@ fn recovery_looks_for_the_old_cluster_only_after_the_log_in() {
 }
 
 #[test]
+#[ignore = "slow: sshd"]
+fn recovery_takes_a_refused_peer_port_for_a_stopped_member() {
+    let mut site = Site::start(3);
+    wait_for("a write", || site.inside("put k v").run().code == 0);
+    for place in 0..3 {
+        site.members.kill(place);
+    }
+    let stderr = stderr_of(site.tool("member recover m3 --data-dir second --dry-run"), 0);
+    assert!(!stderr.contains("may be running"), "{stderr}");
+}
+
+#[test]
 #[ignore = "full: sshd"]
 fn slow_start_of_the_session_does_not_count_against_the_member() {
     let site = Site::start(1);

@@ -6,7 +6,9 @@ use rustix::process::Signal;
 
 use super::{cluster, keys};
 use crate::support::prometheus::{http_request, parse_samples};
-use crate::support::{Cluster, Member, Running, newest, offline, run, tool, versions, wait_for};
+use crate::support::{
+    Cluster, Member, Running, newest, offline, run, tool, versions_since, wait_for,
+};
 
 #[test]
 #[ignore = "full: many cases"]
@@ -84,12 +86,11 @@ fn metrics_show_counts_lag_and_reconnects() {
 /// Progress notifications move the checkpoint, so a compaction of other keys' revisions causes no
 /// gap.
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn checkpoint_moves_on_while_no_mirrored_key_changes() {
     let destination = cluster();
-    for version in versions() {
-        let Some(flag) = version.progress_notify() else {
-            continue;
-        };
+    for version in versions_since(&[3, 5]) {
+        let flag = version.progress_notify();
         let source = Cluster::start(&version, 1, &[flag]);
         let key = format!("mark-{version}");
         let start = || {

@@ -76,6 +76,23 @@ fn defragmenting_member_with_a_grpc_port_is_live_with_its_metrics_url() {
 }
 
 #[test]
+#[ignore = "slow: starts a member with strace"]
+fn defragmenting_member_with_authentication_is_not_ready() {
+    let members = Members::start(&newest_since(&[3, 7]), 1, &["--bcrypt-cost=4"]);
+    for line in ["user add root:secret", "user grant-role root root", "auth enable"] {
+        members.tool(words(line)).run().expect(0);
+    }
+    let ready = || members.tool(words("health --ready")).run();
+    ready().expect(0);
+
+    let _disk = SlowDisk::of_calls(members.pid(0), "renameat,renameat2", "600s");
+    let _defrag = Running::start(members.tool(["defrag"]).env("ETCDTOOL_USER", "root:secret"));
+    let url = &members.client_urls[0];
+    wait_for("the defragmentation", || metric(url, "etcd_disk_defrag_inflight") == 1.0);
+    assert_eq!(ready().expect(6).stdout_text(), "not ready: the member is defragmenting\n");
+}
+
+#[test]
 #[ignore = "slow: waits for a response that does not come"]
 fn corrupt_alarm_is_found_although_the_status_needs_a_login() {
     let cluster = Cluster::start(&newest_since(&[3, 7]), 1, &["--auth"]);

@@ -99,6 +99,17 @@ pub struct Cause {
     pub dial: Option<DialFailure>,
 }
 
+/// What an error is about, for callers that refine the error.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    /// The settings for the user's own password or token.
+    Credentials,
+    /// The key of an encrypted file: none was given, none fits, or the file's header is damaged.
+    DecryptionKey,
+    /// A login at a member that has no leader, or leads alone.
+    CutOffLogin,
+}
+
 #[derive(Clone, Debug)]
 pub struct Error(Box<Inner>);
 
@@ -108,6 +119,7 @@ struct Inner {
     message: String,
     causes: Vec<Cause>,
     server_error: Option<ServerError>,
+    subject: Option<Subject>,
     is_unconnected: bool,
     is_of_login: bool,
     is_defragmenting: bool,
@@ -128,6 +140,7 @@ impl Error {
             message: shortened(message.into()),
             causes: Vec::new(),
             server_error: None,
+            subject: None,
             is_unconnected: false,
             is_of_login: false,
             is_defragmenting: false,
@@ -212,6 +225,16 @@ impl Error {
     pub fn with_server_error(mut self, error: impl Into<Option<ServerError>>) -> Self {
         self.0.server_error = error.into();
         self
+    }
+
+    #[must_use]
+    pub fn with_subject(mut self, subject: Subject) -> Self {
+        self.0.subject = Some(subject);
+        self
+    }
+
+    pub fn is_about(&self, subject: Subject) -> bool {
+        self.0.subject == Some(subject)
     }
 
     /// Prefixes the message with `what`, the object that it is about.

@@ -93,10 +93,22 @@ pub(super) fn mask(process: impl Display, field: &str) -> Option<u64> {
 /// stays ignored.
 #[cfg(unix)]
 fn unless_ignored(kind: SignalKind) -> io::Result<Option<Stream>> {
-    if mask("self", "SigIgn").is_some_and(|mask| mask & (1 << (kind.as_raw_value() - 1)) != 0) {
+    if is_ignored(kind) {
         return Ok(None);
     }
     signal(kind).map(Some)
+}
+
+#[cfg(unix)]
+#[allow(unsafe_code, reason = "the dependencies have no safe way to read a signal's action")]
+fn is_ignored(kind: SignalKind) -> bool {
+    // SAFETY: all zeros are a valid `sigaction`. Without a new action, the call changes nothing,
+    // and only writes the current action to `current`.
+    unsafe {
+        let mut current: libc::sigaction = std::mem::zeroed();
+        let code = libc::sigaction(kind.as_raw_value(), std::ptr::null(), &raw mut current);
+        code == 0 && current.sa_sigaction == libc::SIG_IGN
+    }
 }
 
 #[cfg(unix)]

@@ -4,7 +4,7 @@ use tonic::{Code, Status};
 
 use super::call_error::{CallError, Failure, TOO_LARGE, is_server_timeout, refuses_request};
 use crate::Error;
-use crate::base::error::{Kind, ServerError, Stage};
+use crate::base::error::{Kind, ServerError, Stage, Subject};
 use crate::base::{Message, Suggestion, exit, message, no_response_within, printable};
 use crate::connection::member_id::WrongMember;
 use crate::connection::member_state::MemberState;
@@ -136,7 +136,7 @@ fn of_login(error: Error, is_cut_off: bool) -> Error {
     if !is_cut_off {
         return error;
     }
-    error.hint(message!(
+    error.with_subject(Subject::CutOffLogin).hint(message!(
         "a login with a password needs a quorum, and this member is cut off or the quorum is lost: with all members in --endpoints, `{}` shows which are up; if etcd runs with --client-cert-auth, root's certificate instead of --user needs no login; start the members that are down, or see `{}` if they are lost for good",
         Suggestion::on_cluster("endpoint status"),
         Suggestion::local("help lost-majority")

@@ -101,7 +101,7 @@ impl Denied {
             return message!(
                 "as root, `{}` creates the user, and `{}` grants it a role",
                 as_root("user add").operand(&user.name).words("--no-password"),
-                as_root("user grant-role").operand(&user.name)
+                as_root("user grant-role").operand(&user.name).operand("ROLE")
             );
         }
         let mut get = Suggestion::on_cluster("user get");

@@ -126,7 +126,7 @@ impl Tunnel {
                 Transport::Kube(kube) => kube.open(may_wait, reporter).await,
             };
             match opened {
-                Err(failure) if may_wait && !program::is_lasting(&failure.message) => {
+                Err(failure) if may_wait && !program::is_lasting(&failure) => {
                     reporter.detail(&format!("waiting for the tunnel: {}", failure.message));
                     sleep(program::RETRY_DELAY).await;
                 }

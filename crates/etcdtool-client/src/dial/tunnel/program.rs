@@ -208,8 +208,8 @@ pub(super) fn is_refusal(message: &str) -> bool {
 }
 
 /// Whether the failure is permanent, so that retrying cannot help.
-pub(super) fn is_lasting(message: &str) -> bool {
-    is_refusal(message) || message.starts_with("cannot run ")
+pub(super) fn is_lasting(error: &DialError) -> bool {
+    error.lacks_program || is_refusal(&error.message)
 }
 
 /// An error with the last lines of the program.
@@ -230,8 +230,8 @@ pub(super) fn failure(name: &str, lines: impl IntoIterator<Item = impl AsRef<str
 }
 
 pub(super) fn not_started(name: &str, error: &io::Error) -> DialError {
-    DialError::of_intermediary(format!("cannot run {name}: {error}"))
-        .hint(&format!("--via needs {name} in PATH"))
+    let error = DialError::of_intermediary(format!("cannot run {name}: {error}"));
+    DialError { lacks_program: true, ..error }.hint(&format!("--via needs {name} in PATH"))
 }
 
 /// The error for a dial whose time is up while the program starts.

@@ -1,10 +1,11 @@
 //! The ranges that kine can list. Its database compares keys by its own collation, so only the
 //! bounds of a directory, a prefix that ends with `/`, enclose the same keys as in etcd. Before
-//! 0.16.3, any other range is empty. A later kine whose database compares bytes can list any part
-//! of a directory.
+//! 0.16.3, a range is empty unless it ends where a directory ends. If the database compares bytes,
+//! the start can be anywhere in the directory, and since 0.16.3 also the end.
 
 use super::Result;
 use super::page::{Counted, missing_keys};
+use super::traits::LATIN;
 use crate::Error;
 use crate::base::error::Stage;
 use crate::connection::Connection;
@@ -12,8 +13,6 @@ use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;
 use crate::rpc;
 
-/// Bounds around the usual keys, which work with every database and collation.
-const LATIN: (&[u8], &[u8]) = (b"\x01", &[b'z'; 16]);
 /// Bounds around all ASCII. They enclose nothing in a collation that ignores control characters.
 const ASCII: (&[u8], &[u8]) = (b"\x01", b"\x7f\x7f");
 /// Bounds around all text. MySQL refuses them, because it stores keys as ASCII.
@@ -47,8 +46,7 @@ impl Connection {
             return Ok(None);
         };
 
-        // Use only printable ASCII in bounds, because a database can refuse or pad other bytes.
-        let start = range.key().split(|byte| !byte.is_ascii_graphic()).next().unwrap_or_default();
+        let start = printable_start(range);
         let is_printable =
             start.starts_with(directory.key()) && end.iter().all(u8::is_ascii_graphic);
         if !is_printable || is_number(end) || !self.compares_bytes().await? {
@@ -62,7 +60,11 @@ impl Connection {
         if let Some(directory) = self.usable_directory(range).await?
             && !self.ignores_slashes().await?
         {
-            return self.count_in_kine(directory, revision).await;
+            let listed = match rest_of(&directory, range) {
+                Some(rest) if self.starts_by_bytes().await? => rest,
+                _ => directory,
+            };
+            return self.count_in_kine(listed, revision).await;
         }
 
         // kine counts all keys without bounds, but lists them only at once and at the current
@@ -94,29 +96,6 @@ impl Connection {
         Ok(directory)
     }
 
-    /// Whether kine is older than 0.16.3. It always has keys of its own, so an empty result means
-    /// that it cannot list the range.
-    pub(super) async fn lists_only_directories(&self) -> Result<bool> {
-        let counted = self.count_in_kine(KeyRange::between(LATIN.0, LATIN.1), 0).await?;
-        Ok(counted.keys == 0)
-    }
-
-    /// Whether kine lists any range, and its database compares bytes. Only then is kine's own key
-    /// `/registry/health` within these bounds, because other collations sort `Z` after `h`.
-    async fn compares_bytes(&self) -> Result<bool> {
-        let range = KeyRange::between("/registry/healtZ", "/registry/healti");
-        let page = self.page(&range, range.key(), 0, 1, false).await?;
-        Ok(page.kvs.iter().any(|kv| kv.key == b"/registry/health"))
-    }
-
-    /// Whether the database sorts as if keys had no `/`, as PostgreSQL does with glibc's locales.
-    /// The keys of a directory are then outside of its bounds, and kine's own key
-    /// `/registry/health` is within these.
-    async fn ignores_slashes(&self) -> Result<bool> {
-        let range = KeyRange::between("/registryhealtg", "/registryhealti");
-        Ok(self.count_in_kine(range, 0).await?.keys > 0)
-    }
-
     async fn require_any_range(&self) -> Result<()> {
         if !self.lists_only_directories().await? {
             return Ok(());
@@ -128,6 +107,20 @@ impl Connection {
             .hint("use a prefix that has a /: all keys of Kubernetes have the prefix /");
         Err(CallError::local(rpc::RANGE, Failure::Settings(error)))
     }
+}
+
+/// The range's first key up to its first byte that is not printable ASCII, because a database can
+/// refuse or pad other bytes.
+fn printable_start(range: &KeyRange) -> &[u8] {
+    range.key().split(|byte| !byte.is_ascii_graphic()).next().unwrap_or_default()
+}
+
+/// The directory from shortly before `range` to its end; `None` if that is the whole directory.
+fn rest_of(directory: &KeyRange, range: &KeyRange) -> Option<KeyRange> {
+    // Drop the last byte, because kine up to 0.14.2 leaves out the key at which a list starts.
+    let (_, start) = printable_start(range).split_last()?;
+    let is_inside = start.starts_with(directory.key()) && start != directory.key();
+    is_inside.then_some(KeyRange::between(start, directory.end()?))
 }
 
 /// Whether the bound reads as a number, like `20240`, the end of `2024/`. A table from an older

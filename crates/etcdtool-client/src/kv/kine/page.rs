@@ -1,19 +1,26 @@
 //! The two reads that are sent to kine as they are: a page of keys, and a count.
 
+use std::time::Duration;
+
 use bytes::Bytes;
 use etcd_client::proto::{PbRangeResponse, PbResponseHeader};
+use tokio::time::sleep;
 
 use super::Result;
-use crate::Error;
 use crate::base::error::{ServerError, Stage};
 use crate::connection::Connection;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;
 use crate::protocol::RangeRequest;
 use crate::rpc;
+use crate::{Backoff, Error};
 
 /// How many keys to read at once with their values.
 pub(super) const PAGE: usize = 500;
+
+/// How often a read is sent while kine refuses its own latest revision.
+const MAX_READS: usize = 6;
+const FIRST_PAUSE: Duration = Duration::from_millis(5);
 
 /// kine's own count of a range.
 pub(super) struct Counted {
@@ -39,10 +46,10 @@ impl Connection {
             keys_only,
             ..plain(range, start, revision)
         };
-        match self.ask_kine(rpc::RANGE, request(size, keys_only)).await {
+        match self.read_kine(request(size, keys_only)).await {
             // kine before 0.14 does not support `keys_only`, so read a smaller page with values.
             Err(error) if keys_only && error.is(ServerError::Unsupported) => {
-                self.ask_kine(rpc::RANGE, request(size.min(PAGE), false)).await
+                self.read_kine(request(size.min(PAGE), false)).await
             }
             page => page,
         }
@@ -51,7 +58,7 @@ impl Connection {
     /// Counts the keys of a range that kine can list. The revision 0 stands for the current one.
     pub(super) async fn count_in_kine(&self, range: KeyRange, revision: i64) -> Result<Counted> {
         let request = RangeRequest { count_only: true, ..plain(&range, range.key(), revision) };
-        let response: PbRangeResponse = self.ask_kine(rpc::RANGE, request).await?;
+        let response = self.read_kine(request).await?;
         let header = response.header.unwrap_or_default();
         Ok(Counted {
             range,
@@ -59,6 +66,21 @@ impl Connection {
             header,
             keys: usize::try_from(response.count).unwrap_or_default(),
         })
+    }
+
+    /// Sends a read. kine 0.14 repeats an empty read at its latest revision, and refuses that as a
+    /// future one if the write is not visible yet. So a read without a revision is sent again.
+    async fn read_kine(&self, request: RangeRequest) -> Result<PbRangeResponse> {
+        let mut backoff = Backoff::new(FIRST_PAUSE);
+        for _ in 1..MAX_READS {
+            match self.ask_kine(rpc::RANGE, request.clone()).await {
+                Err(error) if request.revision == 0 && error.is(ServerError::FutureRevision) => {
+                    sleep(backoff.pause(None)).await;
+                }
+                response => return response,
+            }
+        }
+        self.ask_kine(rpc::RANGE, request).await
     }
 }
 

@@ -395,7 +395,12 @@ impl Checkpoint {
         }
     }
 
-    async fn wait_for_retry(&self, error: Error, start: Instant, backoff: &mut Backoff) -> Result<()> {
+    async fn wait_for_retry(
+        &self,
+        error: Error,
+        start: Instant,
+        backoff: &mut Backoff,
+    ) -> Result<()> {
         self.note_error(&error);
         let repetition =
             if self.is_in_file() { Repetition::WithWarning } else { Repetition::Harmless };

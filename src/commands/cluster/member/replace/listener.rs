@@ -29,7 +29,7 @@ pub(super) async fn check_peer_urls(
     let (problem, reason) = match peer_port(learner, cx).await {
         PeerPort::Responds => return Ok(()),
         PeerPort::Closed => ("connection refused".to_owned(), closed().reason(is_own)),
-        PeerPort::Silent(problem) => (problem, None),
+        PeerPort::Silent(problem) | PeerPort::ClosedBehindTunnel(problem) => (problem, None),
     };
 
     let urls = printable(learner.peer_ur_ls.join(",").as_bytes()).into_owned();
@@ -69,7 +69,7 @@ pub(super) async fn peer_port(member: &PbMember, cx: &Context) -> PeerPort {
     let results = connector.ask_each_within(connector.fresh_deadline(), &urls, probe).await;
     let best = results.into_iter().map(|(_, port)| port).min_by_key(|port| match port {
         PeerPort::Responds => 0,
-        PeerPort::Silent(_) => 1,
+        PeerPort::Silent(_) | PeerPort::ClosedBehindTunnel(_) => 1,
         PeerPort::Closed => 2,
     });
     best.unwrap_or_else(|| PeerPort::Silent("the URL is not supported".to_owned()))

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use etcd_files::Member;
-use etcdtool_client::base::{Reporter, printable, shell_word};
+use etcdtool_client::base::{Reporter, counted, printable, shell_word};
 use etcdtool_cluster::in_place::OldData;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -146,7 +146,7 @@ impl View for SnapshotRestoreOutput {
 
 impl Output for SnapshotRestoreOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let keys = self.keys;
+        let keys = counted(self.keys, "key", "keys");
         let revision = self.revision;
         let file = printable(self.file.as_os_str().as_encoded_bytes());
         let is_plan = self.members.iter().all(|it| it.restore.is_some());
@@ -155,7 +155,7 @@ impl Output for SnapshotRestoreOutput {
         } else {
             "restored"
         };
-        writeln!(out, "# {file}: {keys} keys, {state} at revision {revision}")?;
+        writeln!(out, "# {file}: {keys}, {state} at revision {revision}")?;
 
         for note in &self.notes {
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;

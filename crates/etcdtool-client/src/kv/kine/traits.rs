@@ -1,0 +1,75 @@
+//! Probes the properties of kine and its database that decide which ranges it can list. The probes
+//! look for kine's own key `/registry/health`.
+
+use std::sync::Arc;
+
+use tokio::sync::OnceCell;
+
+use super::Result;
+use crate::connection::Connection;
+use crate::kv::KeyRange;
+use crate::rpc;
+
+/// Bounds around the usual keys, which work with every database and collation.
+pub(super) const LATIN: (&[u8], &[u8]) = (b"\x01", &[b'z'; 16]);
+
+/// The results of the probes. They belong to a session, because the next one can reach another
+/// version of kine.
+#[derive(Default)]
+pub(crate) struct Traits {
+    lists_only_directories: OnceCell<bool>,
+    compares_bytes: OnceCell<bool>,
+    starts_by_bytes: OnceCell<bool>,
+    ignores_slashes: OnceCell<bool>,
+}
+
+impl Connection {
+    /// Whether kine is older than 0.16.3. It always has keys of its own, so an empty result means
+    /// that it cannot list the range.
+    pub(super) async fn lists_only_directories(&self) -> Result<bool> {
+        let probe = async || {
+            let counted = self.count_in_kine(KeyRange::between(LATIN.0, LATIN.1), 0).await?;
+            Ok(counted.keys == 0)
+        };
+        self.traits().await?.lists_only_directories.get_or_try_init(probe).await.copied()
+    }
+
+    /// Whether kine lists any range, and its database compares bytes. Other collations sort `Z`
+    /// after `h`.
+    pub(super) async fn compares_bytes(&self) -> Result<bool> {
+        let probe = || self.begins_with_own_key("/registry/healtZ", "/registry/healti");
+        self.traits().await?.compares_bytes.get_or_try_init(probe).await.copied()
+    }
+
+    /// Whether kine can list the rest of a directory from any start, and its database compares
+    /// bytes.
+    pub(super) async fn starts_by_bytes(&self) -> Result<bool> {
+        // The second read detects a kine that ignores the start.
+        let probe = async || {
+            Ok(self.begins_with_own_key("/registry/healtZ", "/registry0").await?
+                && !self.begins_with_own_key("/registry/healti", "/registry0").await?)
+        };
+        self.traits().await?.starts_by_bytes.get_or_try_init(probe).await.copied()
+    }
+
+    /// Whether the database sorts as if keys had no `/`, as PostgreSQL does with glibc's locales.
+    /// The keys of a directory are then outside of its bounds.
+    pub(super) async fn ignores_slashes(&self) -> Result<bool> {
+        let probe = async || {
+            let range = KeyRange::between("/registryhealtg", "/registryhealti");
+            Ok(self.count_in_kine(range, 0).await?.keys > 0)
+        };
+        self.traits().await?.ignores_slashes.get_or_try_init(probe).await.copied()
+    }
+
+    async fn begins_with_own_key(&self, start: &str, end: &str) -> Result<bool> {
+        let range = KeyRange::between(start, end);
+        let page = self.page(&range, range.key(), 0, 1, false).await?;
+        Ok(page.kvs.iter().any(|kv| kv.key == b"/registry/health"))
+    }
+
+    async fn traits(&self) -> Result<Arc<Traits>> {
+        let live = self.live(rpc::RANGE, &self.endpoints()).await?;
+        Ok(Arc::clone(&live.session.kine))
+    }
+}

@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand};
 
-use super::row::Fact::{Metrics, Names, NoTable, Prompts, Reads, Secrets};
+use super::row::Fact::{Metrics, Names, NoTable, Prompts, Reads, Secrets, TableWith};
 use super::row::Origin::{Both, Ours, Tolerated};
 use super::row::{Fact, Row, sub, top};
 use crate::commands::auth::AuthCommand;
@@ -54,7 +54,7 @@ pub(super) const GROUPS: &[(&str, &[Row])] = &[
         top("undelete", Ours, &[], undelete::UndeleteArgs::augment_args),
         top("export", Ours, &[Reads], export::ExportArgs::augment_args),
         top("import", Ours, &[], import::ImportArgs::augment_args),
-        top("diff", Ours, &[Reads], diff::DiffArgs::augment_args),
+        top("diff", Ours, &[Reads, TableWith("--summary")], diff::DiffArgs::augment_args),
         top("mirror", Ours, &[NoTable], mirror::MirrorArgs::augment_args),
         top("make-mirror", Both, &[NoTable], make_mirror::MakeMirrorArgs::augment_args),
         top("compaction", Both, &[], compaction::CompactionArgs::augment_args),
@@ -69,7 +69,7 @@ pub(super) const GROUPS: &[(&str, &[Row])] = &[
             sub("revoke", Both, &[]).aliases(&["rm", "remove", "del", "delete"]),
             sub("timetolive", Both, &[Reads]).aliases(&["ttl"]),
             sub("list", Both, &[Reads]).aliases(&["ls"]),
-            sub("keep-alive", Both, &[]),
+            sub("keep-alive", Both, &[TableWith("--once")]),
         ]),
         top("lock", Both, &[], lock::LockArgs::augment_args),
         top("elect", Both, &[Secrets, NoTable], elect::ElectArgs::augment_args),

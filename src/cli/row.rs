@@ -5,7 +5,7 @@ use clap::Command as Grammar;
 pub(super) struct Row {
     pub(super) name: &'static str,
     pub(super) origin: Origin,
-    facts: &'static [Fact],
+    pub(super) facts: &'static [Fact],
     /// Names known from docker, gh and shells. They are kept out of the grammar, so that they
     /// neither make an abbreviation ambiguous nor appear in the help.
     pub(super) aliases: &'static [&'static str],
@@ -34,6 +34,8 @@ pub(super) enum Fact {
     Secrets,
     /// The output is a stream, so completion does not offer `-o table`.
     NoTable,
+    /// Like `NoTable`, unless the line has this flag.
+    TableWith(&'static str),
     /// The command has `-o metrics`.
     Metrics,
     /// The command has `-o name`.

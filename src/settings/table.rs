@@ -96,7 +96,7 @@ const fn setting(
 const SECTIONS: &[(&str, &[Setting])] = &[
     ("Connection", &[
         setting("config", Path, "", OURS_NO_FILE, "Config file"),
-        setting("context", Text("NAME"), "", OURS_NO_FILE, "Name of a context in the config file; --context '' selects none\nThe current context is the default."),
+        setting("context", Text("NAME"), "", OURS_NO_FILE, "Name of a context in the config file; as a flag, an empty name selects none\nThe current context is the default."),
         setting("endpoints", Endpoints, "127.0.0.1:2379", ALL, "Endpoints of the cluster, separated by commas"),
         setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// needs no --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT."),
         setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records name the endpoints\nOn Windows, the DNS server must be given, too."),

@@ -154,7 +154,7 @@ fn command_for_root_lacks_the_refused_credentials() {
 
     let missing = refusal(&ann);
     let add = format!("{cluster} user add ann --no-password");
-    let grant = format!("{cluster} user grant-role ann");
+    let grant = format!("{cluster} user grant-role ann ROLE");
     assert_eq!(commands(&missing), [&add, &grant]);
     offline_line(&format!("{add} {root}")).run().expect(0);
 

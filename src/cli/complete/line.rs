@@ -125,7 +125,7 @@ fn command_in(words: &[OsString], mode: Mode) -> (Grammar, Vec<OsString>) {
     let arguments = command.get_arguments().chain(inherited);
     let path = path.join(" ");
     let grammar = Grammar::new(mode.program())
-        .args(arguments.map(|it| with_formats(it.clone(), &path)))
+        .args(arguments.map(|it| with_formats(it.clone(), &path, rest)))
         .groups(command.get_groups().cloned())
         .subcommands(subcommands.map(without_arguments))
         .disable_help_subcommand(true);

@@ -14,6 +14,7 @@ use http::{HeaderMap, HeaderValue, Request, Response, header};
 use http_body::{Body, Frame};
 use hyper::body::Incoming;
 use hyper::client::conn::http2::SendRequest;
+use tokio::sync::OnceCell;
 use tokio::time::Instant;
 use tokio_rustls::rustls::pki_types::CertificateDer;
 use tonic::Status;
@@ -35,7 +36,6 @@ use crate::dial::endpoint::Endpoint;
 use crate::dial::error::root_cause;
 use crate::dial::reset::UnansweredWrites;
 use crate::dial::transfer::Transfer;
-use crate::kv::kine::traits::Traits;
 use crate::rpc::{self, Access, Rpc};
 
 /// Headers that this module adds to a response: its RPC and its endpoint.
@@ -67,7 +67,17 @@ pub(crate) struct Session {
     pub(crate) unanswered_writes: UnansweredWrites,
     /// The server's certificate chain.
     pub(crate) certificates: Arc<[CertificateDer<'static>]>,
-    pub(crate) kine: Arc<Traits>,
+    pub(crate) kine: Arc<KineTraits>,
+}
+
+/// The results of the probes in `kv/kine/traits.rs`. They belong to a session, because the next one
+/// can reach another version of kine.
+#[derive(Default)]
+pub(crate) struct KineTraits {
+    pub(crate) lists_only_directories: OnceCell<bool>,
+    pub(crate) compares_bytes: OnceCell<bool>,
+    pub(crate) starts_by_bytes: OnceCell<bool>,
+    pub(crate) ignores_slashes: OnceCell<bool>,
 }
 
 impl Session {

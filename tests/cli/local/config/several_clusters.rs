@@ -139,7 +139,7 @@ fn playground_ignores_only_the_current_context() {
         ETCDTOOL_CONTEXT= "$0" put k v
         "$0" get playground-none --context dev
         ! "$0" put playground-none v --context dev 2>/dev/null
-        "$0" config explain --endpoints 127.0.0.1:2 | grep -q prod
+        "$0" config explain --endpoints 127.0.0.1:2 2>&1 | grep prod >/dev/null
         "$0" config set -q own endpoints="$ETCDTOOL_ENDPOINTS" protected=true >/dev/null
         "$0" config use -q own >/dev/null
         "$0" config explain | grep -qw own"#;

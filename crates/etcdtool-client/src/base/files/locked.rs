@@ -40,7 +40,12 @@ impl Locked {
     }
 
     pub fn read(&self) -> io::Result<Option<Vec<u8>>> {
-        match File::open(&self.path).and_then(|file| read_at_most(LARGE, file)) {
+        Self::peek(&self.path)
+    }
+
+    /// Like [`Self::read`], without the lock. That is safe because [`Self::save`] is atomic.
+    pub fn peek(path: &Path) -> io::Result<Option<Vec<u8>>> {
+        match File::open(path).and_then(|file| read_at_most(LARGE, file)) {
             Ok(bytes) => Ok(Some(bytes)),
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(error),

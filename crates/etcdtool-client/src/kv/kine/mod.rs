@@ -10,7 +10,7 @@ mod listing;
 mod page;
 mod put;
 mod range;
-pub(crate) mod traits;
+mod traits;
 mod txn;
 
 use bytes::Bytes;

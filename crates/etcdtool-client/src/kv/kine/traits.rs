@@ -3,25 +3,14 @@
 
 use std::sync::Arc;
 
-use tokio::sync::OnceCell;
-
 use super::Result;
 use crate::connection::Connection;
+use crate::connection::session::KineTraits;
 use crate::kv::KeyRange;
 use crate::rpc;
 
 /// Bounds around the usual keys, which work with every database and collation.
 pub(super) const LATIN: (&[u8], &[u8]) = (b"\x01", &[b'z'; 16]);
-
-/// The results of the probes. They belong to a session, because the next one can reach another
-/// version of kine.
-#[derive(Default)]
-pub(crate) struct Traits {
-    lists_only_directories: OnceCell<bool>,
-    compares_bytes: OnceCell<bool>,
-    starts_by_bytes: OnceCell<bool>,
-    ignores_slashes: OnceCell<bool>,
-}
 
 impl Connection {
     /// Whether kine is older than 0.16.3. It always has keys of its own, so an empty result means
@@ -68,7 +57,7 @@ impl Connection {
         Ok(page.kvs.iter().any(|kv| kv.key == b"/registry/health"))
     }
 
-    async fn traits(&self) -> Result<Arc<Traits>> {
+    async fn traits(&self) -> Result<Arc<KineTraits>> {
         let live = self.live(rpc::RANGE, &self.endpoints()).await?;
         Ok(Arc::clone(&live.session.kine))
     }

@@ -1,11 +1,9 @@
 //! Checkpoint files, for destinations that must have no other keys.
 
-use std::fs::File;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use etcdtool_client::base::error::{Kind, Stage};
-use etcdtool_client::base::files::{Draft, LARGE, Locked, read_at_most};
+use etcdtool_client::base::files::{Draft, Locked};
 use etcdtool_client::{Error, Result};
 
 use super::data::CheckpointData;
@@ -48,10 +46,8 @@ impl CheckpointFile {
         if self.path.metadata().is_ok_and(|metadata| !metadata.is_file()) {
             return Err(self.unusable("it is not a regular file"));
         }
-        let bytes = match File::open(&self.path).and_then(|file| read_at_most(LARGE, file)) {
-            Ok(bytes) => bytes,
-            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(self.unusable(error)),
+        let Some(bytes) = Locked::peek(&self.path).map_err(|error| self.unusable(error))? else {
+            return Ok(None);
         };
 
         let data = CheckpointData::parse(&bytes).and_then(|data| match data.destination {

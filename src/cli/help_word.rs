@@ -7,6 +7,7 @@ use clap::Command as Grammar;
 use clap::error::ErrorKind;
 use etcdtool_client::Error;
 use etcdtool_client::base::exit;
+use etcdtool_client::base::golang::boolean;
 use etcdtool_client::base::mode::Mode;
 
 use super::placement::{find_below, takes_value};
@@ -34,7 +35,8 @@ pub(super) fn unknown_flag(
 
     let grammar = &grammar();
     let word = help_word(grammar, words)?.to_string_lossy();
-    if ["--help", "-help", "-h=true"].contains(&word.as_ref()) {
+    let is_on = word.strip_prefix("-h=").and_then(boolean::parse) == Some(true);
+    if is_on || word == "--help" || word == "-help" {
         return None;
     }
 
@@ -84,9 +86,15 @@ mod tests {
     #[test]
     fn help_flag_with_known_switches_shows_the_help() {
         for mode in [Mode::Native, Mode::Etcdctl] {
-            for line in
-                ["-help", "put k -h", "put k -help", "get -vh", "watch -hi", "put --user -hex -h"]
-            {
+            for line in [
+                "-help",
+                "get k -h=1",
+                "put k -h",
+                "put k -help",
+                "get -vh",
+                "watch -hi",
+                "put --user -hex -h",
+            ] {
                 assert!(matches!(parsed(line, mode), Parsed::Text(_)), "{line}");
             }
         }

@@ -43,10 +43,9 @@ impl Settings {
             return None;
         }
 
-        let mut names = self.cluster_flags();
-        if self.given.settings.get("config").is_some() {
-            names.push("config");
-        }
+        // An empty flag counts, too, because it turns off a variable or the current context.
+        let mut names = vec!["context", "endpoints", "discovery-srv", "via", "config"];
+        names.retain(|name| self.given.settings.get(name).is_some());
         if names.is_empty() || self.has_same_cluster_without_flags(environment)? {
             return None;
         }
@@ -57,11 +56,14 @@ impl Settings {
             flags.push(format!("--{name}"));
             variables.push(setting_named(name)?.variable().of_etcdtool());
         }
-        let mut warning = format!(
-            "the command does not get {}, so etcdtool in it may use another cluster: to choose for both, set {} instead",
-            joined_with_and(&flags),
-            joined_with_and(&variables)
-        );
+        let flags = joined_with_and(&flags);
+        let mut warning =
+            format!("the command does not get {flags}, so etcdtool in it may use another cluster");
+        if names.iter().any(|name| self.given.settings.get(name) == Some("")) {
+            // No variable can stand for an empty flag, because an empty variable counts as unset.
+            return Some(format!("{warning}: pass {flags} to that etcdtool, too"));
+        }
+        warning += &format!(": to choose for both, set {} instead", joined_with_and(&variables));
 
         // As a variable, the context would lose against an address in another variable.
         if names.contains(&"context") {

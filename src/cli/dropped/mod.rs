@@ -84,7 +84,10 @@ impl<'a> Line<'a> {
     /// Whether the line has an address that the command will not use. clap joins repeated flags
     /// only between two command names.
     fn loses_endpoint(&self) -> bool {
-        let addresses = |value: &[u8]| list::items(&String::from_utf8_lossy(value));
+        let addresses = |value: &[u8]| {
+            let items = list::items(&String::from_utf8_lossy(value));
+            Vec::from_iter(items.iter().map(|it| it.rsplit("://").next().unwrap_or(it).to_owned()))
+        };
         let mut used = Vec::new();
         for value in self.matches.try_get_raw("endpoints").into_iter().flatten().flatten() {
             used.extend(addresses(value.as_encoded_bytes()));

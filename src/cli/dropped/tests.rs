@@ -128,6 +128,7 @@ fn line_whose_words_take_effect_or_override_a_default_gets_no_message() {
         "etcdctl watch -i --prefix",
         "etcdctl --endpoints a:1 get k --endpoints b:1,a:1",
         "etcdctl get k --endpoints a:1 --endpoints b:1",
+        "etcdctl --endpoints a:1 get k --endpoints http://a:1",
         "etcdctl --endpoints a:1 --rev 1 get k --endpoints b:1",
     ] {
         assert_eq!(checked(line), Ok(Vec::new()), "{line}");

@@ -8,7 +8,7 @@ use etcdtool_client::base::files::{Draft, behind_links, open_private};
 use etcdtool_client::{Error, Result};
 use toml_edit::{DocumentMut, InlineTable, Item, TableLike, Value as TomlValue};
 
-use super::file::{ConfigFile, is_null_device, mistaken, text_of};
+use super::file::{ConfigFile, OTHER_FILE, is_null_device, mistaken, text_of};
 use super::parse::{parse, text_to_toml};
 use super::{CONTEXTS, CURRENT_CONTEXT};
 use crate::settings::table::Setting;
@@ -27,7 +27,7 @@ pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<
     // As root, the new file would replace the device.
     if is_null_device(path) {
         let error = Error::usage(format!("cannot store contexts in {}", path.display()));
-        return Err(error.hint("choose another file with --config or ETCDTOOL_CONFIG"));
+        return Err(error.hint(OTHER_FILE));
     }
 
     // Write to the link's target, so that a symbolic link is not replaced.

@@ -24,6 +24,8 @@ pub struct ConfigFile {
     pub config: Config,
 }
 
+pub(super) const OTHER_FILE: &str = "choose another file with --config or ETCDTOOL_CONFIG";
+
 impl ConfigFile {
     /// Reads the file; none if it doesn't exist.
     pub fn read(path: &Path) -> Result<Option<Self>> {
@@ -53,6 +55,7 @@ impl ConfigFile {
             Error::usage(format!("there is no context '{}' in {file}", name.escape_debug()));
         Err(match nearest(name, names.iter().copied()) {
             Some(near) => error.hint(format!("did you mean {near}? the contexts are {all}")),
+            None if is_null_device(&self.path) => error.hint(OTHER_FILE),
             None if names.is_empty() => {
                 error.hint(message!("there are none yet: {}", set_context(name)))
             }

@@ -84,6 +84,13 @@ impl Context {
         &self.environment
     }
 
+    /// After a failure of TLS or the login, names the variables for another cluster that were used.
+    pub fn warn_of_foreign_variables(&self) {
+        if let Some(note) = self.settings().note_on_variables(self.environment()) {
+            self.reporter().warn_always_once(&note);
+        }
+    }
+
     pub fn reporter(&self) -> &Reporter {
         &self.reporter
     }

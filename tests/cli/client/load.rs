@@ -31,24 +31,24 @@ const HEALTH: &str = "health --sample 1s";
 /// login is also a call and a raft entry.
 #[rustfmt::skip]
 const BOUNDS: &[(State, &str, [u64; 3])] = &[
-    (Sound,      GET,             [999, 99, 99]),
-    (Sound,      PUT,             [999, 99, 99]),
-    (Sound,      WATCH,           [999, 99, 99]),
-    (Sound,      LOCK,            [999, 99, 99]),
-    (Sound,      ENDPOINT_HEALTH, [999, 99, 99]),
-    (Sound,      HEALTH,          [999, 99, 99]),
-    (Slow,       GET,             [999, 99, 99]),
-    (Slow,       PUT,             [999, 99, 99]),
-    (Slow,       WATCH,           [999, 99, 99]),
-    (Slow,       LOCK,            [999, 99, 99]),
-    (Slow,       ENDPOINT_HEALTH, [999, 99, 99]),
-    (Slow,       HEALTH,          [999, 99, 99]),
-    (Leaderless, GET,             [999, 99, 99]),
-    (Leaderless, PUT,             [999, 99, 99]),
-    (Leaderless, WATCH,           [999, 99, 99]),
-    (Leaderless, LOCK,            [999, 99, 99]),
-    (Leaderless, ENDPOINT_HEALTH, [999, 99, 99]),
-    (Leaderless, HEALTH,          [999, 99, 99]),
+    (Sound,      GET,             [ 10, 1, 1]),
+    (Sound,      PUT,             [ 10, 1, 2]),
+    (Sound,      WATCH,           [ 20, 1, 1]),
+    (Sound,      LOCK,            [ 15, 1, 4]),
+    (Sound,      ENDPOINT_HEALTH, [ 12, 1, 4]),
+    (Sound,      HEALTH,          [ 80, 1, 2]),
+    (Slow,       GET,             [ 22, 1, 1]),
+    (Slow,       PUT,             [ 22, 1, 2]),
+    (Slow,       WATCH,           [ 30, 1, 1]),
+    (Slow,       LOCK,            [ 25, 1, 4]),
+    (Slow,       ENDPOINT_HEALTH, [ 25, 1, 4]),
+    (Slow,       HEALTH,          [100, 1, 2]),
+    (Leaderless, GET,             [ 25, 1, 0]),
+    (Leaderless, PUT,             [ 25, 1, 0]),
+    (Leaderless, WATCH,           [ 35, 1, 0]),
+    (Leaderless, LOCK,            [ 25, 1, 0]),
+    (Leaderless, ENDPOINT_HEALTH, [ 45, 1, 0]),
+    (Leaderless, HEALTH,          [ 45, 1, 0]),
 ];
 
 /// A cluster of two members, one of which gets the commands.
@@ -125,9 +125,10 @@ impl Lab {
         } else {
             Running::start(program)
         };
-        let (code, stdout, stderr) = running.end();
-        println!("CODE {:?} {} {line} {code}", self.state, self.has_password);
-        let _ = (stdout, stderr);
+        // The verdict of `health` is `degraded` for two voters.
+        let (code, _, stderr) = running.end();
+        let succeeds = self.state != Leaderless && line != HEALTH;
+        assert_eq!(code == 0, succeeds, "{:?}, {line}: {stderr}", self.state);
 
         let after = self.counts();
         [0, 1, 2].map(|column| after[column] - before[column])

@@ -53,7 +53,7 @@ fn only_a_defragmentation_of_its_own_member_ends_a_slow_call() {
         targets[0] = slow.endpoint();
         let balancer = Proxy::balancing(&targets);
 
-        let get = "get delayed --dial-timeout 4s --command-timeout 6s";
+        let get = "get delayed --dial-timeout 4s";
         let (behind_balancer, direct) =
             both(|| at(&balancer.url(), get).run(), || at(&defragmenting, get).run());
         assert_eq!(behind_balancer.expect(0).stdout_text(), "delayed\nv\n");

@@ -1,16 +1,18 @@
 //! The number of log-ins of one process.
 
+use std::time::Duration;
+
 use futures_util::future::join_all;
 
 use crate::support::{
     Action, Cluster, Proxy, block_on, calls_with_code, connections, folder, in_parallel, jwt,
-    newest, run, successful_calls, tool, versions,
+    newest, run, started_calls, successful_calls, tool, versions,
 };
 
 const LOG_IN: &str = "Authenticate";
 
 /// Longer than the token's TTL of 3 s and etcd's interval for removing expired tokens.
-const TOKEN_EXPIRY: std::time::Duration = std::time::Duration::from_secs(5);
+const TOKEN_EXPIRY: Duration = Duration::from_secs(5);
 
 /// Eight different endpoints for three members.
 fn eight_endpoints(cluster: &Cluster) -> String {
@@ -53,6 +55,29 @@ fn eight_endpoints_need_one_log_in() {
     // A busy member gets it again, in case that it was lost.
     let refused = calls_with_code(&cluster, LOG_IN, "InvalidArgument");
     assert!((1..8).contains(&refused), "{refused}");
+}
+
+/// A lease's renewal gives up after a third of the TTL, and tries again on a new connection.
+#[test]
+#[ignore = "slow: an expensive password check"]
+fn login_outlives_a_caller_that_gives_up() {
+    let cluster = Cluster::start(&newest(), 1, &["--auth", "--etcd-arg=--bcrypt-cost=12"]);
+    let logins = || started_calls(&cluster.endpoints[0], LOG_IN);
+    let before = logins();
+    let connections = connections(&cluster, 2);
+    block_on(async {
+        let has_arrived = async {
+            while logins() == before {
+                tokio::time::sleep(Duration::from_millis(5)).await;
+            }
+        };
+        tokio::select! {
+            _ = connections[0].connect() => {}
+            () = has_arrived => {}
+        }
+        connections[1].connect().await.unwrap();
+    });
+    assert_eq!(logins() - before, 1);
 }
 
 #[test]

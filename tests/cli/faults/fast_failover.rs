@@ -62,6 +62,29 @@ fn login_is_sent_again_if_the_leader_freezes_during_the_password_check() {
     });
 }
 
+/// The leader fails before the login, and the election ends right after the password check.
+#[test]
+#[ignore = "slow, timed: waits for elections"]
+fn login_is_sent_again_after_an_election_in_its_first_moments() {
+    let flags =
+        ["--auth", "--etcd-arg=--election-timeout=200", "--etcd-arg=--heartbeat-interval=20"];
+    let cluster = Cluster::start(&newest(), 3, &flags);
+    judge(RUNS, || {
+        let [leader, follower, other] = roles(&cluster);
+        let _frozen = Frozen::member(cluster.pids[leader]);
+        let start = Instant::now();
+        let get = Running::start(at(&cluster.endpoints[follower], tool(&cluster, ["get", "k"])));
+
+        wait_for_new_leader(&cluster, &[follower, other]);
+        if start.elapsed() > Duration::from_secs(3) {
+            return false;
+        }
+        let (code, _, stderr) = get.end();
+        assert_eq!(code, 0, "{stderr}");
+        true
+    });
+}
+
 /// The follower forwards the request to the frozen leader, so it is lost. The election takes longer
 /// than the first intervals between its copies.
 #[test]

@@ -213,6 +213,11 @@ impl Connection {
         }
     }
 
+    /// Whether [`Connection::confirm`] can prompt.
+    pub async fn is_protected(&self) -> bool {
+        self.protection().await.is_some()
+    }
+
     /// This connection with a fresh command timeout. Long-running work uses it for each call.
     #[must_use]
     pub fn with_command_timeout(&self) -> Self {

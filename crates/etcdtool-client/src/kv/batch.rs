@@ -239,14 +239,20 @@ impl Batch {
         txn
     }
 
-    /// This batch with an empty value in each put.
-    fn without_values(&self) -> Self {
+    /// This batch with a delete in place of each put, which needs the same permission but no space.
+    /// The first put only loses its value, so that etcd still refuses it during the alarm NOSPACE.
+    fn without_cost(&self) -> Self {
         let mut batch = self.clone();
+        let mut has_put = false;
         for write in &mut batch.txn.success {
             if let Ok(mut operation) = PbTxnRequestOp::decode(write.as_slice())
                 && let Some(PbTxnOpRequest::RequestPut(put)) = &mut operation.request
             {
                 put.value.clear();
+                if has_put {
+                    operation.request = Some(TxnOp::delete(put.key.as_slice(), None).into());
+                }
+                has_put = true;
                 *write = operation.encode_to_vec();
             }
         }
@@ -277,10 +283,10 @@ impl Connection {
     /// `key` is any key that the user may read.
     ///
     /// etcd charges the puts of any transaction to its quota, and raises NOSPACE if they do not
-    /// fit. So the values are left out, and a condition, which is not charged, makes up their size.
+    /// fit. So the puts are replaced, and a condition, which is not charged, makes up their size.
     pub async fn check_atomically(&self, batch: &Batch, key: &[u8]) -> Result<(), CallError> {
         let size = self.atomic_txn(batch).await.encoded_len();
-        let mut txn = self.atomic_txn(&batch.without_values()).await;
+        let mut txn = self.atomic_txn(&batch.without_cost()).await;
         txn.disable_and_pad(key, size);
         let _: PbTxnResponse = self.try_call(rpc::TXN_CHECK, txn).await?;
         Ok(())
@@ -436,7 +442,7 @@ mod tests {
                     .add(&[Compare::unchanged_since(b"a", 1)], &[put, Write::Delete { key: b"a" }]);
             }
 
-            let mut check = batch.without_values().txn;
+            let mut check = batch.without_cost().txn;
             check.disable_and_pad(b"a", batch.bytes());
             assert_eq!(check.encoded_len(), batch.bytes());
             assert!(check.success.iter().all(|write| write.len() < 10));

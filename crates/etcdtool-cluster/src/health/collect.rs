@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::catalog::{Catalog, Location};
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Cause, Kind, ServerError, Stage};
 use etcdtool_client::maintenance;
 use etcdtool_client::{Certificate, Connection, Connector, Endpoint, Error, MemberId, Result};
 use etcdtool_client::{Deadline, kv};
@@ -91,6 +91,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
             }
             return Ok(Observation {
                 connection_failures: causes.map(ToString::to_string).collect(),
+                is_rejected: error.is_about_tls_or_login(),
                 is_down: is_outage(&error),
                 is_blocked_by_defragmentation: error.is_defragmenting(),
                 ..Observation::new(Err(problem), scope.sample)
@@ -179,7 +180,8 @@ async fn endpoints_down(connector: &Connector) -> Vec<String> {
 
     let mut down = Vec::new();
     for (endpoint, error) in connector.ask_each_within(deadline, endpoints, ask).await {
-        if let Some(error) = error.filter(is_outage) {
+        let is_unreached = |cause: &Cause| matches!(cause.stage, Stage::Dns | Stage::Connect);
+        if let Some(error) = error.filter(|error| error.causes().iter().any(is_unreached)) {
             down.push(format!("{endpoint} is unreachable ({})", error.reason()));
         }
     }

@@ -56,6 +56,9 @@ pub struct Observation {
     /// If the members could not be listed: the failure at each endpoint, with its address.
     #[serde(skip)]
     pub connection_failures: Vec<String>,
+    /// Whether the members could not be listed because TLS or the login failed.
+    #[serde(skip)]
+    pub is_rejected: bool,
     /// Whether every endpoint has refused the connection or stayed silent.
     #[serde(default)]
     pub is_down: bool,
@@ -159,6 +162,7 @@ impl Observation {
             undecided: Vec::new(),
             unanswered: Vec::new(),
             connection_failures: Vec::new(),
+            is_rejected: false,
             is_down: false,
             is_blocked_by_defragmentation: false,
             stray_alarms: Vec::new(),

@@ -175,8 +175,8 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
 }
 
 /// Counts the keys and prints the copy's warnings. Then asks before copying an ambiguous source,
-/// overwriting more than one key, or replacing a Kubernetes object with other data. If it asked
-/// about overwriting, returns the destination's revision from before the keys were counted.
+/// overwriting more than one key, or replacing a Kubernetes object with other data. After any prompt,
+/// returns the destination's revision from before the count, so that later writes are kept.
 async fn ask(
     args: &CopyArgs,
     request: &CopyRequest,
@@ -198,12 +198,14 @@ async fn ask(
         cx.agree(&format!("Copy {} keys?", selection.keys))?;
     }
     request.destination.confirm("copying").await?;
-    if !is_harmful {
-        return Ok(None);
+    if is_harmful {
+        let keys = counted(counts.changed, "key", "keys");
+        cx.agree(&format!("Overwrite {keys}?"))?;
     }
-    let keys = counted(counts.changed, "key", "keys");
-    cx.agree(&format!("Overwrite {keys}?"))?;
-    Ok(Some(before.revision))
+
+    let has_asked =
+        is_harmful || selection.is_ambiguous || request.destination.is_protected().await;
+    Ok((has_asked && !args.if_absent).then_some(before.revision))
 }
 
 fn warn(counts: &CopyStats, cx: &Context) {

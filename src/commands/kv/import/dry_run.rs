@@ -56,11 +56,12 @@ pub(super) async fn announce(
     let shared = &preview.shared_keys.keys;
     if shared.count > 0 {
         let winner = match plan.write_if {
-            WriteIf::Always | WriteIf::Different => "later",
+            WriteIf::Always | WriteIf::Different => "the later file",
             // The first write makes the condition of the next one fail.
-            WriteIf::Absent | WriteIf::Unchanged => "earlier",
+            WriteIf::Absent => "the earlier file",
+            WriteIf::Unchanged => "the first file that changes a key",
         };
-        cx.reporter().status(&format!("note: several files have {shared}: the {winner} file wins"));
+        cx.reporter().status(&format!("note: several files have {shared}: {winner} wins"));
     }
 }
 

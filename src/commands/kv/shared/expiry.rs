@@ -1,11 +1,14 @@
 //! Reports the keys that would begin or cease to expire, in a preview or before a prompt.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use etcdtool_client::lease::hex_id;
 use etcdtool_keys::expiry::{LeaseChanges, missing_leases};
 
 use crate::settings::context::Context;
+
+/// Each lease takes a request, and an export can have one for each key.
+const MAX_LOOKUPS: usize = 200;
 
 pub(crate) fn report(changes: &LeaseChanges, cx: &Context) {
     report_expiring(changes, cx);
@@ -29,6 +32,13 @@ pub(crate) fn report_expiring(changes: &LeaseChanges, cx: &Context) {
 /// Warns if one of the leases does not exist, and returns whether it did. `effect` is what then
 /// happens to the write.
 pub(crate) async fn warn_of_missing(leases: HashSet<i64>, effect: &str, cx: &Context) -> bool {
+    let all = leases.len();
+    if all > MAX_LOOKUPS {
+        cx.reporter()
+            .status(&format!("note: only {MAX_LOOKUPS} of the {all} leases are looked up"));
+    }
+    let leases = BTreeSet::from_iter(leases).into_iter().take(MAX_LOOKUPS).collect();
+
     // Ignore a failure, because a write can work without this lookup, as on kine.
     let missing = missing_leases(leases, &cx.endless_connection()).await.unwrap_or_default();
     let Some(first) = missing.iter().copied().min().map(hex_id) else {

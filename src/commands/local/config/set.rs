@@ -94,7 +94,7 @@ fn warn_of_mistakes(name: &str, settings: &[(&Setting, &str)], cx: &Context) {
 
     for (setting, _) in settings {
         if let Some(warning) = mistakes::missing_file(setting, context, &file) {
-            cx.reporter().warn(&warning);
+            cx.reporter().warn_always(&warning);
         }
     }
     if let Some(warning) = mistakes::unprotected(context) {

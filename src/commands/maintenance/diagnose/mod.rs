@@ -124,6 +124,10 @@ async fn observe(args: &DiagnoseArgs, cx: &Context) -> Result<Observation> {
         ..Scope::default()
     };
     let seen = health::collect(&scope, cx.connector()).await?;
+    if seen.is_rejected {
+        cx.warn_of_foreign_variables();
+    }
+
     let copies = seen.copies.iter().map(|[first, other]| describe_copy(first, other));
     for warning in copies.chain(seen.unanswered.iter().cloned()) {
         cx.reporter().warn(&warning);

@@ -99,6 +99,13 @@ pub(super) fn verdict<'a>(kind: Kind, errors: impl Iterator<Item = Option<&'a Er
     }
 }
 
+/// Names the variables for another cluster that may have made TLS or a login fail.
+pub(super) fn warn_of_variables<'a>(mut errors: impl Iterator<Item = &'a Error>, cx: &Context) {
+    if errors.any(Error::is_about_tls_or_login) {
+        cx.warn_of_foreign_variables();
+    }
+}
+
 /// Prints each warning once.
 pub(super) fn warn(warnings: impl Iterator<Item = String>, cx: &Context) {
     let distinct: BTreeSet<_> = warnings.collect();

@@ -323,4 +323,7 @@ fn warn_of_new_failures(seen: &Observation, warned: &mut HashSet<String>, cx: &C
             cx.reporter().warn(failure);
         }
     }
+    if seen.is_rejected {
+        cx.warn_of_foreign_variables();
+    }
 }

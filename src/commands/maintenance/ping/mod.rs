@@ -116,10 +116,8 @@ fn warn(pinged: &PingOutput, cx: &Context) {
     let mut failures = pinged.endpoints.iter().filter_map(|(_, probed)| probed.failure());
     let is_of_credentials =
         |step| matches!(step, ConnectionStep::Tls | ConnectionStep::Authentication);
-    if failures.any(|(step, _)| is_of_credentials(step))
-        && let Some(note) = cx.settings().note_on_variables(cx.environment())
-    {
-        cx.reporter().warn_always_once(&note);
+    if failures.any(|(step, _)| is_of_credentials(step)) {
+        cx.warn_of_foreign_variables();
     }
 }
 

@@ -1,7 +1,9 @@
 //! What previews and prompts report beyond the changed keys.
 
 use super::Site;
-use crate::support::{Cluster, Finished, Member, Running, newest, put, run, tool, wait_for, words};
+use crate::support::{
+    Cluster, Finished, Member, Running, newest, put, run, tool, wait_for, words, write_keys,
+};
 
 const MIRROR: &str = "mirror DESTINATION --prefix @src/ --dest-prefix @dst/";
 
@@ -36,6 +38,17 @@ fn missing_lease_is_a_warning() {
     assert!(!granting.stderr_text().contains("warning"), "{granting}");
     let dropping = site.run("import keys.jsonl --dry-run").expect(0);
     assert_reports(&dropping, "the leases of 2 keys in keys.jsonl are not imported");
+}
+
+#[test]
+fn import_looks_up_a_limited_number_of_leases() {
+    let site = Site::new("many/", false);
+    let line =
+        |number| format!("{{\"key\":\"@{number}\",\"value\":\"v\",\"lease\":\"{number:016x}\"}}\n");
+    site.write("keys.jsonl", &String::from_iter((1..=300).map(line)));
+    let preview = site.run("import keys.jsonl --leases keep --dry-run").expect(0);
+    assert_reports(&preview, "only 200 of the 300 leases are looked up");
+    assert_reports(&preview, "200 leases do not exist");
 }
 
 #[test]
@@ -128,6 +141,31 @@ fn mirror_reads_its_checkpoint_file_without_a_lock() {
 }
 
 #[test]
+fn mirror_says_that_it_resumes_without_a_comparison() {
+    let site = Site::new("resume/", false);
+    site.prepare(&format!("{MIRROR} --once"));
+    let note = "would copy only the source's changes since revision";
+    assert_reports(&site.run(&format!("{MIRROR} --dry-run")).expect(0), note);
+    assert!(!site.run(&format!("{MIRROR} --once --dry-run")).stderr_text().contains(note));
+}
+
+#[test]
+fn mirror_is_previewed_although_its_checkpoint_may_not_be_read() {
+    let destination = Cluster::start(&newest(), 1, &["--auth"]);
+    for line in [
+        "role add reader",
+        "role grant-permission reader read denied/ --prefix",
+        "user add reader:secret --role reader",
+    ] {
+        run(&destination, line).expect(0);
+    }
+    let to = format!("{} --dest-user reader:secret", destination.endpoints[0]);
+    let line = format!("mirror {to} --prefix @ --once --checkpoint-key own --dry-run");
+    let preview = Site::new("denied/", false).run(&line).expect(0);
+    assert_reports(&preview, "warning: the mirror would not start");
+}
+
+#[test]
 fn mirror_warns_of_a_checkpoint_that_its_run_refuses() {
     let site = Site::new("refused/", false);
     site.write("text", "no checkpoint");
@@ -189,6 +227,17 @@ fn check_of_a_rename_is_not_charged_for_its_values() {
     run(&cluster, "rename app/ new/ --dry-run").expect(0);
     put(&cluster, "small", "v");
     assert_reports(&run(&cluster, "rename app/ new/"), "space");
+}
+
+#[test]
+fn check_of_a_rename_is_not_charged_for_its_keys() {
+    let flags = ["--etcd-arg=--quota-backend-bytes=700000", "--etcd-arg=--max-txn-ops=10000"];
+    let cluster = Cluster::start(&newest(), 1, &flags);
+    // etcd charges 256 bytes for each put.
+    write_keys(&cluster, (0..3_000).map(|number| format!("a/{number}").into_bytes()), b"v");
+
+    run(&cluster, "rename a/ b/ --dry-run").expect(0);
+    put(&cluster, "small", "v");
 }
 
 #[test]

@@ -72,11 +72,10 @@ fn each_preview_announces_the_keys_counts_and_warnings_of_its_run() {
 }
 
 fn compare(site: &Site, line: &str) {
-    let (command, arguments) = line.split_once(" @").map_or((line, None), |(a, b)| (a, Some(b)));
-    // The flags go before the key, because the words after `--` belong to a filter.
-    let with = |flags: &str| match arguments {
-        Some(arguments) => format!("{command} {flags} @{arguments}"),
-        None => format!("{command} {flags}"),
+    // The flags go before `--`, because the words after it belong to a filter.
+    let with = |flags: &str| match line.split_once(" -- ") {
+        Some((command, filter)) => format!("{command} {flags} -- {filter}"),
+        None => format!("{line} {flags}"),
     };
 
     let before = site.keys();
@@ -94,7 +93,7 @@ fn compare(site: &Site, line: &str) {
         let is_due = message.starts_with("warning:") || message.contains("are not imported");
         assert!(!is_due || previewed.contains(message), "{run}\n{preview}");
     }
-    assert!(!run.stderr_text().contains("would"), "{run}");
+    assert!(!run.stderr_text().contains(") would "), "{run}");
 }
 
 /// The keys before and after the run.

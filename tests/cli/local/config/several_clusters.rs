@@ -26,7 +26,7 @@ fn relative_path_that_commands_will_not_find_is_reported() {
     }
     let set = |line: &str| stderr_of(home.run(&format!("config set {line}")).in_folder(&work), 0);
 
-    let warning = set("a cacert=ca.pem");
+    let warning = set("a cacert=ca.pem -q");
     assert!(warning.starts_with("warning: cacert: there is no file ca.pem in "), "{warning}");
     assert!(home.text().contains("cacert = \"ca.pem\""));
     let advice = warning.split('`').nth(1).unwrap().strip_prefix("etcdtool config set ");
@@ -70,6 +70,9 @@ fn command_that_would_use_another_cluster_is_reported() {
     assert!(warning.ends_with("set ETCDTOOL_CONTEXT instead\n"), "{warning}");
     let beside = lock("--context dev", ": etcdtool del a").env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1");
     assert!(stderr_of(beside, 0).ends_with(", and unset ETCDTOOL_ENDPOINTS\n"));
+    let empty = lock("--context=", ": etcdtool del a").env("ETCDTOOL_CONTEXT", "prod");
+    let warning = stderr_of(empty.env("ETCDCTL_ENDPOINTS", server.endpoint_list()), 0);
+    assert!(warning.ends_with("pass --context to that etcdtool, too\n"), "{warning}");
     for line in [
         "elect child v --context dev --exec echo etcdtool",
         "watch k --context dev --timeout 1s -- echo etcdtool",
@@ -103,8 +106,10 @@ fn failure_names_the_variables_of_another_cluster() {
 
     let error = stderr_of(with_profile("get k --context dev", "127.0.0.1:1"), 3);
     assert!(error.contains(hint) && !error.contains("TLS flags"), "{error}");
-    let pinged = with_profile("ping --context dev", "127.0.0.1:1").run();
-    assert!(pinged.stderr_text().contains(hint), "{pinged}");
+    for command in ["ping", "endpoint health", "endpoint status", "health", "diagnose"] {
+        let checked = with_profile(&format!("{command} --context dev"), "127.0.0.1:1").run();
+        assert!(checked.stderr_text().contains(hint), "{checked}");
+    }
     let same = stderr_of(with_profile("get k --context dev", &server.endpoint_list()), 3);
     assert!(!same.contains("another cluster"), "{same}");
 }
@@ -160,6 +165,7 @@ fn null_device_is_an_empty_config_file_that_stays_a_device() {
     with_null("config get-contexts").run().expect(0);
 
     assert!(stderr_of(with_null("config set a user=u"), 2).contains("cannot store contexts"));
+    assert!(stderr_of(with_null("get k --context a"), 2).contains("choose another file"));
     assert!(fs::metadata("/dev/null").unwrap().file_type().is_char_device());
     let other = stderr_of(offline_line("config get-contexts --config /dev/zero"), 2);
     assert!(other.contains("it is a device") && !other.contains("chmod"), "{other}");

@@ -345,6 +345,11 @@ impl Error {
         self.0.is_unconnected
     }
 
+    /// Whether the TLS handshake has failed, or the user was refused.
+    pub fn is_about_tls_or_login(&self) -> bool {
+        self.0.kind == Kind::Refused || self.0.causes.iter().any(|it| it.stage == Stage::Tls)
+    }
+
     /// Whether a member has answered, but no majority has confirmed the request.
     pub fn lacks_quorum(&self) -> bool {
         self.0.causes.iter().any(|cause| cause.stage == Stage::Quorum)

@@ -1,8 +1,8 @@
 //! Detects that a login in flight may be lost.
 //!
-//! A member passes a checked login on to the leader, so the login is lost if the leader fails. Time
-//! alone does not show that: a slow member is usually busy, and each copy would cost it another
-//! bcrypt.
+//! A member passes a checked login on to the leader, so the login is lost if the leader fails or
+//! the link to it breaks. Time alone does not show that: a slow member is usually busy, and each
+//! copy would cost it another bcrypt.
 
 use std::time::Duration;
 
@@ -12,9 +12,8 @@ use super::login_calls::read_header;
 use crate::base::error::ServerError;
 use crate::connection::session::Session;
 
-/// The pause before each probe. Most logins are answered before the first one, and an election
-/// after a failure takes longer.
-const INTERVAL: Duration = Duration::from_millis(400);
+/// The pause between two probes.
+const INTERVAL: Duration = Duration::from_millis(450);
 
 /// A request was held up, and not just slowed by load, if it takes longer than `HELD_UP`, and
 /// `HELD_UP_FACTOR` times as long as the next one.
@@ -32,24 +31,28 @@ impl<'a> LossDetector<'a> {
         Self { session, term: None }
     }
 
-    /// Waits for the next election, or until a request turns out to have reached a frozen member.
+    /// Waits for the next sign of a loss.
     pub(super) async fn next_loss(&mut self) {
+        let session = self.session;
+        tokio::select! {
+            () = self.next_election() => {}
+            () = next_interruption(session) => {}
+        }
+    }
+
+    /// Waits for a new term, or until a request turns out to have reached a frozen member. The
+    /// first probe goes with the login, because an election can end at any time after that.
+    async fn next_election(&mut self) {
         loop {
-            sleep(INTERVAL).await;
             let term = tokio::select! {
                 biased;
                 header = read_header(self.session) => header.raft_term,
                 () = overtake(self.session) => return,
             };
-
-            // etcd's gRPC proxy reports no term.
-            let had_election = match term {
-                0 => read_meets_election(self.session).await,
-                _ => self.is_new_term(term),
-            };
-            if had_election {
+            if self.is_new_term(term) {
                 return;
             }
+            sleep(INTERVAL).await;
         }
     }
 
@@ -69,13 +72,23 @@ async fn overtake(session: &Session) {
     sleep(HELD_UP.max(start.elapsed() * HELD_UP_FACTOR)).await;
 }
 
-/// Whether a linearizable read fails in an election, or waits for one. etcd reports a changed
-/// leader only to its oldest reads, so the error alone is missed if there are other readers.
-async fn read_meets_election(session: &Session) -> bool {
+/// Waits until a linearizable read fails in an election, or has been held up. That also works
+/// through etcd's gRPC proxy, which reports no term, and if a link breaks without an election.
+async fn next_interruption(session: &Session) {
+    sleep(INTERVAL).await;
+    while !is_read_interrupted(session).await {
+        sleep(INTERVAL).await;
+    }
+    // Wait, because a login that was only held up is answered now.
+    sleep(INTERVAL).await;
+}
+
+/// etcd reports a changed leader only to its oldest reads, so the error alone is missed if there
+/// are other readers.
+async fn is_read_interrupted(session: &Session) -> bool {
     let start = Instant::now();
-    if let Err(error) = session.read_health_key(None, false).await
-        && (error.is(ServerError::LeaderChanged) || error.is(ServerError::NoLeader))
-    {
+    let read = session.read_health_key(None, false).await;
+    if read.is_err_and(|error| error.is(ServerError::LeaderChanged)) {
         return true;
     }
     let took = start.elapsed();

@@ -16,7 +16,7 @@ mod turns;
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex as Lock, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex as Lock, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures_util::StreamExt;
@@ -24,13 +24,14 @@ use futures_util::stream::FuturesUnordered;
 use http::HeaderValue;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::Mutex;
+use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
 use tonic::Code;
 
 use self::login_calls::{accepts_token, authenticate};
 use self::loss::LossDetector;
 use self::token_cache::{Purpose, TokenFile, Unusable};
-use self::turns::Turns;
+use self::turns::{Turn, Turns};
 use crate::base::Reporter;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
@@ -40,6 +41,13 @@ use crate::{ConnectionSettings, Identity, Secret, rpc};
 
 /// Maximum time to wait for a login at another member, and for a member to accept a token.
 const TIMEOUT: Duration = Duration::from_secs(1);
+
+/// A login stays in flight for this long, even if its caller gives up sooner.
+const LONGEST_LOGIN: Duration = Duration::from_secs(30);
+
+/// For this long, an endpoint that is slow to accept its own token counts as busy. Later, it may be
+/// a restored member that will never accept the token.
+const FRESH_TOKEN: Duration = Duration::from_secs(10);
 
 /// How long to wait before rereading a password file after a refusal, in case the file is still
 /// being written.
@@ -128,7 +136,7 @@ impl Login {
     /// Returns a token newer than `old`. Reuses another connection's token if the member accepts
     /// it, and otherwise logs in.
     pub(crate) async fn newer_than(
-        &self,
+        self: &Arc<Self>,
         old: &Token,
         session: &Session,
         deadline: Deadline,
@@ -144,19 +152,19 @@ impl Login {
 
         self.read_cache();
         let start = Instant::now();
-        let wait_for_others = deadline.capped(TIMEOUT);
         let endpoint = session.endpoint();
+        let timeout = |is_sent| session.timeout(rpc::AUTHENTICATE, deadline, is_sent);
+        let wait_for_others = deadline.capped(TIMEOUT);
         let mut refused = None;
         let mut turns = None;
-        loop {
-            let (token, limit) = match self.issued_since(start, endpoint, refused.as_ref()) {
-                // This endpoint has just issued the token, so a slow check means that it is busy.
+        let (own_turn, _shared_turn) = loop {
+            let (token, limit) = match self.fresh_token(endpoint, refused.as_ref().unwrap_or(old)) {
                 Some(token) => (Some(token), deadline),
                 None if refused.is_none() => (self.latest_after(old), deadline.capped(TIMEOUT)),
                 None => (None, deadline),
             };
             if let Some(token) = token {
-                // Release the locks, so that other connections need not wait while this member
+                // Release the turns, so that other connections need not wait while this member
                 // checks the token.
                 turns = None;
                 if accepts_token(session, token.value.clone(), limit).await {
@@ -165,18 +173,18 @@ impl Login {
                 refused = Some(token);
                 continue;
             }
-            if turns.is_some() {
-                break;
+            if let Some(turns) = turns {
+                break turns;
             }
 
             let own = deadline.limit(self.endpoint_turns.take(session)).await;
-            let own = own.ok_or_else(|| session.timeout(rpc::AUTHENTICATE, deadline, false))?;
+            let own = own.ok_or_else(|| timeout(false))?;
             let shared = match refused {
                 None => wait_for_others.limit(self.turn.lock()).await,
                 Some(_) => None,
             };
             turns = Some((own, shared));
-        }
+        };
 
         // A member that has refused a token may be of another cluster, with other passwords.
         if let Some(refusal) = self.refusal_since(start)
@@ -185,14 +193,37 @@ impl Login {
             return Err(refusal);
         }
 
-        let unknown = Secret::from(SecretString::default());
-        let password = password.unwrap_or(&unknown);
-        let answer = self.log_in(name, password, session, deadline).await;
-        if password.is_renewed() {
-            // Stop using the cache, because it is encrypted with the original password.
-            self.lock().cache = None;
+        let password = password.cloned().unwrap_or_else(|| SecretString::default().into());
+        let login = self.start(name.clone(), password, session.clone(), own_turn, deadline);
+        match deadline.limit(login).await {
+            Some(Ok(result)) => result,
+            _ => Err(timeout(true)),
         }
-        self.store(answer, endpoint)
+    }
+
+    /// Logs in as a task that keeps the turn, and stores the token. The member finishes its bcrypt
+    /// even if the caller gives up, so the caller's next attempt must wait for this login.
+    fn start(
+        self: &Arc<Self>,
+        name: String,
+        password: Secret,
+        session: Session,
+        turn: Turn,
+        deadline: Deadline,
+    ) -> JoinHandle<Result<Token, CallError>> {
+        let this = Arc::clone(self);
+        let is_short = deadline.left().is_some_and(|left| left < LONGEST_LOGIN);
+        let deadline = if is_short { Deadline::after(LONGEST_LOGIN) } else { deadline };
+        tokio::spawn(async move {
+            let answer = this.log_in(&name, &password, &session, deadline).await;
+            if password.is_renewed() {
+                // Stop using the cache, because it is encrypted with the original password.
+                this.lock().cache = None;
+            }
+            let token = this.store(answer, session.endpoint());
+            drop(turn);
+            token
+        })
     }
 
     /// Logs in with the current password. A password file and the cluster are never updated at the
@@ -273,17 +304,12 @@ impl Login {
         is_newer.then(|| latest.token.clone())
     }
 
-    /// The token that the endpoint has issued since `start`, unless it is the refused one.
-    fn issued_since(
-        &self,
-        start: Instant,
-        endpoint: &str,
-        refused: Option<&Token>,
-    ) -> Option<Token> {
+    /// The token that the endpoint has just issued, if it is newer than `old`.
+    fn fresh_token(&self, endpoint: &str, old: &Token) -> Option<Token> {
         let latest = self.lock();
         let (at, token) = latest.issued.get(endpoint)?;
-        let is_refused = refused.is_some_and(|refused| refused.number == token.number);
-        (*at >= start && !is_refused).then(|| token.clone())
+        let is_newer = token.number > old.number && !latest.is_outdated;
+        (is_newer && at.elapsed() < FRESH_TOKEN).then(|| token.clone())
     }
 
     /// The login refusal that occurred since `start`, so that connections waiting for that login do

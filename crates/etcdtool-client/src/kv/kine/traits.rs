@@ -1,5 +1,5 @@
 //! Probes the properties of kine and its database that decide which ranges it can list. The probes
-//! look for kine's own key `/registry/health`.
+//! look for a key that kine writes itself.
 
 use std::sync::Arc;
 
@@ -8,6 +8,8 @@ use crate::connection::Connection;
 use crate::connection::session::KineTraits;
 use crate::kv::KeyRange;
 use crate::rpc;
+
+const OWN_KEY: &str = "/registry/health";
 
 /// Bounds around the usual keys, which work with every database and collation.
 pub(super) const LATIN: (&[u8], &[u8]) = (b"\x01", &[b'z'; 16]);
@@ -26,17 +28,24 @@ impl Connection {
     /// Whether kine lists any range, and its database compares bytes. Other collations sort `Z`
     /// after `h`.
     pub(super) async fn compares_bytes(&self) -> Result<bool> {
-        let probe = || self.begins_with_own_key("/registry/healtZ", "/registry/healti");
+        let probe = || self.begins_with_own_key("/registry/healtZ", "/registry/healti", 0);
         self.traits().await?.compares_bytes.get_or_try_init(probe).await.copied()
     }
 
     /// Whether kine can list the rest of a directory from any start, and its database compares
     /// bytes.
     pub(super) async fn starts_by_bytes(&self) -> Result<bool> {
-        // The second read detects a kine that ignores the start.
         let probe = async || {
-            Ok(self.begins_with_own_key("/registry/healtZ", "/registry0").await?
-                && !self.begins_with_own_key("/registry/healti", "/registry0").await?)
+            // Name a revision, because kine otherwise repeats an empty read without its start.
+            let key = KeyRange::single(OWN_KEY);
+            let header = self.page(&key, key.key(), 0, 0, false).await?.header;
+            let revision = header.unwrap_or_default().revision;
+
+            // The second read detects a kine that always ignores the start.
+            let before = self.begins_with_own_key("/registry/healtZ", "/registry0", revision).await;
+            let after = self.begins_with_own_key("/registry/healti", "/registry0", revision).await;
+            // After a failure, list whole directories, which works with every kine.
+            Ok(matches!((before, after), (Ok(true), Ok(false))))
         };
         self.traits().await?.starts_by_bytes.get_or_try_init(probe).await.copied()
     }
@@ -51,10 +60,10 @@ impl Connection {
         self.traits().await?.ignores_slashes.get_or_try_init(probe).await.copied()
     }
 
-    async fn begins_with_own_key(&self, start: &str, end: &str) -> Result<bool> {
+    async fn begins_with_own_key(&self, start: &str, end: &str, revision: i64) -> Result<bool> {
         let range = KeyRange::between(start, end);
-        let page = self.page(&range, range.key(), 0, 1, false).await?;
-        Ok(page.kvs.iter().any(|kv| kv.key == b"/registry/health"))
+        let page = self.page(&range, range.key(), revision, 1, false).await?;
+        Ok(page.kvs.iter().any(|kv| kv.key == OWN_KEY.as_bytes()))
     }
 
     async fn traits(&self) -> Result<Arc<KineTraits>> {

@@ -22,7 +22,9 @@ impl ContinuousMirror {
         self.refuse_other_source(source_cluster).await?;
         let checkpoint = match self.read_checkpoint(source_cluster).await {
             Ok(checkpoint) => Some(checkpoint),
-            Err(error) if matches!(error.kind(), Kind::Usage | Kind::ConditionNotMet) => {
+            Err(error)
+                if matches!(error.kind(), Kind::Usage | Kind::ConditionNotMet | Kind::Refused) =>
+            {
                 self.warn_of_refusal(&error);
                 None
             }
@@ -65,6 +67,12 @@ impl ContinuousMirror {
         // Ignore a failure, because the comparison can work without this check.
         let check = async { self.is_source_restored(saved, &self.source_position().await?).await };
         if !check.await.unwrap_or(false) {
+            if saved.revision > 0 && !self.options.once && !self.options.prune {
+                self.reporter.status(&format!(
+                    "note: the mirror would copy only the source's changes since revision {}; --once repairs all differences",
+                    saved.revision
+                ));
+            }
             return self.deletions(saved);
         }
         if let Err(error) = self.report_restored_source() {

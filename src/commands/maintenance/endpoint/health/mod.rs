@@ -67,6 +67,7 @@ pub(super) async fn run(
         }
     }
     let errors = health.endpoints.iter().map(|one| one.problem.as_ref().and_then(Problem::error));
+    endpoint::warn_of_variables(errors.clone().flatten(), cx);
     Err(endpoint::verdict(Kind::Unhealthy, errors))
 }
 

@@ -48,6 +48,7 @@ pub(super) async fn run(
     }
     printer.print(&statuses)?;
     endpoint::warn_of_missing_rows(&statuses.endpoints, "status", cx, printer);
+    endpoint::warn_of_variables(statuses.endpoints.iter().filter_map(|it| it.1.as_ref().err()), cx);
     endpoint::outcome(&statuses.endpoints)
 }
 

@@ -223,6 +223,33 @@ fn files_show_a_survivor_that_joined_after_the_settings_were_written() {
 }
 
 #[test]
+fn settings_of_another_cluster_are_refused_unless_the_member_is_known() {
+    let is_accepted = |members: &[PbMember], hosts: &[&str], is_forced| {
+        let facts = Facts {
+            name: "m3",
+            urls: &urls("c"),
+            cluster_id: 7,
+            revision: 20,
+            members,
+            files: None,
+            own_revision: 0,
+            is_unwritten: false,
+            configured_urls: hosts.iter().flat_map(|host| urls(host)).collect(),
+            is_forced,
+        };
+        facts.plan().is_ok()
+    };
+    let members = [member(1, "m1", "a", false), member(3, "m3", "c", false)];
+    let others = &members[..1];
+
+    assert!(!is_accepted(others, &["x", "c"], false));
+    assert!(is_accepted(others, &["x", "c"], true));
+    assert!(is_accepted(others, &["x", "a", "c"], false));
+    assert!(is_accepted(others, &["c"], false));
+    assert!(is_accepted(&members, &["x", "c"], false));
+}
+
+#[test]
 fn instructions_have_the_syntax_of_the_file() {
     for (text, expected) in [
         ("name: m3\ninitial-cluster:\n", "add initial-cluster-state: existing"),

@@ -113,7 +113,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         expiry::report(&preview.stats.lease_changes, cx);
     }
 
-    let offers_batches = asks && !args.batched && is_too_large(args, &preview, &request).await;
+    let offers_batches = asks && !args.batched && is_too_large(&preview, &request).await;
     if asks {
         ask(&preview, offers_batches, cx)?;
     }
@@ -125,14 +125,16 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         revision: preview.revision,
         counts: preview.stats.clone(),
     };
+    // After a prompt, keep the keys that another client has written at the new names meanwhile.
+    let confirmed_at = asks.then_some(preview.revision);
     if !args.batched && !offers_batches {
-        in_one_transaction(args, preview, &request).await?;
+        in_one_transaction(args, preview, asks, &request).await?;
     } else if !is_dry {
         request.destination.confirm("renaming").await?;
         let (stopper, stop) = watch::channel(false);
         let work = async {
             let total = answer.counts.all();
-            let renamed = one_by_one(args, &request, total, &stop, cx).await?;
+            let renamed = one_by_one(args, &request, confirmed_at, total, &stop, cx).await?;
             (answer.revision, answer.counts) = renamed;
             answer.complete = !*stop.borrow();
             printer.print(&answer)?;
@@ -153,6 +155,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
 async fn one_by_one(
     args: &RenameArgs,
     request: &CopyRequest,
+    confirmed_at: Option<i64>,
     total: u64,
     stop: &Stop,
     cx: &Context,
@@ -160,7 +163,7 @@ async fn one_by_one(
     let progress = cx.reporter().progress("renaming", Some(total), Unit::Items);
     let options = CopyOptions {
         if_absent: !args.overwrite,
-        confirmed_at: None,
+        confirmed_at,
         is_dry_run: false,
         stop,
         progress: &progress,
@@ -191,12 +194,12 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
 
 /// Whether the keys are too many or too large for one transaction. Other errors are left for the
 /// rename itself to report.
-async fn is_too_large(args: &RenameArgs, preview: &RenamePreview, request: &CopyRequest) -> bool {
+async fn is_too_large(preview: &RenamePreview, request: &CopyRequest) -> bool {
     let Some(copies) = &preview.copies else {
         return true;
     };
     let connection = request.destination.with_command_timeout();
-    let checked = check_rename(&connection, copies, !args.overwrite).await;
+    let checked = check_rename(&connection, copies, true).await;
     checked.is_err_and(|error| error.is_request_too_large())
 }
 
@@ -226,6 +229,7 @@ fn ask(preview: &RenamePreview, offers_batches: bool, cx: &Context) -> Result<()
 async fn in_one_transaction(
     args: &RenameArgs,
     preview: RenamePreview,
+    asks: bool,
     request: &CopyRequest,
 ) -> Result<()> {
     let copies = preview.copies.ok_or_else(|| {
@@ -236,12 +240,12 @@ async fn in_one_transaction(
         return Ok(());
     }
     let connection = request.destination.with_command_timeout();
-    let if_absent = !args.overwrite;
+    let checks_targets = asks || !args.overwrite;
     let renamed = if args.guard.dry_run {
-        let checked = check_rename(&connection, &copies, if_absent).await;
+        let checked = check_rename(&connection, &copies, checks_targets).await;
         checked.map(|()| true)
     } else {
-        let renamed = rename_atomically(&connection, &copies, if_absent).await;
+        let renamed = rename_atomically(&connection, &copies, checks_targets).await;
         renamed.map(|answer| answer.succeeded)
     };
     match renamed {

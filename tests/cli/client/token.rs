@@ -1,12 +1,14 @@
 //! The number of log-ins of one process.
 
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use futures_util::future::join_all;
 
 use crate::support::{
     Action, Cluster, Proxy, block_on, calls_with_code, connections, folder, in_parallel, jwt,
-    newest, run, started_calls, successful_calls, tool, versions,
+    metric_sum, newest, run, started_calls, successful_calls, tool, versions, wait_for,
 };
 
 const LOG_IN: &str = "Authenticate";
@@ -78,6 +80,45 @@ fn login_outlives_a_caller_that_gives_up() {
         connections[1].connect().await.unwrap();
     });
     assert_eq!(logins() - before, 1);
+}
+
+#[test]
+#[ignore = "slow: waits for silent connections"]
+fn login_passes_several_logins_whose_connections_are_silent() {
+    let mut cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    let member = cluster.endpoints[0].clone();
+    let opened = Arc::new(AtomicUsize::new(0));
+    let proxy = Proxy::filtering(&member, move |_, before| {
+        let number = opened.fetch_add(usize::from(before == 0), Ordering::SeqCst);
+        if before > 0 && number <= 2 { Action::Hold } else { Action::Forward }
+    });
+    for (name, value) in &mut cluster.environment {
+        if name.ends_with("_ENDPOINTS") {
+            *value = proxy.url();
+        }
+    }
+
+    let logins = || started_calls(&member, LOG_IN);
+    let connections = connections(&cluster, 3);
+    block_on(async {
+        for connection in &connections[..2] {
+            let before = logins();
+            let has_arrived = async {
+                while logins() == before {
+                    tokio::time::sleep(Duration::from_millis(200)).await;
+                }
+                // Let the response reach the proxy before the next connection opens.
+                wait_for("the response", || {
+                    metric_sum(&member, "grpc_server_handled_total", &[LOG_IN]) == logins()
+                });
+            };
+            tokio::select! {
+                connected = connection.connect() => panic!("{connected:?}"),
+                () = has_arrived => {}
+            }
+        }
+        connections[2].connect().await.unwrap();
+    });
 }
 
 #[test]

@@ -137,11 +137,12 @@ fn other_changes_do_not_wait_for_a_second_sample() {
     for (line, code) in [
         ("member remove m3 --dry-run", 0),
         ("member remove m2 --dry-run --force", 0),
-        (&format!("{} --learner --dry-run", add_voter()), 0),
         (&format!("{update} --dry-run"), 5),
     ] {
         assert_eq!(site.run(line).expect(code).stderr_text(), "");
     }
+    let learner = site.run(&format!("{} --learner --dry-run", add_voter())).expect(0);
+    assert!(!learner.stderr_text().contains("frozen"), "{learner}");
 
     let refused = site.run(&update).expect(5);
     assert!(refused.stderr_text().contains("on the machine of the leader, m2 "), "{refused}");

@@ -77,4 +77,18 @@ fn older_kine_lists_a_directory_from_shortly_before_the_prefix() {
 
     assert_eq!(kine.stdout("get /p/po --prefix"), "/p/po\nv\n/p/pods/1\nv\n");
     assert_eq!(kine.stdout("count /p/po --prefix"), "2\n");
+    assert_eq!(kine.stdout("count /p/p --prefix"), "4\n");
+}
+
+#[test]
+#[ignore = "full: kine"]
+fn older_kine_finds_a_key_with_its_escape_character() {
+    let kine = Kine::start("0.14");
+    execute(
+        &kine,
+        "insert into kine values (null, '/a/x^y', 1, 0, 0, 0, 0, cast('v' as blob), null)",
+    );
+    kine.put("/a/other", "v");
+    assert_eq!(kine.stdout("get /a/x^y"), "/a/x^y\nv\n");
+    assert_eq!(kine.stdout("get /a/x^z"), "");
 }

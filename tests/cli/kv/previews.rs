@@ -1,6 +1,7 @@
 //! A preview says what the run will do.
 
 mod messages;
+mod prompts;
 mod table;
 
 use std::collections::BTreeMap;

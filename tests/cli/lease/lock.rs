@@ -4,8 +4,8 @@ mod contended;
 mod detached;
 mod failures;
 mod interrupted;
-mod learner;
 mod lost;
+mod refused_watch;
 mod subcommand;
 mod two_clusters;
 

@@ -18,6 +18,8 @@ use crate::{Connection, Error, Result};
 const PAUSE: Duration = Duration::from_millis(250);
 /// The pause after a refusal, which usually lasts longer than a lost connection.
 const PAUSE_AFTER_REFUSAL: Duration = Duration::from_secs(1);
+/// The pause after refused credentials, because each attempt can cost the member a bcrypt.
+const PAUSE_AFTER_DENIAL: Duration = Duration::from_secs(10);
 
 #[derive(Clone, Debug)]
 pub struct QueueEntry {
@@ -191,15 +193,19 @@ fn is_transient(error: &Error) -> bool {
 
 /// Pauses after an error, and returns a new connection that dials the failed endpoint last.
 async fn retry_after(error: &Error, session: &Session, failed: &Connection) -> Connection {
-    if is_transient(error) {
+    let is_refusal = error.causes().iter().any(|cause| cause.stage == Stage::ServerRefusal);
+    if is_transient(error) && !is_refusal {
         failed.report_refused_credentials(error);
         time::sleep(PAUSE).await;
     } else {
+        let is_denied = error.kind() == Kind::Refused;
         let message = format!("the key cannot be watched: {}; trying again", error.summary());
-        if failed.record_message(&message) {
+        if is_denied {
+            failed.reporter().warn_always_once(&message);
+        } else if failed.record_message(&message) {
             failed.log(&message);
         }
-        time::sleep(PAUSE_AFTER_REFUSAL).await;
+        time::sleep(if is_denied { PAUSE_AFTER_DENIAL } else { PAUSE_AFTER_REFUSAL }).await;
     }
 
     let endpoint = failed.endpoint();

@@ -213,9 +213,9 @@ impl Connection {
         }
     }
 
-    /// Whether [`Connection::confirm`] can prompt.
-    pub async fn is_protected(&self) -> bool {
-        self.protection().await.is_some()
+    /// Whether [`Connection::confirm`] would prompt.
+    pub async fn needs_confirmation(&self) -> bool {
+        self.protection().await.is_some_and(|protection| protection.wanted_name().is_some())
     }
 
     /// This connection with a fresh command timeout. Long-running work uses it for each call.

@@ -1,5 +1,6 @@
 //! Transactions of many writes that can be split.
 
+use std::collections::HashSet;
 use std::ops::Range;
 
 use etcd_client::proto::{
@@ -240,19 +241,19 @@ impl Batch {
     }
 
     /// This batch with a delete in place of each put, which needs the same permission but no space.
-    /// The first put only loses its value, so that etcd still refuses it during the alarm NOSPACE.
+    /// The first put with each lease only loses its value, so that etcd still checks the permission
+    /// for that lease, and the alarm NOSPACE.
     fn without_cost(&self) -> Self {
         let mut batch = self.clone();
-        let mut has_put = false;
+        let mut leases = HashSet::new();
         for write in &mut batch.txn.success {
             if let Ok(mut operation) = PbTxnRequestOp::decode(write.as_slice())
                 && let Some(PbTxnOpRequest::RequestPut(put)) = &mut operation.request
             {
                 put.value.clear();
-                if has_put {
+                if !leases.insert(put.lease) {
                     operation.request = Some(TxnOp::delete(put.key.as_slice(), None).into());
                 }
-                has_put = true;
                 *write = operation.encode_to_vec();
             }
         }

@@ -5,6 +5,7 @@ use etcdtool_client::kv::{Batch, BatchAnswer};
 use etcdtool_client::{CallError, Connection, Result};
 
 use super::{CopyRequest, CopyStats, KeyCopies, KeyCopy, TargetState};
+use crate::at_revision;
 
 /// The maximum number of keys in a transaction, and the maximum size of their keys and values.
 const MAX_KEYS: usize = 20_000;
@@ -52,14 +53,14 @@ pub async fn preview_rename(request: &CopyRequest, progress: &Progress) -> Resul
     Ok(preview)
 }
 
-/// Renames the keys if none has changed since it was read, and with `if_absent` only if no new name
-/// exists.
+/// Renames the keys if none has changed since it was read, and with `checks_targets` only if no key
+/// at a new name has been written or deleted since then.
 pub async fn rename_atomically(
     connection: &Connection,
     copies: &[KeyCopy],
-    if_absent: bool,
+    checks_targets: bool,
 ) -> std::result::Result<BatchAnswer, CallError> {
-    let batch = batch(copies, if_absent);
+    let batch = batch(copies, checks_targets);
     connection.write_atomically(&batch).await
 }
 
@@ -67,19 +68,19 @@ pub async fn rename_atomically(
 pub async fn check_rename(
     connection: &Connection,
     copies: &[KeyCopy],
-    if_absent: bool,
+    checks_targets: bool,
 ) -> std::result::Result<(), CallError> {
     let Some(first) = copies.first() else {
         return Ok(());
     };
-    let batch = batch(copies, if_absent);
+    let batch = batch(copies, checks_targets);
     connection.check_atomically(&batch, &first.kv.key).await
 }
 
-fn batch(copies: &[KeyCopy], if_absent: bool) -> Batch {
+fn batch(copies: &[KeyCopy], checks_targets: bool) -> Batch {
     let conditions = copies.iter().flat_map(|copy| {
-        let absent = if_absent.then(|| copy.is_absent());
-        [copy.is_unchanged()].into_iter().chain(absent)
+        let target = checks_targets.then(|| at_revision(&copy.new_key, copy.target_revision));
+        [copy.is_unchanged()].into_iter().chain(target)
     });
     let mut batch = Batch::guarded(&conditions.collect::<Vec<_>>());
     for copy in copies {

@@ -197,14 +197,14 @@ async fn ask(
     if selection.is_ambiguous {
         cx.agree(&format!("Copy {} keys?", selection.keys))?;
     }
+    let is_protected = request.destination.needs_confirmation().await;
     request.destination.confirm("copying").await?;
     if is_harmful {
         let keys = counted(counts.changed, "key", "keys");
         cx.agree(&format!("Overwrite {keys}?"))?;
     }
 
-    let has_asked =
-        is_harmful || selection.is_ambiguous || request.destination.is_protected().await;
+    let has_asked = is_harmful || selection.is_ambiguous || is_protected;
     Ok((has_asked && !args.if_absent).then_some(before.revision))
 }
 

@@ -160,16 +160,20 @@ fn mirror_is_previewed_although_its_checkpoint_may_not_be_read() {
         run(&destination, line).expect(0);
     }
     let to = format!("{} --dest-user reader:secret", destination.endpoints[0]);
-    let line = format!("mirror {to} --prefix @ --once --checkpoint-key own --dry-run");
-    let preview = Site::new("denied/", false).run(&line).expect(0);
+    let site = Site::new("denied/", false);
+    let line = format!("mirror {to} --prefix @ --once --dry-run --quiet");
+    let preview = site.run(&format!("{line} --checkpoint-key own")).expect(0);
     assert_reports(&preview, "warning: the mirror would not start");
+    site.run(&line).expect(7);
 }
 
 #[test]
 fn mirror_warns_of_a_checkpoint_that_its_run_refuses() {
     let site = Site::new("refused/", false);
     site.write("text", "no checkpoint");
-    for (flag, code) in [("file text", 2), ("file .", 2), ("key @src/a", 5)] {
+    for (flag, code) in
+        [("file text", 2), ("file missing/file", 2), ("file .", 2), ("key @src/a", 5)]
+    {
         let mirror = format!("{MIRROR} --once --checkpoint-{flag}");
         let preview = site.run(&format!("{mirror} --dry-run")).expect(0);
         assert_reports(&preview, "warning: the mirror would not start");
@@ -238,6 +242,26 @@ fn check_of_a_rename_is_not_charged_for_its_keys() {
 
     run(&cluster, "rename a/ b/ --dry-run").expect(0);
     put(&cluster, "small", "v");
+}
+
+#[test]
+fn check_of_a_rename_covers_the_permission_for_each_lease() {
+    let cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    let lease = run(&cluster, "lease grant 1h -o json").expect(0).json()["id"].clone();
+    let lease = lease.as_str().unwrap();
+    for line in [
+        "role add app",
+        "role grant-permission app readwrite app/ --prefix",
+        "user add app:secret --role app",
+        "put app/old/1 v",
+        &format!("put app/old/2 v --lease {lease}"),
+        &format!("put other v --lease {lease}"),
+    ] {
+        run(&cluster, line).expect(0);
+    }
+    let rename =
+        |flags| run(&cluster, &format!("rename app/old/ app/new/ --user app:secret {flags}"));
+    assert_eq!(rename("--dry-run").code, rename("").code);
 }
 
 #[test]

@@ -1,9 +1,12 @@
 //! The calls of a log-in.
 
+use std::time::Duration;
+
 use etcd_client::proto::{PbAuthenticateResponse, PbRangeResponse, PbResponseHeader};
 use http::HeaderValue;
 use prost::Message;
 use secrecy::SecretString;
+use tokio::time::{Instant, sleep};
 use tonic::Code;
 
 use crate::base::error::ServerError;
@@ -13,15 +16,39 @@ use crate::connection::session::Session;
 use crate::protocol::{HEALTH_KEY, RangeRequest};
 use crate::rpc;
 
-/// Whether the member accepts the token, whatever its user may do.
+/// A response that takes longer than this is compared with another request.
+pub(super) const PATIENCE: Duration = Duration::from_millis(500);
+
+/// How long to wait for a response if a comparable request has taken `comparison`. A busy member is
+/// slow for both requests.
+pub(super) fn time_to_respond(comparison: Duration) -> Duration {
+    PATIENCE + comparison * 4
+}
+
+/// Whether the member accepts the token, whatever its user may do. A member that lacks the token
+/// waits for it, so the check fails if it takes much longer than the same read without a token.
 pub(crate) async fn accepts_token(
     session: &Session,
     token: Option<HeaderValue>,
     deadline: Deadline,
 ) -> bool {
-    let request = RangeRequest::for_health_key(true);
-    let answer = session.ask::<_, PbRangeResponse>(rpc::TRIAL, request, token, deadline);
-    match answer.await {
+    let read = |token| {
+        let request = RangeRequest::for_health_key(true);
+        session.ask::<_, PbRangeResponse>(rpc::TRIAL, request, token, deadline)
+    };
+    let comparison = async {
+        sleep(PATIENCE).await;
+        let start = Instant::now();
+        let _ = Box::pin(read(None)).await;
+        sleep(time_to_respond(start.elapsed())).await;
+    };
+    let answer = tokio::select! {
+        biased;
+        answer = read(token) => answer,
+        () = comparison => return false,
+    };
+
+    match answer {
         Ok(_) => true,
         // Another member than the wanted one has answered the read, so a login would not help.
         Err(error) if matches!(error.failure, Failure::WrongMember(_)) => true,

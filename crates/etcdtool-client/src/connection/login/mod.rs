@@ -14,7 +14,6 @@ pub(crate) mod secret;
 pub mod token_cache;
 mod turns;
 
-use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex as Lock, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -39,15 +38,11 @@ use crate::connection::session::Session;
 use crate::dial::endpoint::Endpoint;
 use crate::{ConnectionSettings, Identity, Secret, rpc};
 
-/// Maximum time to wait for a login at another member, and for a member to accept a token.
+/// Maximum time to wait for a login at another member.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A login stays in flight for this long, even if its caller gives up sooner.
 const LONGEST_LOGIN: Duration = Duration::from_secs(30);
-
-/// For this long, an endpoint that is slow to accept its own token counts as busy. Later, it may be
-/// a restored member that will never accept the token.
-const FRESH_TOKEN: Duration = Duration::from_secs(10);
 
 /// How long to wait before rereading a password file after a refusal, in case the file is still
 /// being written.
@@ -66,8 +61,6 @@ pub struct Login {
 #[derive(Default)]
 struct Latest {
     token: Token,
-    /// Each endpoint's last token, and when it arrived.
-    issued: HashMap<String, (Instant, Token)>,
     /// The token cache; `None` if there is none, or after it has failed.
     cache: Option<(TokenFile, Reporter)>,
     is_cache_read: bool,
@@ -158,16 +151,11 @@ impl Login {
         let mut refused = None;
         let mut turns = None;
         let (own_turn, _shared_turn) = loop {
-            let (token, limit) = match self.fresh_token(endpoint, refused.as_ref().unwrap_or(old)) {
-                Some(token) => (Some(token), deadline),
-                None if refused.is_none() => (self.latest_after(old), deadline.capped(TIMEOUT)),
-                None => (None, deadline),
-            };
-            if let Some(token) = token {
+            if let Some(token) = self.latest_after(refused.as_ref().unwrap_or(old)) {
                 // Release the turns, so that other connections need not wait while this member
                 // checks the token.
                 turns = None;
-                if accepts_token(session, token.value.clone(), limit).await {
+                if accepts_token(session, token.value.clone(), deadline).await {
                     return Ok(token);
                 }
                 refused = Some(token);
@@ -220,7 +208,7 @@ impl Login {
                 // Stop using the cache, because it is encrypted with the original password.
                 this.lock().cache = None;
             }
-            let token = this.store(answer, session.endpoint());
+            let token = this.store(answer);
             drop(turn);
             token
         })
@@ -304,14 +292,6 @@ impl Login {
         is_newer.then(|| latest.token.clone())
     }
 
-    /// The token that the endpoint has just issued, if it is newer than `old`.
-    fn fresh_token(&self, endpoint: &str, old: &Token) -> Option<Token> {
-        let latest = self.lock();
-        let (at, token) = latest.issued.get(endpoint)?;
-        let is_newer = token.number > old.number && !latest.is_outdated;
-        (is_newer && at.elapsed() < FRESH_TOKEN).then(|| token.clone())
-    }
-
     /// The login refusal that occurred since `start`, so that connections waiting for that login do
     /// not repeat it.
     fn refusal_since(&self, start: Instant) -> Option<CallError> {
@@ -320,7 +300,7 @@ impl Login {
         (*at >= start).then(|| refusal.clone())
     }
 
-    fn store(&self, answer: Answer, endpoint: &str) -> Result<Token, CallError> {
+    fn store(&self, answer: Answer) -> Result<Token, CallError> {
         let mut latest = self.lock();
         if is_refused(&answer) {
             latest.refusal = answer.clone().err().map(|error| (Instant::now(), error));
@@ -336,9 +316,7 @@ impl Login {
             value: token.as_ref().and_then(secret_header),
             number: latest.token.number + 1,
         };
-        let token = latest.token.clone();
-        latest.issued.insert(endpoint.to_owned(), (Instant::now(), token.clone()));
-        Ok(token)
+        Ok(latest.token.clone())
     }
 
     fn lock(&self) -> MutexGuard<'_, Latest> {

@@ -1,17 +1,16 @@
 //! Allows one login at a time at each endpoint, because each login costs the member a bcrypt.
 //!
-//! Behind a balancer, the login in flight can be at a member that is frozen or cut off. So a
-//! connection that has waited for a second, and has reached another member, waits only for the
-//! logins at that member.
+//! The login in flight may never end. So after a second, a waiting connection passes a login whose
+//! connection is silent. If a balancer has led it to another member, it waits only for the logins
+//! at that member.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex as Lock, MutexGuard, PoisonError, Weak};
 
 use tokio::sync::{Mutex, OwnedMutexGuard};
-use tokio::time::{Instant, sleep, sleep_until, timeout};
+use tokio::time::{Instant, sleep, timeout};
 
-use super::TIMEOUT;
-use super::login_calls::read_header;
+use super::login_calls::{PATIENCE, read_header, time_to_respond};
 use crate::connection::session::Session;
 
 /// An endpoint, and the member's ID for the logins that have passed the endpoint's own queue.
@@ -33,21 +32,37 @@ pub(super) struct Turn {
     _session: Arc<Session>,
 }
 
+/// Why a connection need not wait for the login in flight.
+enum Bypass {
+    Silent,
+    /// The waiting connection has reached this other member.
+    OtherMember(u64),
+}
+
 impl Turns {
     /// Waits until the session may log in.
     pub(super) async fn take(&self, session: &Session) -> Turn {
-        let queue = self.queue(session, None);
-        let member = tokio::select! {
-            biased;
-            turn = queue.take(session) => return turn,
-            member = Box::pin(queue.other_member(session)) => member,
-        };
-        self.queue(session, Some(member)).take(session).await
+        let mut member = None;
+        loop {
+            let queue = self.queue(session, member);
+            let bypass = tokio::select! {
+                biased;
+                turn = queue.take(session) => return turn,
+                bypass = Box::pin(queue.bypass(session, member.is_none())) => bypass,
+            };
+            match bypass {
+                Bypass::Silent => self.queues().retain(|_, other| !Arc::ptr_eq(other, &queue)),
+                Bypass::OtherMember(id) => member = Some(id),
+            }
+        }
+    }
+
+    fn queues(&self) -> MutexGuard<'_, HashMap<Target, Arc<Queue>>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn queue(&self, session: &Session, member: Option<u64>) -> Arc<Queue> {
-        let mut queues = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(queues.entry((session.endpoint().to_owned(), member)).or_default())
+        Arc::clone(self.queues().entry((session.endpoint().to_owned(), member)).or_default())
     }
 }
 
@@ -59,13 +74,11 @@ impl Queue {
         Turn { _guard: guard, _session: session }
     }
 
-    /// Returns the ID of the session's member, once the login in flight turns out to be at another
-    /// member, or at one that does not respond. Each login is checked once.
-    async fn other_member(&self, session: &Session) -> u64 {
-        let earliest = Instant::now() + TIMEOUT;
+    /// Waits for a reason to pass the login in flight. Each login is checked once.
+    async fn bypass(&self, session: &Session, compares_members: bool) -> Bypass {
         let mut checked = Weak::new();
         loop {
-            sleep(TIMEOUT / 2).await;
+            sleep(PATIENCE).await;
             let current = self.holder().clone();
             let holder = match current.upgrade() {
                 Some(holder) if !current.ptr_eq(&checked) => holder,
@@ -75,12 +88,13 @@ impl Queue {
 
             let start = Instant::now();
             let own = read_header(session).await.member_id;
-            // A busy member is slow on both sessions, so the limit grows with the first response.
-            let limit = TIMEOUT / 2 + start.elapsed() * 4;
-            let other = timeout(limit, read_header(&holder)).await;
-            if !other.is_ok_and(|header| header.member_id == own) {
-                sleep_until(earliest).await;
-                return own;
+            match timeout(time_to_respond(start.elapsed()), read_header(&holder)).await {
+                Err(_) => return Bypass::Silent,
+                Ok(other) if compares_members && other.member_id != own => {
+                    sleep(PATIENCE).await;
+                    return Bypass::OtherMember(own);
+                }
+                Ok(_) => {}
             }
         }
     }

@@ -117,9 +117,12 @@ fn printable_start(range: &KeyRange) -> &[u8] {
 
 /// The directory from shortly before `range` to its end; `None` if that is the whole directory.
 fn rest_of(directory: &KeyRange, range: &KeyRange) -> Option<KeyRange> {
-    // Drop the last byte, because kine up to 0.14.2 leaves out the key at which a list starts.
-    let (_, start) = printable_start(range).split_last()?;
-    let is_inside = start.starts_with(directory.key()) && start != directory.key();
+    // Start earlier, because kine up to 0.14.2 leaves out the key at which a list starts.
+    let mut start = printable_start(range).to_vec();
+    let last = start.last_mut()?;
+    *last = last.checked_sub(1).filter(u8::is_ascii_graphic)?;
+
+    let is_inside = start.starts_with(directory.key());
     is_inside.then_some(KeyRange::between(start, directory.end()?))
 }
 

@@ -117,6 +117,7 @@ impl Connection {
             was_applied = sent.is_ok();
             let may_need_emulation = match &sent {
                 Ok(_) => is_adapted,
+                Err(error) if is_read && error.is(ServerError::FutureRevision) => true,
                 // kine's database can refuse the bounds of a range that the emulation can read.
                 Err(error) => {
                     error.is(ServerError::Unsupported) || (is_read && is_database_error(error))

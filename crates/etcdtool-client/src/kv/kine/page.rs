@@ -68,13 +68,13 @@ impl Connection {
         })
     }
 
-    /// Sends a read. kine 0.14 repeats an empty read at its latest revision, and refuses that as a
-    /// future one if the write is not visible yet. So a read without a revision is sent again.
+    /// Sends a read, and repeats it for a moment after "future revision". kine 0.14 checks an empty
+    /// list against a cached revision, which can be older than one that it has just reported.
     async fn read_kine(&self, request: RangeRequest) -> Result<PbRangeResponse> {
         let mut backoff = Backoff::new(FIRST_PAUSE);
         for _ in 1..MAX_READS {
             match self.ask_kine(rpc::RANGE, request.clone()).await {
-                Err(error) if request.revision == 0 && error.is(ServerError::FutureRevision) => {
+                Err(error) if error.is(ServerError::FutureRevision) => {
                     sleep(backoff.pause(None)).await;
                 }
                 response => return response,

@@ -80,6 +80,13 @@ impl Connection {
         if response.kvs.iter().any(|kv| kv.key != key.key()) {
             return Ok(None);
         }
+        // An older kine takes `^` for an escape character, and so misses such a key.
+        if response.kvs.is_empty()
+            && key.key().contains(&b'^')
+            && self.lists_only_directories().await?
+        {
+            return Ok(None);
+        }
 
         response.kvs.retain(|kv| !request.count_only && is_within_bounds(kv, request));
         if keys_only {

@@ -4,7 +4,7 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::{Error, Result};
 
 use super::ContinuousMirror;
-use crate::mirror::checkpoint::Checkpoint;
+use crate::mirror::checkpoint::{Checkpoint, CheckpointLocation};
 use crate::mirror::comparison::{Delete, Differences};
 
 impl ContinuousMirror {
@@ -22,9 +22,7 @@ impl ContinuousMirror {
         self.refuse_other_source(source_cluster).await?;
         let checkpoint = match self.read_checkpoint(source_cluster).await {
             Ok(checkpoint) => Some(checkpoint),
-            Err(error)
-                if matches!(error.kind(), Kind::Usage | Kind::ConditionNotMet | Kind::Refused) =>
-            {
+            Err(error) if self.is_only_a_warning(&error) => {
                 self.warn_of_refusal(&error);
                 None
             }
@@ -51,6 +49,11 @@ impl ContinuousMirror {
         };
         self.warn_of_leases(differences.leases_dropped);
         Ok(differences)
+    }
+
+    /// The number of keys that only the destination has.
+    pub async fn count_extra_keys(&self) -> Result<u64> {
+        Ok(self.compare(Delete::None).await?.extra)
     }
 
     pub(super) async fn compare(&self, delete: Delete) -> Result<Differences> {
@@ -81,7 +84,17 @@ impl ContinuousMirror {
         without_checkpoint
     }
 
+    /// Whether a preview goes on after it has failed to read the checkpoint. Scripts rely on its
+    /// failure if the user may not read the default key.
+    fn is_only_a_warning(&self, error: &Error) -> bool {
+        match error.kind() {
+            Kind::Usage | Kind::ConditionNotMet => true,
+            Kind::Refused => !matches!(self.options.checkpoint, CheckpointLocation::DefaultKey),
+            _ => false,
+        }
+    }
+
     fn warn_of_refusal(&self, error: &Error) {
-        self.reporter.warn(&format!("the mirror would not start: {}", error.summary()));
+        self.reporter.warn_always(&format!("the mirror would not start: {}", error.summary()));
     }
 }

@@ -151,7 +151,7 @@ impl Output for SnapshotRestoreOutput {
         let file = printable(self.file.as_os_str().as_encoded_bytes());
         let is_plan = self.members.iter().all(|it| it.restore.is_some());
         let state = if is_plan && out.audience().is_person() {
-            "not restored yet; these commands restore them"
+            "not restored yet; these commands restore the data"
         } else {
             "restored"
         };

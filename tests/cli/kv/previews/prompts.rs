@@ -1,0 +1,55 @@
+//! Keys that another client writes while a prompt waits are not lost.
+
+use super::Site;
+use crate::support::Terminal;
+
+#[test]
+fn rename_keeps_a_new_name_that_was_taken_meanwhile() {
+    for (prefix, flag) in [("atomic/", ""), ("batched/", "--batched")] {
+        let site = Site::new(prefix, false);
+        let mut terminal =
+            Terminal::start(site.tool(&format!("rename @src/ @new/ --overwrite {flag}")));
+        terminal.wait_for("Rename 4 keys? [y/N] ");
+        site.prepare("put @new/a taken");
+        terminal.type_line("y");
+
+        assert_eq!(terminal.end().1, 5);
+        assert_eq!(site.run("get @new/a --raw").stdout_text(), "taken");
+        assert_eq!(site.run("get @src/a --raw").stdout_text(), "1");
+    }
+}
+
+#[test]
+fn mirror_asks_again_if_it_would_delete_more() {
+    let site = Site::new("more/", false);
+    let mirror = "mirror DESTINATION --prefix @src/ --dest-prefix @dst/ --once";
+    site.prepare(mirror);
+    let mut terminal = Terminal::start(site.tool(&format!("{mirror} --prune")));
+    terminal.wait_for("Delete 1 key that only the destination has? [y/N] ");
+    site.prepare("put @dst/late v --endpoints DESTINATION");
+    let before = site.keys();
+    terminal.type_line("y");
+    terminal.wait_for("Delete 2 keys that only the destination has? [y/N] ");
+    terminal.type_line("n");
+
+    assert_eq!(terminal.end().1, 5);
+    assert_eq!(site.keys(), before);
+}
+
+#[test]
+fn import_keeps_a_key_that_was_written_during_the_prompt_of_a_protected_context() {
+    let site = Site::new("protected/", false);
+    let endpoint = &site.clusters[0].endpoints[0];
+    site.write(
+        "config.toml",
+        &format!("[contexts.prod]\nendpoints = ['{endpoint}']\nprotected = true\n"),
+    );
+    site.write("keys.jsonl", "{\"key\":\"@new\",\"value\":\"imported\"}\n");
+    let mut terminal = Terminal::start(site.tool("import keys.jsonl --config config.toml"));
+    terminal.wait_for("Type the name of the context to continue: ");
+    site.prepare("put @new taken");
+    terminal.type_line("prod");
+
+    assert_eq!(terminal.end().1, 5);
+    assert_eq!(site.run("get @new --raw").stdout_text(), "taken");
+}

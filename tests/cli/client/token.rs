@@ -1,14 +1,14 @@
 //! The number of log-ins of one process.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use futures_util::future::join_all;
 
 use crate::support::{
     Action, Cluster, Proxy, block_on, calls_with_code, connections, folder, in_parallel, jwt,
-    metric_sum, newest, run, started_calls, successful_calls, tool, versions, wait_for,
+    newest, run, started_calls, successful_calls, tool, versions,
 };
 
 const LOG_IN: &str = "Authenticate";
@@ -86,11 +86,18 @@ fn login_outlives_a_caller_that_gives_up() {
 #[ignore = "slow: waits for silent connections"]
 fn login_passes_several_logins_whose_connections_are_silent() {
     let mut cluster = Cluster::start(&newest(), 1, &["--auth"]);
-    let member = cluster.endpoints[0].clone();
-    let opened = Arc::new(AtomicUsize::new(0));
-    let proxy = Proxy::filtering(&member, move |_, before| {
-        let number = opened.fetch_add(usize::from(before == 0), Ordering::SeqCst);
-        if before > 0 && number <= 2 { Action::Hold } else { Action::Forward }
+    let held = Arc::new(AtomicU64::new(0));
+    let counter = Arc::clone(&held);
+    // A connection goes silent at each of the first two tokens: a field with 16 letters and a dot.
+    let proxy = Proxy::filtering(&cluster.endpoints[0], move |response, _| {
+        let is_token = |bytes: &[u8]| {
+            bytes[0] == 0x12
+                && bytes[2..18].iter().all(u8::is_ascii_alphabetic)
+                && bytes[18] == b'.'
+        };
+        let is_held =
+            response.windows(19).any(is_token) && counter.fetch_add(1, Ordering::SeqCst) < 2;
+        if is_held { Action::Hold } else { Action::Forward }
     });
     for (name, value) in &mut cluster.environment {
         if name.ends_with("_ENDPOINTS") {
@@ -98,19 +105,13 @@ fn login_passes_several_logins_whose_connections_are_silent() {
         }
     }
 
-    let logins = || started_calls(&member, LOG_IN);
     let connections = connections(&cluster, 3);
     block_on(async {
-        for connection in &connections[..2] {
-            let before = logins();
+        for (connection, tokens) in connections.iter().zip([1, 2]) {
             let has_arrived = async {
-                while logins() == before {
-                    tokio::time::sleep(Duration::from_millis(200)).await;
+                while held.load(Ordering::SeqCst) < tokens {
+                    tokio::time::sleep(Duration::from_millis(20)).await;
                 }
-                // Let the response reach the proxy before the next connection opens.
-                wait_for("the response", || {
-                    metric_sum(&member, "grpc_server_handled_total", &[LOG_IN]) == logins()
-                });
             };
             tokio::select! {
                 connected = connection.connect() => panic!("{connected:?}"),

@@ -30,9 +30,9 @@ Examples:
 /// Start a local cluster of real etcd members
 ///
 /// It runs until Ctrl-C, or until COMMAND ends, which gets ETCDTOOL_* and ETCDCTL_* variables for
-/// the cluster; the current context does not apply to it. `kill $PLAYGROUND_M3_PID` stops the member m3; the others keep running. Members
-/// listen on 127.0.0.1 only. There, every user of the machine can connect, unless --tls or --auth
-/// is given.
+/// the cluster; the current context does not apply to it. `kill $PLAYGROUND_M3_PID` stops the
+/// member m3; the others keep running. Members listen on 127.0.0.1 only. There, every user of the
+/// machine can connect, unless --tls or --auth is given.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PlaygroundArgs {

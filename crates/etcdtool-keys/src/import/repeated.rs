@@ -1,4 +1,5 @@
-//! Finds duplicate keys in a file, or in several files. Only one value of each duplicate survives the import.
+//! Finds duplicate keys in a file, or in several files. Only one value of each duplicate survives
+//! the import.
 
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;

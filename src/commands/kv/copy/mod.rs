@@ -175,8 +175,8 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
 }
 
 /// Counts the keys and prints the copy's warnings. Then asks before copying an ambiguous source,
-/// overwriting more than one key, or replacing a Kubernetes object with other data. After any prompt,
-/// returns the destination's revision from before the count, so that later writes are kept.
+/// overwriting more than one key, or replacing a Kubernetes object with other data. After any
+/// prompt, returns the destination's revision from before the count, so that later writes are kept.
 async fn ask(
     args: &CopyArgs,
     request: &CopyRequest,

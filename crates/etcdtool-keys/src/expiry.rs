@@ -33,7 +33,7 @@ impl LeaseChanges {
     }
 }
 
-/// Those of the leases that have expired, were revoked, or never existed.
+/// Returns the leases that have expired, were revoked, or never existed.
 pub async fn missing_leases(leases: HashSet<i64>, cluster: &Connection) -> Result<HashSet<i64>> {
     let lookups = stream::iter(leases).map(async |lease| {
         let found = lease::time_to_live(&cluster.with_command_timeout(), lease, false).await?;

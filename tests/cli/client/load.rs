@@ -125,7 +125,7 @@ impl Lab {
         } else {
             Running::start(program)
         };
-        // The verdict of `health` is `degraded` for two voters.
+        // `health` exits with code 6 for this cluster in each state.
         let (code, _, stderr) = running.end();
         let succeeds = self.state != Leaderless && line != HEALTH;
         assert_eq!(code == 0, succeeds, "{:?}, {line}: {stderr}", self.state);

@@ -15,7 +15,7 @@ static SERVERS: Servers = Servers::new();
 static SAME: Servers = Servers::new();
 static CUT: Servers = Servers::new();
 
-/// The number of keys in a test's range: so many that those after the first page are streamed.
+/// The number of keys in a test's range. With 1,100 or fewer, the range would not be streamed.
 const KEYS: usize = 1_200;
 
 /// Writes [`KEYS`] keys, 100 in each transaction.

@@ -29,8 +29,8 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// Reports what is unusual about a start from this checkpoint, and refuses to prune with an
-    /// empty source. A preview has no checkpoint if it could not read one.
+    /// Reports a restored destination and a key that cannot be mirrored, and refuses to prune with
+    /// an empty source. A preview has no checkpoint if it could not read one.
     pub(super) async fn check_start(&self, checkpoint: Option<&Checkpoint>) -> Result<()> {
         if checkpoint.is_some_and(Checkpoint::is_destination_restored) {
             self.reporter.status(

@@ -1,326 +1,25 @@
+use std::sync::LazyLock;
+
 use etcd_files::Member;
 use etcdtool_client::base::simulation::for_each_seed;
-use fastrand::Rng;
 
 use super::*;
 use crate::member_files::{Disk, Ids, WriteVerdict};
-
-const MEMBERS: &str = "m1=http://a:2380,m3=http://c:2380";
 
 fn urls(host: &str) -> Vec<String> {
     vec![format!("http://{host}:2380")]
 }
 
-fn changes(settings: &Settings) -> Vec<Change> {
-    settings.changes("m3", &urls("c"), MEMBERS)
+fn voter(id: u64, name: &str, host: &str) -> PbMember {
+    PbMember { id, name: name.to_owned(), peer_ur_ls: urls(host), ..PbMember::default() }
 }
 
-#[test]
-fn only_the_variables_for_joining_change() {
-    let kept = "# ETCD_NAME=old\nETCD_LISTEN_CLIENT_URLS='http://c:2379,http://127.0.0.1:2379'\n";
-    let text = format!(
-        "{kept}ETCD_INITIAL_CLUSTER=\"m3=http://c:2380\"\nETCD_FORCE_NEW_CLUSTER=true\nETCD_DISCOVERY=\nOTHER=1"
-    );
-    for end in ["\n", "\r\n"] {
-        let settings = Settings::new(&text.replace('\n', end));
-        let edited = settings.edited(&changes(&settings));
-        let expected = format!(
-            "{kept}ETCD_INITIAL_CLUSTER={MEMBERS}\n# ETCD_FORCE_NEW_CLUSTER=true\nETCD_DISCOVERY=\nOTHER=1\nETCD_INITIAL_CLUSTER_STATE=existing\n"
-        );
-        assert!(settings.is_editable());
-        assert_eq!(edited, expected.replace('\n', end));
-        assert!(changes(&Settings::new(&edited)).is_empty());
-    }
+fn learner(id: u64, name: &str, host: &str) -> PbMember {
+    PbMember { is_learner: true, ..voter(id, name, host) }
 }
 
-#[test]
-fn settings_without_the_member_get_its_name_and_urls() {
-    let settings = Settings::new("export ETCD_DISCOVERY_SRV=example.org\n");
-    let edited = settings.edited(&changes(&settings));
-    assert!(
-        edited.starts_with("# export ETCD_DISCOVERY_SRV")
-            && edited.contains("\nexport ETCD_NAME=m3\n"),
-        "{edited}"
-    );
-    assert_eq!(Settings::new(&edited).peer_urls(), Some(urls("c")));
-}
-
-#[test]
-fn flags_are_found_and_not_edited() {
-    let manifest = "metadata:\n  name: etcd\n    - --initial-cluster=m3=http://c:2380\n    - --name=m3\n    - --force-new-cluster\n";
-    let settings = Settings::new(manifest);
-    assert_eq!(
-        Vec::from_iter(changes(&settings).iter().map(|it| settings.instruction(it))),
-        [
-            &format!(
-                "replace the whole setting that begins in line 3 with --initial-cluster={MEMBERS}"
-            ),
-            "add --initial-cluster-state=existing",
-            "remove force-new-cluster in line 5"
-        ]
-    );
-    assert!(
-        settings.check_member("m3", &urls("c")).is_ok()
-            && settings.check_member("m2", &urls("c")).is_err()
-    );
-    for text in [
-        manifest,
-        "DAEMON_ARGS='--initial-cluster-state new'",
-        "ETCD_CONFIG_FILE=/etc/etcd.yml",
-        "ETCD_LOG_LEVEL=info;ETCD_INITIAL_CLUSTER_STATE=new",
-        "A=\"two\nlines\"",
-        "[Service]\nUser=etcd",
-        "ETCD_INITIAL_CLUSTER_STATE=new etcd",
-        "name: m3",
-    ] {
-        assert!(!Settings::new(text).is_editable(), "{text}");
-    }
-}
-
-#[test]
-fn variable_that_compose_only_lists_does_not_contradict_a_flag() {
-    let settings = Settings::new(
-        "command: etcd --initial-advertise-peer-urls=http://c:2380\nenvironment:\n- ETCD_INITIAL_ADVERTISE_PEER_URLS\n- ETCD_FORCE_NEW_CLUSTER\n",
-    );
-    assert!(settings.check_member("m3", &urls("c")).is_ok());
-    assert_eq!(settings.force_warnings().len(), 1);
-}
-
-#[test]
-fn only_a_variable_without_a_value_is_inherited() {
-    for (value, is_inherited) in
-        [("", true), (" # off\r", true), (" ''", false), (" false", false), ("\n    false", false)]
-    {
-        let settings = Settings::new(&format!("  ETCD_FORCE_NEW_CLUSTER:{value}\n"));
-        assert_eq!(settings.force_warnings().concat().contains("Compose"), is_inherited, "{value}");
-    }
-    assert_eq!(Settings::new("  \"ETCD_FORCE_NEW_CLUSTER\":\n").force_warnings().len(), 1);
-}
-
-#[test]
-fn force_new_cluster_is_refused_as_a_setting_and_warned_of_elsewhere() {
-    for (text, expected) in [
-        ("DAEMON_ARGS=\"--force-new-cluster\"", "refused"),
-        ("DAEMON_ARGS='-force-new-cluster'\n", "refused"),
-        ("DAEMON_ARGS=--force-new-cluster", "refused"),
-        ("  - \"--force-new-cluster\"\r\n", "refused"),
-        ("command: [\"etcd\", \"--force-new-cluster\", \"--name\", \"m3\"]", "refused"),
-        ("etcd --force-new-cluster --name m3", "refused"),
-        ("ARGS=(--force-new-cluster)", "refused"),
-        ("exec etcd --force-new-cluster;", "refused"),
-        ("etcd --force-new-cluster\\\n  --name m3", "refused"),
-        ("etcd --force-new-cluster>log", "refused"),
-        ("etcd ${RECOVER:+--force-new-cluster}", "refused"),
-        ("DAEMON_ARGS=\"${MODE:---force-new-cluster}\"", "refused"),
-        ("echo \"try #2\"; etcd --force-new-cluster", "refused"),
-        (
-            "if x; then etcd --force-new-cluster; else etcd --force-new-cluster=false ; fi",
-            "refused",
-        ),
-        (": ${ETCD_FORCE_NEW_CLUSTER:=true}", "warned"),
-        ("  - name: force-new-cluster\n    value: 'true'", "refused"),
-        ("ETCD_FORCE_NEW_CLUSTER=true;OTHER=1", "refused"),
-        ("sh -c 'echo member #3; exec etcd --force-new-cluster'", "refused"),
-        ("[Service]\nExecStart=/bin/start-etcd force-new-cluster", "warned"),
-        ("unset ETCD_FORCE_NEW_CLUSTER; etcd --force-new-cluster", "refused warned"),
-        ("sh -c \"echo member #3; etcd --force-new-cluster \\\n --debug\"", "refused"),
-        ("for name in debug force-new-cluster; do", "warned"),
-        ("echo \"it's up\" # don't add --force-new-cluster", ""),
-        ("env --unset OTHER ETCD_FORCE_NEW_CLUSTER=true etcd", "refused"),
-        (r#"sh -c "echo \"member #3\"; etcd --force-new-cluster""#, "refused"),
-        ("sh -c \"\\\n echo \\\"member #3\\\"; etcd --force-new-cluster\"", "refused"),
-        ("sh -c 'unset ETCD_FORCE_NEW_CLUSTER; exec etcd'", "warned"),
-        ("[Unit]\nDescription=etcd (without --force-new-cluster)", "warned"),
-        ("[Service]\nExecStartPost=sed -i 's/ --force-new-cluster//' /etc/default/etcd", "warned"),
-        ("sed -i 's/ --force-new-cluster//' unit; etcd --force-new-cluster", "refused warned"),
-        ("sed -i 's/^etcd/etcd --force-new-cluster/' start", "warned"),
-        ("sed -i '/--force-new-cluster/d' start", "warned"),
-        ("sed -i 's| --force-new-cluster||' start", "warned"),
-        ("sed -i \"s| --force-new-cluster||g\" start", "warned"),
-        ("sed -i 's#--force-new-cluster##' start", "warned"),
-        ("  -e 's/--force-new-cluster[^ ]*//' start", "warned"),
-        ("sed -i '/--force-new-cluster$/d' start", "warned"),
-        ("etcd ${ARGS//--force-new-cluster/}", "warned"),
-        ("sed -i s/a/b/ start; etcd --force-new-cluster||exit", "refused"),
-        ("etcd ${ARGS%--force-new-cluster}", "warned"),
-        ("etcd %{ if r }--force-new-cluster%{ endif }", "warned"),
-        ("  ETCD_FORCE_NEW_CLUSTER: &force true", "refused"),
-        ("  ETCD_FORCE_NEW_CLUSTER: &force false", ""),
-        ("etcd --force-new-cluster=\\\ntrue", "refused"),
-        ("sed -i '/ExecStart/{s/$/ --force-new-cluster/}' unit", "warned"),
-        ("sed -i '/--force-new-cluster/s/^#//' start", "warned"),
-        ("sed -i 's/force-new-cluster.*/force-new-cluster: true/' etcd.yml", "warned"),
-        ("etcd --force-new-cluster||exit", "refused"),
-        ("rm -f /var/lib/etcd/force-new-cluster", "warned"),
-        ("unset -v OTHER ETCD_FORCE_NEW_CLUSTER", "warned"),
-        ("unset ETCD_FORCE_NEW_CLUSTER", "warned"),
-        ("[Service]\nUnsetEnvironment=ETCD_FORCE_NEW_CLUSTER", "warned"),
-        ("  - ./force-new-cluster.sh:/recover.sh", "warned"),
-        ("ARGS=\"--debug \\\n --name=m3\" # no --force-new-cluster here", ""),
-        ("etcd --force-new-cluster=false;", ""),
-        ("cut -d' ' -f1\necho m3's\netcd # never --force-new-cluster", ""),
-        ("[member]\n  ETCD_FORCE_NEW_CLUSTER= true", "refused"),
-        (r#"echo -e "\n# start"; etcd --force-new-cluster"#, "refused"),
-        (r#"printf "\n# start"; etcd --force-new-cluster; printf "\n""#, "warned"),
-        (r#"sh -c "etcd --force-new-cluster=\"\$F\"""#, "warned"),
-        (r#"{"command": "etcd\t--force-new-cluster"}"#, "refused"),
-        ("note: 19\" rack\nname: m3 # never --force-new-cluster", ""),
-        ("etcd --force-new-cluster=0", ""),
-        ("etcd # --force-new-cluster", ""),
-        ("{\"force-new-cluster\": false}", ""),
-        ("ETCD_FORCE_NEW_CLUSTER=false\nDAEMON_ARGS=--force-new-cluster", "refused"),
-        ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'true'", "refused"),
-        ("  - value: 'true'\n    name: ETCD_FORCE_NEW_CLUSTER", "refused"),
-        ("  \"ETCD_FORCE_NEW_CLUSTER\": \"true\"", "refused"),
-        ("{\"name\": \"m3\", \"force-new-cluster\": true}", "refused"),
-        ("export ETCD_NAME=m3 ETCD_FORCE_NEW_CLUSTER=true", "refused"),
-        ("  - name: ETCD_FORCE_NEW_CLUSTER\n    value: 'false'", ""),
-        ("force-new-cluster: false", ""),
-        ("force-new-cluster: False", ""),
-        ("force-new-cluster: FALSE", ""),
-        ("  - --force-new-cluster=false", ""),
-        ("  - --force-new-cluster-bump-amount=0", ""),
-    ] {
-        let settings = Settings::new(text);
-        let is_removed =
-            changes(&settings).iter().any(|it| settings.instruction(it).starts_with("remove"));
-        assert_eq!(is_removed, expected.contains("refused"), "{text}");
-        assert_eq!(!settings.force_warnings().is_empty(), expected.contains("warned"), "{text}");
-        assert!(!settings.is_editable(), "{text}");
-    }
-    for text in [
-        "DAEMON_ARGS=--initial-cluster-token=a",
-        "NOTE=\"never use force-new-cluster here\"",
-        "OLD=$ETCD_FORCE_NEW_CLUSTER",
-        "ETCD_LOG_PACKAGE_LEVELS=etcdserver=WARNING;security=DEBUG",
-    ] {
-        assert!(Settings::new(text).is_editable(), "{text}");
-    }
-}
-
-#[test]
-fn files_show_a_survivor_that_joined_after_the_settings_were_written() {
-    let members = [member(2, "m2", "b", false)];
-    let before = [member(12, "m2", "b", false), member(13, "m3", "c", false)];
-    let mut rng = Rng::with_seed(1);
-    let mut all = std::iter::repeat_with(|| files(6, 13, &before, &mut rng));
-    let files = all.find(|it| it.state == State::Sound).unwrap();
-    for files in [Some(&files), None] {
-        let facts = Facts {
-            name: "m3",
-            urls: &urls("c"),
-            cluster_id: 7,
-            revision: 20,
-            members: &members,
-            files,
-            own_revision: 20,
-            is_unwritten: false,
-            configured_urls: [urls("a"), urls("c")].concat(),
-            is_forced: false,
-        };
-        assert_eq!(facts.plan().is_ok(), files.is_some());
-    }
-}
-
-#[test]
-fn settings_of_another_cluster_are_refused_unless_the_member_is_known() {
-    let is_accepted = |members: &[PbMember], hosts: &[&str], is_forced| {
-        let facts = Facts {
-            name: "m3",
-            urls: &urls("c"),
-            cluster_id: 7,
-            revision: 20,
-            members,
-            files: None,
-            own_revision: 0,
-            is_unwritten: false,
-            configured_urls: hosts.iter().flat_map(|host| urls(host)).collect(),
-            is_forced,
-        };
-        facts.plan().is_ok()
-    };
-    let members = [member(1, "m1", "a", false), member(3, "m3", "c", false)];
-    let others = &members[..1];
-
-    assert!(!is_accepted(others, &["x", "c"], false));
-    assert!(is_accepted(others, &["x", "c"], true));
-    assert!(is_accepted(others, &["x", "a", "c"], false));
-    assert!(is_accepted(others, &["c"], false));
-    assert!(is_accepted(&members, &["x", "c"], false));
-}
-
-#[test]
-fn instructions_have_the_syntax_of_the_file() {
-    for (text, expected) in [
-        ("name: m3\ninitial-cluster:\n", "add initial-cluster-state: existing"),
-        (
-            "ETCD_INITIAL_CLUSTER_STATE=new\nDAEMON_ARGS='--initial-cluster-token=a --name m3'",
-            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
-        ),
-        (
-            "[Service]\nEnvironment=\"ETCD_NAME=m3\"",
-            "add Environment=ETCD_INITIAL_CLUSTER_STATE=existing",
-        ),
-        ("  environment:\n    ETCD_NAME: m3", "add ETCD_INITIAL_CLUSTER_STATE: existing"),
-        ("ExecStart=etcd -name m3", "add --initial-cluster-state=existing"),
-        ("[member]\nETCD_NAME=m3\n", "add ETCD_INITIAL_CLUSTER_STATE=existing"),
-        (
-            "ETCD_INITIAL_CLUSTER_STATE=new  # or ETCD_INITIAL_CLUSTER_STATE=existing",
-            "replace the whole setting that begins in line 1 with ETCD_INITIAL_CLUSTER_STATE=existing",
-        ),
-    ] {
-        let settings = Settings::new(text);
-        assert_eq!(settings.instruction(&changes(&settings)[1]), expected);
-    }
-}
-
-#[test]
-fn settings_that_may_not_be_those_of_the_member_are_refused() {
-    for (text, expected) in [
-        ("LANG=C", "neither the name"),
-        ("ETCD_NAME=m3\nDAEMON_ARGS='--config-file /etc/etcd.yml'", "reads only /etc/etcd.yml"),
-        ("ETCD_INITIAL_CLUSTER=m2=http://c:2380", "are for m2"),
-        ("ETCD_NAME=m3\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://b:2380", "are for http://b:2380"),
-    ] {
-        let error = Settings::new(text).check_member("m3", &urls("c")).unwrap_err();
-        assert!(error.message().contains(expected), "{error}");
-    }
-}
-
-#[test]
-fn name_is_found_in_the_settings_of_containers() {
-    for text in [
-        "Environment=ETCD_NAME=m3\nExecStart=docker run --name etcd",
-        "command: [etcd, --name=m3, --debug]",
-        "command: [etcd, --name, m3]",
-    ] {
-        assert_eq!(Settings::new(text).value("name"), Some("m3"), "{text}");
-    }
-}
-
-/// What the directory really is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Truth {
-    OfDeadMember,
-    OfNewLearner,
-    OfOtherMember,
-    BeforeRecovery,
-    OfStranger,
-}
-
-fn member(id: u64, name: &str, host: &str, is_learner: bool) -> PbMember {
-    PbMember {
-        id,
-        name: name.to_owned(),
-        peer_ur_ls: urls(host),
-        is_learner,
-        ..PbMember::default()
-    }
-}
-
-/// The files of the member with this ID in a cluster, which can have lost their log or their list
-/// of members.
-fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFiles {
+/// The sound files of the member with this ID in a cluster.
+fn files(cluster: u64, id: u64, members: &[PbMember]) -> MemberFiles {
     let members = members.iter().map(|it| Member {
         id: it.id,
         name: it.name.clone(),
@@ -328,7 +27,7 @@ fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFi
         client_urls: Vec::new(),
         is_learner: it.is_learner,
     });
-    let mut files = MemberFiles {
+    MemberFiles {
         data_dir: "/data".into(),
         wal_dir: None,
         ids: Some(Ids { member: id, cluster }),
@@ -339,13 +38,214 @@ fn files(cluster: u64, id: u64, members: &[PbMember], rng: &mut Rng) -> MemberFi
         alarms: Vec::new(),
         write_verdict: WriteVerdict::default(),
         stray_path: None,
-    };
-    match rng.u8(..4) {
-        0 => (files.ids, files.state) = (None, State::NoWalDir),
-        1 => (files.members, files.state) = (Vec::new(), State::DatabaseDamaged(String::new())),
-        _ => {}
     }
-    files
+}
+
+fn without_log(files: MemberFiles) -> MemberFiles {
+    MemberFiles { ids: None, state: State::NoWalDir, ..files }
+}
+
+fn in_use(files: MemberFiles) -> MemberFiles {
+    MemberFiles { state: State::InUse, ..files }
+}
+
+/// The facts for replacing m3, on the host c, in cluster 7.
+fn facts<'a>(members: &'a [PbMember], files: Option<&'a MemberFiles>) -> Facts<'a> {
+    static URLS: LazyLock<Vec<String>> = LazyLock::new(|| urls("c"));
+    Facts {
+        name: "m3",
+        urls: &URLS,
+        cluster_id: 7,
+        revision: 20,
+        members,
+        files,
+        own_revision: 20,
+        is_unwritten: false,
+        configured_urls: Vec::new(),
+        is_forced: false,
+    }
+}
+
+/// The IDs of the member to remove and of its replacement, and what the files are.
+fn outcome(facts: &Facts) -> (Option<u64>, Option<u64>, OldData) {
+    let Join { old, new, data } = facts.plan().unwrap();
+    (old.map(|old| old.id), new.map(|new| new.id), data)
+}
+
+#[test]
+fn files_show_a_survivor_that_joined_after_the_settings_were_written() {
+    let members = [voter(2, "m2", "b")];
+    let files = files(6, 13, &[voter(12, "m2", "b"), voter(13, "m3", "c")]);
+    for files in [Some(&files), None] {
+        let configured_urls = [urls("a"), urls("c")].concat();
+        let facts = Facts { configured_urls, ..facts(&members, files) };
+        assert_eq!(facts.plan().is_ok(), files.is_some());
+    }
+}
+
+#[test]
+fn settings_of_another_cluster_are_refused_unless_the_member_is_known() {
+    let is_accepted = |members: &[PbMember], hosts: &[&str], is_forced| {
+        let configured_urls = hosts.iter().flat_map(|host| urls(host)).collect();
+        Facts { configured_urls, is_forced, ..facts(members, None) }.plan().is_ok()
+    };
+    let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
+    let others = &members[..1];
+
+    assert!(!is_accepted(others, &["x", "c"], false));
+    assert!(is_accepted(others, &["x", "c"], true));
+    assert!(is_accepted(others, &["x", "a", "c"], false));
+    assert!(is_accepted(others, &["c"], false));
+    assert!(is_accepted(&members, &["x", "c"], false));
+}
+
+#[test]
+fn second_run_keeps_the_learner_that_the_first_one_added() {
+    let members = [voter(1, "m1", "a"), learner(4, "", "c")];
+    assert_eq!(outcome(&facts(&members, None)), (None, Some(4), OldData::Stays));
+}
+
+#[test]
+fn files_without_a_log_show_an_earlier_cluster_by_their_member_ids() {
+    let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
+    for (stored_id, expected) in [(1, OldData::OfMember(3)), (11, OldData::OfEarlierCluster)] {
+        let files = without_log(files(7, 3, &[voter(stored_id, "m1", "a")]));
+        assert_eq!(outcome(&facts(&members, Some(&files))), (Some(3), None, expected));
+    }
+}
+
+#[test]
+fn old_member_is_found_by_its_name_or_else_by_its_peer_urls() {
+    for (member, expected) in [
+        (voter(3, "m3", "old"), Some(3)),
+        (voter(3, "", "c"), Some(3)),
+        (learner(3, "m3", "c"), Some(3)),
+        (learner(3, "", "d"), None),
+    ] {
+        let members = [voter(1, "m1", "a"), member];
+        assert_eq!(outcome(&facts(&members, None)), (expected, None, OldData::Stays));
+    }
+}
+
+#[test]
+fn no_member_is_removed_if_the_name_or_the_peer_urls_are_ambiguous() {
+    for other in [voter(4, "m3", "d"), learner(4, "", "c"), voter(4, "m4", "c")] {
+        let members = [voter(3, "m3", "old"), other];
+        assert!(facts(&members, None).plan().is_err(), "{members:?}");
+    }
+}
+
+#[test]
+fn started_member_is_the_replacement_only_if_it_can_continue_on_its_files() {
+    let own = || files(7, 3, &[]);
+    let damaged = MemberFiles { state: State::WalDamaged(String::new()), ..own() };
+    for (is_learner, files, is_new) in [
+        (false, in_use(own()), true),
+        (false, own(), false),
+        (false, in_use(files(6, 3, &[])), false),
+        (true, own(), true),
+        (true, damaged, false),
+        (true, files(7, 9, &[]), false),
+    ] {
+        let members = [voter(1, "m1", "a"), PbMember { is_learner, ..voter(3, "m3", "c") }];
+        let (old, new, data) = outcome(&facts(&members, Some(&files)));
+        let expected = if is_new { (None, Some(3)) } else { (Some(3), None) };
+        assert_eq!((old, new), expected, "{is_learner} {:?}", files.state);
+        assert_eq!(data == OldData::Stays, is_new);
+    }
+}
+
+#[test]
+fn files_without_ids_stay_only_while_the_replacement_is_starting_on_them() {
+    let members = [voter(1, "m1", "a"), learner(4, "", "c")];
+    for (files, expected) in [
+        (in_use(without_log(files(7, 4, &[]))), OldData::Stays),
+        (without_log(files(7, 3, &[])), OldData::OfMember(0)),
+        (in_use(files(7, 3, &[])), OldData::OfMember(3)),
+    ] {
+        assert_eq!(outcome(&facts(&members, Some(&files))), (None, Some(4), expected));
+    }
+}
+
+#[test]
+fn unwritten_files_are_blank_only_if_their_log_shows_another_cluster_of_one_member() {
+    let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
+    let is_blank = |files, is_unwritten| {
+        let plan = Facts { is_unwritten, ..facts(&members, Some(&files)) }.plan();
+        plan.is_ok_and(|join| join.data == OldData::Blank)
+    };
+    let of_package = || files(6, 13, &[voter(13, "default", "localhost")]);
+
+    assert!(is_blank(of_package(), true));
+    assert!(!is_blank(of_package(), false));
+    assert!(!is_blank(without_log(of_package()), true));
+    assert!(!is_blank(files(6, 13, &[voter(11, "m1", "a"), voter(13, "m3", "c")]), true));
+    assert!(!is_blank(files(7, 3, &members[1..]), true));
+}
+
+#[test]
+fn files_without_a_log_are_blank_only_if_their_database_is_unused() {
+    let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
+    for (has_log, applied_index, own_revision, expected) in [
+        (false, 0, 1, OldData::Blank),
+        (false, 0, 2, OldData::OfMember(3)),
+        (false, 50, 1, OldData::OfMember(3)),
+        (true, 0, 1, OldData::OfMember(3)),
+    ] {
+        let files = MemberFiles { applied_index, ..files(7, 3, &members) };
+        let files = if has_log { files } else { without_log(files) };
+        let facts = Facts { own_revision, ..facts(&members, Some(&files)) };
+        assert_eq!(outcome(&facts).2, expected, "{has_log} {applied_index} {own_revision}");
+    }
+}
+
+#[test]
+fn files_of_another_member_are_refused_with_the_step_that_fits() {
+    let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
+    let of_m9 = |cluster| files(cluster, 9, &[voter(9, "m9", "d")]);
+    for (files, ending) in [
+        (files(7, 1, &[]), "with the --data-dir of m3"),
+        (of_m9(7), "with the --data-dir of m3"),
+        (of_m9(6), "member set-aside 9 --data-dir /data --force`"),
+        (in_use(of_m9(6)), "stop that etcd, and run the same command again"),
+    ] {
+        let error = facts(&members, Some(&files)).plan().unwrap_err();
+        assert!(error.hint_text().unwrap().ends_with(ending), "{:?}", error.hint_text());
+    }
+
+    let unnamed = files(7, 9, &[voter(9, "", "c")]);
+    assert_eq!(outcome(&facts(&members, Some(&unnamed))).2, OldData::OfMember(9));
+}
+
+#[test]
+fn earlier_cluster_needs_a_voter_on_one_of_its_other_machines() {
+    let files = files(6, 13, &[voter(11, "m1", "a"), voter(13, "m3", "c")]);
+    for (other, expected) in [
+        (voter(1, "m1", "a"), OldData::OfEarlierCluster),
+        (learner(1, "m1", "a"), OldData::OfMember(13)),
+        (voter(1, "m1", "x"), OldData::OfMember(13)),
+    ] {
+        let members = [other, voter(3, "m3", "c")];
+        assert_eq!(outcome(&facts(&members, Some(&files))).2, expected, "{members:?}");
+    }
+}
+
+#[test]
+fn files_without_ids_or_members_are_not_taken_for_an_earlier_cluster() {
+    let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
+    let files = without_log(files(7, 3, &[]));
+    let facts = Facts { configured_urls: urls("a"), ..facts(&members, Some(&files)) };
+    assert_eq!(outcome(&facts).2, OldData::OfMember(3));
+}
+
+/// What the directory really is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Truth {
+    OfDeadMember,
+    OfNewLearner,
+    OfOtherMember,
+    BeforeRecovery,
+    OfStranger,
 }
 
 #[test]
@@ -360,35 +260,26 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
             Truth::OfStranger,
         ];
         let truth = rng.choice(all).unwrap();
-        let mut members = vec![member(1, "m1", "a", false), member(2, "m2", "b", false)];
+        let mut members = vec![voter(1, "m1", "a"), voter(2, "m2", "b")];
         match truth {
-            Truth::OfDeadMember => members.push(member(3, "m3", "c", false)),
-            Truth::OfNewLearner => members.push(member(3, "m3", "c", true)),
-            _ if rng.bool() => members.push(member(3, "", "c", true)),
+            Truth::OfDeadMember => members.push(voter(3, "m3", "c")),
+            Truth::OfNewLearner => members.push(learner(3, "m3", "c")),
+            _ if rng.bool() => members.push(learner(3, "", "c")),
             _ => {}
         }
-        let files = match truth {
-            Truth::OfDeadMember | Truth::OfNewLearner => files(7, 3, &members, rng),
-            Truth::OfOtherMember => files(7, 2, &members, rng),
-            Truth::BeforeRecovery => {
-                files(6, 13, &[member(11, "m1", "a", false), member(13, "m3", "c", false)], rng)
-            }
-            Truth::OfStranger => {
-                files(5, 23, &[member(21, "m1", "x", false), member(23, "m3", "c", false)], rng)
-            }
+        let mut files = match truth {
+            Truth::OfDeadMember | Truth::OfNewLearner => files(7, 3, &members),
+            Truth::OfOtherMember => files(7, 2, &members),
+            Truth::BeforeRecovery => files(6, 13, &[voter(11, "m1", "a"), voter(13, "m3", "c")]),
+            Truth::OfStranger => files(5, 23, &[voter(21, "m1", "x"), voter(23, "m3", "c")]),
         };
-        let facts = Facts {
-            name: "m3",
-            urls: &urls("c"),
-            cluster_id: 7,
-            revision: rng.i64(1..100),
-            members: &members,
-            files: Some(&files),
-            own_revision: 20,
-            is_unwritten: false,
-            configured_urls: Vec::new(),
-            is_forced: false,
-        };
+        match rng.u8(..4) {
+            0 => files = without_log(files),
+            1 => (files.members, files.state) = (Vec::new(), State::DatabaseDamaged(String::new())),
+            _ => {}
+        }
+
+        let facts = Facts { revision: rng.i64(1..100), ..facts(&members, Some(&files)) };
         let Ok(Join { old, data, .. }) = facts.plan() else {
             return assert_eq!(truth, Truth::OfOtherMember);
         };
@@ -404,127 +295,4 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
         confirmed += usize::from(data == OldData::OfEarlierCluster);
     });
     assert!(confirmed > 100);
-}
-
-#[test]
-fn instructions_follow_the_form_of_the_settings() {
-    let old = "m3=http://c:2380";
-    for (text, replacement, addition) in [
-        (
-            format!("- --name\n- m3\n- --initial-cluster\n- \"{old}\"\n- --debug\n"),
-            format!("line 3 with --initial-cluster={MEMBERS}"),
-            "--initial-cluster-state=existing",
-        ),
-        (
-            format!("etcd --name \\\n  m3 \\\n  --initial-cluster \\\n  {old}\n"),
-            format!("line 3 with --initial-cluster={MEMBERS}"),
-            "--initial-cluster-state=existing",
-        ),
-        (
-            format!(
-                "- {{name: ETCD_NAME, value: m3}}\n- name: ETCD_INITIAL_CLUSTER\n  value: {old}\n"
-            ),
-            format!("line 2 with {{name: ETCD_INITIAL_CLUSTER, value: \"{MEMBERS}\"}}"),
-            "{name: ETCD_INITIAL_CLUSTER_STATE, value: \"existing\"}",
-        ),
-        (
-            format!(
-                "docker run --name etcd -e ETCD_NAME=m3 \\\n -e ETCD_INITIAL_CLUSTER={old} image\n"
-            ),
-            format!("line 2 with ETCD_INITIAL_CLUSTER={MEMBERS}"),
-            "-e ETCD_INITIAL_CLUSTER_STATE=existing",
-        ),
-        (
-            format!("export ETCD_NAME=m3\nexport ETCD_INITIAL_CLUSTER={old}\nexec etcd\n"),
-            format!("line 2 with ETCD_INITIAL_CLUSTER={MEMBERS}"),
-            "export ETCD_INITIAL_CLUSTER_STATE=existing",
-        ),
-        (
-            format!("name: m3\ninitial-cluster: >-\n  {old}\n"),
-            format!("line 2 with initial-cluster: {MEMBERS}"),
-            "initial-cluster-state: existing",
-        ),
-    ] {
-        let settings = Settings::new(&text);
-        assert_eq!(settings.value("name"), Some("m3"), "{text}");
-        assert_eq!(
-            Vec::from_iter(changes(&settings).iter().map(|change| settings.instruction(change))),
-            [
-                format!("replace the whole setting that begins in {replacement}"),
-                format!("add {addition}")
-            ]
-        );
-    }
-}
-
-#[test]
-fn each_place_that_etcd_can_get_must_be_right() {
-    let right = format!("ETCD_INITIAL_CLUSTER={MEMBERS}\nETCD_INITIAL_CLUSTER_STATE=existing\n");
-    for (rest, count) in [
-        ("exec etcd --initial-cluster-state $ETCD_INITIAL_CLUSTER_STATE", 0),
-        ("exec etcd --initial-cluster-state new", 1),
-        (
-            "if true; then\nETCD_INITIAL_CLUSTER_STATE=new\nelse\nETCD_INITIAL_CLUSTER_STATE=existing\nfi",
-            1,
-        ),
-        ("etcd --initial-cluster-state new \\\n  --initial-cluster-state existing", 0),
-        ("discovery:\ndiscovery-srv:\n", 0),
-        ("export ETCD_NAME=m3\nexec etcd", 2),
-        ("export ETCD_INITIAL_CLUSTER ETCD_INITIAL_CLUSTER_STATE\nexec etcd", 0),
-    ] {
-        assert_eq!(changes(&Settings::new(&format!("{right}{rest}"))).len(), count, "{rest}");
-    }
-    assert_eq!(Settings::new("name: infra\n  - --name=m3").value("name"), Some("m3"));
-    let peer = |host| format!("  - --initial-advertise-peer-urls=http://{host}:2380\n");
-    for text in [peer("b") + &peer("c"), peer("c") + "  - --config-file=${FILE}"] {
-        assert!(Settings::new(&text).check_member("m3", &urls("c")).is_err(), "{text}");
-    }
-}
-
-#[test]
-fn settings_name_the_hosts_of_the_other_members() {
-    let text = "    - --initial-advertise-peer-urls=https://10.0.0.2:2380\n    - --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://[fd00::3]:2380\n";
-    assert_eq!(super::Settings::new(text).other_hosts(), ["10.0.0.1", "[fd00::3]"]);
-}
-
-/// The plan that replaces m3 in cluster 7.
-fn plan_for(members: &[PbMember], files: Option<&MemberFiles>) -> Join {
-    let facts = Facts {
-        name: "m3",
-        urls: &urls("c"),
-        cluster_id: 7,
-        revision: 20,
-        members,
-        files,
-        own_revision: 20,
-        is_unwritten: false,
-        configured_urls: Vec::new(),
-        is_forced: false,
-    };
-    facts.plan().unwrap()
-}
-
-#[test]
-fn second_run_keeps_the_learner_that_the_first_one_added() {
-    let join = plan_for(&[member(1, "m1", "a", false), member(4, "", "c", true)], None);
-    assert_eq!((join.old, join.new.map(|new| new.id)), (None, Some(4)));
-}
-
-#[test]
-fn files_without_a_log_show_an_earlier_cluster_by_their_member_ids() {
-    let members = [member(1, "m1", "a", false), member(3, "m3", "c", false)];
-    for (stored_id, expected) in [(1, OldData::OfMember(3)), (11, OldData::OfEarlierCluster)] {
-        let stored = [member(stored_id, "m1", "a", false)];
-        let mut rng = Rng::with_seed(1);
-        let mut all = std::iter::repeat_with(|| files(7, 3, &stored, &mut rng));
-        let without_log = all.find(|files| files.state == State::NoWalDir);
-        assert_eq!(plan_for(&members, without_log.as_ref()).data, expected);
-    }
-}
-
-#[test]
-fn member_at_a_new_address_gets_its_peer_urls() {
-    let settings = Settings::new("ETCD_INITIAL_CLUSTER=m3=http://old:2380\n");
-    let edited = settings.edited(&changes(&settings));
-    assert!(edited.contains("ETCD_INITIAL_ADVERTISE_PEER_URLS=http://c:2380"), "{edited}");
 }

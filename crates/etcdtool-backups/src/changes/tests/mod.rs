@@ -2,6 +2,7 @@
 
 mod retention;
 mod routes;
+mod targets;
 mod timelines;
 
 use std::collections::BTreeSet;

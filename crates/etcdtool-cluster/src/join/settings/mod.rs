@@ -6,6 +6,8 @@
 mod changes;
 mod check;
 mod syntax;
+#[cfg(test)]
+mod tests;
 
 use std::collections::BTreeSet;
 

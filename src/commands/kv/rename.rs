@@ -9,8 +9,8 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{
-    CopyOptions, CopyRequest, CopyStats, RenamePreview, check_rename, preview_rename,
-    rename_atomically, rename_one_by_one,
+    CopyOptions, CopyRequest, CopyStats, RenamePreview, are_targets_unchanged, check_rename,
+    preview_rename, rename_atomically, rename_one_by_one,
 };
 use tokio::sync::watch;
 
@@ -113,7 +113,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         expiry::report(&preview.stats.lease_changes, cx);
     }
 
-    let offers_batches = asks && !args.batched && is_too_large(&preview, &request).await;
+    let offers_batches = asks && !args.batched && is_too_large(args, &preview, &request).await;
     if asks {
         ask(&preview, offers_batches, cx)?;
     }
@@ -194,12 +194,12 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
 
 /// Whether the keys are too many or too large for one transaction. Other errors are left for the
 /// rename itself to report.
-async fn is_too_large(preview: &RenamePreview, request: &CopyRequest) -> bool {
+async fn is_too_large(args: &RenameArgs, preview: &RenamePreview, request: &CopyRequest) -> bool {
     let Some(copies) = &preview.copies else {
         return true;
     };
     let connection = request.destination.with_command_timeout();
-    let checked = check_rename(&connection, copies, true).await;
+    let checked = check_rename(&connection, copies, !args.overwrite).await;
     checked.is_err_and(|error| error.is_request_too_large())
 }
 
@@ -239,8 +239,15 @@ async fn in_one_transaction(
     if copies.is_empty() {
         return Ok(());
     }
+
+    // With --overwrite, the transaction does not compare the new names, so that it can hold twice as
+    // many keys. Read them again, because another client may have written during the prompt.
+    let checks_targets = !args.overwrite;
+    if asks && !checks_targets && !are_targets_unchanged(request, &copies).await? {
+        return Err(changed("nothing was renamed"));
+    }
+
     let connection = request.destination.with_command_timeout();
-    let checks_targets = asks || !args.overwrite;
     let renamed = if args.guard.dry_run {
         let checked = check_rename(&connection, &copies, checks_targets).await;
         checked.map(|()| true)

@@ -8,7 +8,9 @@ use etcd_client::proto::PbKeyValue;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub use self::rename::{RenamePreview, check_rename, preview_rename, rename_atomically};
+pub use self::rename::{
+    RenamePreview, are_targets_unchanged, check_rename, preview_rename, rename_atomically,
+};
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};

@@ -1,5 +1,7 @@
 //! Renames all keys in one transaction.
 
+use std::collections::HashMap;
+
 use etcdtool_client::base::Progress;
 use etcdtool_client::kv::{Batch, BatchAnswer};
 use etcdtool_client::{CallError, Connection, Result};
@@ -51,6 +53,19 @@ pub async fn preview_rename(request: &CopyRequest, progress: &Progress) -> Resul
     }
     preview.stats.broken_objects = copies.broken_objects;
     Ok(preview)
+}
+
+/// Whether no key at a new name has been written or deleted since `earlier` was read.
+pub async fn are_targets_unchanged(request: &CopyRequest, earlier: &[KeyCopy]) -> Result<bool> {
+    let revisions: HashMap<_, _> =
+        earlier.iter().map(|copy| (&copy.new_key, copy.target_revision)).collect();
+    let mut copies = KeyCopies::start(request).await?;
+    while let Some(copy) = copies.next().await? {
+        if revisions.get(&copy.new_key).is_some_and(|revision| *revision != copy.target_revision) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// Renames the keys if none has changed since it was read, and with `checks_targets` only if no key

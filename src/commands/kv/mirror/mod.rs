@@ -230,11 +230,14 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
     if overwrites || deletes {
         expiry::report(&lease_changes, cx);
     }
-    if overwrites {
-        cx.agree(&format!("Overwrite {changed} keys at the destination?"))?;
-    }
 
     // Count again after each answer, because other clients may have written during the prompt.
+    if overwrites {
+        cx.agree(&format!("Overwrite {changed} keys at the destination?"))?;
+        if prune {
+            extra = mirror.count_extra_keys().await?;
+        }
+    }
     let mut agreed = 0;
     while prune && extra > agreed {
         let keys = counted(extra, "key", "keys");

@@ -1,7 +1,7 @@
 //! Keys that another client writes while a prompt waits are not lost.
 
 use super::Site;
-use crate::support::Terminal;
+use crate::support::{Terminal, put};
 
 #[test]
 fn rename_keeps_a_new_name_that_was_taken_meanwhile() {
@@ -37,6 +37,21 @@ fn mirror_asks_again_if_it_would_delete_more() {
 }
 
 #[test]
+fn mirror_asks_about_a_key_that_appeared_during_its_first_prompt() {
+    let site = Site::new("first/", false);
+    site.prepare("del @dst/e --endpoints DESTINATION");
+    let mirror = "mirror DESTINATION --prefix @src/ --dest-prefix @dst/ --once --prune";
+    let mut terminal = Terminal::start(site.tool(mirror));
+    terminal.wait_for("Overwrite 2 keys at the destination? [y/N] ");
+    site.prepare("put @dst/late v --endpoints DESTINATION");
+    terminal.type_line("y");
+    terminal.wait_for("Delete 1 key that only the destination has? [y/N] ");
+    terminal.type_line("n");
+
+    assert_eq!(terminal.end().1, 5);
+}
+
+#[test]
 fn import_keeps_a_key_that_was_written_during_the_prompt_of_a_protected_context() {
     let site = Site::new("protected/", false);
     let endpoint = &site.clusters[0].endpoints[0];
@@ -52,4 +67,20 @@ fn import_keeps_a_key_that_was_written_during_the_prompt_of_a_protected_context(
 
     assert_eq!(terminal.end().1, 5);
     assert_eq!(site.run("get @new --raw").stdout_text(), "taken");
+}
+
+#[test]
+fn prompt_does_not_reduce_the_keys_of_an_atomic_rename() {
+    let site = Site::new("many/", false);
+    let cluster = site.clusters[0];
+    // A transaction has at most 128 comparisons, which is too few for two for each key.
+    for number in 0..70 {
+        put(cluster, &format!("many/old/{number}"), "v");
+    }
+
+    let mut terminal = Terminal::start(site.tool("rename @old/ @new/ --overwrite"));
+    terminal.wait_for("Rename 70 keys? [y/N] ");
+    terminal.type_line("y");
+    assert_eq!(terminal.end().1, 0);
+    assert_eq!(site.run("count @new/ --prefix").stdout_text(), "70\n");
 }

@@ -97,6 +97,11 @@ impl Survivor {
         printable(label.trim_start().as_bytes()).into_owned()
     }
 
+    /// Whether the files show which cluster the member belongs to.
+    pub fn has_cluster_id(&self) -> bool {
+        self.cluster_id != UNKNOWN_CLUSTER
+    }
+
     /// Whether the files of any survivor have a CORRUPT alarm that names this member.
     pub fn is_named_by_alarm(&self, all: &[Self]) -> bool {
         corruption(all).standing(&self.id) == Standing::Named
@@ -216,7 +221,7 @@ pub fn best(survivors: &[Survivor]) -> Result<&Survivor> {
 }
 
 fn check_one_cluster(survivors: &[Survivor]) -> Result<()> {
-    let known = || survivors.iter().filter(|survivor| survivor.cluster_id != UNKNOWN_CLUSTER);
+    let known = || survivors.iter().filter(|survivor| survivor.has_cluster_id());
     let mut pairs = known().zip(known().skip(1));
     if let Some((one, other)) = pairs.find(|(one, other)| one.cluster_id != other.cluster_id) {
         let one = one.label();

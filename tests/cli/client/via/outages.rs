@@ -131,14 +131,25 @@ fn recovery_looks_for_the_old_cluster_only_after_the_log_in() {
 
 #[test]
 #[ignore = "slow: sshd"]
-fn recovery_takes_a_refused_peer_port_for_a_stopped_member() {
+fn recovery_takes_only_a_refused_peer_port_for_a_stopped_member() {
     let mut site = Site::start(3);
     wait_for("a write", || site.inside("put k v").run().code == 0);
     for place in 0..3 {
         site.members.kill(place);
     }
-    let stderr = stderr_of(site.tool("member recover m3 --data-dir second --dry-run"), 0);
+    let recover = || stderr_of(site.tool("member recover m3 --data-dir second --dry-run"), 0);
+    let stderr = recover();
     assert!(!stderr.contains("may be running"), "{stderr}");
+
+    // The SSH host itself refuses each connection after the first.
+    let ssh = site.bastion.file("bin/ssh");
+    let refusal = r#"case " $* " in *" -W "*)
+        echo 'ssh: connect to host bastion port 22: Connection refused' >&2; exit 255
+    esac"#;
+    let script = fs::read_to_string(&ssh).unwrap();
+    write_script(&ssh, &script.replacen('\n', &format!("\n{refusal}\n"), 1));
+    let stderr = recover();
+    assert!(stderr.contains("m1 may be running"), "{stderr}");
 }
 
 #[test]

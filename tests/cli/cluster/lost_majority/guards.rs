@@ -41,11 +41,13 @@ fn member_with_an_empty_log_is_the_only_or_the_named_one() {
         let dry_run = recover("--dry-run -o json");
         let is_warned = dry_run.stderr_text().contains("does not show which member");
         assert_eq!(is_warned, size > 1, "{dry_run}");
+        assert!(!dry_run.stderr_text().contains("same cluster"), "{dry_run}");
         let report = dry_run.json();
         let until = format!("--until-index {}", report["survivors"][0]["last_index"]);
 
         let mut selections = vec![String::new()];
         if size > 1 {
+            assert_ends(recover("m2 --dry-run"), 0, &["m1 belongs to the same cluster as"]);
             assert_ends(recover(&until), 2, &["does not show which member", "--name"]);
             let unknown = format!("{until} --name new --peer-urls {}", free_url());
             assert_ends(recover(&unknown), 0, &["does not show which member"]);

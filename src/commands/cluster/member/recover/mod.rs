@@ -240,6 +240,15 @@ fn compare(survivors: Vec<Survivor>, reporter: &Reporter) -> Result<MemberRecove
         );
     }
 
+    for survivor in &output.survivors {
+        if output.survivors.len() > 1 && !survivor.has_cluster_id() {
+            reporter.warn_always(&format!(
+                "cannot check that {} belongs to the same cluster as the other survivors: its write-ahead log is empty",
+                printable(survivor.data_dir.as_bytes())
+            ));
+        }
+    }
+
     let corruption = recovery::corruption(&output.survivors);
     if corruption.has_alarm() {
         reporter.warn_always(&message!(

@@ -324,7 +324,12 @@ impl Ssh {
                     Some((_, log)) => limit.limit(host_reason(log, since)).await.flatten(),
                     None => None,
                 };
-                reason.unwrap_or(error).of_forwarding()
+                match reason {
+                    Some(reason) => reason.of_forwarding(),
+                    None if error.message.contains(OPEN_FAILED) => error.of_forwarding(),
+                    // ssh may not have reached the host, which says nothing about the member.
+                    None => error,
+                }
             }
             None => {
                 let late = program::failure(SSH, [no_response_within(limit.allowed())]);
@@ -341,11 +346,13 @@ impl Ssh {
     }
 }
 
+/// In ssh's output, these words precede the reason why the host could not open a socket.
+const OPEN_FAILED: &str = "open failed: ";
+
 /// Why the host could not open a socket. Only the master prints that reason.
 async fn host_reason(master: &Log, since: Instant) -> Option<DialError> {
-    const PREFIX: &str = "open failed: ";
-    let line = master.find(|time, line| time >= since && line.contains(PREFIX)).await?;
-    Some(program::failure(SSH, [line.split_once(PREFIX)?.1]))
+    let line = master.find(|time, line| time >= since && line.contains(OPEN_FAILED)).await?;
+    Some(program::failure(SSH, [line.split_once(OPEN_FAILED)?.1]))
 }
 
 /// The output of an ssh that does not connect.

@@ -21,8 +21,8 @@ pub async fn reader_gone() {
     use tokio::io::Interest;
     use tokio::net::unix::pipe::Sender;
 
-    // The pipe need not be non-blocking, because nothing is written through this handle. The
-    // conversion fails for a file, which has no reader to wait for.
+    // The pipe need not be non-blocking, because nothing is written through this handle. On
+    // Linux, the conversion fails for a file, which has no reader to wait for.
     let stdout = std::io::stdout().as_fd().try_clone_to_owned();
     let Ok(stdout) = stdout.and_then(Sender::from_owned_fd_unchecked) else {
         return std::future::pending().await;

@@ -137,7 +137,7 @@ fn ignored_password_is_reported() {
         let unchecked = passwd("root", "").expect(0);
         assert!(unchecked.stderr_text().contains("was not checked"), "{unchecked}");
         member.tool(["auth", "enable"]).run().expect(0);
-        for (name, remedy) in [("app", "add it again"), ("root", "--role root")] {
+        for (name, remedy) in [("app", "user get app"), ("root", "--role root")] {
             let ignored = passwd(name, "--user admin:old").expect(1);
             let stderr = ignored.stderr_text();
             assert!(stderr.contains("has no effect") && stderr.contains(remedy), "{ignored}");

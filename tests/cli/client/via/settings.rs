@@ -81,9 +81,10 @@ fn invalid_tunnel_is_refused_before_a_program_runs() {
 }
 
 #[test]
-fn missing_program_is_named() {
+fn missing_program_is_named_without_a_wait() {
     for (context, name) in [("prod", "ssh"), ("shop", "kubectl")] {
-        let error = stderr_of(tool(&format!("get k --context {context}")), 3);
+        let line = format!("get k --context {context} --wait-for-server 1h");
+        let error = stderr_of(tool(&line), 3);
         assert!(error.contains(&format!("--via needs {name} in PATH")), "{error}");
     }
     let drop_in = tool_as("etcdctl", ["version"]).env("ETCDCTL_VIA", "invalid");

@@ -240,7 +240,7 @@ async fn in_one_transaction(
         return Ok(());
     }
 
-    // With --overwrite, the transaction does not compare the new names, so that it can hold twice as
+    // With --overwrite, the transaction does not compare the new names, so that it holds twice as
     // many keys. Read them again, because another client may have written during the prompt.
     let checks_targets = !args.overwrite;
     if asks && !checks_targets && !are_targets_unchanged(request, &copies).await? {

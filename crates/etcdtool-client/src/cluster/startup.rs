@@ -1,5 +1,6 @@
 //! Waits for a server that is still starting.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep};
@@ -19,6 +20,7 @@ const METRICS_TIMEOUT: Duration = Duration::from_secs(2);
 /// attempt's error, or the previous error if the last attempt had less time than that one took.
 pub async fn wait_for_server(connection: &Connection) -> Result<()> {
     let mut previous = None;
+    let mut defragmenting = HashSet::new();
     let mut backoff = Backoff::new(FIRST_PAUSE);
     loop {
         let start = Instant::now();
@@ -26,10 +28,12 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
             Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
             Ok(_) => no_leader(),
             Err(error) if can_pass(&error) => error,
-            Err(error) if error.kind() == Kind::Refused => match reason_to_wait(connection).await {
-                Some(error) => error,
-                None => return Ok(()),
-            },
+            Err(error) if error.kind() == Kind::Refused => {
+                match reason_to_wait(connection, &mut defragmenting).await {
+                    Some(error) => error,
+                    None => return Ok(()),
+                }
+            }
             // The server is running, so stop waiting. The command itself will report this error.
             Err(_) => return Ok(()),
         };
@@ -53,7 +57,13 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
 
 /// Why a member that has refused its status cannot serve requests yet. With authentication, it
 /// refuses at once, also without a leader and during a defragmentation.
-async fn reason_to_wait(connection: &Connection) -> Option<Error> {
+///
+/// `defragmenting` has the endpoints whose last metrics showed a defragmentation. An endpoint stays
+/// there if its metrics cannot be read, as in a last attempt that has too little time.
+async fn reason_to_wait(
+    connection: &Connection,
+    defragmenting: &mut HashSet<String>,
+) -> Option<Error> {
     let limit = connection.deadline.capped(connection.command_timeout());
     if !connection.has_leader(limit.left().unwrap_or_default()).await {
         return Some(no_leader());
@@ -61,8 +71,16 @@ async fn reason_to_wait(connection: &Connection) -> Option<Error> {
 
     let endpoint = connection.endpoint()?;
     let limit = connection.deadline.capped(connection.side_timeout(METRICS_TIMEOUT));
-    let is_defragmenting = limit.limit(connection.is_defragmenting(&endpoint)).await?;
-    is_defragmenting
+    if let Some(Some(metrics)) = limit.limit(connection.metrics_of(&endpoint)).await {
+        if metrics.shows_defragmentation() {
+            defragmenting.insert(endpoint.clone());
+        } else {
+            defragmenting.remove(&endpoint);
+        }
+    }
+
+    defragmenting
+        .contains(&endpoint)
         .then(|| Error::new(Kind::Unreachable, MemberState::Defragmenting.description()))
 }
 

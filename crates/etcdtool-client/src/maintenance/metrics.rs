@@ -66,9 +66,7 @@ impl Connection {
     /// Returns if the member at the first endpoint reports that it is defragmenting, and otherwise
     /// waits forever. A defragmenting member answers neither reads nor status requests.
     pub async fn defragmentation(&self) {
-        if let Ok(endpoint) = self.first_endpoint()
-            && self.is_defragmenting(endpoint.as_str()).await
-        {
+        if self.metrics().await.is_ok_and(|metrics| metrics.shows_defragmentation()) {
             return;
         }
         std::future::pending().await
@@ -78,11 +76,6 @@ impl Connection {
     pub async fn reports_defragmentation(&self, within: Duration) -> bool {
         let metrics = self.deadline.capped(within).limit(self.metrics()).await;
         matches!(metrics, Some(Ok(metrics)) if metrics.shows_defragmentation())
-    }
-
-    /// Whether the metrics at this endpoint show a defragmentation; false if they cannot be read.
-    pub(crate) async fn is_defragmenting(&self, name: &str) -> bool {
-        self.metrics_of(name).await.is_some_and(|metrics| metrics.shows_defragmentation())
     }
 
     /// The metrics at the endpoint with this name; `None` if they cannot be read.

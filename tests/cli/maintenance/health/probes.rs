@@ -1,5 +1,7 @@
 //! `health --live` and `health --ready`.
 
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -77,7 +79,7 @@ fn defragmenting_member_with_a_grpc_port_is_live_with_its_metrics_url() {
 
 #[test]
 #[ignore = "slow: starts a member with strace"]
-fn defragmenting_member_with_authentication_is_not_ready() {
+fn defragmenting_member_with_authentication_is_not_ready_and_is_waited_for() {
     let members = Members::start(&newest_since(&[3, 7]), 1, &["--bcrypt-cost=4"]);
     for line in ["user add root:secret", "user grant-role root root", "auth enable"] {
         members.tool(words(line)).run().expect(0);
@@ -90,6 +92,18 @@ fn defragmenting_member_with_authentication_is_not_ready() {
     let url = &members.client_urls[0];
     wait_for("the defragmentation", || metric(url, "etcd_disk_defrag_inflight") == 1.0);
     assert_eq!(ready().expect(6).stdout_text(), "not ready: the member is defragmenting\n");
+
+    // Metrics that can no longer be read do not show that the defragmentation has ended.
+    let responses = Arc::new(AtomicUsize::new(0));
+    let proxy = Proxy::filtering(url, move |chunk, _| {
+        let is_later = chunk.starts_with(b"HTTP/") && responses.fetch_add(1, Ordering::SeqCst) > 0;
+        if is_later { Action::Disconnect } else { Action::Forward }
+    });
+    let line =
+        format!("put k v --user root:secret --wait-for-server 4s --endpoints {}", proxy.url());
+    let put = members.tool(words(&line)).run().expect(3);
+    assert!(put.stderr_text().contains("defragmenting"), "{put}");
+    assert!(!put.stderr_text().contains("logging in"), "{put}");
 }
 
 #[test]

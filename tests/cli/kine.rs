@@ -2,6 +2,7 @@
 
 mod listing;
 mod order;
+mod requests;
 mod txn;
 
 use std::path::{Path, PathBuf};

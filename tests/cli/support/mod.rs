@@ -11,6 +11,7 @@ mod compressed;
 mod default_signals;
 mod environment;
 mod etcd_line;
+pub(crate) mod grpc_proxy;
 mod http_mock;
 mod jwt;
 mod link;

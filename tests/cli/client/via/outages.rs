@@ -153,6 +153,26 @@ fn recovery_takes_only_a_refused_peer_port_for_a_stopped_member() {
 }
 
 #[test]
+#[ignore = "slow: sshd"]
+fn replacement_only_warns_of_a_refused_peer_port() {
+    let mut site = Site::start(3);
+    site.members.stop(2);
+    wait_for("a write", || site.inside("put k v").run().code == 0);
+    // Without a tunnel, this address would make the command keep the member as a learner.
+    let other = "http://127.0.0.1:2390";
+    let settings = format!("ETCD_NAME=m3\nETCD_LISTEN_PEER_URLS={other}\n");
+    fs::write(site.members.folder().join("own"), settings).unwrap();
+
+    let mut replace = Running::start(site.tool("member replace m3 --data-dir m3 --settings own"));
+    replace.wait_for_stderr("start etcd now");
+    let listen = format!("--listen-peer-urls={other}");
+    site.start_member(2, &["--initial-cluster-state=existing", &listen]);
+
+    let (code, _, stderr) = replace.end();
+    assert!(code == 0 && stderr.contains("cannot reach the new member"), "{stderr}");
+}
+
+#[test]
 #[ignore = "full: sshd"]
 fn slow_start_of_the_session_does_not_count_against_the_member() {
     let site = Site::start(1);

@@ -9,14 +9,19 @@ use rustix::process::Signal;
 
 use super::{authority, client, failed_step, maintain, processes_with, start_member};
 use crate::support::{
-    Bastion, Cluster, Members, Program, Running, Terminal, lines, newest, offline_line, put,
-    require_namespaces, signal, skip, spawn, stderr_of, wait_for, words,
+    Authority, Bastion, Cluster, Members, Program, Running, Terminal, lines, newest, offline_line,
+    put, require_namespaces, signal, skip, spawn, stderr_of, wait_for, words,
 };
+
+fn host(place: usize) -> String {
+    format!("192.0.2.{}", place + 1)
+}
 
 /// Members with TLS behind an SSH host.
 pub(super) struct Site {
     pub(super) members: Members,
     pub(super) bastion: Bastion,
+    authority: Authority,
     /// The first process of the namespace.
     network: Child,
     pub(super) enter: String,
@@ -36,25 +41,31 @@ impl Site {
             skip("needs ip");
         }
         let enter = format!("nsenter -t {} -U -n --preserve-credentials", network.id());
+        let members = Members::planned(size);
         let mut site = Self {
-            members: Members::planned(size),
+            authority: authority(&members),
+            members,
             bastion: Bastion::start(&Vec::from_iter(words(&enter))),
             network,
             enter,
         };
-        let hosts = Vec::from_iter((1..=size).map(|number| format!("192.0.2.{number}")));
+        let hosts = Vec::from_iter((0..size).map(host));
         site.members.client_urls =
             hosts.iter().map(|host| format!("https://{host}:2379")).collect();
         site.members.peer_urls = hosts.iter().map(|host| format!("http://{host}:2380")).collect();
-        let (authority, enter) = (authority(&site.members), Vec::from_iter(words(&site.enter)));
-        for (place, host) in hosts.iter().enumerate() {
-            start_member(&mut site.members, place, &authority, host, &enter, &[]);
+        for place in 0..size {
+            site.start_member(place, &[]);
         }
         for url in &site.members.client_urls {
             let get = format!("get k --endpoints {url}");
             wait_for("the member", || site.inside(&get).run().code == 0);
         }
         site
+    }
+
+    pub(super) fn start_member(&mut self, place: usize, flags: &[&str]) {
+        let enter = Vec::from_iter(words(&self.enter));
+        start_member(&mut self.members, place, &self.authority, &host(place), &enter, flags);
     }
 
     /// Our program in the namespace, without a tunnel.

@@ -11,8 +11,11 @@ use crate::support::{Program, stderr_of};
 
 const OUT_OF_RANGE: u32 = 11;
 const FUTURE_REVISION: &str = "etcdserver: mvcc: required revision is a future revision";
+/// Part of each range that probes the order. These ranges lie around kine's own `/registry/health`.
+const PROBE: &str = "healt";
 
-/// A proxy that records the calls, and refuses reads of `/busy` as kine 0.14 does beside writers.
+/// A proxy that records the calls. It refuses the first reads of `/busy`, as kine 0.14 does while
+/// other clients write.
 #[derive(Clone)]
 struct Recorder {
     socket: String,
@@ -48,7 +51,7 @@ impl Recorder {
 
 #[test]
 #[ignore = "full: kine"]
-fn read_is_repeated_for_a_moment_after_a_future_revision() {
+fn read_refused_for_a_future_revision_is_repeated_but_not_forever() {
     let kine = Kine::start("0.14");
     let revision = kine.put("/busy/k", "v");
 
@@ -70,11 +73,11 @@ fn order_of_the_database_is_probed_once_for_a_connection() {
         let probes = |line: &str| {
             let recorder = Recorder::refusing(kine, 0);
             recorder.tool(kine, line).run().expect(0);
-            recorder.calls_with("healt")
+            recorder.calls_with(PROBE)
         };
 
-        let of_one_read = probes("get /p/a --prefix");
-        assert!(of_one_read > 0);
-        assert_eq!(probes("copy /p/a /p/b --prefix --dry-run"), of_one_read);
+        let for_one_read = probes("get /p/a --prefix");
+        assert!(for_one_read > 0);
+        assert_eq!(probes("copy /p/a /p/b --prefix --dry-run"), for_one_read);
     });
 }

@@ -36,7 +36,7 @@ impl Call {
         format!("{} {}", self.head.uri.path(), String::from_utf8_lossy(&self.message))
     }
 
-    /// Sends the request on a new connection to a server, and returns the response after a delay.
+    /// Sends the request through `socket`, and passes the response to the client after `delay`.
     pub(crate) async fn forward(
         mut self,
         socket: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,

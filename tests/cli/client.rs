@@ -5,6 +5,7 @@ mod discovery;
 mod https_proxy;
 mod identity;
 mod load;
+mod login_probes;
 mod login_without_quorum;
 mod progress;
 mod rpcs;

@@ -106,22 +106,6 @@ impl Session {
     {
         unary(self.service(token, deadline), rpc, request).await
     }
-
-    /// Opens a stream with one request and no token, and closes it after the first response. `None`
-    /// if that fails.
-    pub(crate) async fn first_message<Q, A>(&self, rpc: Rpc, request: Q) -> Option<A>
-    where
-        Q: Message + 'static,
-        A: Message + Default + 'static,
-    {
-        let mut grpc = Grpc::new(self.service(None, Deadline::never()));
-        grpc.ready().await.ok()?;
-        let path = PathAndQuery::from_static(rpc.path);
-        let mut request = tonic::Request::new(request);
-        request.extensions_mut().insert(rpc);
-        let answer = grpc.server_streaming(request, path, ProstBytes::<Q, A>::default()).await;
-        answer.ok()?.into_inner().message().await.ok()?
-    }
 }
 
 async fn unary<S, Q, A>(service: S, rpc: Rpc, request: Q) -> std::result::Result<A, Box<CallError>>

@@ -136,8 +136,8 @@ pub(crate) const DEFRAGMENT: Rpc =
 pub(crate) const AUTHENTICATE: Rpc = read("/etcdserverpb.Auth/Authenticate", "logging in");
 /// A small read that shows whether a token is valid.
 pub(crate) const TRIAL: Rpc = read("/etcdserverpb.KV/Range", "checking the token");
-/// A watch that is opened only for the header of its first response.
-pub(crate) const HEADER: Rpc = read("/etcdserverpb.Watch/Watch", "checking the member").endless();
+/// An empty transaction, which is sent only for the header of its response.
+pub(crate) const TERM: Rpc = read("/etcdserverpb.KV/Txn", "reading the raft term");
 pub const AUTH_STATUS: Rpc =
     read("/etcdserverpb.Auth/AuthStatus", "reading the authentication status")
         .since_minor(5)

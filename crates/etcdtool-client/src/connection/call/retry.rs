@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
 use prost::Message;
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 use tonic::Code;
 
 use super::call_error::{CallError, Failure};
@@ -130,7 +130,9 @@ pub(crate) async fn repeated<T, F: Future<Output = T>>(
         running.push(request());
         let next_copy = async {
             sleep(interval).await;
-            let _ = live.session.read_health_key(live.token.value.clone(), false).await;
+            // Repeat the read, because a balancer can pass it to a frozen member, too.
+            let read = || live.session.read_health_key(live.token.value.clone(), false);
+            while timeout(interval.saturating_mul(2), read()).await.is_err() {}
         };
         tokio::select! {
             biased;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use etcd_client::proto::{PbAuthenticateResponse, PbRangeResponse, PbResponseHeader};
+use etcd_client::proto::{PbAuthenticateResponse, PbRangeResponse, PbTxnResponse};
 use http::HeaderValue;
 use prost::Message;
 use secrecy::SecretString;
@@ -13,17 +13,11 @@ use crate::base::error::ServerError;
 use crate::connection::call::call_error::{CallError, Failure};
 use crate::connection::deadline::Deadline;
 use crate::connection::session::Session;
-use crate::protocol::{HEALTH_KEY, RangeRequest};
+use crate::protocol::RangeRequest;
 use crate::rpc;
 
 /// A response that takes longer than this is compared with another request.
 pub(super) const PATIENCE: Duration = Duration::from_millis(500);
-
-/// How long to wait for a response if a comparable request has taken `comparison`. A busy member is
-/// slow for both requests.
-pub(super) fn time_to_respond(comparison: Duration) -> Duration {
-    PATIENCE + comparison * 4
-}
 
 /// Whether the member accepts the token, whatever its user may do. A member that lacks the token
 /// waits for it, so the check fails if it takes much longer than the same read without a token.
@@ -40,7 +34,8 @@ pub(crate) async fn accepts_token(
         sleep(PATIENCE).await;
         let start = Instant::now();
         let _ = Box::pin(read(None)).await;
-        sleep(time_to_respond(start.elapsed())).await;
+        // A busy member is slow for both reads.
+        sleep(PATIENCE + start.elapsed() * 4).await;
     };
     let answer = tokio::select! {
         biased;
@@ -60,25 +55,13 @@ fn has_code(error: &CallError, code: Code) -> bool {
     matches!(&error.failure, Failure::Status(status) if status.code() == code)
 }
 
-#[derive(Clone, PartialEq, Message)]
-struct WatchRequest {
-    /// A message with only the key.
-    #[prost(message, optional, tag = "1")]
-    create: Option<String>,
-}
-
-#[derive(Clone, PartialEq, Message)]
-struct WatchResponse {
-    #[prost(message, optional, tag = "1")]
-    header: Option<PbResponseHeader>,
-}
-
-/// The member's ID and raft term, or zeros if the server does not report them. They come from a
-/// watch, because its refusal has a header, so that no token is needed.
-pub(super) async fn read_header(session: &Session) -> PbResponseHeader {
-    let request = WatchRequest { create: Some(HEALTH_KEY.to_owned()) };
-    let response: Option<WatchResponse> = session.first_message(rpc::HEADER, request).await;
-    response.and_then(|response| response.header).unwrap_or_default()
+/// The member's raft term; `None` if the call fails. It has no time limit.
+///
+/// An empty transaction needs neither a token nor a leader, and leaves nothing in the member's log
+/// (etcd's server/etcdserver/v3_server.go, `Txn`). etcd does not promise that, so a test checks it.
+pub(super) async fn read_term(session: Session) -> Option<u64> {
+    let response = session.ask::<_, PbTxnResponse>(rpc::TERM, (), None, Deadline::never()).await;
+    Some(response.ok()?.header?.raft_term)
 }
 
 /// `Debug` is skipped, because it would show the password.

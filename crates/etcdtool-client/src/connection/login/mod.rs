@@ -5,11 +5,11 @@
 //! if it belongs to another cluster or is cut off. So a token from another connection is tried with
 //! a small read first.
 //!
-//! `turns.rs` allows one login at a time at each endpoint, and `loss.rs` decides when to resend it.
+//! `turns.rs` allows one login at a time at each endpoint, and `resend.rs` repeats a lost one.
 
 pub(crate) mod login_calls;
-mod loss;
 pub(crate) mod password_command;
+mod resend;
 pub(crate) mod secret;
 pub mod token_cache;
 mod turns;
@@ -18,8 +18,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex as Lock, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use futures_util::StreamExt;
-use futures_util::stream::FuturesUnordered;
 use http::HeaderValue;
 use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::Mutex;
@@ -27,8 +25,7 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
 use tonic::Code;
 
-use self::login_calls::{accepts_token, authenticate};
-use self::loss::LossDetector;
+use self::login_calls::{accepts_token, authenticate, read_term};
 use self::token_cache::{Purpose, TokenFile, Unusable};
 use self::turns::{Turn, Turns};
 use crate::base::Reporter;
@@ -252,17 +249,11 @@ impl Login {
         session: &Session,
         deadline: Deadline,
     ) -> Answer {
-        let mut detector = LossDetector::new(session);
-        // Keep waiting for the earlier copy, because a login can also survive an election.
-        let mut copies = FuturesUnordered::new();
-        let token = loop {
-            copies.push(authenticate(session, name, password.expose_secret(), deadline));
-            tokio::select! {
-                biased;
-                Some(answer) = copies.next() => break answer?,
-                () = Box::pin(detector.next_loss()) => {}
-            }
+        let log_in = |session: Session| async move {
+            authenticate(&session, name, password.expose_secret(), deadline).await
         };
+        let waiting = || self.endpoint_turns.newest_waiting(session.endpoint());
+        let token = resend::first_answer(session.clone(), log_in, read_term, waiting).await?;
         self.lock().accepted = Some(password.clone());
         Ok(token)
     }

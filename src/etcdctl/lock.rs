@@ -6,7 +6,7 @@ use std::pin::pin;
 use std::process::Stdio;
 
 use etcdtool_client::Error;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::ended;
 use etcdtool_client::base::process::{self, Signal, Signals};
 use etcdtool_client::base::{Outcome, env};
@@ -102,7 +102,13 @@ impl Claim<'_> {
             Kind::NotFound => Failure::new("mutex: session is expired"),
             _ => error.into(),
         };
-        session.open(if self.ttl > 0 { self.ttl } else { DEFAULT_TTL }).await?;
+        let ttl = if self.ttl > 0 { self.ttl } else { DEFAULT_TTL };
+        // Like etcdctl, wait for a quorum without a time limit.
+        while let Err(error) = session.open(ttl).await {
+            if !is_unconfirmed(&error) {
+                return Err(error.into());
+            }
+        }
         let session = &*session;
         let place = concurrency::join(session, &self.name, &self.value).await;
         let mut place = place.map_err(expired)?;
@@ -136,6 +142,13 @@ impl Claim<'_> {
             _ = session.lost() => Err(Failure::new(self.expired)),
         }
     }
+}
+
+/// Whether a write was sent, and the cluster has not confirmed it in time.
+fn is_unconfirmed(error: &Error) -> bool {
+    let mut stages = error.causes().iter().map(|cause| cause.stage);
+    error.kind() == Kind::OutcomeUnknown
+        && stages.any(|stage| matches!(stage, Stage::Timeout | Stage::Quorum))
 }
 
 /// The outcome after a signal. SIGHUP kills etcdctl, while it handles the other signals and exits

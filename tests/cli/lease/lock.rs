@@ -6,6 +6,7 @@ mod failures;
 mod interrupted;
 mod lost;
 mod refused_watch;
+mod slow_grant;
 mod subcommand;
 mod two_clusters;
 

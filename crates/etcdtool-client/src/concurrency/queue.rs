@@ -166,8 +166,13 @@ impl QueueEntry {
         let mut revision = self.revision;
         loop {
             let seen = async {
-                wait_for_deletion(&connection, &self.key, revision).await?;
-                get(&connection.expecting_denials(), &self.request()).await
+                match wait_for_deletion(&connection, &self.key, revision).await? {
+                    // Do not confirm the event with a read, because that can need a login.
+                    WatchEnd::Deleted => Ok((None, revision)),
+                    WatchEnd::Compacted => {
+                        get(&connection.expecting_denials(), &self.request()).await
+                    }
+                }
             };
             match seen.await {
                 Ok((None, _)) => return,
@@ -220,9 +225,14 @@ async fn get(connection: &Connection, request: &GetRequest) -> Result<(Option<Pb
     Ok((answer.0.kvs.into_iter().next(), revision))
 }
 
+enum WatchEnd {
+    Deleted,
+    Compacted,
+}
+
 /// Waits until the key is deleted, or its history is compacted. The key must have existed at
 /// `revision`, because older servers do not send a deletion at the compacted revision.
-async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -> Result<()> {
+async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -> Result<WatchEnd> {
     let request = WatchRequest {
         range: KeyRange::single(key),
         revision,
@@ -233,9 +243,11 @@ async fn wait_for_deletion(connection: &Connection, key: &[u8], revision: i64) -
     let mut changes = connection.watch(&request, None).await?;
     let ended = Error::new(Kind::Unreachable, "the server ended the watch");
     while let Some(change) = changes.next().await? {
-        let deleted = change.events.iter().any(|event| event.r#type == DELETE);
-        if deleted || change.compact_revision > 0 {
-            return Ok(());
+        if change.events.iter().any(|event| event.r#type == DELETE) {
+            return Ok(WatchEnd::Deleted);
+        }
+        if change.compact_revision > 0 {
+            return Ok(WatchEnd::Compacted);
         }
         if change.canceled {
             return Err(ended.cause(Stage::ServerRefusal, None, change.cancel_reason));

@@ -48,6 +48,11 @@ impl Session {
         let requested_at = Instant::now();
         let connection = self.connection.with_command_timeout();
         let keeper = match lease::grant_lease_repeatedly(&connection, ttl, self.id).await {
+            // The keeper counts the TTL from the request, so after a slow grant it would have too
+            // little time left, or none. A renewal starts that count again.
+            Ok(granted) if requested_at.elapsed().as_secs_f64() > granted.ttl as f64 / 3.0 => {
+                Keeper::keep(self.connection.clone(), self.id).await?
+            }
             Ok(granted) => Keeper::granted(self.connection.clone(), granted, requested_at),
             // An earlier attempt granted the lease, but its response was lost.
             Err(error) if error.is(ServerError::LeaseExists) => {

@@ -4,7 +4,7 @@ use rustix::process::{Pid, Signal, test_kill_process};
 
 use super::{PRINT_KEY_AND_WAIT, SERVERS, is_released, locked};
 use crate::support::{
-    Cluster, Program, Running, drop_in, etcdctl, newest, run, signal, tool, wait_for, words,
+    Cluster, Program, Running, drop_in, etcdctl, metric, newest, run, signal, tool, wait_for, words,
 };
 
 fn revoke(server: &Cluster, key: &str) {
@@ -40,6 +40,26 @@ fn deleted_lock_key_ends_the_lock() {
         assert!(stderr.contains("\"kind\":\"outcome_unknown\""), "{stderr}");
         assert!(is_released(server, key));
     });
+}
+
+#[test]
+fn holder_that_can_no_longer_log_in_notices_the_deletion_of_its_key() {
+    let server = &Cluster::start(&newest(), 1, &["--auth"]);
+    for line in ["user add job:first", "user grant-role job root"] {
+        run(server, line).expect(0);
+    }
+    let holder = locked(server, "lock job --ttl 10m", PRINT_KEY_AND_WAIT);
+    let holder = holder.env("ETCDTOOL_USER", "job").env("ETCDTOOL_PASSWORD", "first");
+    let mut holder = Running::start(holder);
+    let key = holder.line();
+    let watchers = || metric(&server.endpoints[0], "etcd_debugging_mvcc_watcher_total");
+    wait_for("the holder's watch", || watchers() > 0.0);
+
+    tool(server, words("user passwd job --new-password-stdin")).stdin("second\n").run().expect(0);
+    run(server, &format!("del {key}")).expect(0);
+    let (code, _, stderr) = holder.end();
+    assert_eq!(code, 8, "{stderr}");
+    assert!(stderr.contains("its key was deleted"), "{stderr}");
 }
 
 #[test]

@@ -1,10 +1,10 @@
 //! Edits the config file while preserving comments, order and concurrent changes by others.
 
-use std::fs::{self, File};
+use std::fs::File;
 use std::path::Path;
 
 use etcdtool_client::base::error::Stage;
-use etcdtool_client::base::files::{Draft, behind_links, open_private};
+use etcdtool_client::base::files::{Draft, behind_links, create_private_folder, open_private};
 use etcdtool_client::{Error, Result};
 use toml_edit::{DocumentMut, InlineTable, Item, TableLike, Value as TomlValue};
 
@@ -33,7 +33,7 @@ pub fn edit<T>(path: &Path, change: impl Fn(&ConfigFile, &mut Editor) -> Result<
     // Write to the link's target, so that a symbolic link is not replaced.
     let path = &behind_links(path).map_err(|error| unwritable(path, &error))?;
     let folder = path.parent().unwrap_or(Path::new(""));
-    make_folder(folder).map_err(|error| unwritable(folder, &error))?;
+    create_private_folder(folder).map_err(|error| unwritable(folder, &error))?;
     let _lock = lock(path).map_err(|error| unwritable(path, &error))?;
     for _ in 0..ATTEMPTS {
         let before = ConfigFile::read(path)?.unwrap_or_else(|| ConfigFile::empty(path));
@@ -82,17 +82,6 @@ fn with_top_comments(before: &str, after: String) -> String {
         return format!("{comments}\n{}", after.trim_start());
     }
     after
-}
-
-fn make_folder(folder: &Path) -> std::io::Result<()> {
-    if folder.as_os_str().is_empty() {
-        return Ok(());
-    }
-    let mut builder = fs::DirBuilder::new();
-    builder.recursive(true);
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.create(folder)
 }
 
 fn lock(path: &Path) -> std::io::Result<File> {

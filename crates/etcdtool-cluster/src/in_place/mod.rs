@@ -22,6 +22,7 @@ use self::plan::Layout;
 pub use self::plan::OldData;
 use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::{Kind, system_reason};
+use etcdtool_client::base::files::create_private_folder;
 use etcdtool_client::{Error, Result};
 
 use self::swap::exists;
@@ -142,14 +143,14 @@ impl InPlace {
         for directory in [data_dir.join("member"), self.layout.wal_dir.clone()] {
             let missing: Vec<_> = directory.ancestors().take_while(|it| !exists(it)).collect();
             self.created.extend(missing.into_iter().rev().map(Path::to_owned));
-            create_private(&directory).map_err(fail)?;
+            create_private_folder(&directory).map_err(fail)?;
         }
         if self.lock.is_none() {
             self.lock = lock(&data_dir)?;
         }
 
         for staging in [self.layout.staging(), self.layout.log_staging()] {
-            create_private(&staging.join("new")).map_err(fail)?;
+            create_private_folder(&staging.join("new")).map_err(fail)?;
         }
         write(&new.data_dir, &new.wal_dir)?;
 
@@ -243,13 +244,6 @@ fn lock(data_dir: &Path) -> Result<Option<File>> {
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
     Ok(directory)
-}
-
-fn create_private(path: &Path) -> io::Result<()> {
-    let mut builder = fs::DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.recursive(true).create(path)
 }
 
 #[cfg(unix)]

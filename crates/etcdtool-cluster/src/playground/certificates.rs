@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::Context;
+use etcdtool_client::base::files::create_private_folder;
 use rcgen::{
     BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, DnType,
     ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose,
@@ -33,7 +34,7 @@ impl TlsFiles {
         };
         // The client key is written last, so if it exists, all the files do.
         if !files.client_key.try_exists()? {
-            folder::create_private_folder(&folder)?;
+            create_private_folder(&folder)?;
             files.create().context("cannot create certificates")?;
         }
         Ok(files)

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use etcdtool_client::Error;
-use etcdtool_client::base::files::private;
+use etcdtool_client::base::files::{create_private_folder, private};
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
 
@@ -169,12 +169,4 @@ impl Record {
 pub(super) fn write_private(path: &Path, content: &str) -> io::Result<()> {
     let mut file = private().truncate(true).open(path)?;
     file.write_all(content.as_bytes())
-}
-
-/// Creates a folder that only its owner can enter, and its parents, unless it exists.
-pub(super) fn create_private_folder(path: &Path) -> io::Result<()> {
-    let mut builder = fs::DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.recursive(true).create(path)
 }

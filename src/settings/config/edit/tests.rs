@@ -1,5 +1,7 @@
 //! What a change keeps.
 
+use std::fs;
+
 use super::*;
 use crate::settings::config::key;
 

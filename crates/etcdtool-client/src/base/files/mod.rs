@@ -23,7 +23,7 @@ pub use encryption::{Identities, Recipients, Undecryptable, is_encrypted};
 pub use links::behind_links;
 pub use locked::Locked;
 pub use peek::{Peeked, peek, peek_until};
-pub use private::{open_private, private};
+pub use private::{create_private_folder, open_private, private};
 pub use saved::{LARGE, Limited, SMALL, SavedFile, read_at_most};
 pub use secret_name::{shown_name, shown_password_file, without_url_secrets};
 pub use target::{OutputTarget, is_stdout, is_stream};

@@ -1,6 +1,6 @@
 //! Files that only their owner can read, also in folders that all users share, such as /tmp.
 
-use std::fs::{File, OpenOptions};
+use std::fs::{DirBuilder, File, OpenOptions};
 use std::io;
 use std::path::Path;
 
@@ -11,6 +11,14 @@ pub fn private() -> OpenOptions {
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     options.write(true).create(true);
     options
+}
+
+/// Creates a folder that only its owner can enter, and its parents, unless it exists.
+pub fn create_private_folder(path: &Path) -> io::Result<()> {
+    let mut builder = DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder.recursive(true).create(path)
 }
 
 /// Opens a file for reading and writing, or creates it. Other users can't read it afterwards, even

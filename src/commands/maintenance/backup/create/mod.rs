@@ -3,13 +3,13 @@
 
 mod save;
 
-use std::fs::DirBuilder;
 use std::io::ErrorKind;
 
 use clap::Args;
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{BackupName, Catalog, Location};
 use etcdtool_backups::changes::ChangeListing;
+use etcdtool_client::base::files::create_private_folder;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Reporter, shell_word};
 use etcdtool_client::{Error, Result};
@@ -94,11 +94,8 @@ fn offer_directory(address: &Address, cx: &Context) -> Result<()> {
     if !is_missing || is_url || !cx.offer(&prompt) {
         return Ok(());
     }
-    let mut builder = DirBuilder::new();
     // Restrict access to the owner, because a backup contains all keys and secrets.
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.recursive(true).create(path).map_err(|error| {
+    create_private_folder(path).map_err(|error| {
         let message = format!("cannot create {}", path.display());
         Error::usage(message).local_cause(error.to_string())
     })

@@ -1,18 +1,15 @@
 //! Checks that only the current user can access the cache's folder and files.
 
-use std::fs::{self, DirBuilder, Metadata};
+use std::fs::{self, Metadata};
 use std::io;
 use std::path::Path;
 
 use super::Unusable;
+use crate::base::files::create_private_folder;
 
 /// Creates the folder for the current user only.
 pub(super) fn make(folder: &Path) -> Result<(), Unusable> {
-    let mut builder = DirBuilder::new();
-    builder.recursive(true);
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    let made = builder.create(folder);
+    let made = create_private_folder(folder);
     // Check the folder before reporting a failure to create it, because the check has better
     // messages.
     if is_there(folder)? {

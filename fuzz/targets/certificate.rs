@@ -15,7 +15,7 @@ pub(super) fn run(bytes: &[u8]) {
     for trusted in [false, true] {
         if let Err(Some(failure)) = etcdtool_client::judge_certificate(bytes, trusted) {
             is_reported(&Error::from(CallError {
-                rpc: rpc::of_path(""),
+                rpc: rpc::UNKNOWN,
                 endpoint: None,
                 failure: Failure::Dial(vec![failure]),
                 second_cluster: None,

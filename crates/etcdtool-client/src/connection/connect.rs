@@ -41,7 +41,7 @@ const DIAL_TOO_LONG: &str = "use a --command-timeout longer than --dial-timeout 
 impl Connection {
     /// Connects and logs in now rather than at the first call.
     pub async fn connect(&self) -> Result<()> {
-        let live = self.live_with_retries(rpc::of_path("")).await;
+        let live = self.live_with_retries(rpc::UNKNOWN).await;
         Ok(live.map(|_| ())?)
     }
 
@@ -207,7 +207,7 @@ impl Connection {
                     if waits {
                         if self.deadline.end().is_none() {
                             let failure = Failure::Dial(vec![error.clone()]);
-                            let error = CallError::local(rpc::of_path(""), failure);
+                            let error = CallError::local(rpc::UNKNOWN, failure);
                             self.report_refused_credentials(&error.into());
                         }
                         sleep(backoff.pause(deadline.left())).await;

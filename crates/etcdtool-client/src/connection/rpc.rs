@@ -113,6 +113,10 @@ const fn write(path: &'static str, doing: &'static str) -> Rpc {
     Rpc { access: Access::Write, ..read(path, doing) }
 }
 
+/// Stands in where the RPC is not known, or where none has been chosen yet. It counts as a write,
+/// which is the safe side for retries and for a protected context.
+pub const UNKNOWN: Rpc = write("", "the call");
+
 pub const RANGE: Rpc = read("/etcdserverpb.KV/Range", "reading keys");
 pub(crate) const RANGE_STREAM: Rpc =
     read("/etcdserverpb.KV/RangeStream", "reading keys as a stream").since_minor(7).in_chunks();
@@ -234,7 +238,7 @@ pub(crate) fn of_request<B>(request: &http::Request<B>) -> Rpc {
 }
 
 pub fn of_path(path: &str) -> Rpc {
-    KNOWN.iter().find(|rpc| rpc.path == path).copied().unwrap_or(write("", "the call"))
+    KNOWN.iter().find(|rpc| rpc.path == path).copied().unwrap_or(UNKNOWN)
 }
 
 #[cfg(test)]

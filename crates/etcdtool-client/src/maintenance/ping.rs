@@ -234,7 +234,7 @@ impl Ping<'_> {
 
         let error = match dialled {
             Ok(session) => return Some(session),
-            Err(error) => CallError::local(rpc::of_path(""), Failure::Dial(vec![error])),
+            Err(error) => CallError::local(rpc::UNKNOWN, Failure::Dial(vec![error])),
         };
         let step = failed.unwrap_or(ConnectionStep::Dns);
         let detail = match step {

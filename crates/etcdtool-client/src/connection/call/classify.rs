@@ -30,7 +30,7 @@ fn show_state_hint() -> Message {
 impl From<etcd_client::Error> for Error {
     fn from(error: etcd_client::Error) -> Self {
         match error {
-            etcd_client::Error::GRpcStatus(_) => CallError::of(rpc::of_path(""), error).into(),
+            etcd_client::Error::GRpcStatus(_) => CallError::of(rpc::UNKNOWN, error).into(),
             other => Self::failed("the call failed").local_cause(other.to_string()),
         }
     }

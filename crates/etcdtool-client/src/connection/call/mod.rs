@@ -343,7 +343,7 @@ async fn begin(answer: Response<Body>) -> Outcome {
 }
 
 fn inner_error(status: Status) -> CallError {
-    CallError::from_status(rpc::of_path(""), status)
+    CallError::from_status(rpc::UNKNOWN, status)
 }
 
 /// The requests of a stream. The first one is kept, so that it can be sent to another member.

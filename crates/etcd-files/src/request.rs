@@ -1,4 +1,6 @@
 //! The request in an entry of the write-ahead log: etcd's `InternalRaftRequest`.
+//!
+//! The protobuf numbers are from etcd's api/etcdserverpb/raft_internal.proto and rpc.proto.
 
 use crate::Alarm;
 use crate::protobuf::{Value, take_field};
@@ -116,6 +118,48 @@ impl Condition<'_> {
 /// half as many levels.
 const MAX_DEPTH: usize = 256;
 
+// The fields of `InternalRaftRequest`.
+const V2: u64 = 2;
+const PUT: u64 = 4;
+const DELETE_RANGE: u64 = 5;
+const TXN: u64 = 6;
+const LEASE_GRANT: u64 = 8;
+const LEASE_REVOKE: u64 = 9;
+const ALARM: u64 = 10;
+const HEADER: u64 = 100;
+const AUTH_ENABLE: u64 = 1000;
+const AUTH_DISABLE: u64 = 1011;
+const AUTHENTICATE: u64 = 1012;
+/// Adding and deleting a user, changing its password, and granting and revoking its roles.
+const USER_CHANGES: [u64; 5] = [1100, 1101, 1103, 1104, 1105];
+/// Adding and deleting a role, and granting and revoking its permissions.
+const ROLE_CHANGES: [u64; 4] = [1200, 1201, 1203, 1204];
+/// Setting the cluster's version, a member's attributes, and the state of a downgrade.
+const MEMBERSHIP_CHANGES: [u64; 3] = [1300, 1301, 1302];
+
+// The fields of `RequestOp`.
+const OP_RANGE: u64 = 1;
+const OP_PUT: u64 = 2;
+const OP_DELETE_RANGE: u64 = 3;
+const OP_TXN: u64 = 4;
+
+// The values of `AlarmAction`.
+const ACTIVATE: u64 = 1;
+const DEACTIVATE: u64 = 2;
+
+// The values of `CompareResult`.
+const EQUAL: u64 = 0;
+const GREATER: u64 = 1;
+const LESS: u64 = 2;
+const NOT_EQUAL: u64 = 3;
+
+// The values of `CompareTarget`.
+const VERSION: u64 = 0;
+const CREATE: u64 = 1;
+const MOD: u64 = 2;
+const VALUE: u64 = 3;
+const LEASE: u64 = 4;
+
 impl<'a> Request<'a> {
     /// Decodes [`LogEntry::request`](crate::LogEntry::request). Returns none if it is malformed.
     pub fn decode(message: &'a [u8]) -> Option<Self> {
@@ -127,10 +171,11 @@ impl<'a> Request<'a> {
             let Value::Bytes(content) = value else {
                 continue;
             };
-            if field == 100 {
+            if field == HEADER {
                 let header = Fields::of(content)?;
-                request.user = header.bytes(2);
-                request.auth_revision = header.number(3);
+                let (username, auth_revision) = (2, 3);
+                request.user = header.bytes(username);
+                request.auth_revision = header.number(auth_revision);
             } else {
                 request.action = Action::decode(field, content)?;
             }
@@ -143,27 +188,32 @@ impl<'a> Action<'a> {
     fn decode(field: u64, message: &'a [u8]) -> Option<Self> {
         let fields = Fields::of(message)?;
         Some(match field {
-            4 => Self::Write(fields.put()),
-            5 => Self::Write(fields.delete()),
-            6 => Self::Write(fields.txn(0)?),
-            8 => Self::GrantLease {
-                id: fields.number(2).cast_signed(),
-                ttl: fields.number(1).cast_signed(),
-            },
-            9 => Self::RevokeLease(fields.number(1).cast_signed()),
-            10 => {
-                let member = fields.number(2);
-                let kind = fields.number(3) as i32;
-                match fields.number(1) {
-                    1 => Self::RaiseAlarm(Alarm { member, kind }),
-                    2 => Self::DisarmAlarm(Alarm { member, kind }),
+            PUT => Self::Write(fields.put()),
+            DELETE_RANGE => Self::Write(fields.delete()),
+            TXN => Self::Write(fields.txn(0)?),
+            LEASE_GRANT => {
+                let (ttl, id) = (1, 2);
+                Self::GrantLease { id: fields.signed(id), ttl: fields.signed(ttl) }
+            }
+            LEASE_REVOKE => {
+                let id = 1;
+                Self::RevokeLease(fields.signed(id))
+            }
+            ALARM => {
+                let (action, member, kind) = (1, 2, 3);
+                let alarm =
+                    Alarm { member: fields.number(member), kind: fields.number(kind) as i32 };
+                match fields.number(action) {
+                    ACTIVATE => Self::RaiseAlarm(alarm),
+                    DEACTIVATE => Self::DisarmAlarm(alarm),
                     _ => Self::None,
                 }
             }
-            1000 => Self::SetAuth(true),
-            1011 => Self::SetAuth(false),
-            1100 | 1101 | 1103..=1105 | 1200 | 1201 | 1203 | 1204 => Self::ChangeAuth,
-            2 | 1012 | 1300..=1302 => Self::None,
+            AUTH_ENABLE => Self::SetAuth(true),
+            AUTH_DISABLE => Self::SetAuth(false),
+            _ if USER_CHANGES.contains(&field) || ROLE_CHANGES.contains(&field) => Self::ChangeAuth,
+            V2 | AUTHENTICATE => Self::None,
+            _ if MEMBERSHIP_CHANGES.contains(&field) => Self::None,
             _ => Self::Other,
         })
     }
@@ -189,6 +239,10 @@ impl<'a> Fields<'a> {
         found.unwrap_or(0)
     }
 
+    fn signed(&self, wanted: u64) -> i64 {
+        self.number(wanted).cast_signed()
+    }
+
     fn repeated(&self, wanted: u64) -> impl Iterator<Item = &'a [u8]> {
         self.0.iter().filter_map(move |field| match *field {
             (field, Value::Bytes(bytes)) if field == wanted => Some(bytes),
@@ -201,65 +255,71 @@ impl<'a> Fields<'a> {
     }
 
     fn put(&self) -> Operation<'a> {
+        let (key, value, lease, ignore_value, ignore_lease) = (1, 2, 3, 5, 6);
         Operation::Put {
-            key: self.bytes(1),
-            value: (self.number(5) == 0).then(|| self.bytes(2)),
-            lease: (self.number(6) == 0).then(|| self.number(3).cast_signed()),
+            key: self.bytes(key),
+            value: (self.number(ignore_value) == 0).then(|| self.bytes(value)),
+            lease: (self.number(ignore_lease) == 0).then(|| self.signed(lease)),
         }
     }
 
     fn delete(&self) -> Operation<'a> {
-        Operation::Delete { key: self.bytes(1), end: self.bytes(2) }
+        let (key, range_end) = (1, 2);
+        Operation::Delete { key: self.bytes(key), end: self.bytes(range_end) }
     }
 
     fn txn(&self, depth: usize) -> Option<Operation<'a>> {
         if depth == MAX_DEPTH {
             return None;
         }
-        let conditions = self.repeated(1).map(|it| Some(Self::of(it)?.condition()));
+        let (compare, success, failure) = (1, 2, 3);
+        let conditions = self.repeated(compare).map(|it| Some(Self::of(it)?.condition()));
         Some(Operation::Txn {
             conditions: conditions.collect::<Option<_>>()?,
-            success: self.branch(2, depth)?,
-            failure: self.branch(3, depth)?,
+            success: self.branch(success, depth)?,
+            failure: self.branch(failure, depth)?,
         })
     }
 
     fn branch(&self, wanted: u64, depth: usize) -> Option<Vec<Operation<'a>>> {
+        let revision = 4;
         let mut operations = Vec::new();
         for operation in self.repeated(wanted) {
-            match Self::of(operation)?.0.pop() {
-                Some((1, Value::Bytes(read))) if Self::of(read)?.number(4) != 0 => {
-                    operations.push(Operation::ReadRevision);
-                }
-                Some((2, Value::Bytes(put))) => operations.push(Self::of(put)?.put()),
-                Some((3, Value::Bytes(delete))) => operations.push(Self::of(delete)?.delete()),
-                Some((4, Value::Bytes(txn))) => operations.push(Self::of(txn)?.txn(depth + 1)?),
-                _ => {}
-            }
+            let Some((field, Value::Bytes(request))) = Self::of(operation)?.0.pop() else {
+                continue;
+            };
+            operations.push(match field {
+                OP_RANGE if Self::of(request)?.number(revision) != 0 => Operation::ReadRevision,
+                OP_PUT => Self::of(request)?.put(),
+                OP_DELETE_RANGE => Self::of(request)?.delete(),
+                OP_TXN => Self::of(request)?.txn(depth + 1)?,
+                _ => continue,
+            });
         }
         Some(operations)
     }
 
     fn condition(&self) -> Condition<'a> {
-        let number = |field| self.number(field).cast_signed();
-        let accepts = match self.number(1) {
-            0 => Condition::EQUAL,
-            1 => [false, false, true],
-            2 => [true, false, false],
-            3 => [true, false, true],
+        let (result, target, key, range_end) = (1, 2, 3, 64);
+        let (version, create_revision, mod_revision, value, lease) = (4, 5, 6, 7, 8);
+        let accepts = match self.number(result) {
+            EQUAL => Condition::EQUAL,
+            GREATER => [false, false, true],
+            LESS => [true, false, false],
+            NOT_EQUAL => [true, false, true],
             _ => [true; 3],
         };
         let [_, accepts_equal, _] = accepts;
-        let (target, accepts) = match self.number(2) {
-            0 => (ConditionTarget::Version(number(4)), accepts),
-            1 => (ConditionTarget::Created(number(5)), accepts),
-            2 => (ConditionTarget::Modified(number(6)), accepts),
-            3 => (ConditionTarget::Value(self.bytes(7)), accepts),
-            4 => (ConditionTarget::Lease(number(8)), accepts),
+        let (target, accepts) = match self.number(target) {
+            VERSION => (ConditionTarget::Version(self.signed(version)), accepts),
+            CREATE => (ConditionTarget::Created(self.signed(create_revision)), accepts),
+            MOD => (ConditionTarget::Modified(self.signed(mod_revision)), accepts),
+            VALUE => (ConditionTarget::Value(self.bytes(value)), accepts),
+            LEASE => (ConditionTarget::Lease(self.signed(lease)), accepts),
             // etcd treats an unknown property as equal to any operand.
             _ => (ConditionTarget::Version(0), [accepts_equal; 3]),
         };
-        Condition { key: self.bytes(3), end: self.bytes(64), target, accepts }
+        Condition { key: self.bytes(key), end: self.bytes(range_end), target, accepts }
     }
 }
 

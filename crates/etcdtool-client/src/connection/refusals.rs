@@ -1,5 +1,8 @@
 //! The server's error messages. Only this file matches their text; other code checks the type, as
 //! in `error.is(ServerError::Compacted)`.
+//!
+//! Most texts are from etcd's api/v3rpc/rpctypes/error.go. A comment names the source of each other
+//! one.
 
 use crate::base::error::{Kind, ServerError, Stage};
 use crate::base::{Message, Suggestion, message};
@@ -66,6 +69,7 @@ const REFUSALS: &[Refusal] = {
     use Stage::{Authentication, Quorum, ServerRefusal};
     &[
         ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what the roles of a user allow", Suggestion::on_cluster("user get --detail")))))),
+        // etcd's server/auth/store.go, `ErrNoPasswordUser`.
         ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
         ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("etcd does not report whether the user or the password is wrong; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
         ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
@@ -78,12 +82,14 @@ const REFUSALS: &[Refusal] = {
         ("invalid auth management", None, Some((Failed, ServerRefusal, Text("while authentication is on, the user root must exist and have the role root")))),
         ("member not found", None, Some((NotFound, ServerRefusal, Absent))),
         ("key not found", None, Some((NotFound, ServerRefusal, Absent))),
+        // This row and the next: etcd's client/v3/concurrency/election.go.
         ("election: no leader", None, Some((NotFound, ServerRefusal, Absent))),
         ("election: not leader", None, Some((ConditionNotMet, ServerRefusal, Absent))),
         ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("revisions before the last compaction are gone: use a later one, or leave it out for the current state")))),
         ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, Text("the cluster has not reached that revision yet")))),
         ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("etcd refuses writes while the alarm NOSPACE is raised: if there is room again, as after raising --quota-backend-bytes on every member, run `{}`; if the quota is used up, `{}` frees the space of old revisions; if that is not enough, delete keys first", Suggestion::on_cluster("alarm disarm --type nospace"), Suggestion::on_cluster("space reclaim")))))),
         ("request is too large", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
+        // grpc-go's rpc_util.go.
         ("received message larger than max", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
         ("too many operations", Some(TooManyOperations), Some((Failed, ServerRefusal, Text("the servers' --max-txn-ops is the limit, 128 unless set: split the transaction, or raise it on every member")))),
         ("not enough started members", None, Some((ConditionNotMet, Quorum, Text("first start the members that were added, or remove them")))),
@@ -96,13 +102,14 @@ const REFUSALS: &[Refusal] = {
         ("downgrade job in progress", None, Some((ConditionNotMet, ServerRefusal, WithCommand(|| message!("install the older etcd for each member; only if you no longer want that, `{}` ends it", Suggestion::on_cluster("downgrade cancel")))))),
         ("no inflight downgrade", None, Some((ConditionNotMet, ServerRefusal, Absent))),
         ("etcdserver: not capable", Some(NotCapable), Some((Unreachable, ServerRefusal, Text("the member has just started: try again")))),
+        // etcd-io/raft's raft.go, `ErrProposalDropped`.
         ("raft proposal dropped", Some(ProposalDropped), Some((Unreachable, Quorum, Absent))),
         ("etcdserver: no leader", Some(NoLeader), Some((Unreachable, Quorum, WithCommand(majority_hint)))),
         // Other wordings get no type, because they do not prove that nothing was applied.
         ("no leader", None, Some((Unreachable, Quorum, WithCommand(majority_hint)))),
         ("too many requests", Some(TooManyRequests), Some((Unreachable, Quorum, Text("the members cannot keep up with the requests: a disk is slow, or clients write too much; try again later")))),
         ("revision of auth store is old", Some(UsersChanged), None),
-        // etcd 3.4.0 to 3.4.18, 3.5.0 and 3.5.1.
+        // etcd's server/auth/store.go, `ErrAuthOldRevision`: 3.4.0 to 3.4.18, 3.5.0 and 3.5.1.
         ("revision in header is old", Some(UsersChanged), None),
         ("authentication is not enabled", Some(AuthDisabled), None),
         ("user name already exists", Some(UserExists), None),
@@ -115,9 +122,11 @@ const REFUSALS: &[Refusal] = {
         ("leader changed", Some(LeaderChanged), None),
         ("request timed out", Some(TimedOut), None),
         ("watch canceled", Some(WatchCanceled), None),
+        // This row and the next two: kine's pkg/server/types.go, maintenance.go and lease.go.
         ("not implemented", Some(Unsupported), None),
         ("is not supported", Some(Unsupported), None),
         ("unsupported operations", Some(Unsupported), None),
+        // This row and the next: grpc-go's server.go, `handleStream`.
         ("unknown method", Some(Unsupported), None),
         ("unknown service", Some(Unsupported), None),
     ]

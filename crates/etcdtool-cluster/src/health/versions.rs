@@ -12,32 +12,37 @@ use super::observation::Observation;
 const KNOWN_UNTIL: &str = "2026-12-16";
 
 /// Known faults, worst first: the first fixed patch of each minor version, the level, and a
-/// description.
+/// description. Each comment names the code below etcd's server/ that a fix has changed.
 const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
+    // etcdserver/server.go, `applyEntryNormal`, as of 3.5.3: the consistent index could be saved
+    // before the entry's data.
     (&[[3, 5, 3], [3, 6, 0]], Level::Warn, "can corrupt its data if it crashes under load"),
+    // etcdserver/server.go, `Defragment` and `applySnapshot`.
     (
         &[[3, 5, 23], [3, 6, 5]],
         Level::Warn,
         "can corrupt its data if it is defragmented while it receives a snapshot",
     ),
+    // etcdserver/v3_server.go, `requestCurrentIndex`, and etcdserver/txn/txn.go, `CheckTxnAuth`.
     (
         &[[3, 5, 28], [3, 6, 9]],
         Level::Warn,
         "can return stale data for linearizable reads, and lets users bypass permissions",
     ),
+    // etcdserver/api/v3rpc/watch.go, `recvLoop`.
     (
         &[[3, 5, 33], [3, 6, 14], [3, 7, 1]],
         Level::Warn,
         "can send events of keys to a watch whose user may not read them",
     ),
-    // An explicitly empty `range_end` means all later keys, but the permission is checked only for
-    // the first.
+    // etcdserver/txn/txn.go, `mkGteRange`: an explicitly empty `range_end` meant all later keys,
+    // but the permission was checked only for the first.
     (
         &[[3, 5, 37], [3, 6, 18]],
         Level::Note,
         "can return keys that the user may not read for a request with an empty range end",
     ),
-    // The directory is not synced after the new file is renamed.
+    // storage/backend/backend.go, `defrag`: the directory was not synced after the rename.
     (
         &[[3, 5, 37], [3, 6, 18], [3, 7, 5]],
         Level::Note,

@@ -2,8 +2,8 @@
 //!
 //! Checking a password costs a server as much as hundreds of reads. A token from one member is
 //! valid at all of them, but a member that has not received it yet waits for it, possibly forever
-//! if it belongs to another cluster or is cut off. So a token from another connection is tried with
-//! a small read first.
+//! if it belongs to another cluster or is cut off (etcd's server/auth/simple_token.go,
+//! `isValidSimpleToken`). So a token from another connection is tried with a small read first.
 //!
 //! `turns.rs` allows one login at a time at each endpoint, and `resend.rs` repeats a lost one.
 
@@ -101,7 +101,7 @@ impl Login {
     }
 
     /// Makes the next connection log in. A member that has received its data as a snapshot does not
-    /// have earlier tokens.
+    /// have earlier tokens (etcd's server/auth/store.go, `Recover`).
     pub fn renew(&self) {
         self.lock().is_outdated = true;
     }
@@ -187,7 +187,8 @@ impl Login {
     }
 
     /// Logs in as a task that keeps the turn, and stores the token. The member finishes its bcrypt
-    /// even if the caller gives up, so the caller's next attempt must wait for this login.
+    /// even if the caller gives up (etcd's server/auth/store.go, `CheckPassword`), so the caller's
+    /// next attempt must wait for this login.
     fn start(
         self: &Arc<Self>,
         name: String,
@@ -323,7 +324,8 @@ impl Latest {
     }
 }
 
-/// Whether the user or the password is wrong. Other errors are about the member.
+/// Whether the user or the password is wrong (`ErrGRPCAuthFailed` in etcd's
+/// api/v3rpc/rpctypes/error.go). Other errors are about the member.
 fn is_refused(answer: &Answer) -> bool {
     matches!(answer, Err(CallError { failure: Failure::Status(status), .. }) if status.code() == Code::InvalidArgument)
 }

@@ -237,7 +237,9 @@ fn interrupted_defrag_reports_that_the_member_continues() {
 
 #[test]
 fn size_without_a_unit_causes_a_warning() {
-    for (free, is_suspect) in [("20", true), ("20%", false), ("0", false), ("1000000", false)] {
+    for (free, is_suspect) in
+        [("20", true), ("0.5", true), ("20%", false), ("0", false), ("1000000", false)]
+    {
         let line = format!("defrag --dry-run --if-free {free}");
         let planned = run(SERVERS.newest(), &line).expect(0);
         let has_warning = planned.stderr_text().contains("add a unit");

@@ -88,7 +88,9 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut show = printer.series::<DefragOutput>()?;
     // Free space comes in pages of at least 4 KiB, so the user probably forgot the unit of a
     // smaller size.
-    if let Some(MinFree::Bytes(bytes @ 1.0..4096.0)) = args.if_free {
+    if let Some(MinFree::Bytes(bytes @ ..4096.0)) = args.if_free
+        && bytes > 0.0
+    {
         cx.reporter().warn(&format!(
             "--if-free {bytes} means {bytes} bytes, which nearly every member can free: add a unit, as in 20% or 500MB"
         ));

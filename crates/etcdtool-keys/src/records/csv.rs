@@ -14,6 +14,9 @@ use super::{Reader, Record, RecordError};
 /// How many bytes to inspect when detecting the delimiter.
 const SAMPLE: usize = 1 << 12;
 
+/// How many rows are searched for a header that is not the first row.
+const ROWS_TO_SEARCH: usize = 10;
+
 /// The names of the columns in the first row; by default `key`, `value` and `lease`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ColumnNames([String; 3]);
@@ -82,7 +85,12 @@ impl<R: BufRead> Csv<R> {
                 check_encoding("first row", cell).map_err(file_error)?;
             }
         }
-        let columns = Columns::find(&first, names).map_err(file_error)?;
+        let columns = match Columns::find(&first, names) {
+            Ok(columns) => columns,
+            Err(reason) => {
+                return Err(file_error(later_header(&mut rows, names).unwrap_or(reason)));
+            }
+        };
         rows.skips_blanks = first.has_blanks;
         Ok(Self { rows, columns, is_binary })
     }
@@ -112,6 +120,21 @@ impl<R: BufRead> Csv<R> {
             ..Record::default()
         })
     }
+}
+
+/// The error for a file with a title above its header. The title is not skipped, because those rows
+/// could be records.
+fn later_header(rows: &mut Rows<impl BufRead>, names: Option<&ColumnNames>) -> Option<String> {
+    for _ in 1..ROWS_TO_SEARCH {
+        let row = rows.next().ok()??;
+        if Columns::find(&row, names).is_ok() {
+            let line = row.line;
+            return Some(format!(
+                "the header must be the first row, but it is on line {line}: delete the rows above it, or move them below it if they are records"
+            ));
+        }
+    }
+    None
 }
 
 impl<R: BufRead + Send> Reader for Csv<R> {

@@ -14,7 +14,7 @@ use etcdtool_client::cluster::{Minor, Release};
 use etcdtool_client::{Result, auth, kv};
 use etcdtool_cluster::Survey;
 use etcdtool_cluster::health::{
-    Check, Finding, Level, Member, Observation, Scope, collect, describe_checks, judge,
+    Check, Finding, Level, Member, Observation, Scope, collect, describe_checks, judge, known_fault,
 };
 use etcdtool_cluster::settings::EtcdSettings;
 use etcdtool_cluster::upgrade::{
@@ -82,6 +82,11 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
     if let Some(upgrade) = upgrade {
+        // A target without its patch has no known fault.
+        if let Some((_, fault)) = known_fault(&upgrade.target()) {
+            cx.reporter().warn(&fault);
+        }
+
         let members = seen.members.as_deref().unwrap_or_default();
         let urls = members.iter().map(|it| (it.shown_name().to_owned(), &it.client_urls[..]));
         let local = local_members(&Vec::from_iter(urls), cx.connector());

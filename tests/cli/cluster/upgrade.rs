@@ -28,6 +28,18 @@ fn expect_refusal(checked: Finished, reason: &str) {
 
 #[test]
 #[ignore = "full: older etcd"]
+fn target_with_a_known_fault_is_allowed_with_a_warning() {
+    let members = Members::start(&installed(&[3, 5, 32]), 1, &[]);
+    for (target, is_faulty) in [("3.6.4", true), ("3.6.18", false), ("3.6", false)] {
+        let checked = members.tool(["upgrade", "check", "--to", target]).run().expect(0);
+        let warning = format!("warning: etcd {target} can corrupt its data");
+        assert_eq!(checked.stderr_text().contains("warning: "), is_faulty, "{checked}");
+        assert_eq!(checked.stderr_text().contains(&warning), is_faulty, "{checked}");
+    }
+}
+
+#[test]
+#[ignore = "full: older etcd"]
 fn upgrade_by_the_printed_steps_keeps_the_data() {
     let (old, new) = (installed(&[3, 6, 11]), installed(&[3, 7]));
     let mut members = Members::start(&old, 3, &[]);

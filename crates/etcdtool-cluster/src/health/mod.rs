@@ -48,7 +48,7 @@ pub use replication::leader;
 pub(crate) use slowness::{Compared, has_backlog};
 pub use unmeasured::unmeasured;
 pub use unreached::{BlindSpot, blind_spot};
-pub use versions::{has_different_versions, risks_of_defragmenting};
+pub use versions::{has_different_versions, known_fault, risks_of_defragmenting};
 pub use work::Work;
 
 use etcdtool_client::base::counted;

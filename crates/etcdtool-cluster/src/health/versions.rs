@@ -80,7 +80,7 @@ pub(super) fn check(seen: &Observation) -> Vec<Finding> {
         let message = format!("the members have different versions: {versions}");
         findings.push(Finding::new(Level::Warn, Check::Versions, message));
     }
-    let faults = members.keys().filter_map(|version| fault(version));
+    let faults = members.keys().filter_map(|version| known_fault(version));
     findings.extend(faults.map(|(level, fault)| Finding::new(level, Check::Versions, fault)));
     if findings.is_empty()
         && let Some(version) = members.keys().next()
@@ -113,7 +113,7 @@ pub fn risks_of_defragmenting<'a>(versions: impl IntoIterator<Item = &'a str>) -
 }
 
 /// The worst known fault of a version, and the first patch without any.
-fn fault(version: &str) -> Option<(Level, String)> {
+pub fn known_fault(version: &str) -> Option<(Level, String)> {
     let [major, minor, _, ..] = version_numbers(version)[..] else {
         return None;
     };
@@ -164,7 +164,7 @@ mod tests {
             ("3.8.0", None),
             ("unknown", None),
         ] {
-            let found = fault(version);
+            let found = known_fault(version);
             let is_expected = match (&found, expected) {
                 (Some((_, found)), Some(expected)) => found.contains(expected),
                 (found, expected) => found.is_none() && expected.is_none(),

@@ -61,6 +61,7 @@ fn copy(folder: &Folder, from: &str, to: &str) {
 fn listed(folder: &Folder) -> Vec<Value> {
     let list = run("list", folder, "-o json").expect(0).json();
     check("backup-list", &list);
+    assert_eq!(list.get("ok"), None);
     list["backups"].as_array().unwrap().clone()
 }
 
@@ -276,13 +277,16 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     run("prune", &folder, "--cluster 1 --keep-last 1").expect(0);
     assert_eq!(listed(&folder), list);
     for (flags, code) in [("--cluster 1", 6), ("", 6), ("--all", 6)] {
-        run("check", &folder, flags).expect(code);
+        let checked = run("check", &folder, &format!("-o json {flags}")).expect(code).json();
+        assert_eq!(checked["ok"], false);
     }
     copy(&folder, good, "etcd-20990801T100000Z-3");
     let future = run("status", &folder, "--cluster 3").expect(6);
     assert!(future.stdout_text().contains("no good backup"), "{future}");
     let (_, cluster) = good.rsplit_once('-').unwrap();
-    run("check", &folder, &format!("--cluster {cluster}")).expect(0);
+    let good_one = run("check", &folder, &format!("--cluster {cluster} -o json")).expect(0).json();
+    check("backup-list", &good_one);
+    assert_eq!(good_one["ok"], true);
     // The size and the checksum at the end are still right.
     let mut damaged = snapshot;
     damaged[0] ^= 1;

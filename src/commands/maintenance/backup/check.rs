@@ -173,7 +173,9 @@ async fn check_location(
         return Err(error);
     }
     let failure = (!is_good).then_some(Kind::Unhealthy);
-    printer.print(&BackupListOutput::from(backups))?;
+    let mut checked = BackupListOutput::from(backups);
+    checked.ok = Some(is_good);
+    printer.print(&checked)?;
     Outcome::unless(failure).map(Some)
 }
 

@@ -12,6 +12,9 @@ use crate::output::{Auto, Cell, FilePath, Id, Lines, Output, Table, Text, readab
 /// The output of `backup list` and `backup check`. With jsonl each backup is a line.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct BackupListOutput {
+    /// Whether the exit code is 0. Only `backup check` has this field.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) ok: Option<bool>,
     /// The backups, the oldest first.
     backups: Vec<ListedBackup>,
 }
@@ -52,7 +55,7 @@ pub(super) struct ListedBackup {
 
 impl From<Vec<Backup>> for BackupListOutput {
     fn from(backups: Vec<Backup>) -> Self {
-        Self { backups: backups.into_iter().map(ListedBackup::from).collect() }
+        Self { ok: None, backups: backups.into_iter().map(ListedBackup::from).collect() }
     }
 }
 

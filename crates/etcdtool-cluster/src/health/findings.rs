@@ -14,10 +14,13 @@ use crate::thresholds::Severity;
 
 /// The remedy for a check that the cluster has refused for this reason.
 pub(crate) fn login_advice(reason: &str) -> &'static str {
-    if matches!(identify(reason), Some(ServerError::WrongPassword | ServerError::NoPassword)) {
-        "the login was refused: check the user name and the password"
-    } else {
-        "log in with --user, best as a user with the role root"
+    match identify(reason) {
+        Some(ServerError::WrongPassword | ServerError::NoPassword) => {
+            "the login was refused: check the user name and the password"
+        }
+        Some(ServerError::PermissionDenied) => "log in as a user with the role root",
+        // Any user is usually enough, and advising root would put its password into CI jobs.
+        _ => "log in with --user",
     }
 }
 
@@ -223,6 +226,12 @@ pub fn not_excluded(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn root_is_advised_only_after_a_denial() {
+        assert_eq!(login_advice("user name is empty"), "log in with --user");
+        assert!(login_advice("permission denied: 'ci' may not do this").ends_with("role root"));
+    }
 
     #[test]
     fn verdict_is_that_of_the_worst_finding() {

@@ -7,8 +7,9 @@ use clap::{Args, Command as Grammar};
 use etcdtool_client::base::mode::Mode;
 
 use super::groups::rows;
-use super::placement::{find, first_argument, takes_value};
+use super::placement::first_argument;
 use super::row::{Origin, Row};
+use super::words::find;
 use super::yes::with_yes;
 use crate::settings::options::GlobalOptions;
 use crate::settings::table::{self, Setting};
@@ -104,7 +105,7 @@ fn build(row: &Row, mode: Mode) -> Grammar {
 /// Finds the command that a line names, possibly abbreviated. Only top-level flags may precede it.
 fn command_in(words: &[OsString], root: &Grammar, mode: Mode) -> Option<&'static Row> {
     let words = words.get(1..)?;
-    let index = first_argument(words, |flag| find(root, flag).map(takes_value))?;
+    let index = first_argument(words, |flag| find(root, flag))?;
     let (before, rest) = words.split_at_checked(index)?;
     // Give up on an empty word, because clap would treat it as an abbreviation of the only command
     // in the grammar.

@@ -10,7 +10,8 @@ use etcdtool_client::base::exit;
 use etcdtool_client::base::golang::boolean;
 use etcdtool_client::base::mode::Mode;
 
-use super::placement::{find_below, takes_value};
+use super::placement::find_below;
+use super::words::takes_value;
 
 /// Whether clap may read the word as the help flag, or as a group of short flags that contains it.
 pub(super) fn may_ask_for_help(word: &OsString) -> bool {

@@ -26,6 +26,7 @@ mod row;
 pub mod run;
 pub mod schema;
 mod snapshot_of_etcdctl;
+mod words;
 mod yes;
 
 use etcdtool_client::base::mode::Mode;

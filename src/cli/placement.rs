@@ -2,10 +2,11 @@
 
 use std::ffi::OsString;
 
-use clap::{Arg, ArgAction, Command};
+use clap::{Arg, Command};
 use etcdtool_client::base::mode::Mode;
 
 use super::aliases::aliased;
+use super::words::{Word, classify, find, takes_value};
 
 /// Reorders the line so that the command names come right after the program name, followed by all
 /// flags. As in cobra, a flag belongs to the subcommand wherever it appears. Aliases are replaced
@@ -47,13 +48,22 @@ pub(super) fn command_first(root: &Command, line: &[OsString], mode: Mode) -> Ve
     sorted
 }
 
-/// The index of the next subcommand's name. An unknown flag takes the next word as its value.
+/// The index of the next subcommand's name, by cobra's rules: an unknown flag takes the next word
+/// as its value, and combined short flags never do.
 fn next_name_for_cobra(path: &[&Command], words: &[OsString]) -> Option<usize> {
-    first_argument(words, |flag| {
-        let is_help = path.len() == 1 && is_help(flag);
-        let known = path.iter().find_map(|command| find(command, flag));
-        Some(!is_help && known.is_none_or(takes_value))
-    })
+    let mut words = words.iter().map(|word| word.to_string_lossy()).enumerate();
+    loop {
+        let (index, word) = words.next().filter(|(_, word)| word != "--")?;
+        if !word.starts_with('-') && !word.is_empty() {
+            return Some(index);
+        }
+        let is_single = word.starts_with("--") || word.chars().count() == 2;
+        let is_help = path.len() == 1 && is_help(&word);
+        let known = path.iter().find_map(|command| find(command, &word));
+        if is_single && !word.contains('=') && !is_help && known.is_none_or(takes_value) {
+            words.next();
+        }
+    }
 }
 
 /// The index of the first word that names a subcommand and is preceded only by known flags and
@@ -68,59 +78,38 @@ fn next_name(
     let mut commands =
         words.iter().enumerate().filter_map(|(index, name)| Some((index, named(parent, name)?)));
     let has_all_flags = |(index, command): &(usize, &Command)| {
-        let takes_next_word = |flag: &str| {
+        let find = |flag: &str| {
             let known = path.iter().find_map(|command| find(command, flag));
-            let known = known.or_else(|| find_below(command, flag, words));
-            match known {
-                Some(known) => Some(takes_value(known)),
-                None if is_help(flag) => Some(false),
-                None => None,
-            }
+            known.or_else(|| find_below(command, flag, words))
         };
-        first_argument(words, takes_next_word) == Some(*index)
+        first_argument(words, find) == Some(*index)
     };
     commands.find(has_all_flags).map(|(index, _)| index)
 }
 
-/// The index of the first word that is neither a flag nor the value of a flag; `None` after an
-/// unknown flag.
-pub(super) fn first_argument(
-    words: &[OsString],
-    takes_next_word: impl Fn(&str) -> Option<bool>,
+/// The index of the first argument that can be a command's name; `None` after `--`, and after an
+/// unknown flag whose value it may be.
+pub(super) fn first_argument<'a>(
+    words: &'a [OsString],
+    find: impl Fn(&str) -> Option<&'a Arg>,
 ) -> Option<usize> {
-    let mut index = 0;
-    loop {
-        let word = words.get(index)?.to_string_lossy();
-        if word == "--" {
-            return None;
+    for word in classify(words, find) {
+        match word {
+            Word::Argument(index) if !matches!(words.get(index)?.to_str(), Some("" | "-")) => {
+                return Some(index);
+            }
+            Word::Unknown(flag) if !is_help(&flag) => break,
+            Word::Separator => break,
+            _ => {}
         }
-        if !word.starts_with('-') && !word.is_empty() {
-            return Some(index);
-        }
-        // Combined short flags are switches or include their value, so they never consume the next
-        // word.
-        let is_single = word.starts_with("--") || word.chars().count() == 2;
-        let has_value = is_single && !word.contains('=') && takes_next_word(&word)?;
-        index += if has_value { 2 } else { 1 };
     }
+    None
 }
 
 /// Whether this is a help flag. `find` cannot see those, because clap adds them only when it
 /// parses.
 fn is_help(flag: &str) -> bool {
     matches!(flag, "--help" | "-h")
-}
-
-/// Looks up one of the command's flags by its name, including the dashes.
-pub(super) fn find<'a>(command: &'a Command, flag: &str) -> Option<&'a Arg> {
-    let is_it = |argument: &&Arg| match flag.strip_prefix("--") {
-        Some(long) => {
-            let aliases = argument.get_all_aliases().unwrap_or_default();
-            argument.get_long() == Some(long) || aliases.contains(&long)
-        }
-        None => argument.get_short().is_some() && argument.get_short() == flag.chars().nth(1),
-    };
-    command.get_arguments().find(is_it)
 }
 
 /// Looks up a flag in the command, or in any of its subcommands that `words` names.
@@ -133,11 +122,6 @@ pub(super) fn find_below<'a>(
         .iter()
         .filter_map(|name| subcommand(command, name).or_else(|| aliased(command, name)));
     find(command, flag).or_else(|| below.find_map(|command| find_below(command, flag, words)))
-}
-
-pub(super) fn takes_value(argument: &Arg) -> bool {
-    matches!(argument.get_action(), ArgAction::Set | ArgAction::Append)
-        && !argument.is_require_equals_set()
 }
 
 /// The subcommand with that name or alias, or the only one with that prefix.
@@ -220,17 +204,29 @@ mod tests {
         }
     }
 
+    fn read(line: &str, mode: Mode) -> String {
+        let line = format!("{} {line}", mode.program());
+        let line = line.split(' ').map(OsString::from).collect();
+        match parse(line, mode, false) {
+            Parsed::Run(cli) => format!("{cli:?}"),
+            Parsed::Text(text) => text,
+            Parsed::Wrong(error) => error.etcdctl_text(),
+        }
+    }
+
+    #[test]
+    fn combined_short_flags_are_read_like_separate_ones() {
+        for (combined, separate) in [
+            ("-qo json rm k", "del k -q -o json"),
+            ("-qo json --limit 1 get a", "get a --limit 1 -q -o json"),
+            ("-qn lock kube get pods", "kube get pods -q -n lock"),
+        ] {
+            assert_eq!(read(combined, Mode::Native), read(separate, Mode::Native), "{combined}");
+        }
+    }
+
     #[test]
     fn position_of_flags_does_not_matter() {
-        let read = |line: &str, mode: Mode| {
-            let line = format!("{} {line}", mode.program());
-            let line = line.split(' ').map(OsString::from).collect();
-            match parse(line, mode, false) {
-                Parsed::Run(cli) => format!("{cli:?}"),
-                Parsed::Text(text) => text,
-                Parsed::Wrong(error) => error.etcdctl_text(),
-            }
-        };
         for (before, after) in [
             ("--consistency s get a", "get --consistency s a"),
             ("member --consistency s list", "member list --consistency s"),

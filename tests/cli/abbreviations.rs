@@ -55,6 +55,13 @@ fn alias_has_the_guards_of_its_command() {
 }
 
 #[test]
+fn alias_can_follow_combined_short_flags() {
+    let server = SERVERS.newest();
+    put(server, "combined", "1");
+    assert_eq!(run(server, "-qo json rm combined").expect(0).json()["deleted"], 1);
+}
+
+#[test]
 fn file_of_auth_apply_can_follow_the_flag_of_kubectl() {
     let apply = |line| {
         let program = tool(SERVERS.newest(), words(line));

@@ -17,11 +17,11 @@ use etcdtool_client::{Error, Result};
 use super::cluster::names;
 use super::kube::ObjectLine;
 use super::outage::Outage;
-use crate::cli::placement::{find, takes_value};
+use crate::cli::words::{GivenFlag, Word, classify, find, takes_value};
 use crate::settings::Settings;
 use crate::settings::config::ConfigFile;
 use crate::settings::context::{Context, Terminals};
-use crate::settings::options::{Candidates, GlobalOptions, not_negative};
+use crate::settings::options::{Candidates, GlobalOptions, not_negative, os_string};
 
 /// The default timeout for each step: the DNS lookup, connecting and logging in, and each request.
 const TIMEOUT: Duration = Duration::from_millis(300);
@@ -69,28 +69,22 @@ impl UnfinishedLine {
 
     /// Parses only the global options, because the rest of the line may be incomplete or wrong.
     fn options(&self) -> Result<GlobalOptions> {
-        let mut words = self.words.iter().take_while(|word| *word != "--");
         let mut given = vec![OsString::from(self.mode.program())];
-        while let Some(word) = words.next() {
-            let text = word.to_string_lossy();
-            if !text.starts_with('-') {
-                continue;
-            }
-            let name = text.split('=').next().unwrap_or_default();
-            let Some(flag) = find(&self.grammar, name) else { continue };
-            let is_whole = name == text && (text.starts_with("--") || text.chars().count() == 2);
-            let needs_value = is_whole && takes_value(flag);
-            let value = if needs_value { words.next() } else { None };
-            // The line is unfinished, so the value of the last flag may be missing.
-            let is_complete = !needs_value || value.is_some();
-            if flag.is_global_set() && is_complete {
-                given.push(word.clone());
-                given.extend(value.cloned());
+        for word in classify(&self.words, |flag| find(&self.grammar, flag)) {
+            let (flag, joined) = match word {
+                Word::WithValue(GivenFlag { flag, value, .. }) => (flag, [b"=", value].concat()),
+                // The line is unfinished, so the value of the last flag may be missing.
+                Word::WithoutValue(flag) if !takes_value(flag) => (flag, Vec::new()),
+                _ => continue,
+            };
+            if flag.is_global_set() {
+                let long = flag.get_long().unwrap_or_default();
+                given.extend(os_string(&[b"--", long.as_bytes(), &joined].concat()));
             }
         }
         let flags = self.grammar.get_arguments().filter(|it| it.is_global_set());
         let grammar = Grammar::new(self.mode.program()).args(flags.cloned());
-        let matches = grammar.try_get_matches_from(given);
+        let matches = grammar.args_override_self(true).try_get_matches_from(given);
         let options = matches.and_then(|matches| GlobalOptions::from_arg_matches(&matches));
         options.map_err(|error| Error::usage(error.to_string()))
     }

@@ -5,7 +5,6 @@
 //! which can be secrets.
 
 mod overridable;
-mod walk;
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -18,7 +17,7 @@ use etcdtool_client::base::pattern::Glob;
 use etcdtool_client::{Error, Result};
 
 use self::overridable::is_overridable;
-use self::walk::{GivenFlag, given_flags, long_flag};
+use super::words::{GivenFlag, Word, classify, find, split_long, takes_value};
 
 /// The arguments that a command does not read in one of its modes: the command, the switches that
 /// select such a mode, and the IDs of the arguments.
@@ -34,6 +33,7 @@ struct Line<'a> {
     name: String,
     command: &'a Grammar,
     matches: &'a ArgMatches,
+    /// Each flag with a value, up to the user's own command. `matches` has only the last values.
     flags: Vec<GivenFlag<'a>>,
 }
 
@@ -78,7 +78,16 @@ impl<'a> Line<'a> {
             path.push(found);
             names.push(name);
         }
-        Self { name: names.join(" "), command, matches, flags: given_flags(&path, words) }
+
+        let mut flags = Vec::new();
+        for word in classify(words, |flag| path.iter().rev().find_map(|it| find(it, flag))) {
+            match word {
+                Word::WithValue(given) if takes_rest_of_line(given.flag) => break,
+                Word::WithValue(given) if takes_value(given.flag) => flags.push(given),
+                _ => {}
+            }
+        }
+        Self { name: names.join(" "), command, matches, flags }
     }
 
     /// Whether the line has an address that the command will not use. clap joins repeated flags
@@ -101,9 +110,8 @@ impl<'a> Line<'a> {
     fn swallowed_flags(&self) -> Result<Vec<String>> {
         let mut warnings = Vec::new();
         for given in self.flags.iter().filter(|it| it.is_separate) {
-            let Some((swallowed, joined)) = long_flag(self.command, given.value) else {
-                continue;
-            };
+            let Some((name, joined)) = split_long(given.value) else { continue };
+            let Some(swallowed) = find(self.command, &name) else { continue };
             let flag = shown(given.flag);
             let swallowed = shown(swallowed);
             let advice = format!("add the missing value, or write {flag}=VALUE if that is meant");
@@ -187,6 +195,12 @@ impl<'a> Line<'a> {
     fn is_on(&self, switch: &str) -> bool {
         matches!(self.matches.try_get_one::<bool>(switch), Ok(Some(true)))
     }
+}
+
+/// Whether all further words are the user's own command, as after `elect --exec`.
+fn takes_rest_of_line(flag: &Arg) -> bool {
+    let takes_many = flag.get_num_args().is_some_and(|count| count.max_values() > 1);
+    takes_many && flag.is_allow_hyphen_values_set()
 }
 
 /// The name of a flag or of a positional argument, as the help writes it.

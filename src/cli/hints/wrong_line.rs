@@ -10,8 +10,9 @@ use etcdtool_client::base::{nearest, shell_word};
 
 use super::synonyms::{kind_of, synonyms};
 use crate::cli::groups::has;
-use crate::cli::placement::{find, subcommand, takes_value};
+use crate::cli::placement::subcommand;
 use crate::cli::row::Fact;
+use crate::cli::words::{Word, classify, find, takes_value};
 use crate::commands::shared::line::{is_short, suggestion, switch_with_value, text};
 
 /// The key under which the suggestion table lists advice for an extra argument.
@@ -30,7 +31,7 @@ struct Typed<'a> {
     /// The command's own flags and its parents' flags.
     flags: Vec<&'a Arg>,
     /// The words after the command's name.
-    words: Vec<String>,
+    words: &'a [OsString],
 }
 
 /// Returns a hint for the parse error. `program` must contain all commands, and the command names
@@ -96,7 +97,7 @@ fn for_switch(switch: &str, value: &str) -> String {
 }
 
 impl<'a> Typed<'a> {
-    fn new(program: &'a Grammar, words: &[OsString]) -> Self {
+    fn new(program: &'a Grammar, words: &'a [OsString]) -> Self {
         let mut command = program;
         let mut names = Vec::new();
         let mut flags: Vec<_> = program.get_arguments().collect();
@@ -108,30 +109,14 @@ impl<'a> Typed<'a> {
         }
         flags.retain(|it| !it.is_hide_set() && !it.is_positional());
         let path = names.join(" ");
-        let rest = words.iter().skip(1 + names.len());
-        let words = rest.map(|word| word.to_string_lossy().into_owned()).collect();
+        let words = words.get(1 + names.len()..).unwrap_or_default();
         Self { program, command, path, flags, words }
     }
 
     /// Counts the words that are neither flags nor the values of known flags.
-    fn count_arguments(&self, words: &[String]) -> usize {
-        let mut count = 0;
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            if word == "--" {
-                return count + words.len();
-            }
-            if !word.starts_with('-') {
-                count += 1;
-                continue;
-            }
-            let flag = find(self.command, word).or_else(|| find(self.program, word));
-            let has_attached_value = !word.starts_with("--") && word.len() > 2;
-            if flag.is_some_and(takes_value) && !has_attached_value {
-                words.next();
-            }
-        }
-        count
+    fn count_arguments(&self, words: &[OsString]) -> usize {
+        let find = |flag: &str| find(self.command, flag).or_else(|| find(self.program, flag));
+        classify(words, find).filter(|word| matches!(word, Word::Argument(_))).count()
     }
 
     /// Whether the line lacks an argument, so that an unknown flag may have been meant as one.
@@ -139,7 +124,7 @@ impl<'a> Typed<'a> {
         let expected = self.command.get_positionals().filter(|it| !it.is_last_set());
         // The flag `--file` of `put` takes the place of the value.
         let files = self.words.iter().filter(|word| is_flag(word, "--file")).count();
-        self.count_arguments(&self.words) + files < expected.count()
+        self.count_arguments(self.words) + files < expected.count()
     }
 
     /// Whether the flag comes after the NAME and the COMMAND of `lock`.
@@ -320,9 +305,9 @@ fn listed(commands: &[(String, &Grammar)], conjunction: &str) -> Option<String> 
 }
 
 /// Whether the word is this flag, with or without an attached value.
-fn is_flag(word: &str, flag: &str) -> bool {
-    let Some(rest) = word.strip_prefix(flag) else {
+fn is_flag(word: &OsString, flag: &str) -> bool {
+    let Some(rest) = word.as_encoded_bytes().strip_prefix(flag.as_bytes()) else {
         return false;
     };
-    rest.is_empty() || rest.starts_with('=') || !flag.starts_with("--")
+    rest.is_empty() || rest.starts_with(b"=") || !flag.starts_with("--")
 }

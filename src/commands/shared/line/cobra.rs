@@ -61,7 +61,8 @@ fn is_integer(argument: &Arg) -> bool {
     argument.get_value_parser().type_id() == TypeId::of::<i64>()
 }
 
-fn needs_value(flag: &Arg) -> bool {
+/// Whether the flag takes any next word as its value, even one that looks like a flag.
+pub fn needs_value(flag: &Arg) -> bool {
     let is_optional = flag.get_num_args().is_some_and(|it| it.min_values() == 0);
     !is_optional && !flag.is_require_equals_set()
 }

@@ -20,7 +20,7 @@ use etcdtool_client::base::mode::Mode;
 
 use crate::settings::options::superfluous_words;
 
-pub use self::cobra::like_cobra;
+pub use self::cobra::{like_cobra, needs_value};
 pub use self::etcdctl_errors::{command, text};
 pub use self::explain::{explain, is_short, reason, switch_with_value};
 pub use self::pasted_dash::dash_warning;

@@ -173,3 +173,33 @@ fn hashkv_refuses_a_negative_revision() {
     let refused = offline(words("endpoint hashkv --rev=-1")).run().expect(2);
     assert!(refused.stderr_text().contains("-1 is not a revision"), "{refused}");
 }
+
+#[test]
+fn output_flag_after_switches_makes_an_error_in_the_settings_json() {
+    for flags in ["-qo json", "-qojson", "-vqo=json"] {
+        report(&offline(words(&format!("get k {flags} --cacert missing.pem"))).run().expect(2));
+    }
+    report(&offline(words("kube get pods -Ao json --cacert missing.pem")).run().expect(2));
+    // The namespace has an `o`, but is no output flag.
+    let line = "kube get pods -o json -nmonitoring --cacert missing.pem";
+    report(&offline(words(line)).run().expect(2));
+}
+
+#[test]
+fn flags_after_the_separator_do_not_change_the_format_of_our_errors() {
+    let error = |command: &str| {
+        let line = format!("lock job --cacert missing.pem -- {command}");
+        offline(words(&line)).run().snapshot()
+    };
+    for command in ["kubectl get pods -o json", "ls --color always"] {
+        assert_eq!(error(command), error("true"), "{command}");
+    }
+}
+
+#[test]
+fn flags_after_the_separator_do_not_change_our_exit_code() {
+    let server = SERVERS.newest();
+    // A lock is held as long as any key has its name as the prefix.
+    run(server, "put busy/holder x").expect(0);
+    run(server, "lock busy --wait=100ms -- true health --exit-codes nagios").expect(5);
+}

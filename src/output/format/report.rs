@@ -59,13 +59,24 @@ fn requested(
     value_of(flag, words).or_else(|| Some(environment.get(variable)?.value))
 }
 
+/// The flag's last value before `--`. The words after `--` are values, or another program's flags.
 fn value_of(flag: &[&str], words: &[String]) -> Option<String> {
+    let words = words.split(|word| word == "--").next()?;
     words.iter().enumerate().rev().find_map(|(index, word)| {
-        match flag.iter().find_map(|flag| word.strip_prefix(flag))? {
+        match flag.iter().find_map(|flag| strip_flag(word, flag))? {
             "" => words.get(index + 1).cloned(),
             rest => Some(rest.trim_start_matches('=').to_owned()),
         }
     })
+}
+
+/// The rest of the word after the flag. `-o` can follow switches, as in `-qo`. An `o` after any
+/// other letter does not count, because it may be part of a value, as in `-nmonitoring`.
+fn strip_flag<'a>(word: &'a str, flag: &str) -> Option<&'a str> {
+    match flag {
+        "-o" => word.strip_prefix('-')?.trim_start_matches(['q', 'v', 'y', 'A']).strip_prefix('o'),
+        _ => word.strip_prefix(flag),
+    }
 }
 
 pub fn report(error: &Error, style: Style, reporter: &Reporter) {

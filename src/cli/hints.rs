@@ -11,6 +11,7 @@ use super::description::Target;
 use super::{Cli, Command};
 use crate::commands::auth::user::UserCommand;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
+use crate::settings::table::{OUTPUT, PASSWORD, PASSWORD_FILE, PASSWORD_STDIN, USER};
 
 /// Adds a hint that depends on the failed command, usually a flag that avoids the failure.
 /// `has_user` is whether any setting names a user who logs in.
@@ -56,16 +57,16 @@ fn for_new_password(cli: &Cli) -> Option<&'static str> {
     let Command::User(UserCommand::Add(_) | UserCommand::Passwd(_)) = &cli.command else {
         return None;
     };
-    let has = |name| cli.options.settings.get(name).is_some();
-    let has_password = ["password", "password-file", "password-stdin"].into_iter().any(has);
-    (has_password && !has("user")).then_some(
+    let has = |setting| cli.options.settings.get(setting).is_some();
+    let has_password = [PASSWORD, PASSWORD_FILE, PASSWORD_STDIN].into_iter().any(has);
+    (has_password && !has(USER)).then_some(
         "the flags that begin with --password are for your own log-in; for the new password, use --new-password-file or --new-password-stdin",
     )
 }
 
 /// The hint for `-o value` and `-o raw`, with which other programs print only a value.
 fn for_raw_value(cli: &Cli) -> Option<&'static str> {
-    let format = cli.options.settings.get("output")?;
+    let format = cli.options.settings.get(OUTPUT)?;
     let means_value = matches!(format, "value" | "values" | "raw" | "val");
     (means_value && matches!(cli.command, Command::Get(_))).then_some(
         "--raw prints the value byte for byte, and --print-value-only one value on each line",
@@ -74,7 +75,7 @@ fn for_raw_value(cli: &Cli) -> Option<&'static str> {
 
 /// The hint for `-o FILE`, with which many programs write a file.
 fn for_output_file(cli: &Cli) -> Option<&'static str> {
-    let value = cli.options.settings.get("output")?;
+    let value = cli.options.settings.get(OUTPUT)?;
     // A value with `=` is not a file name but one of kubectl's template formats.
     let is_file = value.contains(['.', '/']) && !value.contains('=');
     is_file.then_some(match cli.command {

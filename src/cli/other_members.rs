@@ -14,6 +14,7 @@ use etcdtool_kubernetes::etcd_access::settings_of_etcd;
 
 use crate::cli::Command;
 use crate::settings::context::Context;
+use crate::settings::table;
 
 /// The timeout for each lookup behind the hint. It is short because it delays the error.
 const TIMEOUT: Duration = Duration::from_secs(5);
@@ -76,12 +77,7 @@ fn hint(tunnel: &Tunnel, own: &Endpoint, cx: &Context) -> Message {
     let found = block_on(async { Ok::<_, Error>(search.await.flatten()) }).ok().flatten();
     let endpoints = found.as_deref().unwrap_or("URL,URL");
 
-    let context = cx
-        .settings()
-        .explained
-        .iter()
-        .find(|it| it.setting == "context")
-        .and_then(|it| it.value.as_deref());
+    let context = cx.settings().explanation(table::CONTEXT).and_then(|it| it.value.as_deref());
     let shown = shell_word(endpoints);
     match context {
         Some(name) if found.is_some() => message!(

@@ -24,7 +24,7 @@ use crate::etcdutl;
 use crate::output::{Printer, Style, report, requested_color, wants_structure};
 use crate::settings::context::Context;
 use crate::settings::options::{ColorChoice, GlobalOptions, OutputChoice};
-use crate::settings::{Rank, Settings};
+use crate::settings::{Rank, Settings, table};
 
 /// Runs the command line of the process and returns the exit code.
 ///
@@ -396,7 +396,7 @@ fn settings(cli: &Cli, called_as: Mode, environment: &Environment) -> Result<Set
     // value of the wrong type, and any text is a valid endpoint.
     let nothing = Environment::new(called_as, []);
     let mut options = cli.options.clone();
-    options.settings.remove("endpoints");
+    options.settings.remove(table::ENDPOINTS);
     Settings::resolve(&options, &nothing, called_as).or_else(|error| {
         match error.code_of_etcdctl() {
             exit::etcdctl::ERROR => Err(error),

@@ -15,6 +15,7 @@ use crate::commands::shared::line::{explain, like_cobra};
 use crate::etcdctl;
 use crate::etcdutl::{self, Line};
 use crate::settings::options::GlobalOptions;
+use crate::settings::table;
 
 /// If the line runs one of these two commands, returns its words with the command names first.
 pub(super) fn find(words: &[OsString]) -> Option<Vec<OsString>> {
@@ -67,6 +68,6 @@ fn parse(words: &[OsString]) -> Result<(&'static str, Line), clap::Error> {
         Some("restore") => "restore",
         _ => "status",
     };
-    let format = options.settings.get("write-out").unwrap_or("simple");
+    let format = options.settings.get(table::WRITE_OUT).unwrap_or("simple");
     Ok((name, Line::snapshot(snapshot, format)?))
 }

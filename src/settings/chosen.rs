@@ -6,17 +6,15 @@ use etcdtool_client::{PasswordCommand, Via, path_on_host};
 
 use super::config::{Entry, NamedContext, in_home};
 use super::origin::{Origin, Rank};
-use super::table::{Kind, Setting, setting_named};
+use super::table::{
+    AUTH_JWT_TOKEN_FILE, DISCOVERY_SRV, ENDPOINTS, Kind, PASSWORD_COMMAND,
+    PASSWORD_COMMAND_TIMEOUT, PASSWORD_FILE, Setting, USER, VIA,
+};
 use super::values;
 
 /// The settings that hold a context's credentials. They are sent only to that context's endpoints.
-const CREDENTIALS: &[&str] = &[
-    "user",
-    "password-file",
-    "password-command",
-    "password-command-timeout",
-    "auth-jwt-token-file",
-];
+const CREDENTIALS: &[&Setting] =
+    &[USER, PASSWORD_FILE, PASSWORD_COMMAND, PASSWORD_COMMAND_TIMEOUT, AUTH_JWT_TOKEN_FILE];
 
 /// The context in use.
 #[derive(Debug)]
@@ -37,21 +35,20 @@ impl Chosen {
     /// The context's value for a setting, with its origin. Password settings apply only if `user`
     /// is the context's user.
     pub(super) fn find(&self, setting: &Setting, user: Option<&str>) -> Option<(String, Origin)> {
-        let name = setting.name;
-        if self.withholds_credentials() && CREDENTIALS.contains(&name)
-            || self.is_elsewhere && name == "via"
+        if self.withholds_credentials() && CREDENTIALS.contains(&setting)
+            || self.is_elsewhere && setting == VIA
         {
             return None;
         }
-        if name.starts_with("password") && user != self.context.text("user").as_deref() {
+        if setting.name.starts_with("password") && user != self.context.text(USER).as_deref() {
             return None;
         }
-        if name == "endpoints"
+        if setting == ENDPOINTS
             && let Some(endpoint) = implied_endpoint(&self.context)
         {
-            return Some((endpoint.to_owned(), self.origin(self.context.get("via")?)));
+            return Some((endpoint.to_owned(), self.origin(self.context.get(VIA)?)));
         }
-        let entry = self.context.get(name)?;
+        let entry = self.context.get(setting)?;
         let is_on_host =
             matches!(setting.kind, Kind::Path) && path_on_host(Path::new(&entry.text())).is_some();
         // The file is on the far side of the context's own tunnel, so it does not apply to other
@@ -67,16 +64,16 @@ impl Chosen {
     }
 
     /// The command configured in `setting`, which prints a password or passphrase.
-    pub(super) fn command(&self, setting: &'static str) -> Option<PasswordCommand> {
+    pub(super) fn command(&self, setting: &Setting, timeout: &Setting) -> Option<PasswordCommand> {
         let entry = self.context.get(setting)?;
         let mut words = entry.items.clone();
         // Resolve only programs given with a path, because a bare name is looked up in PATH.
         if let Some(program) = words.first_mut().filter(|program| program.contains(is_separator)) {
             *program = self.path(program);
         }
-        let timeout = self.context.text(&format!("{setting}-timeout"));
+        let timeout = self.context.text(timeout);
         Some(PasswordCommand {
-            setting,
+            setting: setting.name,
             words,
             place: self.origin(entry).place(),
             allowed: timeout.and_then(|timeout| values::duration(&timeout, true).ok()),
@@ -118,7 +115,7 @@ impl Chosen {
 
     /// Whether the context has a tunnel that doesn't apply.
     pub(super) fn leaves_out_tunnel(&self) -> bool {
-        self.is_elsewhere && self.context.get("via").is_some()
+        self.is_elsewhere && self.context.get(VIA).is_some()
     }
 
     /// Whether the context has credentials that don't apply.
@@ -129,15 +126,15 @@ impl Chosen {
 }
 
 pub(super) fn own_via(context: &NamedContext) -> Option<Via> {
-    Via::parse(&context.text("via")?).ok()
+    Via::parse(&context.text(VIA)?).ok()
 }
 
 /// The default endpoint, for a context that has a tunnel to an SSH host but no address. The
 /// endpoint refers to that host.
 pub(super) fn implied_endpoint(context: &NamedContext) -> Option<&'static str> {
-    let has_address = context.get("endpoints").is_some() || context.get("discovery-srv").is_some();
+    let has_address = context.get(ENDPOINTS).is_some() || context.get(DISCOVERY_SRV).is_some();
     if has_address || own_via(context)?.names_cluster() {
         return None;
     }
-    Some(setting_named("endpoints")?.default)
+    Some(ENDPOINTS.default)
 }

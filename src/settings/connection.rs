@@ -16,7 +16,7 @@ use etcdtool_client::{
 use super::merge::Values;
 use super::options::{ColorChoice, OutputChoice, WriteOut};
 use super::origin::{Origin, Rank};
-use super::table::setting_named;
+use super::table::{self, Setting};
 use super::{Format, identity, values};
 
 /// The shortest keepalive interval. Servers treat more frequent pings as an attack and drop the
@@ -31,11 +31,11 @@ pub(super) fn connection(
     confirmed: Option<String>,
     environment: &Environment,
 ) -> Result<ConnectionSettings> {
-    let discovery = values.text("discovery-srv").map(|domain| Discovery {
+    let discovery = values.text(table::DISCOVERY_SRV).map(|domain| Discovery {
         domain: domain.to_owned(),
-        service_name: values.text("discovery-srv-name").map(str::to_owned),
-        insecure: values.is_on("insecure-discovery"),
-        dns_server: values.text("dns-server").and_then(|text| values::name_server(text).ok()),
+        service_name: values.text(table::DISCOVERY_SRV_NAME).map(str::to_owned),
+        insecure: values.is_on(table::INSECURE_DISCOVERY),
+        dns_server: values.text(table::DNS_SERVER).and_then(|text| values::name_server(text).ok()),
         is_lenient: values.mode.is_drop_in(),
     });
 
@@ -48,20 +48,21 @@ pub(super) fn connection(
         let domain = || discovery.domain.trim_end_matches('.').to_owned();
         tls.server_name.get_or_insert_with(domain);
     }
-    let is_secure = !values.is_on("insecure-transport")
+    let is_secure = !values.is_on(table::INSECURE_TRANSPORT)
         || tls.names_files()
         || tls.skip_verify
         || tls.server_name.is_some();
 
-    let dial_timeout = values.duration("dial-timeout");
-    let command_timeout = values.duration("command-timeout");
+    let dial_timeout = values.duration(table::DIAL_TIMEOUT);
+    let command_timeout = values.duration(table::COMMAND_TIMEOUT);
     // In drop-in mode, ignore a zero timeout from a variable, as most etcdctl commands do.
-    let is_usable =
-        !command_timeout.is_zero() || values.mode.is_native() || values.is_flag("command-timeout");
+    let is_usable = !command_timeout.is_zero()
+        || values.mode.is_native()
+        || values.is_flag(table::COMMAND_TIMEOUT);
     let command_timeout = if is_usable { command_timeout } else { Duration::from_secs(5) };
-    let is_given = is_usable && values.rank("command-timeout") > Rank::Default;
+    let is_given = is_usable && values.rank(table::COMMAND_TIMEOUT) > Rank::Default;
 
-    let endpoint_map = values.text("endpoint-map").map(values::endpoint_map);
+    let endpoint_map = values.text(table::ENDPOINT_MAP).map(values::endpoint_map);
     let proxy = environment.https_proxy().map(|proxy| {
         let except = environment.no_proxy();
         Proxy::new(&proxy.value, except.as_ref().map_or("", |it| &it.value))
@@ -69,28 +70,29 @@ pub(super) fn connection(
     });
 
     let dial_timeout = if dial_timeout.is_zero() { A_YEAR } else { dial_timeout };
-    let keepalive_time = values.duration("keepalive-time").max(MIN_KEEPALIVE_TIME);
-    let is_keepalive_given = values.rank("keepalive-time") > Rank::Default;
+    let keepalive_time = values.duration(table::KEEPALIVE_TIME).max(MIN_KEEPALIVE_TIME);
+    let is_keepalive_given = values.rank(table::KEEPALIVE_TIME) > Rank::Default;
     let given_keepalive = is_keepalive_given.then_some(keepalive_time);
     let record = kube_record(values, confirmed);
     let tunnel = |via| Arc::new(Tunnel::new(via, record, dial_timeout, given_keepalive));
 
     Ok(ConnectionSettings {
         endpoints: endpoints(values, is_secure)?,
-        has_default_endpoints: values.rank("endpoints") == Rank::Default && discovery.is_none(),
+        has_default_endpoints: values.rank(table::ENDPOINTS) == Rank::Default
+            && discovery.is_none(),
         discovery,
         proxy,
         tunnel: values.via().map(tunnel),
         dial_timeout,
-        has_default_dial_timeout: values.rank("dial-timeout") == Rank::Default,
+        has_default_dial_timeout: values.rank(table::DIAL_TIMEOUT) == Rank::Default,
         command_timeout,
         has_explicit_timeout: is_given,
-        wait_for_server: values.duration("wait-for-server"),
-        retries: values.text("retries").and_then(|text| text.parse().ok()),
+        wait_for_server: values.duration(table::WAIT_FOR_SERVER),
+        retries: values.text(table::RETRIES).and_then(|text| text.parse().ok()),
         keepalive_time,
-        keepalive_timeout: values.duration("keepalive-timeout"),
-        max_request_bytes: values.size("max-request-bytes"),
-        max_recv_bytes: values.size("max-recv-bytes").unwrap_or(usize::MAX),
+        keepalive_timeout: values.duration(table::KEEPALIVE_TIMEOUT),
+        max_request_bytes: values.size(table::MAX_REQUEST_BYTES),
+        max_recv_bytes: values.size(table::MAX_RECV_BYTES).unwrap_or(usize::MAX),
         identity,
         token_cache: token_cache(values, environment)?,
         tls: Tls::new(tls),
@@ -106,17 +108,17 @@ pub(super) fn connection(
 }
 
 fn kube_record(values: &Values, confirmed: Option<String>) -> KubeRecord {
-    let text = |name| values.text(name).map(str::to_owned);
-    let has_tunnel =
-        text("kube-context").is_some() || matches!(values.origin("via"), Origin::Context { .. });
-    if !has_tunnel || values.is_on("follow-kubectl") {
+    let text = |setting| values.text(setting).map(str::to_owned);
+    let has_tunnel = text(table::KUBE_CONTEXT).is_some()
+        || matches!(values.origin(table::VIA), Origin::Context { .. });
+    if !has_tunnel || values.is_on(table::FOLLOW_KUBECTL) {
         return KubeRecord::default();
     }
     match (values.context, values.via()) {
         (Some(context), Some(via)) if context.covers(&via) => KubeRecord {
             owner: Some(context.name().to_owned()),
-            context: text("kube-context"),
-            server: text("kube-server"),
+            context: text(table::KUBE_CONTEXT),
+            server: text(table::KUBE_SERVER),
             is_implied: context.withholds_credentials(),
             confirmed,
         },
@@ -125,7 +127,7 @@ fn kube_record(values: &Values, confirmed: Option<String>) -> KubeRecord {
 }
 
 fn token_cache(values: &Values, environment: &Environment) -> Result<Option<TokenCache>> {
-    if !values.is_on("token-cache") {
+    if !values.is_on(table::TOKEN_CACHE) {
         return Ok(None);
     }
     let folder = environment.token_folders().into_iter().next();
@@ -137,8 +139,8 @@ fn token_cache(values: &Values, environment: &Environment) -> Result<Option<Toke
 }
 
 fn tls(values: &Values) -> Result<TlsSettings> {
-    let cert = values.text("cert");
-    let key = values.text("key");
+    let cert = values.text(table::CERT);
+    let key = values.text(table::KEY);
     if cert.is_some() != key.is_some() {
         let key = key.unwrap_or_default();
         let cert = cert.unwrap_or_default();
@@ -148,20 +150,20 @@ fn tls(values: &Values) -> Result<TlsSettings> {
             )));
     }
     Ok(TlsSettings {
-        cert: values.file("cert")?,
-        key: values.file("key")?,
+        cert: values.file(table::CERT)?,
+        key: values.file(table::KEY)?,
         passphrase: identity::passphrase(values)?,
-        cacert: values.file("cacert")?,
-        server_name: values.text("tls-server-name").map(str::to_owned),
-        skip_verify: values.is_on("insecure-skip-tls-verify"),
+        cacert: values.file(table::CACERT)?,
+        server_name: values.text(table::TLS_SERVER_NAME).map(str::to_owned),
+        skip_verify: values.is_on(table::INSECURE_SKIP_TLS_VERIFY),
         is_pem_only: values.mode.is_drop_in(),
     })
 }
 
 fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
-    let list = match values.origin("endpoints") {
-        Origin::Default => setting_named("endpoints").map_or("", |setting| setting.default),
-        _ => values.text("endpoints").unwrap_or_default(),
+    let list = match values.origin(table::ENDPOINTS) {
+        Origin::Default => table::ENDPOINTS.default,
+        _ => values.text(table::ENDPOINTS).unwrap_or_default(),
     };
     let items = list::items(list);
     let items: Vec<_> =
@@ -181,17 +183,18 @@ fn endpoints(values: &Values, is_secure: bool) -> Result<Vec<Endpoint>> {
 /// Chooses the output format. If both variables are set, `ETCDTOOL_OUTPUT` wins. A context can set
 /// only one of the two.
 pub(super) fn format(values: &Values) -> Result<Format> {
-    let ours = values.rank("output");
-    let etcdctls = values.rank("write-out");
+    let ours = values.rank(table::OUTPUT);
+    let etcdctls = values.rank(table::WRITE_OUT);
     if ours == Rank::Flag && etcdctls == Rank::Flag {
         return Err(Error::usage("-o and -w cannot be used together: choose one"));
     }
-    let is_variable = |name| matches!(values.origin(name), Origin::Variable(_));
-    let is_etcdctls = etcdctls > ours && !(is_variable("output") && is_variable("write-out"));
-    if is_etcdctls && let Some(format) = choice(values, "write-out") {
+    let is_variable = |setting| matches!(values.origin(setting), Origin::Variable(_));
+    let is_etcdctls =
+        etcdctls > ours && !(is_variable(table::OUTPUT) && is_variable(table::WRITE_OUT));
+    if is_etcdctls && let Some(format) = choice(values, table::WRITE_OUT) {
         return Ok(Format::Etcdctl(format));
     }
-    Ok(match choice(values, "output") {
+    Ok(match choice(values, table::OUTPUT) {
         Some(format) => Format::Ours(format),
         None if values.mode.is_drop_in() => Format::Etcdctl(WriteOut::Simple),
         None => Format::Ours(OutputChoice::Auto),
@@ -199,7 +202,7 @@ pub(super) fn format(values: &Values) -> Result<Format> {
 }
 
 pub(super) fn color(values: &Values, environment: &Environment) -> ColorChoice {
-    let color = choice(values, "color");
+    let color = choice(values, table::COLOR);
     color.unwrap_or(match environment.color() {
         Some(true) => ColorChoice::Always,
         Some(false) => ColorChoice::Never,
@@ -208,6 +211,6 @@ pub(super) fn color(values: &Values, environment: &Environment) -> ColorChoice {
 }
 
 /// Parses a setting with fixed choices. The value was already validated.
-fn choice<T: ValueEnum>(values: &Values, name: &str) -> Option<T> {
-    T::from_str(values.text(name)?, false).ok()
+fn choice<T: ValueEnum>(values: &Values, setting: &Setting) -> Option<T> {
+    T::from_str(values.text(setting)?, false).ok()
 }

@@ -16,7 +16,7 @@ use super::domain::Domain;
 use super::merge::{Values, given};
 use super::options::GlobalOptions;
 use super::origin::{Origin, Rank};
-use super::table::setting_named;
+use super::table;
 
 /// The config file and the context in use.
 #[derive(Clone, Debug, Default)]
@@ -54,8 +54,7 @@ impl Contexts {
         }
 
         let mut contexts = Self::unread(options, environment);
-        let given = |name: &str| given(setting_named(name)?, options, environment);
-        let (name, rank) = match given("context") {
+        let (name, rank) = match given(table::CONTEXT, options, environment) {
             Some((name, Origin::Flag(_))) => (Some(name), Rank::ContextOfFlag),
             Some((name, _)) => (Some(name), Rank::ContextOfVariable),
             None => (None, Rank::CurrentContext),
@@ -81,8 +80,9 @@ impl Contexts {
         for context in file.config.contexts.iter().filter(|it| it.is_protected()) {
             let name = &context.name;
             contexts.protected.push((name.clone(), own_endpoints(context), own_via(context)));
-            if let Some(domain) = context.text("discovery-srv") {
-                let domain = Domain::new(&domain, context.text("discovery-srv-name").as_deref());
+            if let Some(domain) = context.text(table::DISCOVERY_SRV) {
+                let domain =
+                    Domain::new(&domain, context.text(table::DISCOVERY_SRV_NAME).as_deref());
                 contexts.protected_domains.push((name.clone(), domain));
             }
         }
@@ -120,13 +120,11 @@ impl Contexts {
 
     /// Determines the config file's path without reading the file.
     pub(super) fn unread(options: &GlobalOptions, environment: &Environment) -> Self {
-        let config = setting_named("config")
-            .and_then(|it| given(it, options, environment))
-            .map(|(path, _)| path.into());
+        let config = given(table::CONFIG, options, environment).map(|(path, _)| path.into());
         Self {
             is_file_given: config.is_some(),
             file: config.or_else(|| config::default_file(environment)),
-            named: options.settings.get("context").map(str::to_owned),
+            named: options.settings.get(table::CONTEXT).map(str::to_owned),
             ..Self::default()
         }
     }
@@ -144,12 +142,12 @@ impl Contexts {
     /// Adds the file and the context in use to what `config explain` shows.
     pub(super) fn explain(&self, values: &mut Values) {
         if let Some(file) = &self.file
-            && values.rank("config") == Rank::Default
+            && values.rank(table::CONFIG) == Rank::Default
         {
-            values.set("config", file.display().to_string(), Origin::Default);
+            values.set(table::CONFIG, file.display().to_string(), Origin::Default);
         }
         if let (Some(name), Some(origin)) = (&self.chosen, &self.current) {
-            values.set("context", name.clone(), origin.clone());
+            values.set(table::CONTEXT, name.clone(), origin.clone());
         }
     }
 
@@ -225,20 +223,21 @@ impl Contexts {
 /// The first context-related flag given, which drop-in mode refuses. That includes `--via`, because
 /// drop-in mode does not read contexts and could write to a protected one.
 fn flag_of_contexts(options: &GlobalOptions) -> Option<&'static str> {
-    let given =
-        ["context", "config", "via"].into_iter().find(|flag| options.settings.get(flag).is_some());
-    given.or(options.confirm_context.as_ref().map(|_| "confirm-context"))
+    let flags = [table::CONTEXT, table::CONFIG, table::VIA];
+    let given = flags.iter().find(|flag| options.settings.get(flag).is_some());
+    given.map(|flag| flag.name).or(options.confirm_context.as_ref().map(|_| "confirm-context"))
 }
 
 /// A context's endpoints, plus the addresses in its endpoint map.
 fn own_endpoints(context: &NamedContext) -> Vec<Endpoint> {
-    let is_secure =
-        ["cacert", "cert", "tls-server-name"].iter().any(|key| context.get(key).is_some())
-            || context.text("insecure-skip-tls-verify").as_deref() == Some("true")
-            || context.text("insecure-transport").as_deref() == Some("false");
-    let items = |key: &str| context.get(key).map_or(&[][..], |entry| entry.items.as_slice());
-    let mapped = items("endpoint-map").iter().flat_map(|pair| pair.split('='));
-    items("endpoints")
+    let is_secure = [table::CACERT, table::CERT, table::TLS_SERVER_NAME]
+        .iter()
+        .any(|key| context.get(key).is_some())
+        || context.text(table::INSECURE_SKIP_TLS_VERIFY).as_deref() == Some("true")
+        || context.text(table::INSECURE_TRANSPORT).as_deref() == Some("false");
+    let items = |key| context.get(key).map_or(&[][..], |entry| entry.items.as_slice());
+    let mapped = items(table::ENDPOINT_MAP).iter().flat_map(|pair| pair.split('='));
+    items(table::ENDPOINTS)
         .iter()
         .map(String::as_str)
         .chain(mapped)
@@ -249,9 +248,9 @@ fn own_endpoints(context: &NamedContext) -> Vec<Endpoint> {
 
 /// Whether the given endpoints all belong to the playground in which this command runs.
 fn is_playground(options: &GlobalOptions, environment: &Environment) -> bool {
-    let given = |name| given(setting_named(name)?, options, environment);
+    let given = |setting| given(setting, options, environment);
     let (Some(playground), Some((endpoints, _)), None) =
-        (environment.playground_endpoints(), given("endpoints"), given("discovery-srv"))
+        (environment.playground_endpoints(), given(table::ENDPOINTS), given(table::DISCOVERY_SRV))
     else {
         return false;
     };
@@ -268,8 +267,7 @@ fn has_other_tunnel(
     options: &GlobalOptions,
     environment: &Environment,
 ) -> bool {
-    let found = setting_named("via").and_then(|via| given(via, options, environment));
-    found.is_some_and(|(value, origin)| {
+    given(table::VIA, options, environment).is_some_and(|(value, origin)| {
         !rank.goes_with(origin.rank()) && Via::parse(&value).ok() != own_via(context)
     })
 }
@@ -282,14 +280,14 @@ fn is_elsewhere(
     options: &GlobalOptions,
     environment: &Environment,
 ) -> bool {
-    let given = |name: &'static str| {
-        let found = given(setting_named(name)?, options, environment)?;
-        Some((name, found)).filter(|(_, (value, _))| !value.is_empty())
+    let given = |setting| {
+        let found = given(setting, options, environment)?;
+        Some((setting, found)).filter(|(_, (value, _))| !value.is_empty())
     };
 
     // With the same rank the domain wins over endpoints.
-    let found = [given("endpoints"), given("discovery-srv")];
-    let Some((name, (value, origin))) =
+    let found = [given(table::ENDPOINTS), given(table::DISCOVERY_SRV)];
+    let Some((setting, (value, origin))) =
         found.into_iter().flatten().max_by_key(|(_, (_, origin))| origin.rank())
     else {
         return false;
@@ -299,7 +297,7 @@ fn is_elsewhere(
     }
 
     let mut own = own_endpoints(context);
-    if context.get("via").is_some() {
+    if context.get(table::VIA).is_some() {
         // Given outside the context, a local address means this machine rather than the tunnel's
         // host.
         own.retain(|endpoint| !endpoint.is_local());
@@ -308,5 +306,5 @@ fn is_elsewhere(
         let parsed = Endpoint::parse(text.trim(), own.iter().any(Endpoint::is_tls));
         parsed.is_ok_and(|given| own.iter().any(|own| own.is_same_address(&given)))
     };
-    name != "endpoints" || !list::items(&value).iter().all(is_own)
+    setting != table::ENDPOINTS || !list::items(&value).iter().all(is_own)
 }

@@ -2,27 +2,23 @@
 
 use etcdtool_client::base::golang::{boolean, duration, list};
 
-use super::table::{Kind, Setting, settings};
+use super::table::{self, Kind, Setting, settings};
 use super::{Origin, Settings, values};
 
 /// etcdctl's defaults that differ from ours.
-const DEFAULTS: &[(&str, &str)] = &[
-    ("keepalive-time", "2s"),
-    ("max-recv-bytes", "0"),
-    ("max-request-bytes", "0"),
-    ("write-out", "simple"),
+const DEFAULTS: &[(&Setting, &str)] = &[
+    (table::KEEPALIVE_TIME, "2s"),
+    (table::MAX_RECV_BYTES, "0"),
+    (table::MAX_REQUEST_BYTES, "0"),
+    (table::WRITE_OUT, "simple"),
 ];
 
 impl Settings {
     /// The debug lines, or none if etcdctl would not print them. Unlike in etcdctl, secrets are
     /// hidden.
     pub fn debug_lines(&self) -> Vec<String> {
-        let debug = self
-            .explained
-            .iter()
-            .find(|it| it.setting == "debug")
-            .and_then(|it| boolean::parse(it.value.as_deref()?));
-        if !self.mode.is_drop_in() || debug != Some(true) {
+        let debug = self.explanation(table::DEBUG).and_then(|it| it.value.as_deref());
+        if !self.mode.is_drop_in() || debug.and_then(boolean::parse) != Some(true) {
             return Vec::new();
         }
         let mut flags: Vec<_> = settings().filter(|it| it.sources.etcdctl).collect();
@@ -35,13 +31,9 @@ impl Settings {
     fn as_go(&self, setting: &Setting) -> String {
         let default = DEFAULTS
             .iter()
-            .find(|(name, _)| *name == setting.name)
+            .find(|(it, _)| *it == setting)
             .map_or(setting.default, |(_, default)| default);
-        let set = self
-            .explained
-            .iter()
-            .filter(|it| it.origin != Origin::Default)
-            .find(|it| it.setting == setting.name);
+        let set = self.explanation(setting).filter(|it| it.origin != Origin::Default);
         let value = set.and_then(|it| it.value.as_deref()).unwrap_or(default);
         let shown = match setting.kind {
             Kind::Switch => boolean::parse(value).map(|it| it.to_string()),

@@ -12,6 +12,7 @@ use secrecy::{ExposeSecret, SecretString};
 use super::Settings;
 use super::config::ConfigFile;
 use super::options::{DestinationOptions, GlobalOptions};
+use super::table;
 
 impl Settings {
     /// How to reach the cluster at `endpoints`. The variables of the first cluster don't apply to
@@ -23,7 +24,7 @@ impl Settings {
         environment: &Environment,
     ) -> Result<ConnectionSettings> {
         let mut options = options(flags, environment);
-        options.settings.set("endpoints", endpoints);
+        options.settings.set(table::ENDPOINTS, endpoints);
         let nothing = Environment::new(self.mode, []);
         let settings = match Self::without_context(&options, &nothing, self.mode) {
             Ok(settings) => settings.connection,
@@ -104,8 +105,8 @@ impl Settings {
         };
 
         let mut options = options(flags, environment);
-        options.settings.set("context", &*context.name);
-        options.settings.set("config", file.path.display().to_string());
+        options.settings.set(table::CONTEXT, &*context.name);
+        options.settings.set(table::CONFIG, file.path.display().to_string());
         let confirmed = self.confirmed.clone();
         options.confirm_context = confirmed.filter(|confirmed| *confirmed == context.name);
         let without_cluster = environment.clone().without_cluster();
@@ -114,8 +115,8 @@ impl Settings {
 
         // Leave `--config` out of suggested commands unless the user gave it, because they find the
         // same file anyway.
-        if self.given.settings.get("config").is_none() {
-            options.settings.remove("config");
+        if self.given.settings.get(table::CONFIG).is_none() {
+            options.settings.remove(table::CONFIG);
         }
         let own_flags = self.own_flags(options, &settings.connection, environment);
         settings.connection.own_flags = Some(own_flags);
@@ -127,9 +128,9 @@ impl Settings {
     /// endpoints.
     pub fn with_endpoints(&self, endpoints: &str, environment: &Environment) -> Result<Self> {
         let mut options = self.given.clone();
-        options.settings.set("endpoints", endpoints);
+        options.settings.set(table::ENDPOINTS, endpoints);
         // Remove the discovery domain, because it would override the endpoints.
-        options.settings.remove("discovery-srv");
+        options.settings.remove(table::DISCOVERY_SRV);
         let mut settings = Self::resolve(&options, environment, self.mode)?;
         // Reuse the open tunnel, so that the user has to log in only once.
         if let (Some(new), Some(open)) = (&mut settings.connection.tunnel, &self.connection.tunnel)
@@ -152,7 +153,7 @@ impl Settings {
         // cluster's tunnel.
         let has_tunnel = self.connection.tunnel.is_some() || environment.get(VIA).is_some();
         if has_tunnel && settings.tunnel.is_none() {
-            options.settings.set("via", "");
+            options.settings.set(table::VIA, "");
         }
         let has_login = settings.identity.is_some();
         Arc::new(options.settings.connection_flags(has_login))
@@ -179,17 +180,17 @@ fn options(flags: &DestinationOptions, environment: &Environment) -> GlobalOptio
     let has_password = user.as_ref().is_some_and(|user| user.contains(':'));
     let password = if has_password { None } else { variable(DEST_PASSWORD) };
     let given = [
-        ("cert", path(&flags.dest_cert)),
-        ("key", path(&flags.dest_key)),
-        ("cacert", path(&flags.dest_cacert)),
-        ("insecure-transport", flags.dest_insecure_transport.map(|it| it.to_string())),
-        ("user", user.or_else(|| variable(DEST_USER))),
-        ("password", secret(&flags.dest_password).or(password)),
+        (table::CERT, path(&flags.dest_cert)),
+        (table::KEY, path(&flags.dest_key)),
+        (table::CACERT, path(&flags.dest_cacert)),
+        (table::INSECURE_TRANSPORT, flags.dest_insecure_transport.map(|it| it.to_string())),
+        (table::USER, user.or_else(|| variable(DEST_USER))),
+        (table::PASSWORD, secret(&flags.dest_password).or(password)),
     ];
     let mut options = GlobalOptions::default();
-    for (name, value) in given {
+    for (setting, value) in given {
         if let Some(value) = value {
-            options.settings.set(name, value);
+            options.settings.set(setting, value);
         }
     }
     options

@@ -15,7 +15,7 @@ use etcdtool_client::{Error, Result, Via, path_on_host};
 use super::chosen::Chosen;
 use super::options::GlobalOptions;
 use super::origin::{Explained, Origin, Rank};
-use super::table::{self, Kind, Setting};
+use super::table::{self, DISCOVERY_SRV, ENDPOINTS, Kind, Setting, USER, VIA, WRITE_OUT};
 use super::values::{self, WrongValue};
 
 /// The settings that are set.
@@ -39,7 +39,7 @@ impl<'a> Values<'a> {
         for setting in table::settings() {
             let given = given(setting, options, environment);
             if mode.is_drop_in()
-                && options.settings.get(setting.name).is_some()
+                && options.settings.get(setting).is_some()
                 && let Some(variable) = environment.name_of(setting.variable())
             {
                 return Err(shadowed(&variable));
@@ -47,7 +47,7 @@ impl<'a> Values<'a> {
 
             // A context's password applies only to that context's user. The table lists `user`
             // first, so it is already merged.
-            let user = values.text("user");
+            let user = values.text(USER);
             let of_context = context.and_then(|context| context.find(setting, user));
             let Some((value, origin)) =
                 [of_context, given].into_iter().flatten().max_by_key(|(_, origin)| origin.rank())
@@ -57,10 +57,9 @@ impl<'a> Values<'a> {
 
             // In drop-in mode, ignore an invalid variable (except for `write-out`), because etcdctl
             // falls back to the default.
-            let ignores_invalid =
-                mode.is_drop_in() && is_variable(&origin) && setting.name != "write-out";
+            let ignores_invalid = mode.is_drop_in() && is_variable(&origin) && setting != WRITE_OUT;
             match setting.check(&value, mode.is_native()) {
-                Ok(()) => values.set(setting.name, value, origin),
+                Ok(()) => values.set(setting, value, origin),
                 Err(_) if ignores_invalid => {}
                 Err(wrong) => return Err(invalid(setting, &value, &origin, wrong, mode)),
             }
@@ -68,8 +67,8 @@ impl<'a> Values<'a> {
 
         // Endpoints and a domain exclude each other. With the same rank the domain wins, as in
         // etcdctl.
-        if mode.is_native() && values.rank("endpoints") > values.rank("discovery-srv") {
-            values.found.remove("discovery-srv");
+        if mode.is_native() && values.rank(ENDPOINTS) > values.rank(DISCOVERY_SRV) {
+            values.found.remove(DISCOVERY_SRV.name);
         }
         values.choose_tunnel();
         Ok(values)
@@ -81,81 +80,79 @@ impl<'a> Values<'a> {
         let Some(via) = self.via() else {
             return;
         };
-        let rank = self.rank("via");
-        for name in ["endpoints", "discovery-srv"] {
-            let is_of_context = matches!(self.origin(name), Origin::Context { .. });
-            if via.names_cluster() && self.rank(name) < rank {
-                self.found.remove(name);
-            } else if is_of_context && self.rank(name) > rank {
+        let rank = self.rank(VIA);
+        for setting in [ENDPOINTS, DISCOVERY_SRV] {
+            let is_of_context = matches!(self.origin(setting), Origin::Context { .. });
+            if via.names_cluster() && self.rank(setting) < rank {
+                self.found.remove(setting.name);
+            } else if is_of_context && self.rank(setting) > rank {
                 // The endpoints come from a context that outranks the tunnel, so connect directly.
-                self.found.remove("via");
+                self.found.remove(VIA.name);
             }
         }
     }
 
     /// The parsed `via` setting. The value was already validated.
     pub(super) fn via(&self) -> Option<Via> {
-        Via::parse(self.text("via")?).ok()
+        Via::parse(self.text(VIA)?).ok()
     }
 
-    pub(super) fn set(&mut self, name: &'static str, value: String, origin: Origin) {
-        self.found.insert(name, (value, origin));
+    pub(super) fn set(&mut self, setting: &Setting, value: String, origin: Origin) {
+        self.found.insert(setting.name, (value, origin));
     }
 
-    pub(super) fn set_problem(&mut self, name: &'static str, problem: String) {
-        self.problems.insert(name, problem);
+    pub(super) fn set_problem(&mut self, setting: &Setting, problem: String) {
+        self.problems.insert(setting.name, problem);
     }
 
     /// The value, unless it is empty.
-    pub(super) fn text(&self, name: &str) -> Option<&str> {
-        let (value, _) = self.found.get(name)?;
+    pub(super) fn text(&self, setting: &Setting) -> Option<&str> {
+        let (value, _) = self.found.get(setting.name)?;
         Some(value.as_str()).filter(|value| !value.is_empty())
     }
 
-    pub(super) fn text_or_default(&self, name: &str) -> &str {
-        let default = || table::setting_named(name).map_or("", |setting| setting.default);
-        self.text(name).unwrap_or_else(default)
+    pub(super) fn text_or_default(&self, setting: &Setting) -> &str {
+        self.text(setting).unwrap_or(setting.default)
     }
 
-    pub(super) fn origin(&self, name: &str) -> &Origin {
-        self.found.get(name).map_or(&Origin::Default, |(_, origin)| origin)
+    pub(super) fn origin(&self, setting: &Setting) -> &Origin {
+        self.found.get(setting.name).map_or(&Origin::Default, |(_, origin)| origin)
     }
 
-    pub(super) fn rank(&self, name: &str) -> Rank {
-        self.origin(name).rank()
+    pub(super) fn rank(&self, setting: &Setting) -> Rank {
+        self.origin(setting).rank()
     }
 
-    pub(super) fn is_flag(&self, name: &str) -> bool {
-        self.rank(name) == Rank::Flag
+    pub(super) fn is_flag(&self, setting: &Setting) -> bool {
+        self.rank(setting) == Rank::Flag
     }
 
-    pub(super) fn is_on(&self, name: &str) -> bool {
-        boolean::parse(self.text_or_default(name)) == Some(true)
+    pub(super) fn is_on(&self, setting: &Setting) -> bool {
+        boolean::parse(self.text_or_default(setting)) == Some(true)
     }
 
     /// Parses a duration setting. The value was already validated.
-    pub(super) fn duration(&self, name: &str) -> Duration {
-        values::duration(self.text_or_default(name), false).unwrap_or_default()
+    pub(super) fn duration(&self, setting: &Setting) -> Duration {
+        values::duration(self.text_or_default(setting), false).unwrap_or_default()
     }
 
     /// The number of bytes. Zero stands for the default, as in etcdctl.
-    pub(super) fn size(&self, name: &str) -> Option<usize> {
-        let default = table::setting_named(name).map(|setting| setting.default);
+    pub(super) fn size(&self, setting: &Setting) -> Option<usize> {
         let size = |text: &str| values::size(text, false).ok().filter(|size| *size > 0);
-        let size = self.text(name).and_then(size).or_else(|| size(default?))?;
+        let size = self.text(setting).and_then(size).or_else(|| size(setting.default))?;
         size.try_into().ok()
     }
 
     /// The path in a file setting. Fails if the file is unreadable, so that this is reported before
     /// anything is sent, even if the file is not needed.
-    pub(super) fn file(&self, name: &str) -> Result<Option<PathBuf>> {
-        let Some(path) = self.text(name).map(PathBuf::from) else {
+    pub(super) fn file(&self, setting: &Setting) -> Result<Option<PathBuf>> {
+        let Some(path) = self.text(setting).map(PathBuf::from) else {
             return Ok(None);
         };
         if path_on_host(&path).is_some() && self.via().is_some() {
             return Ok(Some(path));
         }
-        readable(&path, &shown_name(&path)).map_err(|error| match self.origin(name) {
+        readable(&path, &shown_name(&path)).map_err(|error| match self.origin(setting) {
             origin @ Origin::Context { .. } => error.about(&origin.place()),
             _ => error,
         })?;
@@ -190,7 +187,7 @@ pub(super) fn given(
     options: &GlobalOptions,
     environment: &Environment,
 ) -> Option<(String, Origin)> {
-    if let Some(value) = options.settings.get(setting.name) {
+    if let Some(value) = options.settings.get(setting) {
         return Some((value.to_owned(), Origin::Flag(setting.name)));
     }
     if !setting.sources.has_variable() {
@@ -214,7 +211,7 @@ fn invalid(
     let name = setting.name;
     let value = setting.redacted(value);
     let WrongValue { reason, etcdctl } = wrong;
-    if mode.is_drop_in() && name == "write-out" {
+    if mode.is_drop_in() && setting == WRITE_OUT {
         return Error::usage("unsupported output format").etcdctl_code(exit::etcdctl::BAD_FEATURE);
     }
     match origin {

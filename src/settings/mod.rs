@@ -26,6 +26,7 @@ use self::chosen::Chosen;
 pub use self::contexts::Contexts;
 use self::merge::Values;
 pub use self::origin::{Explained, Origin, Rank};
+use self::table::Setting;
 use etcdtool_backups::StorageSettings;
 use etcdtool_backups::store::StoreSettings;
 use etcdtool_client::base::env::Environment;
@@ -120,13 +121,13 @@ impl Settings {
         chosen: Option<&Chosen>,
     ) -> Result<Self> {
         let mut values = Values::merge(options, environment, mode, chosen)?;
-        let debug = values.is_on("debug");
+        let debug = values.is_on(table::DEBUG);
         let output = OutputSettings {
             format: connection::format(&values)?,
-            format_rank: values.rank("output").max(values.rank("write-out")),
-            hex: values.is_on("hex"),
+            format_rank: values.rank(table::OUTPUT).max(values.rank(table::WRITE_OUT)),
+            hex: values.is_on(table::HEX),
             color: connection::color(&values, environment),
-            force_tty: values.is_on("force-tty"),
+            force_tty: values.is_on(table::FORCE_TTY),
             quiet: options.quiet,
             verbose: if debug { 2 } else { options.verbose },
         };
@@ -141,7 +142,7 @@ impl Settings {
 
         let mut identity_files = options.settings.identity_files().to_vec();
         if identity_files.is_empty() {
-            identity_files.extend(values.text("identity").map(PathBuf::from));
+            identity_files.extend(values.text(table::IDENTITY).map(PathBuf::from));
         }
         let storage = Arc::new(StorageSettings::new(
             StoreSettings::new(environment, connection.proxy.clone()),
@@ -151,8 +152,8 @@ impl Settings {
         let confirmed = options.confirm_context.clone();
         connection.protected = match chosen.filter(|chosen| chosen.protects()) {
             Some(own) => {
-                let is_given =
-                    contexts.named.is_none() && values.rank("endpoints") > Rank::CurrentContext;
+                let is_given = contexts.named.is_none()
+                    && values.rank(table::ENDPOINTS) > Rank::CurrentContext;
                 let given = match connection.endpoints.first() {
                     Some(endpoint) if is_given => Some(endpoint.as_str().to_owned()),
                     _ => None,
@@ -161,7 +162,7 @@ impl Settings {
                 Some(Arc::new(ProtectedContexts::in_use(protection)))
             }
             None => {
-                let by_domain = match (&connection.discovery, values.origin("discovery-srv")) {
+                let by_domain = match (&connection.discovery, values.origin(table::DISCOVERY_SRV)) {
                     (Some(given), Origin::Flag(_) | Origin::Variable(_)) => {
                         contexts.protecting_domain(given, confirmed.as_ref())
                     }
@@ -179,8 +180,8 @@ impl Settings {
             (Vec::new(), Vec::new())
         };
 
-        let encryption_config = values.text("encryption-config").map(PathBuf::from);
-        let etcd_prefix = values.text("etcd-prefix").map(str::to_owned);
+        let encryption_config = values.text(table::ENCRYPTION_CONFIG).map(PathBuf::from);
+        let etcd_prefix = values.text(table::ETCD_PREFIX).map(str::to_owned);
         contexts.explain(&mut values);
         let mut explained = values.explain();
         explained.extend(explain_proxy(&connection, environment));
@@ -215,18 +216,23 @@ impl Settings {
         self
     }
 
+    /// The setting's value and origin, as `config explain` shows them.
+    pub fn explanation(&self, setting: &Setting) -> Option<&Explained> {
+        self.explained.iter().find(|it| it.setting == setting.name)
+    }
+
     /// The flags on the line that say where the cluster is, without their dashes.
     pub fn cluster_flags(&self) -> Vec<&'static str> {
-        let mut flags = vec!["context", "endpoints", "discovery-srv", "via"];
-        flags.retain(|name| self.given.settings.get(name).is_some_and(|value| !value.is_empty()));
-        flags
+        let mut flags = vec![table::CONTEXT, table::ENDPOINTS, table::DISCOVERY_SRV, table::VIA];
+        flags.retain(|it| self.given.settings.get(it).is_some_and(|value| !value.is_empty()));
+        flags.iter().map(|it| it.name).collect()
     }
 
     /// The settings on the line that only a connection to a cluster uses.
-    pub fn given_for_connection(&self) -> Vec<&'static table::Setting> {
+    pub fn given_for_connection(&self) -> Vec<&'static Setting> {
         let mut given: Vec<_> = table::settings().collect();
-        given.retain(|it| self.given.settings.get(it.name).is_some());
-        given.retain(|it| !table::is_local(it.name) && it.name != "config");
+        given.retain(|it| self.given.settings.get(it).is_some());
+        given.retain(|it| !table::is_local(it.name) && *it != table::CONFIG);
         given
     }
 
@@ -273,8 +279,8 @@ fn warnings(
         );
     }
 
-    for name in ["password-file", "key-passphrase-file", "auth-jwt-token-file"] {
-        if let Some(path) = values.text(name) {
+    for setting in table::SECRET_FILES {
+        if let Some(path) = values.text(setting) {
             warnings.extend(prompt::exposure(Path::new(path)));
         }
     }
@@ -307,13 +313,15 @@ fn warnings(
 
 fn visible_secrets(values: &Values) -> Vec<(&'static str, &'static str)> {
     let mut secrets = Vec::new();
-    if values.is_flag("password") {
+    if values.is_flag(table::PASSWORD) {
         secrets.push(("password", "--password"));
     }
-    if values.is_flag("user") && values.text("user").is_some_and(|user| user.contains(':')) {
+    if values.is_flag(table::USER)
+        && values.text(table::USER).is_some_and(|user| user.contains(':'))
+    {
         secrets.push(("password", "--user NAME:PASSWORD"));
     }
-    if values.is_flag("auth-jwt-token") {
+    if values.is_flag(table::AUTH_JWT_TOKEN) {
         secrets.push(("token", "--auth-jwt-token"));
     }
     secrets

@@ -11,7 +11,11 @@ use etcdtool_client::{Endpoint, Error};
 use super::domain::Domain;
 use super::merge::Values;
 use super::options::GlobalOptions;
-use super::table::setting_named;
+use super::table::{
+    self, ADDRESS, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CACERT, CERT, CONFIG, CONTEXT,
+    DISCOVERY_SRV, DISCOVERY_SRV_NAME, ENDPOINTS, INSECURE_TRANSPORT, KEY, PASSWORD, PASSWORD_FILE,
+    Setting, TLS_SERVER_NAME, USER, VIA,
+};
 use super::{Contexts, Origin, Settings};
 
 /// Parts of a word with which a command chooses its own cluster.
@@ -24,10 +28,10 @@ const CHOICES: &[&str] = &[
     "ETCDTOOL_ENDPOINTS",
 ];
 
-const TLS: &[&str] = &["cacert", "cert", "key", "tls-server-name", "insecure-transport"];
+const TLS: &[&Setting] = &[CACERT, CERT, KEY, TLS_SERVER_NAME, INSECURE_TRANSPORT];
 /// The certificate is here too, because its common name can be the user.
-const LOGIN: &[&str] =
-    &["cert", "key", "user", "password", "password-file", "auth-jwt-token", "auth-jwt-token-file"];
+const LOGIN: &[&Setting] =
+    &[CERT, KEY, USER, PASSWORD, PASSWORD_FILE, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE];
 
 impl Settings {
     /// The warning for a `command` of the user that may run this program on another cluster,
@@ -44,35 +48,35 @@ impl Settings {
         }
 
         // An empty flag counts, too, because it turns off a variable or the current context.
-        let mut names = vec!["context", "endpoints", "discovery-srv", "via", "config"];
-        names.retain(|name| self.given.settings.get(name).is_some());
-        if names.is_empty() || self.has_same_cluster_without_flags(environment)? {
+        let mut given = vec![CONTEXT, ENDPOINTS, DISCOVERY_SRV, VIA, CONFIG];
+        given.retain(|it| self.given.settings.get(it).is_some());
+        if given.is_empty() || self.has_same_cluster_without_flags(environment)? {
             return None;
         }
 
         let mut flags = Vec::new();
         let mut variables = Vec::new();
-        for name in &names {
-            flags.push(format!("--{name}"));
-            variables.push(setting_named(name)?.variable().of_etcdtool());
+        for setting in &given {
+            flags.push(format!("--{}", setting.name));
+            variables.push(setting.variable().of_etcdtool());
         }
         let flags = joined_with_and(&flags);
         let mut warning =
             format!("the command does not get {flags}, so etcdtool in it may use another cluster");
-        if names.iter().any(|name| self.given.settings.get(name) == Some("")) {
+        if given.iter().any(|it| self.given.settings.get(it) == Some("")) {
             // No variable can stand for an empty flag, because an empty variable counts as unset.
             return Some(format!("{warning}: pass {flags} to that etcdtool, too"));
         }
         warning += &format!(": to choose for both, set {} instead", joined_with_and(&variables));
 
         // As a variable, the context would lose against an address in another variable.
-        if names.contains(&"context") {
-            for name in ["endpoints", "discovery-srv", "via"] {
-                let variable = setting_named(name)?.variable();
+        if given.contains(&CONTEXT) {
+            for setting in ADDRESS {
+                let variable = setting.variable();
                 let found =
                     environment.get(variable).filter(|it| it.name == variable.of_etcdtool());
                 if let Some(found) = found
-                    && !names.contains(&name)
+                    && !given.contains(&setting)
                 {
                     warning += &format!(", and unset {}", found.name);
                 }
@@ -90,13 +94,12 @@ impl Settings {
 
         let via = self.connection.tunnel.as_ref().map(|tunnel| tunnel.via());
         let domain = self.connection.discovery.as_ref().map(Domain::of_discovery);
-        let other_domain = values
-            .text("discovery-srv")
-            .map(|it| Domain::new(it, values.text("discovery-srv-name")));
+        let other_domain =
+            values.text(DISCOVERY_SRV).map(|it| Domain::new(it, values.text(DISCOVERY_SRV_NAME)));
         if via != values.via().as_ref() || domain != other_domain {
             return Some(false);
         }
-        Some(domain.is_some() || self.has_any_of(values.text_or_default("endpoints")))
+        Some(domain.is_some() || self.has_any_of(values.text_or_default(ENDPOINTS)))
     }
 
     /// Whether the connection has one of the endpoints in this list.
@@ -112,14 +115,14 @@ impl Settings {
         // A cause can also be about the destination of a copy, to which the variables do not apply.
         let mut causes = error.causes().to_vec();
         causes.retain(|cause| cause.endpoint.as_ref().is_none_or(|it| self.has_any_of(it)));
-        let names = if causes.iter().any(|cause| cause.stage == Stage::Tls) {
+        let settings = if causes.iter().any(|cause| cause.stage == Stage::Tls) {
             TLS
         } else if error.kind() == Kind::Refused && causes.len() == error.causes().len() {
             LOGIN
         } else {
             return error;
         };
-        let Some(hint) = self.foreign_variables(names, environment) else {
+        let Some(hint) = self.foreign_variables(settings, environment) else {
             return error;
         };
 
@@ -139,16 +142,20 @@ impl Settings {
     /// Names the variables that provide one of these settings for a named context, although their
     /// own endpoints belong to another cluster. They are used anyway, because one CA or user can
     /// serve several clusters.
-    fn foreign_variables(&self, names: &[&str], environment: &Environment) -> Option<String> {
+    fn foreign_variables(
+        &self,
+        settings: &[&Setting],
+        environment: &Environment,
+    ) -> Option<String> {
         let context = self.contexts.named.as_ref().and(self.contexts.chosen.as_ref())?;
-        let endpoints = environment.get(setting_named("endpoints")?.variable())?;
+        let endpoints = environment.get(ENDPOINTS.variable())?;
         if self.has_any_of(&endpoints.value) {
             return None;
         }
 
         let mut variables = Vec::new();
-        for explained in self.explained.iter().filter(|it| names.contains(&it.setting)) {
-            if let Origin::Variable(name) = &explained.origin {
+        for setting in table::settings().filter(|it| settings.contains(it)) {
+            if let Origin::Variable(name) = &self.explanation(setting)?.origin {
                 variables.push(name);
             }
         }

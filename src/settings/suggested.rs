@@ -2,10 +2,8 @@
 
 use etcdtool_client::base::ConnectionFlags;
 
+use super::table::{self, ADDRESS};
 use super::{Origin, Settings};
-
-/// The settings that together say where the cluster is.
-const ADDRESS: [&str; 3] = ["endpoints", "discovery-srv", "via"];
 
 impl Settings {
     /// The flags with which a suggested command reaches the same cluster.
@@ -19,26 +17,26 @@ impl Settings {
         let is_drop_in = self.mode.is_drop_in();
         // If flags give the address, do not turn every variable into a flag. `ETCDTOOL_CONTEXT`
         // would become `--context`, which would send the context's credentials to that address.
-        let names_cluster = ADDRESS.iter().any(|name| given.get(name).is_some());
+        let names_cluster = ADDRESS.iter().any(|setting| given.get(setting).is_some());
         let repeats_all = !names_cluster && (is_drop_in || self.contexts.chosen.is_some());
         // With a tunnel, repeat the whole address, because part of it alone would lead to another
         // cluster.
         let repeats_address = names_cluster && self.connection.tunnel.is_some();
         if repeats_all || repeats_address {
             for explained in &self.explained {
-                if !repeats_all && !ADDRESS.contains(&explained.setting) {
+                let Some(setting) = table::setting_named(explained.setting) else { continue };
+                if !repeats_all && !ADDRESS.contains(&setting) {
                     continue;
                 }
                 let is_variable = matches!(explained.origin, Origin::Variable(_));
-                let is_repeated = match explained.setting {
-                    // Leave out the endpoints, because as a flag they could override the discovery
-                    // domain.
-                    "endpoints" if self.connection.discovery.is_some() => false,
-                    "endpoints" => is_variable || is_drop_in,
-                    _ => is_variable,
+                let is_repeated = if setting == table::ENDPOINTS {
+                    // Leave out the endpoints if they could override the discovery domain.
+                    self.connection.discovery.is_none() && (is_variable || is_drop_in)
+                } else {
+                    is_variable
                 };
                 if is_repeated && let Some(value) = &explained.value {
-                    given.set(explained.setting, value);
+                    given.set(setting, value);
                 }
             }
         }

@@ -16,6 +16,7 @@ use self::Kind::{
     Address, Bytes, Choice, Command, Count, Duration, EndpointMap, Endpoints, Path, Secret, Switch,
     Text, Tunnel,
 };
+pub use self::rows::*;
 use super::options::{Candidates, ColorChoice, OutputChoice, WriteOut};
 use super::values::{self, WrongValue};
 
@@ -91,91 +92,110 @@ const fn setting(
     Setting { name, kind, default, sources, help }
 }
 
+/// One constant for each setting, so that a misspelled name does not compile. A new setting also
+/// needs a place in `SECTIONS`.
+#[rustfmt::skip]
+mod rows {
+    use super::*;
+
+    pub const CONFIG: &Setting = &setting("config", Path, "", OURS_NO_FILE, "Config file");
+    pub const CONTEXT: &Setting = &setting("context", Text("NAME"), "", OURS_NO_FILE, "Name of a context in the config file; as a flag, an empty name selects none\nThe current context is the default.");
+    pub const ENDPOINTS: &Setting = &setting("endpoints", Endpoints, "127.0.0.1:2379", ALL, "Endpoints of the cluster, separated by commas");
+    pub const VIA: &Setting = &setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// needs no --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT.");
+    pub const DISCOVERY_SRV: &Setting = &setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records name the endpoints\nOn Windows, the DNS server must be given, too.");
+    pub const DISCOVERY_SRV_NAME: &Setting = &setting("discovery-srv-name", Text("NAME"), "", ALL, "Suffix of the service name in the SRV records\nThe lookup is for _etcd-client-NAME._tcp.DOMAIN.");
+    pub const DNS_SERVER: &Setting = &setting("dns-server", Address, "", OURS, "DNS server for the SRV records, instead of the system's");
+    pub const INSECURE_DISCOVERY: &Setting = &setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\n=false also checks that the certificates are for the domain.");
+    pub const ENDPOINT_MAP: &Setting = &setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here.");
+    pub const KUBE_CONTEXT: &Setting = &setting("kube-context", Text("NAME"), "", FILE, "Context of kubectl for kube://");
+    pub const KUBE_SERVER: &Setting = &setting("kube-server", Text("SERVER"), "", FILE, "API server of kube-context, recorded by `config set`");
+    pub const FOLLOW_KUBECTL: &Setting = &setting("follow-kubectl", Switch, "false", FILE, "Use kubectl's current context for kube://");
+    pub const ETCD_PREFIX: &Setting = &setting("etcd-prefix", Text("PREFIX"), "", FILE, "Key prefix of the Kubernetes API server");
+    pub const ENCRYPTION_CONFIG: &Setting = &setting("encryption-config", Path, "", FILE, "EncryptionConfiguration of the Kubernetes API server");
+
+    pub const CACERT: &Setting = &setting("cacert", Path, "", ALL, "Trusted CA certificates (PEM file), instead of the system's\nIt can also be a server's self-signed certificate. Without the flag, SSL_CERT_FILE and SSL_CERT_DIR apply.");
+    pub const CERT: &Setting = &setting("cert", Path, "", ALL, "Client certificate (PEM file)\nPut any intermediate certificates after it in the same file.");
+    pub const KEY: &Setting = &setting("key", Path, "", ALL, "Private key of the client certificate (PEM file)\nPKCS#1, PKCS#8 or SEC1; RSA with 2048, 3072 or 4096 bits, P-256, P-384, P-521 or Ed25519.");
+    pub const KEY_PASSPHRASE: &Setting = &setting("key-passphrase", Secret("PASSPHRASE"), "", VARIABLE, "Passphrase of the key");
+    pub const KEY_PASSPHRASE_FILE: &Setting = &setting("key-passphrase-file", Path, "", OURS, "File whose first line is the passphrase of the key\nETCDTOOL_KEY_PASSPHRASE can hold the passphrase itself. Without either, the command prompts.");
+    pub const KEY_PASSPHRASE_COMMAND: &Setting = &setting("key-passphrase-command", Command, "", FILE, "Program that prints the passphrase of the key");
+    pub const KEY_PASSPHRASE_COMMAND_TIMEOUT: &Setting = &setting("key-passphrase-command-timeout", Duration, "1m", FILE, "Timeout for the program that prints the passphrase");
+    pub const TLS_SERVER_NAME: &Setting = &setting("tls-server-name", Text("NAME"), "", OURS, "Host name to verify in the server certificate, if different\nFor a Unix socket, the default is the file name up to a colon.");
+    pub const INSECURE_TRANSPORT: &Setting = &setting("insecure-transport", Switch, "true", ALL, "Connect without TLS unless an endpoint or TLS flag asks for it");
+    pub const INSECURE_SKIP_TLS_VERIFY: &Setting = &setting("insecure-skip-tls-verify", Switch, "false", ALL, "Don't verify the server certificate (insecure)");
+
+    pub const USER: &Setting = &setting("user", Text("NAME[:PASSWORD]"), "", ALL, "User name, or NAME:PASSWORD; prompts for a missing password");
+    pub const PASSWORD: &Setting = &setting("password", Secret("PASSWORD"), "", NO_FILE, "Password of the user; visible in the process list");
+    pub const PASSWORD_FILE: &Setting = &setting("password-file", Path, "", OURS, "File whose first line is the password of the user");
+    pub const PASSWORD_STDIN: &Setting = &setting("password-stdin", Switch, "false", OURS_NO_FILE, "Read the password of the user from the first line of stdin");
+    pub const PASSWORD_COMMAND: &Setting = &setting("password-command", Command, "", FILE, "Program that prints the password of the user");
+    pub const PASSWORD_COMMAND_TIMEOUT: &Setting = &setting("password-command-timeout", Duration, "1m", FILE, "Timeout for the program that prints the password");
+    pub const AUTH_JWT_TOKEN: &Setting = &setting("auth-jwt-token", Secret("TOKEN"), "", NO_FILE, "JSON web token, instead of a user; visible in the process list");
+    pub const AUTH_JWT_TOKEN_FILE: &Setting = &setting("auth-jwt-token-file", Path, "", OURS, "File whose first line is a JSON web token");
+    pub const TOKEN_CACHE: &Setting = &setting("token-cache", Switch, "false", OURS, "Reuse the login token for up to an hour\nTokens are stored in files, encrypted with the password.");
+    pub const PROTECTED: &Setting = &setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write");
+
+    pub const IDENTITY: &Setting = &setting("identity", Path, "", OURS_NO_FILE, "File with the age key that decrypts snapshots\nThe file can contain several keys, and the flag can be repeated.");
+
+    pub const DIAL_TIMEOUT: &Setting = &setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting");
+    pub const COMMAND_TIMEOUT: &Setting = &setting("command-timeout", Duration, "5s", ALL, "Time limit; by default, only time without progress counts");
+    pub const WAIT_FOR_SERVER: &Setting = &setting("wait-for-server", Duration, "0s", OURS, "Wait up to DURATION for a server that is starting\nThe command starts as soon as a member answers and has a leader.");
+    pub const RETRIES: &Setting = &setting("retries", Count, "", OURS, "Maximum number of retries; by default, retry until the timeout\nReads are retried, and writes that were certainly not applied.");
+    pub const KEEPALIVE_TIME: &Setting = &setting("keepalive-time", Duration, "10s", ALL, "Interval between keepalive pings, at least 10s");
+    pub const KEEPALIVE_TIMEOUT: &Setting = &setting("keepalive-timeout", Duration, "6s", ALL, "Timeout for the response to a keepalive ping");
+    pub const MAX_REQUEST_BYTES: &Setting = &setting("max-request-bytes", Bytes, "", ALL, "Maximum size of a request; the server's own limit applies, too");
+    pub const MAX_RECV_BYTES: &Setting = &setting("max-recv-bytes", Bytes, "2147483647", ALL, "Maximum size of a response");
+
+    pub const OUTPUT: &Setting = &setting("output", Choice("FORMAT", values::choices::<OutputChoice>), "auto", OURS, "Output format: auto, table, wide, plain, json, jsonl or yaml\nauto is a table for lists on a terminal, and otherwise plain. wide is a table that hides and cuts nothing. Of the streams, only `watch` has a table. `health` also has metrics, and `kube get` has name.");
+    pub const WRITE_OUT: &Setting = &setting("write-out", Choice("FORMAT", values::choices::<WriteOut>), "", ALL, "Output format of etcdctl: simple, fields, json, protobuf or table");
+    pub const HEX: &Setting = &setting("hex", Switch, "false", NO_FILE, "Print byte strings as hex in etcdctl's formats");
+    pub const COLOR: &Setting = &setting("color", Choice("WHEN", values::choices::<ColorChoice>), "auto", OURS, "Colour the output: auto, always or never");
+    pub const FORCE_TTY: &Setting = &setting("force-tty", Switch, "false", OURS_NO_FILE, "Format the output as on a terminal, for watch(1) or a pager\nThe width comes from COLUMNS, or else from the terminal. Colours stay off by default.");
+    pub const DEBUG: &Setting = &setting("debug", Switch, "false", NO_FILE, "Log all calls to stderr, without their data");
+}
+
 /// The settings, grouped by their heading in the help.
 #[rustfmt::skip]
-const SECTIONS: &[(&str, &[Setting])] = &[
-    ("Connection", &[
-        setting("config", Path, "", OURS_NO_FILE, "Config file"),
-        setting("context", Text("NAME"), "", OURS_NO_FILE, "Name of a context in the config file; as a flag, an empty name selects none\nThe current context is the default."),
-        setting("endpoints", Endpoints, "127.0.0.1:2379", ALL, "Endpoints of the cluster, separated by commas"),
-        setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// needs no --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT."),
-        setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records name the endpoints\nOn Windows, the DNS server must be given, too."),
-        setting("discovery-srv-name", Text("NAME"), "", ALL, "Suffix of the service name in the SRV records\nThe lookup is for _etcd-client-NAME._tcp.DOMAIN."),
-        setting("dns-server", Address, "", OURS, "DNS server for the SRV records, instead of the system's"),
-        setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\n=false also checks that the certificates are for the domain."),
-        setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here."),
-        setting("kube-context", Text("NAME"), "", FILE, "Context of kubectl for kube://"),
-        setting("kube-server", Text("SERVER"), "", FILE, "API server of kube-context, recorded by `config set`"),
-        setting("follow-kubectl", Switch, "false", FILE, "Use kubectl's current context for kube://"),
-        setting("etcd-prefix", Text("PREFIX"), "", FILE, "Key prefix of the Kubernetes API server"),
-        setting("encryption-config", Path, "", FILE, "EncryptionConfiguration of the Kubernetes API server"),
-    ]),
-    ("TLS", &[
-        setting("cacert", Path, "", ALL, "Trusted CA certificates (PEM file), instead of the system's\nIt can also be a server's self-signed certificate. Without the flag, SSL_CERT_FILE and SSL_CERT_DIR apply."),
-        setting("cert", Path, "", ALL, "Client certificate (PEM file)\nPut any intermediate certificates after it in the same file."),
-        setting("key", Path, "", ALL, "Private key of the client certificate (PEM file)\nPKCS#1, PKCS#8 or SEC1; RSA with 2048, 3072 or 4096 bits, P-256, P-384, P-521 or Ed25519."),
-        setting("key-passphrase", Secret("PASSPHRASE"), "", VARIABLE, "Passphrase of the key"),
-        setting("key-passphrase-file", Path, "", OURS, "File whose first line is the passphrase of the key\nETCDTOOL_KEY_PASSPHRASE can hold the passphrase itself. Without either, the command prompts."),
-        setting("key-passphrase-command", Command, "", FILE, "Program that prints the passphrase of the key"),
-        setting("key-passphrase-command-timeout", Duration, "1m", FILE, "Timeout for the program that prints the passphrase"),
-        setting("tls-server-name", Text("NAME"), "", OURS, "Host name to verify in the server certificate, if different\nFor a Unix socket, the default is the file name up to a colon."),
-        setting("insecure-transport", Switch, "true", ALL, "Connect without TLS unless an endpoint or TLS flag asks for it"),
-        setting("insecure-skip-tls-verify", Switch, "false", ALL, "Don't verify the server certificate (insecure)"),
-    ]),
-    ("Authentication", &[
-        setting("user", Text("NAME[:PASSWORD]"), "", ALL, "User name, or NAME:PASSWORD; prompts for a missing password"),
-        setting("password", Secret("PASSWORD"), "", NO_FILE, "Password of the user; visible in the process list"),
-        setting("password-file", Path, "", OURS, "File whose first line is the password of the user"),
-        setting("password-stdin", Switch, "false", OURS_NO_FILE, "Read the password of the user from the first line of stdin"),
-        setting("password-command", Command, "", FILE, "Program that prints the password of the user"),
-        setting("password-command-timeout", Duration, "1m", FILE, "Timeout for the program that prints the password"),
-        setting("auth-jwt-token", Secret("TOKEN"), "", NO_FILE, "JSON web token, instead of a user; visible in the process list"),
-        setting("auth-jwt-token-file", Path, "", OURS, "File whose first line is a JSON web token"),
-        setting("token-cache", Switch, "false", OURS, "Reuse the login token for up to an hour\nTokens are stored in files, encrypted with the password."),
-        setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write"),
-    ]),
-    (BACKUPS, &[
-        setting("identity", Path, "", OURS_NO_FILE, "File with the age key that decrypts snapshots\nThe file can contain several keys, and the flag can be repeated."),
-    ]),
-    ("Timeouts and limits", &[
-        setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting"),
-        setting("command-timeout", Duration, "5s", ALL, "Time limit; by default, only time without progress counts"),
-        setting("wait-for-server", Duration, "0s", OURS, "Wait up to DURATION for a server that is starting\nThe command starts as soon as a member answers and has a leader."),
-        setting("retries", Count, "", OURS, "Maximum number of retries; by default, retry until the timeout\nReads are retried, and writes that were certainly not applied."),
-        setting("keepalive-time", Duration, "10s", ALL, "Interval between keepalive pings, at least 10s"),
-        setting("keepalive-timeout", Duration, "6s", ALL, "Timeout for the response to a keepalive ping"),
-        setting("max-request-bytes", Bytes, "", ALL, "Maximum size of a request; the server's own limit applies, too"),
-        setting("max-recv-bytes", Bytes, "2147483647", ALL, "Maximum size of a response"),
-    ]),
-    (OUTPUT, &[
-        setting("output", Choice("FORMAT", values::choices::<OutputChoice>), "auto", OURS, "Output format: auto, table, wide, plain, json, jsonl or yaml\nauto is a table for lists on a terminal, and otherwise plain. wide is a table that hides and cuts nothing. Of the streams, only `watch` has a table. `health` also has metrics, and `kube get` has name."),
-        setting("write-out", Choice("FORMAT", values::choices::<WriteOut>), "", ALL, "Output format of etcdctl: simple, fields, json, protobuf or table"),
-        setting("hex", Switch, "false", NO_FILE, "Print byte strings as hex in etcdctl's formats"),
-        setting("color", Choice("WHEN", values::choices::<ColorChoice>), "auto", OURS, "Colour the output: auto, always or never"),
-        setting("force-tty", Switch, "false", OURS_NO_FILE, "Format the output as on a terminal, for watch(1) or a pager\nThe width comes from COLUMNS, or else from the terminal. Colours stay off by default."),
-        setting("debug", Switch, "false", NO_FILE, "Log all calls to stderr, without their data"),
-    ]),
+const SECTIONS: &[(&str, &[&Setting])] = &[
+    ("Connection", &[CONFIG, CONTEXT, ENDPOINTS, VIA, DISCOVERY_SRV, DISCOVERY_SRV_NAME, DNS_SERVER, INSECURE_DISCOVERY,
+        ENDPOINT_MAP, KUBE_CONTEXT, KUBE_SERVER, FOLLOW_KUBECTL, ETCD_PREFIX, ENCRYPTION_CONFIG]),
+    ("TLS", &[CACERT, CERT, KEY, KEY_PASSPHRASE, KEY_PASSPHRASE_FILE, KEY_PASSPHRASE_COMMAND, KEY_PASSPHRASE_COMMAND_TIMEOUT,
+        TLS_SERVER_NAME, INSECURE_TRANSPORT, INSECURE_SKIP_TLS_VERIFY]),
+    ("Authentication", &[USER, PASSWORD, PASSWORD_FILE, PASSWORD_STDIN, PASSWORD_COMMAND, PASSWORD_COMMAND_TIMEOUT,
+        AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, TOKEN_CACHE, PROTECTED]),
+    (BACKUPS_HEADING, &[IDENTITY]),
+    ("Timeouts and limits", &[DIAL_TIMEOUT, COMMAND_TIMEOUT, WAIT_FOR_SERVER, RETRIES, KEEPALIVE_TIME, KEEPALIVE_TIMEOUT,
+        MAX_REQUEST_BYTES, MAX_RECV_BYTES]),
+    (OUTPUT_HEADING, &[OUTPUT, WRITE_OUT, HEX, COLOR, FORCE_TTY, DEBUG]),
 ];
 
 /// The heading of the output options.
-pub const OUTPUT: &str = "Output";
+pub const OUTPUT_HEADING: &str = "Output";
 
-const BACKUPS: &str = "Backups";
+const BACKUPS_HEADING: &str = "Backups";
+
+/// The settings that together say where the cluster is.
+pub const ADDRESS: [&Setting; 3] = [ENDPOINTS, DISCOVERY_SRV, VIA];
+
+/// The files whose first line is a secret.
+pub const SECRET_FILES: [&Setting; 3] = [PASSWORD_FILE, KEY_PASSPHRASE_FILE, AUTH_JWT_TOKEN_FILE];
 
 /// Short flags.
-const SHORT: &[(&str, char)] = &[("discovery-srv", 'd'), ("output", 'o'), ("write-out", 'w')];
+const SHORT: &[(&Setting, char)] = &[(DISCOVERY_SRV, 'd'), (OUTPUT, 'o'), (WRITE_OUT, 'w')];
 
 /// All settings, in the order of the help.
 pub fn settings() -> impl Iterator<Item = &'static Setting> {
-    SECTIONS.iter().flat_map(|(_, settings)| settings.iter())
+    SECTIONS.iter().flat_map(|(_, settings)| settings.iter().copied())
 }
 
 /// Whether the setting also applies to commands without a cluster.
 pub fn is_local(name: &str) -> bool {
-    let mut sections = SECTIONS.iter().filter(|(heading, _)| [OUTPUT, BACKUPS].contains(heading));
+    let mut sections =
+        SECTIONS.iter().filter(|(it, _)| [OUTPUT_HEADING, BACKUPS_HEADING].contains(it));
     sections.any(|(_, settings)| settings.iter().any(|setting| setting.name == name))
 }
 
+/// Looks up a name that the user has written. Code uses the constants instead.
 pub fn setting_named(name: &str) -> Option<&'static Setting> {
     settings().find(|setting| setting.name == name)
 }
@@ -188,6 +208,12 @@ pub fn flags(is_chosen: impl Fn(&Setting) -> bool) -> Vec<Arg> {
         flags.extend(chosen.map(|it| it.argument().help_heading(*heading).global(true)));
     }
     flags
+}
+
+impl PartialEq for Setting {
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
 }
 
 impl Setting {
@@ -221,12 +247,12 @@ impl Setting {
             .value_parser(clap::value_parser!(OsString))
             .long_help(full.join("\n"))
             .help(summary)
-            .hide(self.name == "debug");
+            .hide(self == DEBUG);
 
         match self.kind {
             // Repeating the flag adds to the list, as in etcdctl.
             Endpoints => argument.action(ArgAction::Append),
-            Path if self.name == "identity" => {
+            Path if self == IDENTITY => {
                 argument.action(ArgAction::Append).value_hint(ValueHint::FilePath)
             }
             Path => argument.value_hint(ValueHint::FilePath),
@@ -234,7 +260,7 @@ impl Setting {
             Choice(_, choices) => {
                 argument.add(ArgValueCandidates::new(move || possible_value_candidates(choices())))
             }
-            _ if self.name == "context" => argument.add(Candidates::Contexts),
+            _ if self == CONTEXT => argument.add(Candidates::Contexts),
             _ => argument,
         }
     }
@@ -256,14 +282,11 @@ impl Setting {
     /// The flag's clap ID. `--key` needs a different one, because several commands have an argument
     /// with the ID `key`.
     pub(super) fn id(&self) -> &'static str {
-        match self.name {
-            "key" => "key-file",
-            name => name,
-        }
+        if self == KEY { "key-file" } else { self.name }
     }
 
     pub fn short(&self) -> Option<char> {
-        let short = SHORT.iter().find(|(name, _)| *name == self.name);
+        let short = SHORT.iter().find(|(setting, _)| *setting == self);
         short.map(|(_, short)| *short)
     }
 
@@ -291,16 +314,14 @@ impl Setting {
     /// The value without its secrets.
     pub fn redacted(&self, value: &str) -> String {
         let hidden = "(hidden)";
-        match (self.name, value.split_once(':')) {
-            ("password" | "key-passphrase" | "auth-jwt-token", _) => hidden.to_owned(),
+        match (self.kind, value.split_once(':')) {
+            (Secret(_), _) => hidden.to_owned(),
             // It may be a password that was meant for another flag.
-            ("password-stdin", _) if boolean::parse(value).is_none() => hidden.to_owned(),
-            ("via", _) if value.contains('@') && Via::parse(value).is_err() => hidden.to_owned(),
-            ("user", Some((name, _))) => format!("{name}:{hidden}"),
-            ("password-file" | "key-passphrase-file" | "auth-jwt-token-file", _) => {
-                shown_password_file(value.as_ref()).into_owned()
-            }
-            _ if matches!(self.kind, Path) => shown_name(value.as_ref()).into_owned(),
+            _ if self == PASSWORD_STDIN && boolean::parse(value).is_none() => hidden.to_owned(),
+            (Tunnel, _) if value.contains('@') && Via::parse(value).is_err() => hidden.to_owned(),
+            (_, Some((name, _))) if self == USER => format!("{name}:{hidden}"),
+            _ if SECRET_FILES.contains(&self) => shown_password_file(value.as_ref()).into_owned(),
+            (Path, _) => shown_name(value.as_ref()).into_owned(),
             _ => value.to_owned(),
         }
     }
@@ -335,7 +356,7 @@ impl Setting {
             Path if value.strip_prefix('~').is_some_and(|rest| !rest.starts_with(is_separator)) => {
                 Err("only ~/ is supported, not another user's home directory".to_owned())
             }
-            Text(_) if self.name == "user" && value.contains(':') => Err(
+            Text(_) if self == USER && value.contains(':') => Err(
                 "passwords cannot be stored in the config file: specify only the user name, and set password-file or password-command"
                     .to_owned(),
             ),

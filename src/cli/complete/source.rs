@@ -18,10 +18,10 @@ use super::cluster::names;
 use super::kube::ObjectLine;
 use super::outage::Outage;
 use crate::cli::words::{GivenFlag, Word, classify, find, takes_value};
-use crate::settings::Settings;
 use crate::settings::config::ConfigFile;
 use crate::settings::context::{Context, Terminals};
 use crate::settings::options::{Candidates, GlobalOptions, not_negative, os_string};
+use crate::settings::{Settings, table};
 
 /// The default timeout for each step: the DNS lookup, connecting and logging in, and each request.
 const TIMEOUT: Duration = Duration::from_millis(300);
@@ -93,7 +93,7 @@ impl UnfinishedLine {
         let settings = Settings::without_context(options, &self.environment, self.mode)?;
         let file = settings.contexts.file.as_deref().map(ConfigFile::read).transpose()?.flatten();
         let found = file.into_iter().flat_map(|file| file.config.contexts).map(|context| {
-            let endpoints = context.text("endpoints");
+            let endpoints = context.text(table::ENDPOINTS);
             CompletionCandidate::new(context.name).help(endpoints.map(Into::into))
         });
         Ok(found.collect())

@@ -19,6 +19,7 @@ use crate::commands::kv::shared::reading;
 use crate::output::Printer;
 use crate::settings::Rank;
 use crate::settings::context::Context;
+use crate::settings::table;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -78,11 +79,8 @@ impl KubeDiffArgs {
             (DiffSource { keys, prefix: Vec::new(), revision: 0 }, reader)
         } else {
             let keys = source.open(Vec::new(), cx).await?;
-            let has_context = cx
-                .settings()
-                .explained
-                .iter()
-                .any(|it| it.setting == "context" && it.origin.rank() == Rank::Flag);
+            let context = cx.settings().explanation(table::CONTEXT);
+            let has_context = context.is_some_and(|it| it.origin.rank() == Rank::Flag);
             let settings = match other {
                 Compared::Context(name) if source.is_file() && !has_context => {
                     Some(of_context(name, cx)?)

@@ -4,6 +4,7 @@
 use etcdtool_client::base::printable;
 
 use crate::settings::context::Context;
+use crate::settings::table;
 
 /// Prints the warning if etcd is behind a tunnel, since the local kubectl may then point at any
 /// cluster. Call it once, after printing kubectl commands. The recorded `kube-context` does not
@@ -12,12 +13,7 @@ pub(in crate::commands) fn warn(cx: &Context) {
     let Some(tunnel) = &cx.settings().connection.tunnel else {
         return;
     };
-    let context = cx
-        .settings()
-        .explained
-        .iter()
-        .find(|it| it.setting == "context")
-        .and_then(|it| it.value.as_ref());
+    let context = cx.settings().explanation(table::CONTEXT).and_then(|it| it.value.as_ref());
     let context = context.map(|name| format!(" (etcdtool's context {name})"));
     let warning = format!(
         "before you run kubectl, check that kubectl's current context selects the cluster whose etcd is behind {}{}",

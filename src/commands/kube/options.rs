@@ -11,7 +11,8 @@ use kube_objects::LabelSelector;
 
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
-use crate::settings::{Explained, Origin, Settings};
+use crate::settings::table;
+use crate::settings::{Origin, Settings};
 
 /// Namespaces and labels, as for kubectl.
 #[derive(Args, Clone, Debug)]
@@ -142,10 +143,8 @@ impl ReaderOptions {
         let current = cx.settings();
         // The current context's prefix belongs to another cluster, so inherit a prefix only from
         // the environment variable.
-        let is_variable = |it: &Explained| {
-            it.setting == "etcd-prefix" && matches!(it.origin, Origin::Variable(_))
-        };
-        let of_variable = if current.explained.iter().any(is_variable) {
+        let prefix = current.explanation(table::ETCD_PREFIX);
+        let of_variable = if prefix.is_some_and(|it| matches!(it.origin, Origin::Variable(_))) {
             current.etcd_prefix.as_ref()
         } else {
             None

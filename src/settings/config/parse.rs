@@ -8,7 +8,7 @@ use etcdtool_client::base::nearest;
 use toml_edit::{Array, Document, InlineTable, Item, TableLike, Value as TomlValue};
 
 use super::{CONTEXTS, CURRENT_CONTEXT};
-use crate::settings::table::{Kind, Setting, setting_named, settings};
+use crate::settings::table::{self, Kind, Setting, setting_named, settings};
 use crate::settings::values::size;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,17 +52,17 @@ impl fmt::Display for Mistake {
 }
 
 impl NamedContext {
-    pub fn get(&self, key: &str) -> Option<&Entry> {
-        self.settings.iter().find(|entry| entry.key == key)
+    pub fn get(&self, key: &Setting) -> Option<&Entry> {
+        self.settings.iter().find(|entry| entry.key == key.name)
     }
 
-    pub fn text(&self, key: &str) -> Option<String> {
+    pub fn text(&self, key: &Setting) -> Option<String> {
         self.get(key).map(Entry::text)
     }
 
     /// Whether each write must be confirmed by typing the context's name.
     pub fn is_protected(&self) -> bool {
-        self.text("protected").as_deref() == Some("true")
+        self.text(table::PROTECTED).as_deref() == Some("true")
     }
 }
 
@@ -150,17 +150,17 @@ fn mistake(line: usize, reason: impl Into<String>) -> Mistake {
 }
 
 /// Settings that are not allowed in a context, each with a hint on what to use instead.
-const INSTEAD: &[(&str, &str)] = &[
+const INSTEAD: &[(&Setting, &str)] = &[
     (
-        "password",
+        table::PASSWORD,
         "passwords cannot be stored in the config file: set password-file or password-command, or type the password when prompted",
     ),
     (
-        "key-passphrase",
+        table::KEY_PASSPHRASE,
         "passphrases cannot be stored in the config file: set key-passphrase-file or key-passphrase-command",
     ),
-    ("auth-jwt-token", "tokens cannot be stored in the config file: set auth-jwt-token-file"),
-    ("password-stdin", "pass --password-stdin on the command line"),
+    (table::AUTH_JWT_TOKEN, "tokens cannot be stored in the config file: set auth-jwt-token-file"),
+    (table::PASSWORD_STDIN, "pass --password-stdin on the command line"),
 ];
 
 /// Looks up a context key by name. The error holds a reason and a hint.
@@ -169,7 +169,7 @@ pub fn key(name: &str) -> Result<&'static Setting, (String, String)> {
     if let Some(key) = keys().find(|key| key.name == name) {
         return Ok(key);
     }
-    if let Some((_, instead)) = INSTEAD.iter().find(|(known, _)| *known == name) {
+    if let Some((_, instead)) = INSTEAD.iter().find(|(known, _)| known.name == name) {
         return Err((format!("'{name}' is not a key of a context"), (*instead).to_owned()));
     }
     // Normalize first, because environment variables and Go programs use underscores or capitals.
@@ -287,34 +287,35 @@ fn to_toml(setting: &Setting, items: &[String]) -> TomlValue {
 }
 
 /// Keys that exclude each other, and keys that need another one.
-const EXCLUSIVE: &[(&str, &str)] = &[
-    ("endpoints", "discovery-srv"),
-    ("password-file", "password-command"),
-    ("key-passphrase-file", "key-passphrase-command"),
-    ("user", "auth-jwt-token-file"),
-    ("output", "write-out"),
+const EXCLUSIVE: &[(&Setting, &Setting)] = &[
+    (table::ENDPOINTS, table::DISCOVERY_SRV),
+    (table::PASSWORD_FILE, table::PASSWORD_COMMAND),
+    (table::KEY_PASSPHRASE_FILE, table::KEY_PASSPHRASE_COMMAND),
+    (table::USER, table::AUTH_JWT_TOKEN_FILE),
+    (table::OUTPUT, table::WRITE_OUT),
 ];
-const NEEDS: &[(&str, &str)] = &[
-    ("password-file", "user"),
-    ("password-command", "user"),
-    ("password-command-timeout", "password-command"),
-    ("cert", "key"),
-    ("key", "cert"),
-    ("key-passphrase-command-timeout", "key-passphrase-command"),
-    ("discovery-srv-name", "discovery-srv"),
+const NEEDS: &[(&Setting, &Setting)] = &[
+    (table::PASSWORD_FILE, table::USER),
+    (table::PASSWORD_COMMAND, table::USER),
+    (table::PASSWORD_COMMAND_TIMEOUT, table::PASSWORD_COMMAND),
+    (table::CERT, table::KEY),
+    (table::KEY, table::CERT),
+    (table::KEY_PASSPHRASE_COMMAND_TIMEOUT, table::KEY_PASSPHRASE_COMMAND),
+    (table::DISCOVERY_SRV_NAME, table::DISCOVERY_SRV),
 ];
 
 fn check_together(entries: &[Entry]) -> Result<(), Mistake> {
-    let get = |key: &str| entries.iter().find(|entry| entry.key == key);
+    let get = |key: &Setting| entries.iter().find(|entry| entry.key == key.name);
     for (one, other) in EXCLUSIVE {
         if let (Some(a), Some(b)) = (get(one), get(other)) {
-            let reason = format!("{one} and {other} in one context: choose one");
+            let reason = format!("{} and {} in one context: choose one", one.name, other.name);
             return Err(mistake(a.line.max(b.line), reason));
         }
     }
     for (one, other) in NEEDS {
         if let (Some(entry), None) = (get(one), get(other)) {
-            let reason = format!("{one} has no effect without {other} in the same context");
+            let reason =
+                format!("{} has no effect without {} in the same context", one.name, other.name);
             return Err(mistake(entry.line, reason));
         }
     }

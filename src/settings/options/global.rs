@@ -9,27 +9,27 @@ use clap::{ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use etcdtool_client::base::{ConnectionFlags, FlagRole};
 
 use super::Candidates;
-use crate::settings::table::{self, Kind, OUTPUT};
+use crate::settings::table::{self, Kind, OUTPUT_HEADING, Setting};
 
 /// The flags that suggested commands repeat. The user is left out, because the next command may
 /// need another one, and `--user` can contain a password.
-const CONNECTION_FLAGS: &[(&str, FlagRole)] = &[
-    ("config", FlagRole::Config),
-    ("context", FlagRole::Cluster),
-    ("endpoints", FlagRole::Endpoints),
-    ("via", FlagRole::Cluster),
-    ("endpoint-map", FlagRole::Cluster),
-    ("discovery-srv", FlagRole::Cluster),
-    ("discovery-srv-name", FlagRole::Cluster),
-    ("dns-server", FlagRole::Cluster),
-    ("insecure-discovery", FlagRole::Cluster),
-    ("cacert", FlagRole::Cluster),
-    ("cert", FlagRole::Credentials),
-    ("key", FlagRole::Credentials),
-    ("key-passphrase-file", FlagRole::Credentials),
-    ("tls-server-name", FlagRole::Cluster),
-    ("insecure-transport", FlagRole::Cluster),
-    ("insecure-skip-tls-verify", FlagRole::Cluster),
+const CONNECTION_FLAGS: &[(&Setting, FlagRole)] = &[
+    (table::CONFIG, FlagRole::Config),
+    (table::CONTEXT, FlagRole::Cluster),
+    (table::ENDPOINTS, FlagRole::Endpoints),
+    (table::VIA, FlagRole::Cluster),
+    (table::ENDPOINT_MAP, FlagRole::Cluster),
+    (table::DISCOVERY_SRV, FlagRole::Cluster),
+    (table::DISCOVERY_SRV_NAME, FlagRole::Cluster),
+    (table::DNS_SERVER, FlagRole::Cluster),
+    (table::INSECURE_DISCOVERY, FlagRole::Cluster),
+    (table::CACERT, FlagRole::Cluster),
+    (table::CERT, FlagRole::Credentials),
+    (table::KEY, FlagRole::Credentials),
+    (table::KEY_PASSPHRASE_FILE, FlagRole::Credentials),
+    (table::TLS_SERVER_NAME, FlagRole::Cluster),
+    (table::INSECURE_TRANSPORT, FlagRole::Cluster),
+    (table::INSECURE_SKIP_TLS_VERIFY, FlagRole::Cluster),
 ];
 
 /// The options that every command takes, as given.
@@ -41,10 +41,10 @@ pub struct GlobalOptions {
     #[arg(long, global = true, value_name = "NAME", help_heading = "Connection", add = Candidates::Contexts)]
     pub confirm_context: Option<String>,
     /// Print only errors on stderr
-    #[arg(short, long, global = true, help_heading = OUTPUT)]
+    #[arg(short, long, global = true, help_heading = OUTPUT_HEADING)]
     pub quiet: bool,
     /// Log connection attempts and retries to stderr; -vv also logs all calls
-    #[arg(short, long, global = true, action = ArgAction::Count, help_heading = OUTPUT)]
+    #[arg(short, long, global = true, action = ArgAction::Count, help_heading = OUTPUT_HEADING)]
     pub verbose: u8,
 }
 
@@ -59,16 +59,16 @@ pub struct GivenSettings {
 }
 
 impl GivenSettings {
-    pub fn get(&self, name: &str) -> Option<&str> {
-        self.values.get(name).map(String::as_str)
+    pub fn get(&self, setting: &Setting) -> Option<&str> {
+        self.values.get(setting.name).map(String::as_str)
     }
 
-    pub fn set(&mut self, name: &'static str, value: impl Into<String>) {
-        self.values.insert(name, value.into());
+    pub fn set(&mut self, setting: &Setting, value: impl Into<String>) {
+        self.values.insert(setting.name, value.into());
     }
 
-    pub fn remove(&mut self, name: &str) {
-        self.values.remove(name);
+    pub fn remove(&mut self, setting: &Setting) {
+        self.values.remove(setting.name);
     }
 
     pub fn identity_files(&self) -> &[PathBuf] {
@@ -86,10 +86,8 @@ impl GivenSettings {
     /// connection and is not the identity, so a command run as another user needs it too.
     pub fn connection_flags(&self, has_login: bool) -> ConnectionFlags {
         let mut flags = ConnectionFlags::default();
-        for &(name, role) in CONNECTION_FLAGS {
-            let (Some(value), Some(setting)) = (self.get(name), table::setting_named(name)) else {
-                continue;
-            };
+        for &(setting, role) in CONNECTION_FLAGS {
+            let Some(value) = self.get(setting) else { continue };
             // Redact the value, because people sometimes pass a secret instead of its file name.
             let value = &setting.redacted(value);
             let role = match role {
@@ -97,8 +95,8 @@ impl GivenSettings {
                 role => role,
             };
             match setting.kind {
-                Kind::Switch => flags.push_switch(role, name, value),
-                _ => flags.push(role, name, value),
+                Kind::Switch => flags.push_switch(role, setting.name, value),
+                _ => flags.push(role, setting.name, value),
             }
         }
         flags
@@ -109,7 +107,7 @@ impl GivenSettings {
 impl fmt::Debug for GivenSettings {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let settings = table::settings();
-        let given = settings.filter_map(|it| Some((it.name, it.redacted(self.get(it.name)?))));
+        let given = settings.filter_map(|it| Some((it.name, it.redacted(self.get(it)?))));
         f.debug_map().entries(given).finish()
     }
 }
@@ -134,11 +132,11 @@ impl FromArgMatches for GivenSettings {
             let Some(values) = values.ok().flatten() else {
                 continue;
             };
-            if setting.name == "identity" {
+            if setting == table::IDENTITY {
                 given.identity_files = values.clone().map(PathBuf::from).collect();
             }
             let values: Vec<_> = values.map(|value| value.to_string_lossy()).collect();
-            given.set(setting.name, values.join(","));
+            given.set(setting, values.join(","));
         }
         Ok(given)
     }

@@ -9,7 +9,7 @@ use super::{file, warn_of_unstored_flags};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, ConfigFile, edit};
 use crate::settings::context::Context;
-use crate::settings::table::{Kind, Setting, setting_named, settings};
+use crate::settings::table::{self, Kind, Setting, settings};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -43,10 +43,10 @@ pub fn run(args: &ImportEnvArgs, cx: &Context, printer: &mut Printer) -> Result<
         found.iter().try_for_each(|(setting, value)| editor.set(name, setting, value))
     })?;
     let has_password = |user: String| user.contains(':');
-    if value(cx, "password").is_some() || value(cx, "user").is_some_and(has_password) {
+    if value(cx, table::PASSWORD).is_some() || value(cx, table::USER).is_some_and(has_password) {
         cx.reporter().status("the password is not stored: etcdtool prompts for it, unless password-file or password-command is set");
     }
-    if value(cx, "auth-jwt-token").is_some() {
+    if value(cx, table::AUTH_JWT_TOKEN).is_some() {
         cx.reporter()
             .status("the token is not stored: save it to a file, and set auth-jwt-token-file");
     }
@@ -71,33 +71,31 @@ pub(super) fn refuse_existing(file: &ConfigFile, name: &str) -> Result<()> {
     )))
 }
 
-fn value(cx: &Context, name: &str) -> Option<String> {
-    let found = cx.environment().get(setting_named(name)?.variable())?;
-    Some(found.value)
+fn value(cx: &Context, setting: &Setting) -> Option<String> {
+    Some(cx.environment().get(setting.variable())?.value)
 }
 
 /// The settings to import from the environment. If two exclude each other, keeps the one that takes
 /// precedence.
 fn found(cx: &Context) -> Result<Vec<(&'static Setting, String)>> {
-    let has = |name: &str| value(cx, name).is_some();
-    let is_outranked = |name: &str| match name {
-        "endpoints" => has("discovery-srv"),
-        "user" => has("auth-jwt-token-file"),
-        "password-file" => has("auth-jwt-token-file") || !has("user"),
-        "write-out" => has("output"),
-        _ => false,
-    };
+    let has = |setting| value(cx, setting).is_some();
+    let outranked = [
+        (table::ENDPOINTS, has(table::DISCOVERY_SRV)),
+        (table::USER, has(table::AUTH_JWT_TOKEN_FILE)),
+        (table::PASSWORD_FILE, has(table::AUTH_JWT_TOKEN_FILE) || !has(table::USER)),
+        (table::WRITE_OUT, has(table::OUTPUT)),
+    ];
 
     let mut found = Vec::new();
     let keys = settings().filter(|it| it.sources.config_file && it.sources.flag);
-    for setting in keys.filter(|setting| !is_outranked(setting.name)) {
-        let Some(value) = value(cx, setting.name) else {
+    for setting in keys.filter(|setting| !outranked.contains(&(setting, true))) {
+        let Some(value) = value(cx, setting) else {
             continue;
         };
-        let value = match (setting.name, setting.kind) {
-            ("user", _) => value.split(':').next().unwrap_or_default().to_owned(),
+        let value = match setting.kind {
+            _ if setting == table::USER => value.split(':').next().unwrap_or_default().to_owned(),
             // Make paths absolute, because the config file is also used from other directories.
-            (_, Kind::Path) => {
+            Kind::Path => {
                 let path = std::path::absolute(&value).map_err(|error| {
                     let message = format!("cannot find the directory of {value}");
                     Error::failed(message).local_cause(error.to_string())

@@ -20,7 +20,7 @@ use crate::commands::kv::diff::of_context;
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
-use crate::settings::table::setting_named;
+use crate::settings::table::{self, Setting};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -68,14 +68,13 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
         return Err(not_one(&found, &args.name, tunnel));
     };
 
-    let mut settings = vec![("endpoints", access.endpoints.clone())];
+    let mut settings = vec![(table::ENDPOINTS, access.endpoints.clone())];
     match tunnel {
         Some(tunnel) => settings.extend(settings_on_host(access, tunnel, cx).await?),
-        None => settings
-            .extend(tls_files(access).map(|(name, path)| (name, path.display().to_string()))),
+        None => settings.extend(tls_files(access).map(|(key, it)| (key, it.display().to_string()))),
     }
     if let Some(prefix) = &access.prefix {
-        settings.push(("etcd-prefix", prefix.clone()));
+        settings.push((table::ETCD_PREFIX, prefix.clone()));
     }
 
     let path = file(cx)?;
@@ -83,9 +82,7 @@ pub async fn run(args: &ImportKubeArgs, cx: &Context, printer: &mut Printer) -> 
     edit(&path, |before, editor| {
         refuse_existing(before, name)?;
         for (key, value) in &settings {
-            if let Some(setting) = setting_named(key) {
-                editor.set(name, setting, value)?;
-            }
+            editor.set(name, key, value)?;
         }
         Ok(())
     })?;
@@ -168,9 +165,10 @@ async fn try_context(name: &str, cx: &Context) -> Result<()> {
     Ok(())
 }
 
-fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static str, &Path)> {
-    let files = [("cacert", &access.cacert), ("cert", &access.cert), ("key", &access.key)];
-    files.into_iter().filter_map(|(name, path)| Some((name, path.as_deref()?)))
+fn tls_files(access: &EtcdAccess) -> impl Iterator<Item = (&'static Setting, &Path)> {
+    let files =
+        [(table::CACERT, &access.cacert), (table::CERT, &access.cert), (table::KEY, &access.key)];
+    files.into_iter().filter_map(|(key, path)| Some((key, path.as_deref()?)))
 }
 
 /// Drops the installations whose CA file cannot be read, unless that would leave none. This is
@@ -195,19 +193,19 @@ async fn settings_on_host(
     access: &EtcdAccess,
     tunnel: &Tunnel,
     cx: &Context,
-) -> Result<Vec<(&'static str, String)>> {
-    let keys = access.encryption_config.as_deref().map(|path| ("encryption-config", path));
+) -> Result<Vec<(&'static Setting, String)>> {
+    let keys = access.encryption_config.as_deref().map(|path| (table::ENCRYPTION_CONFIG, path));
     let files: Vec<_> = tls_files(access).chain(keys).collect();
     let paths: Vec<_> = files.iter().filter_map(|(_, path)| path.to_str()).collect();
-    let mut settings = vec![("via", tunnel.via().to_string())];
-    for ((name, file), path) in files.iter().zip(&paths) {
+    let mut settings = vec![(table::VIA, tunnel.via().to_string())];
+    for ((key, file), path) in files.iter().zip(&paths) {
         if !path.starts_with('/') {
             return Err(Error::usage(format!("the API server uses a relative path for {path}"))
                 .hint("set the files with `config set`, as via:/ABSOLUTE/PATH"));
         }
         match tunnel.read_on_host(path, &paths).await {
-            Ok(_) => settings.push((name, file_on_host(file).display().to_string())),
-            Err(error) if Some((*name, *file)) != keys => return Err(error),
+            Ok(_) => settings.push((key, file_on_host(file).display().to_string())),
+            Err(error) if Some((*key, *file)) != keys => return Err(error),
             // Do not warn about a missing encryption config, because k3s has that file only if
             // encryption is enabled.
             Err(error) if error.kind() == Kind::Usage && !access.is_of_server => {

@@ -6,12 +6,11 @@ use etcdtool_client::base::{Message, Suggestion, message, printable};
 use etcdtool_client::path_on_host;
 
 use crate::settings::config::{ConfigFile, NamedContext, in_home};
-use crate::settings::table::{Kind, Setting};
+use crate::settings::table::{self, Kind, Setting};
 
 /// The warning for a protected context that protects no cluster by its address.
 pub(super) fn unprotected(context: &NamedContext) -> Option<Message> {
-    let has_address =
-        ["endpoints", "discovery-srv", "via"].iter().any(|it| context.get(it).is_some());
+    let has_address = table::ADDRESS.iter().any(|it| context.get(it).is_some());
     if !context.is_protected() || has_address {
         return None;
     }
@@ -30,7 +29,7 @@ pub(super) fn missing_file(
     context: &NamedContext,
     file: &ConfigFile,
 ) -> Option<Message> {
-    let (text, arguments) = context.get(setting.name)?.items.split_first()?;
+    let (text, arguments) = context.get(setting)?.items.split_first()?;
     let is_path = match setting.kind {
         Kind::Path => true,
         // A program without a directory is looked up in PATH.

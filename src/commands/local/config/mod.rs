@@ -20,7 +20,7 @@ use etcdtool_client::{Error, Result};
 use crate::output::Printer;
 use crate::settings::config::ConfigFile;
 use crate::settings::context::Context;
-use crate::settings::table::setting_named;
+use crate::settings::table;
 
 /// Manage contexts: named clusters in a config file
 #[derive(Clone, Debug, Subcommand)]
@@ -93,12 +93,11 @@ fn warn_of_unstored_flags(name: &str, cx: &Context) {
 
 /// Warns if a variable keeps commands from using the `current` context.
 fn warn_of_overriding_variable(current: &str, cx: &Context) {
-    for name in ["context", "endpoints", "discovery-srv", "via"] {
-        let variable = setting_named(name).map(|setting| setting.variable());
-        let Some(found) = variable.and_then(|it| cx.environment().for_other_commands(it)) else {
+    for setting in [table::CONTEXT, table::ENDPOINTS, table::DISCOVERY_SRV, table::VIA] {
+        let Some(found) = cx.environment().for_other_commands(setting.variable()) else {
             continue;
         };
-        if name != "context" || found.value != current {
+        if setting != table::CONTEXT || found.value != current {
             return cx.reporter().warn(&format!(
                 "{} has priority over the current context: unset it, or specify the context with --context",
                 found.name

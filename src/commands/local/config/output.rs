@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::output::{Auto, Cell, FilePath, Lines, Output, Table, Text, table};
 use crate::settings::config::{self, ConfigFile, NamedContext};
+use crate::settings::table::{DISCOVERY_SRV, ENDPOINTS, USER, VIA};
 use crate::settings::{self, Explained, Origin};
 
 /// The output of the commands that change the config file.
@@ -80,10 +81,10 @@ impl From<ConfigFile> for ConfigContextsOutput {
         let contexts = file.config.contexts.iter().map(|context| ContextSummary {
             name: context.name.clone(),
             current: current.as_ref() == Some(&context.name),
-            endpoints: context.text("endpoints"),
-            discovery_srv: context.text("discovery-srv"),
-            via: context.text("via"),
-            user: context.text("user"),
+            endpoints: context.text(ENDPOINTS),
+            discovery_srv: context.text(DISCOVERY_SRV),
+            via: context.text(VIA),
+            user: context.text(USER),
             protected: context.is_protected(),
             line: context.line,
         });

@@ -9,7 +9,7 @@ use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
 use crate::settings::options::Candidates;
-use crate::settings::table::{Setting, setting_named};
+use crate::settings::table::{FOLLOW_KUBECTL, KUBE_CONTEXT, KUBE_SERVER, Setting, VIA};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -45,23 +45,18 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let record = kube_record(name, &settings, cx).await?;
     let mut recorded = Vec::new();
     if let Some((context, server)) = &record {
-        recorded.push(("kube-context", context.as_str()));
-        recorded.push(("kube-server", server.as_str()));
+        recorded.push((KUBE_CONTEXT, context.as_str()));
+        recorded.push((KUBE_SERVER, server.as_str()));
         // Remove follow-kubectl when recording a kubectl context, because the two settings
         // contradict each other.
         if !context.is_empty() {
-            recorded.push(("follow-kubectl", ""));
+            recorded.push((FOLLOW_KUBECTL, ""));
         }
     }
 
     let is_new = edit(&path, |before, draft| {
         draft.context(name)?;
-        for &(key, value) in &recorded {
-            if let Some(setting) = setting_named(key) {
-                draft.set(name, setting, value)?;
-            }
-        }
-        for &(key, value) in &settings {
+        for &(key, value) in recorded.iter().chain(&settings) {
             draft.set(name, key, value)?;
         }
         Ok(before.context(name).is_err())
@@ -110,12 +105,12 @@ async fn kube_record(
     cx: &Context,
 ) -> Result<Option<(String, String)>> {
     let given =
-        |key| settings.iter().rfind(|(setting, _)| setting.name == key).map(|(_, value)| *value);
+        |key| settings.iter().rfind(|(setting, _)| *setting == key).map(|(_, value)| *value);
     let is_kube =
-        given("via").is_some_and(|via| Via::parse(via).is_ok_and(|via| via.names_cluster()));
-    let follows_kubectl = given("follow-kubectl").and_then(boolean::parse) == Some(true);
+        given(VIA).is_some_and(|via| Via::parse(via).is_ok_and(|via| via.names_cluster()));
+    let follows_kubectl = given(FOLLOW_KUBECTL).and_then(boolean::parse) == Some(true);
 
-    let context = match given("kube-context") {
+    let context = match given(KUBE_CONTEXT) {
         Some("") => return Ok(Some(Default::default())),
         Some(context) => context.to_owned(),
         None if is_kube && !follows_kubectl => {
@@ -124,8 +119,8 @@ async fn kube_record(
                 file.context(name)
                     .is_ok_and(|context| context.text(key).is_some_and(|text| text != "false"))
             };
-            let keeps_following = has("follow-kubectl") && given("follow-kubectl").is_none();
-            if has("kube-context") || keeps_following {
+            let keeps_following = has(FOLLOW_KUBECTL) && given(FOLLOW_KUBECTL).is_none();
+            if has(KUBE_CONTEXT) || keeps_following {
                 return Ok(None);
             }
             let Some(context) = current_context().await else {

@@ -16,6 +16,7 @@ use etcdtool_cluster::write_check;
 
 use crate::settings::Origin;
 use crate::settings::context::Context;
+use crate::settings::table;
 
 #[derive(Args, Clone, Debug)]
 pub(super) struct FileOptions {
@@ -42,10 +43,8 @@ impl FileOptions {
     /// Whether to use only the files and no cluster. The files may come from any cluster, so the
     /// default endpoint is not used with them.
     pub(super) fn are_alone(&self, cx: &Context) -> bool {
-        let has_cluster = cx.settings().explained.iter().any(|it| {
-            matches!(it.setting, "endpoints" | "discovery-srv" | "via")
-                && it.origin != Origin::Default
-        });
+        let mut address = table::ADDRESS.iter().filter_map(|it| cx.settings().explanation(it));
+        let has_cluster = address.any(|it| it.origin != Origin::Default);
         !has_cluster && (!self.paths.is_empty() || !self.log.is_empty() || self.data_dir.is_some())
     }
 

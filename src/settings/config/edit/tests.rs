@@ -78,7 +78,7 @@ fn new_file_has_the_settings() {
 fn an_empty_value_removes_the_key_and_inline_tables_stay_so() {
     let before = "contexts = { a = { user = 'u', output = 'json' } }\n";
     let after = written_by(before, "a", &[("output", "")]);
-    assert_eq!(parse(&after).unwrap().contexts[0].get("output"), None);
+    assert_eq!(parse(&after).unwrap().contexts[0].get(crate::settings::table::OUTPUT), None);
     let after = written_by(before, "b", &[("user", "v")]);
     let contexts = parse(&after).unwrap().contexts;
     assert_eq!([&contexts[0].name, &contexts[1].name], ["a", "b"]);

@@ -44,15 +44,15 @@ fn a_whole_file() {
     };
     assert_eq!((prod.name.as_str(), prod.line), ("prod", 5));
     let text = |key| prod.text(key).unwrap();
-    assert_eq!(text("endpoints"), "https://a:2379,https://b:2379");
-    assert_eq!(prod.get("user").unwrap().line, 8);
-    assert_eq!(text("max-recv-bytes"), "1000");
+    assert_eq!(text(table::ENDPOINTS), "https://a:2379,https://b:2379");
+    assert_eq!(prod.get(table::USER).unwrap().line, 8);
+    assert_eq!(text(table::MAX_RECV_BYTES), "1000");
     assert!(prod.is_protected());
-    let command = &prod.get("password-command").unwrap().items;
+    let command = &prod.get(table::PASSWORD_COMMAND).unwrap().items;
     assert_eq!(command, &["pass", "show", "etcd/prod"]);
-    assert_eq!(text("endpoint-map"), "10.0.0.1:2379=127.0.0.1:12379");
+    assert_eq!(text(table::ENDPOINT_MAP), "10.0.0.1:2379=127.0.0.1:12379");
     assert_eq!(other.name, "a b");
-    assert_eq!(other.text("endpoints").unwrap(), "c:1,d:2");
+    assert_eq!(other.text(table::ENDPOINTS).unwrap(), "c:1,d:2");
     assert!(!other.is_protected());
     assert_eq!(parse("").unwrap(), Config::default());
 }

@@ -107,7 +107,7 @@ fn retries_0_disables_retries() {
     let got = got.run().expect(3);
     let cause = format!("cause: timeout at {}: no response within 1s", silent.url());
     assert!(got.stderr_text().contains(&cause), "{got}");
-    assert!(!got.stderr_text().contains("elsewhere"), "{got}");
+    assert!(!got.stderr_text().contains("trying"), "{got}");
     tool(server, ["get", "k", "--retries=-1"]).run().expect(2);
     let put = ["put", "k", "v"];
     let refusing = FakeServer::sending(REFUSED);

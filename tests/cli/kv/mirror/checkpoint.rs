@@ -2,7 +2,7 @@
 
 use super::{cluster, keys, once};
 use crate::support::{
-    Cluster, Running, run, tool, versions, wait_for, write_keys, write_revisions,
+    Cluster, Finished, Running, run, tool, versions, wait_for, write_keys, write_revisions,
 };
 
 #[test]
@@ -59,6 +59,15 @@ fn mirror_deletes_only_keys_that_it_has_written() {
 
 /// The checkpoint can be in the middle of a revision; the keys that were written count as the
 /// mirror's own.
+#[track_caller]
+fn assert_one_deleted_and_none_kept(finished: &Finished, destination: &Cluster) {
+    let url = &destination.endpoints[0];
+    let expected = format!(
+        "mirroring to {url}\nall keys as of revision 3 are copied\ndeleted 1 key that only the destination had\n"
+    );
+    assert_eq!(finished.stderr_text(), expected);
+}
+
 #[test]
 fn mirror_deletes_keys_of_a_revision_that_was_copied_in_part() {
     let (source, destination) = (cluster(), cluster());
@@ -76,7 +85,7 @@ fn mirror_deletes_keys_of_a_revision_that_was_copied_in_part() {
     run(&destination, "del k/b").expect(0);
     run(&source, "del k/a").expect(0);
     let finished = once().expect(0);
-    assert!(!finished.stderr_text().contains("stay"), "{finished}");
+    assert_one_deleted_and_none_kept(&finished, &destination);
     assert_eq!(keys(&source, "k/"), keys(&destination, "k/"));
 }
 
@@ -156,7 +165,7 @@ fn mirror_prune_keeps_other_checkpoints() {
     run(&destination, "put marks/extra 1").expect(0);
     run(&source, "put marks/b 1").expect(0);
     let finished = once(&source, &destination, "--prefix marks/ --prune --yes").expect(0);
-    assert!(!finished.stderr_text().contains("stay"), "{finished}");
+    assert_one_deleted_and_none_kept(&finished, &destination);
     let names = run(&destination, "get marks/ --prefix --keys-only").expect(0);
     assert_eq!(names.stdout_text(), "marks/a\nmarks/b\n");
 }

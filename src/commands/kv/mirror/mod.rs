@@ -224,26 +224,18 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
         return Ok(());
     }
 
-    let Differences { changed, mut extra, lease_changes, .. } = mirror.preview().await?;
+    let Differences { changed, extra, lease_changes, .. } = mirror.preview().await?;
     let overwrites = is_first_start && changed > 1;
     let deletes = prune && extra > 0;
     if overwrites || deletes {
         expiry::report(&lease_changes, cx);
     }
-
-    // Count again after each answer, because other clients may have written during the prompt.
     if overwrites {
         cx.agree(&format!("Overwrite {changed} keys at the destination?"))?;
-        if prune {
-            extra = mirror.count_extra_keys().await?;
-        }
     }
-    let mut agreed = 0;
-    while prune && extra > agreed {
+    if deletes {
         let keys = counted(extra, "key", "keys");
         cx.agree(&format!("Delete {keys} that only the destination has?"))?;
-        agreed = extra;
-        extra = mirror.count_extra_keys().await?;
     }
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! Keys that another client writes while a prompt waits are not lost.
+//! Another client writes while a prompt waits.
 
 use super::Site;
 use crate::support::{Terminal, put};
@@ -20,35 +20,20 @@ fn rename_keeps_a_new_name_that_was_taken_meanwhile() {
 }
 
 #[test]
-fn mirror_asks_again_if_it_would_delete_more() {
-    let site = Site::new("more/", false);
-    let mirror = "mirror DESTINATION --prefix @src/ --dest-prefix @dst/ --once";
-    site.prepare(mirror);
-    let mut terminal = Terminal::start(site.tool(&format!("{mirror} --prune")));
-    terminal.wait_for("Delete 1 key that only the destination has? [y/N] ");
-    site.prepare("put @dst/late v --endpoints DESTINATION");
-    let before = site.keys();
-    terminal.type_line("y");
-    terminal.wait_for("Delete 2 keys that only the destination has? [y/N] ");
-    terminal.type_line("n");
-
-    assert_eq!(terminal.end().1, 5);
-    assert_eq!(site.keys(), before);
-}
-
-#[test]
-fn mirror_asks_about_a_key_that_appeared_during_its_first_prompt() {
-    let site = Site::new("first/", false);
-    site.prepare("del @dst/e --endpoints DESTINATION");
+fn mirror_asks_each_question_once() {
+    let site = Site::new("once/", false);
     let mirror = "mirror DESTINATION --prefix @src/ --dest-prefix @dst/ --once --prune";
     let mut terminal = Terminal::start(site.tool(mirror));
     terminal.wait_for("Overwrite 2 keys at the destination? [y/N] ");
     site.prepare("put @dst/late v --endpoints DESTINATION");
     terminal.type_line("y");
-    terminal.wait_for("Delete 1 key that only the destination has? [y/N] ");
-    terminal.type_line("n");
+    let shown = terminal.wait_for("that only the destination has? [y/N] ");
+    assert!(shown.contains("Delete 1 key "), "{shown}");
+    site.prepare("put @dst/later v --endpoints DESTINATION");
+    terminal.type_line("y");
 
-    assert_eq!(terminal.end().1, 5);
+    assert_eq!(terminal.end().1, 0);
+    assert_eq!(site.run("count @dst/ --prefix --endpoints DESTINATION").stdout_text(), "4\n");
 }
 
 #[test]

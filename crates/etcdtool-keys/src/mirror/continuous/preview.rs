@@ -51,11 +51,6 @@ impl ContinuousMirror {
         Ok(differences)
     }
 
-    /// The number of keys that only the destination has.
-    pub async fn count_extra_keys(&self) -> Result<u64> {
-        Ok(self.compare(Delete::None).await?.extra)
-    }
-
     pub(super) async fn compare(&self, delete: Delete) -> Result<Differences> {
         self.comparison(delete, "comparing").run(None).await
     }

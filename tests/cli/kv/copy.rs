@@ -350,25 +350,6 @@ fn copy_keeps_keys_that_were_written_during_the_prompt() {
 }
 
 #[test]
-fn copy_keeps_keys_that_were_written_during_the_prompt_of_a_protected_context() {
-    let server = SERVERS.newest();
-    run(server, "put guarded/a copied").expect(0);
-    let config = tempfile::NamedTempFile::new().unwrap();
-    let text =
-        format!("[contexts.prod]\nendpoints = ['{}']\nprotected = true\n", server.endpoints[0]);
-    std::fs::write(&config, text).unwrap();
-
-    let copy = tool(server, words("copy guarded/ empty/")).env("ETCDTOOL_CONFIG", config.path());
-    let mut terminal = Terminal::start(copy);
-    terminal.wait_for("Type the name of the context to continue: ");
-    run(server, "put empty/a created").expect(0);
-    terminal.type_line("prod");
-    terminal.wait_for("kept 1 key that another client wrote");
-    assert_eq!(terminal.end().1, 5);
-    assert_eq!(stdout_of(server, "get empty/a --raw"), "created");
-}
-
-#[test]
 fn hint_for_a_denied_write_is_about_the_destination() {
     let (source, destination) = (SERVERS.newest(), Cluster::start(&newest(), 1, &["--auth"]));
     run(source, "put denied/a 1").expect(0);

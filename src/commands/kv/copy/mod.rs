@@ -175,7 +175,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
 }
 
 /// Counts the keys and prints the copy's warnings. Then asks before copying an ambiguous source,
-/// overwriting more than one key, or replacing a Kubernetes object with other data. After any
+/// overwriting more than one key, or replacing a Kubernetes object with other data. After a y/N
 /// prompt, returns the destination's revision from before the count, so that later writes are kept.
 async fn ask(
     args: &CopyArgs,
@@ -197,14 +197,13 @@ async fn ask(
     if selection.is_ambiguous {
         cx.agree(&format!("Copy {} keys?", selection.keys))?;
     }
-    let is_protected = request.destination.needs_confirmation().await;
     request.destination.confirm("copying").await?;
     if is_harmful {
         let keys = counted(counts.changed, "key", "keys");
         cx.agree(&format!("Overwrite {keys}?"))?;
     }
 
-    let has_asked = is_harmful || selection.is_ambiguous || is_protected;
+    let has_asked = is_harmful || selection.is_ambiguous;
     Ok((has_asked && !args.if_absent).then_some(before.revision))
 }
 

@@ -54,21 +54,16 @@ pub(super) async fn confirm(
     let changed = preview.changed;
     let is_harmful = preview.broken_objects.count() > 0 || preview.lease_changes.removed.count > 0;
     let must_ask = asks && (changed > 1 || is_harmful || !stale.is_empty());
-    let connection = cx.endless_connection();
-    if !(must_ask || asks && connection.needs_confirmation().await) {
+    if !must_ask {
         return Ok(None);
     }
-    let first_change = preview.first_changes.first().or(stale.first()).map(KeyDifference::key);
-    let Some(first) = first_change.or(preview.first_keys.first().map(Vec::as_slice)) else {
+    let Some(first) = preview.first_changes.first().or(stale.first()) else {
         return Ok(None);
     };
 
     announce(args, plan, &preview, cx).await;
-    let now = watch::now(&connection.with_command_timeout(), &KeyRange::single(first)).await?;
-    if !must_ask {
-        // Only the prompt of the protected context follows.
-        return Ok(Some(now.revision));
-    }
+    let key = KeyRange::single(first.key());
+    let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
 
     let overwritten = counted(changed, "key", "keys");
     let list = |sign: &[u8], keys: &[KeyDifference], total: usize| {

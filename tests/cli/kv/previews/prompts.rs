@@ -1,7 +1,15 @@
 //! Another client writes while a prompt waits.
 
+use std::fs;
+
 use super::Site;
-use crate::support::{Terminal, put};
+use crate::support::{Cluster, Terminal, newest, put, run, stdout_of, tool, words};
+
+const NAME_PROMPT: &str = "Type the name of the context to continue: ";
+
+fn protected_context(cluster: &Cluster) -> String {
+    format!("[contexts.prod]\nendpoints = ['{}']\nprotected = true\n", cluster.endpoints[0])
+}
 
 #[test]
 fn rename_keeps_a_new_name_that_was_taken_meanwhile() {
@@ -37,21 +45,43 @@ fn mirror_asks_each_question_once() {
 }
 
 #[test]
-fn import_keeps_a_key_that_was_written_during_the_prompt_of_a_protected_context() {
+fn name_of_a_protected_context_adds_no_guard() {
     let site = Site::new("protected/", false);
-    let endpoint = &site.clusters[0].endpoints[0];
-    site.write(
-        "config.toml",
-        &format!("[contexts.prod]\nendpoints = ['{endpoint}']\nprotected = true\n"),
-    );
-    site.write("keys.jsonl", "{\"key\":\"@new\",\"value\":\"imported\"}\n");
-    let mut terminal = Terminal::start(site.tool("import keys.jsonl --config config.toml"));
-    terminal.wait_for("Type the name of the context to continue: ");
-    site.prepare("put @new taken");
+    site.write("config.toml", &protected_context(site.clusters[0]));
+    site.write("keys.jsonl", "{\"key\":\"@new\",\"value\":\"1\"}\n");
+    for line in ["copy @src/a @new --exact", "import keys.jsonl"] {
+        let mut terminal = Terminal::start(site.tool(&format!("{line} --config config.toml")));
+        terminal.wait_for(NAME_PROMPT);
+        site.prepare("put @new taken");
+        terminal.type_line("prod");
+
+        assert_eq!(terminal.end().1, 0, "{line}");
+        assert_eq!(site.run("get @new --raw").stdout_text(), "1");
+        site.prepare("del @new");
+    }
+}
+
+#[test]
+fn import_in_a_protected_context_needs_no_permission_to_read() {
+    let cluster = Cluster::start(&newest(), 1, &["--auth"]);
+    for line in [
+        "role add loader",
+        "role grant-permission loader write app/ --prefix",
+        "user add loader:secret --role loader",
+    ] {
+        run(&cluster, line).expect(0);
+    }
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("config.toml"), protected_context(&cluster)).unwrap();
+    fs::write(folder.path().join("keys.jsonl"), r#"{"key":"app/a","value":"1"}"#).unwrap();
+
+    let line = "import keys.jsonl --config config.toml --user loader:secret";
+    let mut terminal = Terminal::start(tool(&cluster, words(line)).in_folder(folder.path()));
+    terminal.wait_for(NAME_PROMPT);
     terminal.type_line("prod");
 
-    assert_eq!(terminal.end().1, 5);
-    assert_eq!(site.run("get @new --raw").stdout_text(), "taken");
+    assert_eq!(terminal.end().1, 0);
+    assert_eq!(stdout_of(&cluster, "get app/a --raw"), "1");
 }
 
 #[test]

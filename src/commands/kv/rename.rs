@@ -114,7 +114,9 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
 
     let offers_batches = asks && !args.batched && is_too_large(args, &preview, &request).await;
-    if asks {
+    let is_harmless = preview.stats.all() <= 1 && preview.stats.broken_objects.count() == 0;
+    let shows_prompt = offers_batches || asks && !is_harmless;
+    if shows_prompt {
         ask(&preview, offers_batches, cx)?;
     }
 
@@ -126,9 +128,9 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         counts: preview.stats.clone(),
     };
     // After a prompt, keep the keys that another client has written at the new names meanwhile.
-    let confirmed_at = asks.then_some(preview.revision);
+    let confirmed_at = shows_prompt.then_some(preview.revision);
     if !args.batched && !offers_batches {
-        in_one_transaction(args, preview, asks, &request).await?;
+        in_one_transaction(args, preview, shows_prompt, &request).await?;
     } else if !is_dry {
         request.destination.confirm("renaming").await?;
         let (stopper, stop) = watch::channel(false);
@@ -205,11 +207,6 @@ async fn is_too_large(args: &RenameArgs, preview: &RenamePreview, request: &Copy
 
 fn ask(preview: &RenamePreview, offers_batches: bool, cx: &Context) -> Result<()> {
     let all = preview.stats.all();
-    let is_harmless = all <= 1 && preview.stats.broken_objects.count() == 0;
-    if is_harmless && !offers_batches {
-        return Ok(());
-    }
-
     expiry::report(&preview.stats.lease_changes, cx);
     let some = preview.first_keys.iter().map(Vec::as_slice);
     cx.reporter().some_keys(some, usize::try_from(all).unwrap_or(usize::MAX));
@@ -229,7 +226,7 @@ fn ask(preview: &RenamePreview, offers_batches: bool, cx: &Context) -> Result<()
 async fn in_one_transaction(
     args: &RenameArgs,
     preview: RenamePreview,
-    asks: bool,
+    was_confirmed: bool,
     request: &CopyRequest,
 ) -> Result<()> {
     let copies = preview.copies.ok_or_else(|| {
@@ -243,7 +240,7 @@ async fn in_one_transaction(
     // With --overwrite, the transaction does not compare the new names, so that it holds twice as
     // many keys. Read them again, because another client may have written during the prompt.
     let checks_targets = !args.overwrite;
-    if asks && !checks_targets && !are_targets_unchanged(request, &copies).await? {
+    if was_confirmed && !checks_targets && !are_targets_unchanged(request, &copies).await? {
         return Err(changed("nothing was renamed"));
     }
 

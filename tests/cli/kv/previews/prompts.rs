@@ -28,6 +28,20 @@ fn rename_keeps_a_new_name_that_was_taken_meanwhile() {
 }
 
 #[test]
+fn rename_without_a_confirmation_prompt_overwrites_a_later_write() {
+    let site = Site::new("unasked/", false);
+    site.write("config.toml", &protected_context(site.clusters[0]));
+    let rename = "rename @src/a @new --exact --overwrite --batched --config config.toml";
+    let mut terminal = Terminal::start(site.tool(rename));
+    terminal.wait_for(NAME_PROMPT);
+    site.prepare("put @new taken");
+    terminal.type_line("prod");
+
+    assert_eq!(terminal.end().1, 0);
+    assert_eq!(site.run("get @new --raw").stdout_text(), "1");
+}
+
+#[test]
 fn mirror_asks_each_question_once() {
     let site = Site::new("once/", false);
     let mirror = "mirror DESTINATION --prefix @src/ --dest-prefix @dst/ --once --prune";

@@ -18,7 +18,7 @@ use super::copy::output::{CopyOutput, Relocation};
 use super::copy::source::{check_names, select};
 use super::copy::{check_refused, slash};
 use super::shared::stoppable::{report_interruption, run_until_signal};
-use super::shared::{expiry, kubernetes};
+use super::shared::{OVERWRITE_HINT, expiry, kubernetes};
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -144,7 +144,7 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
             if !answer.complete {
                 report_interruption(answer.counts.done(), Some(total), "renamed", cx);
             }
-            check_renamed(&answer.counts)
+            check_renamed(args, &answer.counts)
         };
         return run_until_signal(Box::pin(work), stopper, cx).await;
     }
@@ -173,12 +173,16 @@ async fn one_by_one(
     rename_one_by_one(request, options).await
 }
 
-fn check_renamed(counts: &CopyStats) -> Result<()> {
+fn check_renamed(args: &RenameArgs, counts: &CopyStats) -> Result<()> {
     check_refused(counts)?;
-    match counts.unmet {
-        0 => Ok(()),
-        unmet => Err(changed(&format!("keys that were not renamed: {unmet}"))),
+    if counts.unmet == 0 {
+        return Ok(());
     }
+    let error = changed(&format!("keys that were not renamed: {}", counts.unmet));
+    if args.overwrite && counts.has_kept_later_write {
+        return Err(error.hint(OVERWRITE_HINT));
+    }
+    Err(error)
 }
 
 fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
@@ -241,7 +245,7 @@ async fn in_one_transaction(
     // many keys. Read them again, because another client may have written during the prompt.
     let checks_targets = !args.overwrite;
     if was_confirmed && !checks_targets && !are_targets_unchanged(request, &copies).await? {
-        return Err(changed("nothing was renamed"));
+        return Err(changed("nothing was renamed").hint(OVERWRITE_HINT));
     }
 
     let connection = request.destination.with_command_timeout();

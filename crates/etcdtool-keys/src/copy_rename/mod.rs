@@ -88,6 +88,9 @@ pub struct CopyStats {
     pub refused: u64,
     /// Number of keys that lost their lease.
     pub leases_dropped: u64,
+    /// Whether a key was left alone because it is newer than [`CopyOptions::confirmed_at`].
+    #[serde(skip)]
+    pub has_kept_later_write: bool,
     /// The first error of a refused key.
     #[serde(skip)]
     pub refusal: Option<Box<Error>>,
@@ -280,7 +283,10 @@ async fn write_all(
             match copy.state {
                 TargetState::Equal if !is_rename => stats.equal += 1,
                 TargetState::Different if !is_rename && if_absent => stats.unmet += 1,
-                _ if copy.target_revision > confirmed_at => stats.unmet += 1,
+                _ if copy.target_revision > confirmed_at => {
+                    stats.unmet += 1;
+                    stats.has_kept_later_write = true;
+                }
                 _ if is_dry_run => stats.add_planned(&copy),
                 _ => {
                     let unchanged = is_rename.then(|| copy.is_unchanged());

@@ -19,7 +19,7 @@ use self::output::{CopyOutput, Relocation};
 use self::source::{Selection, check_names, select};
 use super::mirror::{connect, is_same_cluster};
 use super::shared::stoppable::{report_interruption, run_until_signal};
-use super::shared::{expiry, kubernetes};
+use super::shared::{OVERWRITE_HINT, expiry, kubernetes};
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -218,7 +218,7 @@ fn warn(counts: &CopyStats, cx: &Context) {
 fn written_meanwhile(keys: u64) -> Error {
     let keys = counted(keys, "key", "keys");
     let message = format!("kept {keys} that another client wrote after the comparison began");
-    Error::new(Kind::ConditionNotMet, message).hint("run the command again to overwrite all keys")
+    Error::new(Kind::ConditionNotMet, message).hint(OVERWRITE_HINT)
 }
 
 /// The settings of one pass over the keys, as in [`CopyOptions`].

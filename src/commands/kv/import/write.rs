@@ -7,7 +7,7 @@ use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::prune::plan::check_limit;
-use etcdtool_keys::import::{ImportOptions, Importer, UndoLog};
+use etcdtool_keys::import::{ImportOptions, Importer, UndoLog, WriteIf};
 use tokio::sync::watch;
 
 use super::cluster::{check_cluster, cluster_id};
@@ -19,6 +19,7 @@ use super::report::{
 };
 use super::source::{Check, ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
+use crate::commands::kv::shared::OVERWRITE_HINT;
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -69,11 +70,13 @@ async fn write(
     let connection = cx.endless_connection();
     let pruned_prefix = if args.undo.is_none() { plan.prune.clone() } else { None };
     let is_confirmed = plan.confirmed_at.is_some();
+    let is_guarded_by_prompt = is_confirmed && plan.write_if != WriteIf::Unchanged;
     let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
 
     let mut first = Some(first);
     let mut formats = Vec::new();
     let mut is_whole = true;
+    let mut has_kept_later_write = false;
     // The outer error aborts the import. The inner one means that a file is broken; the keys before
     // that point are written.
     let written: Result<Result<()>> = async {
@@ -98,6 +101,7 @@ async fn write(
             }
         }
 
+        has_kept_later_write = is_guarded_by_prompt && importer.stats().conflicts > 0;
         if stale.is_empty() || *stop.borrow() {
             return Ok(Ok(()));
         }
@@ -158,7 +162,12 @@ async fn write(
         return Ok(());
     }
     ended?;
-    check_tally(&tally)
+    match check_tally(&tally) {
+        Err(error) if has_kept_later_write && error.kind() == Kind::ConditionNotMet => {
+            Err(error.hint(OVERWRITE_HINT))
+        }
+        checked => checked,
+    }
 }
 
 pub(in crate::commands::kv) async fn start_undo_log(

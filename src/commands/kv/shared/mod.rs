@@ -13,3 +13,8 @@ pub mod rows;
 pub mod show;
 pub mod stoppable;
 pub mod undo;
+
+/// The hint after keeping a key that was written during a prompt. Running the same command again
+/// would not help if the key is written all the time.
+pub(super) const OVERWRITE_HINT: &str =
+    "--yes skips the prompt, and overwrites keys even if another client keeps writing them";

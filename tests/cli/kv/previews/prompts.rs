@@ -28,6 +28,32 @@ fn rename_keeps_a_new_name_that_was_taken_meanwhile() {
 }
 
 #[test]
+fn hint_names_yes_only_if_the_guard_of_the_prompt_has_kept_a_key() {
+    for (prefix, line, written, names_yes) in [
+        ("hint1/", "copy @src/ @dst/", "dst/b", true),
+        ("hint2/", "rename @src/ @dst/ --overwrite", "dst/b", true),
+        ("hint3/", "rename @src/ @dst/ --overwrite --batched", "dst/b", true),
+        ("hint4/", "import keys.jsonl", "dst/b", true),
+        ("hint5/", "rename @src/ @dst/ --overwrite", "src/a", false),
+        ("hint6/", "rename @src/ @new/ --batched", "new/a", false),
+        ("hint7/", "import keys.jsonl --if-unchanged", "dst/b", false),
+    ] {
+        let site = Site::new(prefix, false);
+        let exported = site.run("export - --prefix @dst/").expect(0);
+        let changed = exported.stdout_text().lines().filter(|line| line.contains("\"old\""));
+        let changed: Vec<_> = changed.map(|line| line.replace("\"old\"", "\"new\"")).collect();
+        site.write("keys.jsonl", &changed.join("\n"));
+        let mut terminal = Terminal::start(site.tool(line));
+        terminal.wait_for("[y/N] ");
+        site.prepare(&format!("put @{written} taken"));
+        terminal.type_line("y");
+
+        let (shown, code) = terminal.end();
+        assert_eq!((code, shown.contains("--yes")), (5, names_yes), "{line}: {shown}");
+    }
+}
+
+#[test]
 fn rename_without_a_confirmation_prompt_overwrites_a_later_write() {
     let site = Site::new("unasked/", false);
     site.write("config.toml", &protected_context(site.clusters[0]));

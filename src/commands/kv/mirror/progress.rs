@@ -87,7 +87,7 @@ pub(crate) async fn show_until_end<T>(
     }
     if stats.get().is_lower_bound {
         let keys = counted(stats.get().puts + stats.get().deletes, "key", "keys");
-        reporter.status(&format!(
+        reporter.warn(&format!(
             "at least {keys}: more may have been written by a request that failed or got no response"
         ));
     }

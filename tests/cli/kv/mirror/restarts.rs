@@ -275,10 +275,10 @@ fn mirror_count_is_a_minimum_after_a_lost_response() {
             }
         });
         let at = proxy.endpoint();
-        let line = ["mirror", "--once", "--prefix=k/", flag, &at];
+        let line = ["mirror", "--once", "--prefix=k/", "-o", "json", flag, &at];
         let mirror = tool(&source, line).run().expect(0);
-        let stderr = mirror.stderr_text();
-        assert!(stderr.contains("\nat least 0 keys: more may have been written"), "{mirror}");
+        let warning = r#"{"warning":"at least 0 keys: more may have been written"#;
+        assert!(mirror.stderr_text().contains(warning), "{mirror}");
         assert_eq!(keys(&source, "k/"), keys(&destination, "k/"));
     }
 }

@@ -3,6 +3,7 @@
 mod backups;
 mod damaged_member;
 mod deleting;
+mod failed_lookup;
 mod late_write;
 mod root_role;
 mod shrinking;

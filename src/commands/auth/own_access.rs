@@ -22,14 +22,19 @@ pub(super) async fn warn_of_lockout(user: &str, cx: &Context) {
         return;
     }
 
-    // Ignore an error, because the change will fail in the same way and report it.
-    if let Some(reason) = caller(cx).lockout_reason(user)
-        && is_administrator(user, cx).await.unwrap_or(false)
-    {
-        let user = printable(user.as_bytes());
-        cx.reporter().warn_always(&format!(
-            "{user} loses the root role, and {reason}: only another user with that role can give it back"
-        ));
+    let Some(reason) = caller(cx).lockout_reason(user) else {
+        return;
+    };
+
+    let name = printable(user.as_bytes());
+    match is_administrator(user, cx).await {
+        Ok(true) => cx.reporter().warn_always(&format!(
+            "{name} loses the root role, and {reason}: only another user with that role can give it back"
+        )),
+        Ok(false) => {}
+        Err(error) => {
+            cx.reporter().warn_of_failed_check(&format!("{name} loses the root role"), &error);
+        }
     }
 }
 

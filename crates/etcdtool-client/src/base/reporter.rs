@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use indicatif::WeakProgressBar;
 use terminal_size::{Width, terminal_size_of};
 
+use super::error::{Error, Kind};
 use super::message::Render;
 use super::printable::without_controls;
 use super::wrap::Rendered;
@@ -188,6 +189,15 @@ impl Reporter {
     pub fn warn_always_once(&self, message: &(impl Render + ?Sized)) {
         if self.keep_if_new(&message.rendered(&self.connection_flags)) {
             self.print_warning(message);
+        }
+    }
+
+    /// Warns once that the lookup for another warning has failed, so that its absence proves
+    /// nothing. A denial or "not found" counts as the answer "no".
+    pub fn warn_of_failed_check(&self, whether: &str, error: &Error) {
+        if !matches!(error.kind(), Kind::Refused | Kind::NotFound) {
+            let reason = error.reason();
+            self.warn_always_once(&format!("could not check whether {whether}: {reason}"));
         }
     }
 

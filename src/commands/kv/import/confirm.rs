@@ -45,7 +45,7 @@ pub(super) async fn confirm(
         }
         return Ok(None);
     }
-    if !asks && !may_break_objects(inspected, cx).await? {
+    if !asks && !may_break_objects(inspected, cx).await {
         return Ok(None);
     }
 
@@ -85,13 +85,17 @@ pub(super) async fn confirm(
 }
 
 /// Whether the import writes non-Kubernetes data into a folder that holds Kubernetes objects.
-async fn may_break_objects(inspected: &[Inspected], cx: &Context) -> Result<bool> {
+async fn may_break_objects(inspected: &[Inspected], cx: &Context) -> bool {
     let folders: BTreeSet<_> = inspected.iter().flat_map(|file| &file.suspicious_folders).collect();
     for folder in folders {
-        // Assume that there are no objects if the read fails, for example without permission.
-        if has_objects(&cx.endless_connection(), folder).await.unwrap_or(false) {
-            return Ok(true);
+        match has_objects(&cx.endless_connection(), folder).await {
+            Ok(true) => return true,
+            Ok(false) => {}
+            Err(error) => {
+                let whether = "the import replaces Kubernetes objects with other data";
+                cx.reporter().warn_of_failed_check(whether, &error);
+            }
         }
     }
-    Ok(false)
+    false
 }

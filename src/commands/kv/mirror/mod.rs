@@ -171,8 +171,10 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
 
     if args.guard.dry_run {
         printer.check::<Differences>()?;
-        // Ignore a failure, because the comparison can work without this check.
-        let _ = mirror.warn_of_reverse_mirror().await;
+        // Only warn after a failure, because the comparison can work without this check.
+        if let Err(error) = mirror.warn_of_reverse_mirror().await {
+            cx.reporter().warn_of_failed_check("a mirror runs in the opposite direction", &error);
+        }
         let differences = mirror.preview().await?;
         expiry::report(&differences.lease_changes, cx);
         printer.print(&differences)?;

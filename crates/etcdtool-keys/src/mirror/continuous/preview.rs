@@ -62,9 +62,13 @@ impl ContinuousMirror {
             return without_checkpoint;
         };
 
-        // Ignore a failure, because the comparison can work without this check.
+        // Only warn after a failure, because the comparison can work without this check.
         let check = async { self.is_source_restored(saved, &self.source_position().await?).await };
-        if !check.await.unwrap_or(false) {
+        let checked = check.await;
+        if let Err(error) = &checked {
+            self.reporter.warn_of_failed_check("the source was restored from a snapshot", error);
+        }
+        if !checked.unwrap_or(false) {
             if saved.revision > 0 && !self.options.once && !self.options.prune {
                 self.reporter.status(&format!(
                     "note: the mirror would copy only the source's changes since revision {}; --once repairs all differences",

@@ -62,6 +62,11 @@ pub(crate) fn main() {
     let ours = cell(1, &|cluster| tool(cluster, words(&each)));
     let real = cell(1, &|cluster| etcdctl(&cluster.version, cluster, ["txn"]).stdin(txn.clone()));
     println!("{:<24}{:>10}{ours:>10}{real:>10}", "get --each of 30 keys", 1);
+
+    let txn = "\nput a 1\nput b 2\n\n\n";
+    let ours = cell(1, &|cluster| tool(cluster, ["txn"]).stdin(txn));
+    let real = cell(1, &|cluster| etcdctl(&cluster.version, cluster, ["txn"]).stdin(txn));
+    println!("{:<24}{:>10}{ours:>10}{real:>10}", "txn with two puts", 1);
 }
 
 /// The additional time over a distant link, in round trips.

@@ -7,9 +7,10 @@ static SERVERS: Servers = Servers::new();
 
 /// Runs the command through a proxy that loses the response to its write.
 fn lose_response(server: &Cluster, line: &str, stdin: &str, fate: Action) -> Finished {
-    // A deletion of a range reads the revision first, and a compaction checks that the server is
-    // not kine.
-    let reads_first = line.ends_with("--prefix") || line.starts_with("compaction");
+    // A deletion of a range reads the revision first, and a compaction or a transaction with a put
+    // checks that the server is not kine.
+    let reads_first =
+        line.ends_with("--prefix") || line.starts_with("compaction") || stdin.contains("put");
     let number = if reads_first { 2 } else { 1 };
     let url = Proxy::on_complete_request(&server.endpoints[0], number, fate).url();
     let program = tool(server, words(line).chain(["--endpoints", &url]));

@@ -1,7 +1,9 @@
 //! Conditional writes have etcd's result, or are not sent.
 
-use super::each;
-use crate::support::{Cluster, newest, put, run, successful_calls};
+use super::{Kine, each};
+use crate::support::{
+    Cluster, newest, offline_etcdctl, put, run, successful_calls, txn_from_stdin, words,
+};
 
 #[test]
 #[ignore = "full: kine"]
@@ -20,7 +22,10 @@ fn transaction_that_kine_would_misread_is_not_sent() {
             format!("{unchanged}\n\ndel /k/b\n\nget /k/a\n\n"),
             format!("{unchanged}\n\ndel /k/a --prefix\n\nget /k/a\n\n"),
             "mod(\"/k/a\") = \"0\"\n\nput /k/c new\n\n\n".to_owned(),
-            "\nget /k/ --prefix\ndel /k/ --prefix\n\n\n".to_owned(),
+            "mod(\"/k/a\") = \"0\"\n\ndel /k/b\n\n\n".to_owned(),
+            format!("{unchanged}\n\nput /k/b new\n\n\n"),
+            format!("{unchanged}\n\nput /k/a --ignore-value\n\n\n"),
+            format!("{unchanged}\n\ndel /k/ --prefix\n\n\n"),
         ] {
             runs.push(kine.tool("txn").stdin(txn).run());
         }
@@ -35,6 +40,119 @@ fn transaction_that_kine_would_misread_is_not_sent() {
         }
         assert_eq!(kine.stdout("get /k/ --prefix -o jsonl"), before);
     });
+}
+
+#[test]
+#[ignore = "full: kine"]
+fn transaction_of_an_unknown_shape_is_refused() {
+    each(|kine| {
+        kine.put("/k/a", "old");
+        kine.put("/k/b", "old");
+        let before = kine.stdout("get /k/ --prefix -o jsonl");
+
+        for txn in [
+            "\ndel /k/a\n\n\n",
+            "\ndel /k/a\ndel /k/b\n\n\n",
+            "\nget /k/ --prefix\ndel /k/ --prefix\n\n\n",
+            "mod(\"/k/a\") = \"1\"\n\nput /k/a new\n\nput /k/b new\n\n",
+            "mod(\"/k/a\") = \"1\"\n\ndel /k/a\n\nget /k/a\nget /k/b\n\n",
+        ] {
+            let refused = kine.tool("txn").stdin(txn).run().expect(1);
+            assert!(refused.stderr_text().contains("the server is kine"), "{refused}");
+        }
+        assert_eq!(kine.stdout("get /k/ --prefix -o jsonl"), before);
+    });
+}
+
+#[test]
+#[ignore = "full: kine"]
+fn kine_itself_refuses_the_transactions_that_are_sent_unchecked() {
+    each(|kine| {
+        let revision = kine.put("/k/a", "old");
+        let before = kine.stdout("get /k/ --prefix -o jsonl");
+
+        for conditions in [
+            "create(\"/k/a\") = \"0\"",
+            "version(\"/k/a\") = \"0\"",
+            "value(\"/k/a\") = \"old\"",
+            &format!("mod(\"/k/a\") = \"{revision}\"\nvalue(\"/k/a\") = \"old\""),
+        ] {
+            for write in ["put /k/a new", "del /k/a"] {
+                // The drop-in sends every transaction as it is.
+                let line = format!("txn --endpoints {}", kine.endpoint);
+                let txn = format!("{conditions}\n\n{write}\n\nget /k/a\n\n");
+                let refused = offline_etcdctl(&newest(), words(&line)).stdin(txn).run();
+                assert!(refused.stderr_text().contains("unsupported operations"), "{refused}");
+            }
+        }
+        for line in [
+            "put /k/b new --if-absent",
+            "put /k/a new --if-value old",
+            "del /k/a --if-value old",
+            "put /k/a new --fence /lock/1",
+            "del /k/a --fence /lock/1",
+            &format!("put /k/a new --fence /lock/1 --if-mod-rev {revision}"),
+        ] {
+            let refused = kine.run(line).expect(1);
+            assert!(refused.stderr_text().contains("the server is kine"), "{refused}");
+        }
+        assert_eq!(kine.stdout("get /k/ --prefix -o jsonl"), before);
+    });
+}
+
+#[test]
+#[ignore = "full: kine"]
+fn transaction_without_an_else_branch_has_the_result_of_etcd() {
+    let kine = Kine::start("0.17");
+    let txn = |revision: i64, write: &str, code| {
+        let txn = format!("mod(\"/k/a\") = \"{revision}\"\n\n{write}\n\n\n");
+        let ended = kine.tool("txn -o json").stdin(txn).run().expect(code);
+        ended.json()["responses"].as_array().map_or(0, Vec::len)
+    };
+    let read = || kine.run("get /k/a -o json").json()["kvs"][0].clone();
+    kine.run("put /k/a old --ttl 600").expect(0);
+    let (first, lease) = (kine.mod_revision("/k/a"), read()["lease"].clone());
+
+    assert_eq!(txn(first, "put /k/a new --ignore-lease", 0), 1);
+    assert_eq!((&read()["value"], &read()["lease"]), (&"new".into(), &lease));
+    assert_eq!(txn(first, "put /k/a newer --ignore-lease", 5), 0);
+    assert_eq!(txn(first, "del /k/a", 5), 0);
+    assert_eq!(txn(kine.mod_revision("/k/a"), "del /k/a --prev-kv", 0), 1);
+    assert_eq!(kine.stdout("get /k/a"), "");
+}
+
+#[test]
+#[ignore = "full: kine"]
+fn revert_and_undo_restore_a_key_on_the_newer_kine() {
+    let kine = Kine::start("0.17");
+    let run = |line: &str| kine.tool(line).in_folder(kine.folder.path()).run().expect(0);
+    let first = kine.put("/k/a", "old");
+    kine.put("/k/a", "new");
+    run(&format!("revert /k/a --rev {first}"));
+    assert_eq!(kine.stdout("get /k/a --raw"), "old");
+
+    for key in ["/k/a", "/k/created"] {
+        let record = format!(r#"{{"key":"{key}","value":"imported"}}"#);
+        std::fs::write(kine.folder.path().join("keys.jsonl"), record).unwrap();
+        run("import keys.jsonl --undo undo.jsonl");
+        assert_eq!(kine.stdout(&format!("get {key} --raw")), "imported");
+        run("import undo.jsonl");
+        assert_eq!(kine.stdout("get /k/ --prefix"), "/k/a\nold\n");
+        std::fs::remove_file(kine.folder.path().join("undo.jsonl")).unwrap();
+    }
+}
+
+#[test]
+#[ignore = "full: kine"]
+fn mirror_writes_no_value_into_its_checkpoint() {
+    let (etcd, kine) = (Cluster::start(&newest(), 1, &[]), Kine::start("0.17"));
+    put(&etcd, "/k/a", "mirrored");
+
+    let refused = run(&etcd, &format!("mirror {} --prefix /k/ --once", kine.endpoint)).expect(1);
+
+    assert!(refused.stderr_text().contains("the server is kine"), "{refused}");
+    let checkpoints = kine.stdout("get __etcdtool/ --prefix --print-value-only");
+    assert!(checkpoints.starts_with('{'), "{checkpoints}");
 }
 
 #[test]
@@ -98,6 +216,14 @@ fn etcd_is_not_asked_whether_it_is_kine_for_edit_and_del() {
     run(&etcd, "del missing --if-mod-rev 2").expect(5);
     let revision = put(&etcd, "a", "new");
     run(&etcd, &format!("del a --if-mod-rev {revision}")).expect(0);
-
+    run(&etcd, "put a one --if-absent").expect(0);
+    run(&etcd, "put a two --if-value one").expect(0);
+    run(&etcd, "put a three --if-value two --if-mod-rev 1").expect(5);
+    run(&etcd, "put a three --fence lock/1").expect(5);
+    run(&etcd, "del a --if-value two").expect(0);
+    txn_from_stdin(&etcd, "\nget a\n\n\n").expect(0);
     assert_eq!(lists(), before);
+
+    txn_from_stdin(&etcd, "\nput a 1\nput b 2\n\n\n").expect(0);
+    assert_eq!(lists(), before + 1);
 }

@@ -2,8 +2,8 @@
 //!
 //! kine silently gives wrong answers to some reads and writes. This module emulates them with
 //! requests that kine supports, so commands need no special cases. The check for kine runs after a
-//! response without a cluster ID, after an unsupported call, and before the few writes that kine
-//! would get wrong. So etcd rarely gets an extra call.
+//! response without a cluster ID, after an unsupported call, and before a write that kine
+//! may get wrong. So etcd rarely gets an extra call.
 
 mod bounds;
 mod listing;

@@ -1,5 +1,6 @@
 //! Transactions on kine. It recognises the API server's requests by their shape, and ignores
-//! most of their keys and options.
+//! most of their keys and options. Newer versions accept more shapes, so a transaction that writes
+//! is sent only if its shape is known to be safe.
 
 use etcd_client::CompareOp;
 use etcd_client::proto::{
@@ -21,12 +22,13 @@ use crate::rpc::{self, Rpc};
 
 /// The only key whose version kine compares.
 const COMPACTION_KEY: &[u8] = b"compact_rev_key";
-const OTHER_KEY: &str = "ignore all but one of the keys in the transaction";
 
 /// How kine's result of a transaction differs from etcd's.
 enum Difference {
     /// kine has the same result, or refuses the transaction itself.
     None,
+    /// kine may refuse the transaction or misread it, depending on its version.
+    Unknown,
     /// kine would do something else, which the text describes.
     Effect(&'static str),
     /// kine would remove the lease despite `ignore_lease`, so the put has to name the lease.
@@ -41,6 +43,8 @@ struct Change {
     revision: i64,
     is_deletion: bool,
     prev_kv: bool,
+    /// Whether the transaction gets the key if the condition fails.
+    has_get: bool,
 }
 
 impl Connection {
@@ -57,11 +61,17 @@ impl Connection {
             Difference::Effect(effect) if self.connects_to_kine(rpc).await? => {
                 return Err(self.refusal(rpc, effect));
             }
+            Difference::Unknown if self.connects_to_kine(rpc).await? => {
+                return Err(self.missing(rpc));
+            }
             Difference::Lease(change) if self.connects_to_kine(rpc).await? => {
                 let response = self.put_with_current_lease(rpc, txn, &change).await?;
                 return Ok(response_of(&response.encode_to_vec()));
             }
-            Difference::None | Difference::Effect(_) | Difference::Lease(_) => return send.await,
+            Difference::None
+            | Difference::Unknown
+            | Difference::Effect(_)
+            | Difference::Lease(_) => return send.await,
             Difference::Response(change) => change,
         };
 
@@ -101,7 +111,7 @@ impl Connection {
         let mut read = self.page(&key, key.key(), 0, 0, false).await?;
         read.kvs.retain(|kv| kv.key == change.key);
         let Some(current) = read.kvs.pop_if(|kv| kv.mod_revision == change.revision) else {
-            return Ok(failed_condition(read));
+            return Ok(failed_condition(change, read));
         };
 
         for operation in &mut txn.success {
@@ -129,7 +139,8 @@ impl Connection {
         let header = response.header;
         let previous = self.key_before(change, header.map_or(0, |it| it.revision)).await?;
         if change.is_deletion && previous.is_none() {
-            return Ok(failed_condition(PbRangeResponse { header, ..PbRangeResponse::default() }));
+            let read = PbRangeResponse { header, ..PbRangeResponse::default() };
+            return Ok(failed_condition(change, read));
         }
 
         let previous = previous.filter(|_| change.prev_kv);
@@ -160,47 +171,62 @@ impl Connection {
     }
 }
 
-/// The response to a transaction whose condition failed, with the result of its get.
-fn failed_condition(read: PbRangeResponse) -> PbTxnResponse {
-    let header = read.header;
-    let read = PbResponseOp { response: Some(PbTxnOpResponse::ResponseRange(read)) };
-    PbTxnResponse { header, succeeded: false, responses: vec![read] }
+/// The response to a transaction whose condition failed, with the result of its get if it has one.
+fn failed_condition(change: &Change, read: PbRangeResponse) -> PbTxnResponse {
+    let mut response = PbTxnResponse { header: read.header, ..PbTxnResponse::default() };
+    if change.has_get {
+        let read = PbTxnOpResponse::ResponseRange(read);
+        response.responses.push(PbResponseOp { response: Some(read) });
+    }
+    response
 }
 
 fn difference(txn: &PbTxnRequest) -> Difference {
-    use PbTxnOpRequest::{RequestDeleteRange, RequestRange};
+    use PbTxnOpRequest::RequestRange;
 
     let success: Vec<_> = txn.success.iter().filter_map(|it| it.request.as_ref()).collect();
     let failure: Vec<_> = txn.failure.iter().filter_map(|it| it.request.as_ref()).collect();
+    let only_reads = success.iter().chain(&failure).all(|it| matches!(it, RequestRange(_)));
+    // kine refuses the condition of `--fence`, so etcd need not be asked first whether it is kine.
+    let is_fenced =
+        txn.compare.iter().any(|it| matches!(it.target_union, Some(PbTargetUnion::Lease(_))));
+    if only_reads || is_fenced {
+        return Difference::None;
+    }
+
     match (&txn.compare[..], &success[..], &failure[..]) {
-        ([], [RequestRange(_), RequestDeleteRange(_)], []) => {
-            Difference::Effect("skip the get, and delete at most one key")
+        (compares, [write], [get @ RequestRange(_)]) if kine_refuses(compares, write, get) => {
+            Difference::None
         }
-        ([compare], [write], []) => difference_of_creation(compare, write),
-        ([compare], [write], [read]) => difference_of_change(compare, write, read),
-        _ => Difference::None,
+        ([compare], [write], [get @ RequestRange(_)]) => {
+            difference_of_change(compare, write, Some(get))
+        }
+        ([compare], [write], []) => difference_of_change(compare, write, None),
+        _ => Difference::Unknown,
     }
 }
 
-fn difference_of_creation(compare: &PbCompare, write: &PbTxnOpRequest) -> Difference {
-    match write {
-        PbTxnOpRequest::RequestPut(put)
-            if required_revision(compare) == Some(0) && !is_only_on(compare, &put.key) =>
-        {
-            Difference::Effect(OTHER_KEY)
-        }
-        _ => Difference::None,
-    }
+/// Whether the transaction is on a single key, and compares more than its mod revision, as with
+/// `--if-absent` and `--if-value`. Sending it unchecked saves a round trip on etcd.
+fn kine_refuses(compares: &[PbCompare], write: &PbTxnOpRequest, get: &PbTxnOpRequest) -> bool {
+    let key = match write {
+        PbTxnOpRequest::RequestPut(put) => &put.key,
+        PbTxnOpRequest::RequestDeleteRange(delete) if delete.range_end.is_empty() => &delete.key,
+        _ => return false,
+    };
+    let is_on_one_key = compares.iter().all(|it| is_only_on(it, key)) && gets_only(get, key);
+    let compares_only_mod_revision =
+        compares.iter().all(|it| matches!(it.target_union, Some(PbTargetUnion::ModRevision(_))));
+    is_on_one_key && !compares_only_mod_revision && key != COMPACTION_KEY
 }
 
 fn difference_of_change(
     compare: &PbCompare,
     write: &PbTxnOpRequest,
-    read: &PbTxnOpRequest,
+    get: Option<&PbTxnOpRequest>,
 ) -> Difference {
-    let (Some(revision), PbTxnOpRequest::RequestRange(get)) = (required_revision(compare), read)
-    else {
-        return Difference::None;
+    let Some(revision) = required_revision(compare) else {
+        return Difference::Unknown;
     };
     let (key, is_deletion, prev_kv) = match write {
         PbTxnOpRequest::RequestPut(put) if put.ignore_value => {
@@ -219,24 +245,20 @@ fn difference_of_change(
             return Difference::Effect("ignore a condition on revision 0");
         }
         PbTxnOpRequest::RequestDeleteRange(delete) => (&delete.key, true, delete.prev_kv),
-        PbTxnOpRequest::RequestRange(_) | PbTxnOpRequest::RequestTxn(_) => return Difference::None,
+        PbTxnOpRequest::RequestRange(_) | PbTxnOpRequest::RequestTxn(_) => {
+            return Difference::Unknown;
+        }
     };
 
-    if !is_only_on(compare, key) || get.key != *key || !get.range_end.is_empty() {
-        return Difference::Effect(OTHER_KEY);
+    if !is_only_on(compare, key) || get.is_some_and(|get| !gets_only(get, key)) {
+        return Difference::Effect("ignore all but one of the keys in the transaction");
     }
-    let revisions = [
-        get.revision,
-        get.min_mod_revision,
-        get.max_mod_revision,
-        get.min_create_revision,
-        get.max_create_revision,
-    ];
-    if get.count_only || revisions.iter().any(|it| *it != 0) {
+    if get.is_some_and(has_options) {
         return Difference::Effect("ignore the options of the get");
     }
 
-    let change = Change { key: key.clone(), revision, is_deletion, prev_kv };
+    let change =
+        Change { key: key.clone(), revision, is_deletion, prev_kv, has_get: get.is_some() };
     if matches!(write, PbTxnOpRequest::RequestPut(put) if put.ignore_lease) {
         return Difference::Lease(change);
     }
@@ -260,4 +282,22 @@ fn required_revision(compare: &PbCompare) -> Option<i64> {
 
 fn is_only_on(compare: &PbCompare, key: &[u8]) -> bool {
     compare.key == key && compare.range_end.is_empty()
+}
+
+fn gets_only(read: &PbTxnOpRequest, key: &[u8]) -> bool {
+    matches!(read, PbTxnOpRequest::RequestRange(get) if get.key == key && get.range_end.is_empty())
+}
+
+fn has_options(read: &PbTxnOpRequest) -> bool {
+    let PbTxnOpRequest::RequestRange(get) = read else {
+        return false;
+    };
+    let revisions = [
+        get.revision,
+        get.min_mod_revision,
+        get.max_mod_revision,
+        get.min_create_revision,
+        get.max_create_revision,
+    ];
+    get.count_only || revisions.iter().any(|it| *it != 0)
 }

@@ -1,5 +1,5 @@
-//! A gRPC proxy that lets a function decide what happens to each call. It does not support calls
-//! with a stream of requests, such as watches.
+//! A gRPC proxy that lets a function decide what happens to each call. Of a watch, it forwards only
+//! the first request. It does not support other calls with a stream of requests.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -27,6 +27,9 @@ impl Call {
         let mut message = Vec::new();
         while let Some(chunk) = body.data().await {
             message.extend_from_slice(&chunk?);
+            if head.uri.path().ends_with("/Watch") {
+                break;
+            }
         }
         Ok(Self { head, message, respond })
     }

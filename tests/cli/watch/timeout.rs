@@ -1,11 +1,14 @@
 //! `watch --timeout`.
 
+use std::time::Duration;
+
 use rustix::process::Signal;
 
 use super::SERVERS;
 use crate::auth::as_user;
 use crate::support::{
-    Cluster, Member, Running, newest, newest_since, put, run, tool, words, write_revisions,
+    Cluster, Member, Running, SlowProxy, newest, newest_since, put, run, tool, words,
+    write_revisions,
 };
 
 #[test]
@@ -21,6 +24,27 @@ fn watch_ends_after_the_timeout_and_the_next_one_continues() {
         assert_eq!(watch().expect(0).stdout_text(), "PUT\nlimited/b\n2\n");
         assert_eq!(watch().expect(0).stdout_text(), "");
     });
+}
+
+#[test]
+#[ignore = "slow, timed: the watch must begin within its timeout"]
+fn past_events_are_shown_or_reported_if_the_check_for_a_proxy_is_slow() {
+    let server = SERVERS.newest();
+    let first = put(server, "held/a", "1");
+    let watch = |delay, flags: &str| {
+        let proxy = SlowProxy::delaying(&server.endpoints[0], &["MemberList"], delay);
+        let endpoint = proxy.endpoint();
+        let line =
+            format!("watch held/a --rev {first} --timeout 1s --endpoints {endpoint} {flags}");
+        run(server, &line).expect(0)
+    };
+
+    let shown = watch(Duration::from_secs(2), "");
+    assert_eq!((shown.stdout_text(), shown.stderr_text()), ("PUT\nheld/a\n1\n", ""));
+
+    let held = watch(Duration::from_secs(60), "--command-timeout 1s");
+    assert_eq!(held.stdout_text(), "");
+    assert!(held.stderr_text().contains("earlier events were still waiting"), "{held}");
 }
 
 #[test]

@@ -16,6 +16,7 @@ use std::sync::atomic::AtomicU64;
 
 use etcd_client::GetOptions;
 use etcd_client::proto::PbResponseHeader;
+use tokio::task::JoinHandle;
 use tokio::time::{Instant, timeout_at};
 
 use self::message::Fragments;
@@ -63,6 +64,9 @@ pub struct Watcher {
     proxy_care: ProxyHandling,
     /// Whether the server is etcd's gRPC proxy; `None` until checked.
     is_proxy: Option<bool>,
+    /// The running check for the proxy. It is a task, so that it continues if [`Watcher::next`] is
+    /// cancelled.
+    proxy_check: Option<JoinHandle<bool>>,
     /// Whether watches end rather than miss a deletion (`missed_changes.rs`).
     needs_all_events: bool,
     at_compaction: Option<AtCompaction>,
@@ -133,6 +137,7 @@ impl Watcher {
             is_kine: false,
             proxy_care: ProxyHandling::None,
             is_proxy: None,
+            proxy_check: None,
             needs_all_events: false,
             at_compaction: None,
             reporter,

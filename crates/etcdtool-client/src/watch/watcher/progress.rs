@@ -56,6 +56,10 @@ impl Watcher {
         if self.ready.is_empty() && watches.all(|watch| watch.resume_revision() > revision) {
             return Some(false);
         }
+        // No event is read during the check for the proxy, so silence means nothing yet.
+        if self.proxy_check.is_some() {
+            return Some(true);
+        }
         self.polling.as_ref()?.ordered_member.map(|_| true)
     }
 

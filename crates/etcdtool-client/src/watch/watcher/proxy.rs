@@ -38,7 +38,13 @@ impl Watcher {
         {
             return;
         }
-        let is_proxy = Box::pin(self.connection.is_proxy(TIMEOUT)).await;
+
+        let check = self.proxy_check.get_or_insert_with(|| {
+            let connection = self.connection.clone();
+            tokio::spawn(async move { connection.is_proxy(TIMEOUT).await })
+        });
+        let is_proxy = check.await.unwrap_or(false);
+        self.proxy_check = None;
         self.is_proxy = Some(is_proxy);
         if !is_proxy {
             return;

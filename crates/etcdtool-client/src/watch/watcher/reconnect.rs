@@ -111,6 +111,7 @@ impl Watcher {
     pub(super) async fn reconnect(&mut self, error: CallError) -> Result<()> {
         self.leave_stream();
         self.is_proxy = None;
+        self.proxy_check = None;
         if self.policy.ends_watches(&error) {
             self.end_all(&error);
             return Ok(());

@@ -138,7 +138,7 @@ impl Watches<'_> {
             let has_received = self.oldest_received.is_some_and(|it| it <= current);
             // Without a progress notification, assume that the watch is behind as long as rounds
             // keep receiving old events.
-            let is_behind = self.watcher.is_behind(current).unwrap_or(has_received);
+            let is_behind = self.watcher.has_pending_events(current).unwrap_or(has_received);
             // A member can need seconds for its first events. Wait for them, or repeated short runs
             // would never get any.
             let is_stalled = !has_received && self.commands.is_empty() && !self.has_burst();

@@ -89,9 +89,9 @@ impl Watcher {
     pub(super) fn note_state(&mut self, header: &PbResponseHeader) {
         let position = Position::from(header);
         let may_be_raised = self.loss.is_some() && self.furthest.min_surplus.is_some();
-        self.is_behind |=
+        self.needs_rollback_check |=
             self.policy.is_native() && (may_be_raised || position.has_left(&self.furthest));
-        if !self.is_behind {
+        if !self.needs_rollback_check {
             self.furthest.advance(&position);
         }
     }
@@ -116,7 +116,7 @@ impl Watcher {
             }
         }
         let missing = Box::pin(self.missing_write()).await.map_err(|_| reconnect::ended())?;
-        self.is_behind = false;
+        self.needs_rollback_check = false;
         self.compare(&now, missing)
     }
 

@@ -49,9 +49,9 @@ pub struct Watcher {
     cluster: Option<u64>,
     /// The furthest cluster position seen so far.
     furthest: Position,
-    /// Whether the member may be behind `furthest`: it lags, or the cluster was restored from a
+    /// Set if the member may be behind `furthest`: it lags, or the cluster was restored from a
     /// snapshot.
-    is_behind: bool,
+    needs_rollback_check: bool,
     is_rolled_back: bool,
     is_other_cluster: bool,
     witness: Option<Witness>,
@@ -128,7 +128,7 @@ impl Watcher {
             connection,
             cluster: None,
             furthest: Position::default(),
-            is_behind: false,
+            needs_rollback_check: false,
             is_rolled_back: false,
             is_other_cluster: false,
             witness: None,
@@ -234,7 +234,7 @@ impl Watcher {
 
     /// Sends the next request, then waits for a response.
     async fn receive(&mut self) -> std::result::Result<Option<WatchResponse>, CallError> {
-        if self.is_behind {
+        if self.needs_rollback_check {
             self.check_rollback().await?;
         }
         if self.requested.is_none() && self.policy.is_native() {

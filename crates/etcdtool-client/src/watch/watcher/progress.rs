@@ -51,7 +51,7 @@ impl Watcher {
 
     /// Whether a watch may still get events up to `revision`; none if the member cannot report its
     /// progress reliably.
-    pub fn is_behind(&self, revision: i64) -> Option<bool> {
+    pub fn has_pending_events(&self, revision: i64) -> Option<bool> {
         let mut watches = self.watches.iter().flatten();
         if self.ready.is_empty() && watches.all(|watch| watch.resume_revision() > revision) {
             return Some(false);

@@ -1,7 +1,8 @@
 //! The ranges that kine can list. Its database compares keys by its own collation, so only the
 //! bounds of a directory, a prefix that ends with `/`, enclose the same keys as in etcd. Before
-//! 0.16.3, a range is empty unless it ends where a directory ends. If the database compares bytes,
-//! the start can be anywhere in the directory, and since 0.16.3 also the end.
+//! 0.16.3, a range is empty unless it ends where a directory ends (kine 0.14's pkg/server/list.go,
+//! `list`). If the database compares bytes, the start can be anywhere in the directory, and since
+//! 0.16.3 also the end.
 
 use super::Result;
 use super::page::{Counted, missing_keys};
@@ -15,7 +16,8 @@ use crate::rpc;
 
 /// Bounds around all ASCII. They enclose nothing in a collation that ignores control characters.
 const ASCII: (&[u8], &[u8]) = (b"\x01", b"\x7f\x7f");
-/// Bounds around all text. MySQL refuses them, because it stores keys as ASCII.
+/// Bounds around all text. MySQL refuses them, because it stores keys as ASCII (kine's
+/// pkg/drivers/mysql/mysql.go, `schema`).
 const TEXT: (&[u8], &[u8]) = (b"\x01", "\u{10ffff}".as_bytes());
 /// Bounds around binary keys too, which only SQLite stores.
 const BINARY: (&[u8], &[u8]) = (b"\0", &[0xff; 16]);
@@ -117,7 +119,8 @@ fn printable_start(range: &KeyRange) -> &[u8] {
 
 /// The directory from shortly before `range` to its end; `None` if that is the whole directory.
 fn rest_of(directory: &KeyRange, range: &KeyRange) -> Option<KeyRange> {
-    // Start earlier, because kine up to 0.14.2 leaves out the key at which a list starts.
+    // Start earlier, because early releases of kine 0.14 leave out the key at which a list starts
+    // (0.14.3's pkg/drivers/generic/generic.go, `Open`).
     let mut start = printable_start(range).to_vec();
     let last = start.last_mut()?;
     *last = last.checked_sub(1).filter(u8::is_ascii_graphic)?;
@@ -127,14 +130,16 @@ fn rest_of(directory: &KeyRange, range: &KeyRange) -> Option<KeyRange> {
 }
 
 /// Whether the bound reads as a number, like `20240`, the end of `2024/`. A table from an older
-/// kine has a numeric column for keys, so SQLite sorts such a bound before all text.
+/// kine has a numeric column for keys (kine 0.14's pkg/drivers/sqlite/sqlite.go, `schema`), so
+/// SQLite sorts such a bound before all text.
 fn is_number(bound: &[u8]) -> bool {
     std::str::from_utf8(bound).is_ok_and(|text| text.trim().parse::<f64>().is_ok())
 }
 
 /// The smallest directory that includes `range`.
 fn directory_around(range: &KeyRange) -> Option<KeyRange> {
-    // Stop before a `^`, because kine before 0.16.3 takes it for an escape character.
+    // Stop before a `^`, because kine before 0.16.3 takes it for an escape character (kine
+    // 0.14.12's pkg/drivers/generic/generic.go, `listFmt`).
     let key = range.key().split(|byte| *byte == b'^').next()?;
     let slashes = key.iter().enumerate().filter(|(_, byte)| **byte == b'/');
     let directories = slashes.filter_map(|(index, _)| Some(KeyRange::prefix(key.get(..=index)?)));

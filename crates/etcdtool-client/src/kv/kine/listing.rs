@@ -13,7 +13,8 @@ use crate::kv::KeyRange;
 
 const PAGE_WITHOUT_VALUES: usize = 10_000;
 /// A list that lacks keys is read again, because MySQL and PostgreSQL can commit a write after one
-/// with a later revision. That changes a revision that has already been counted.
+/// with a later revision (kine's pkg/logstructured/sqllog/sql.go, `poll`). That changes a revision
+/// that has already been counted.
 const MAX_ATTEMPTS: usize = 3;
 
 /// A key, at first without its value.
@@ -21,7 +22,8 @@ pub(super) struct Entry {
     /// The index in kine's order.
     position: usize,
     /// The preceding key in kine's order, or the start of the range. A page for this key starts
-    /// there, because kine up to 0.14.2 leaves out the key at which a page starts.
+    /// there, because early releases of kine 0.14 leave out the key at which a page starts
+    /// (0.14.3's pkg/drivers/generic/generic.go, `Open`).
     start: Vec<u8>,
     pub(super) kv: PbKeyValue,
 }
@@ -70,7 +72,7 @@ impl Connection {
         let Counted { range, revision, .. } = counted;
         let mut entries: Vec<Entry> = Vec::new();
         // Tell keys apart by their revision, which is the ID of their row, because kine lists two
-        // rows under the name `compact_rev_key`.
+        // rows under the name `compact_rev_key` (kine's pkg/server/kv.go, `toKV`).
         let mut seen = HashSet::new();
         let mut start = range.key().to_vec();
 
@@ -93,7 +95,8 @@ impl Connection {
         }
     }
 
-    /// Counts at the explicit revision, and avoids two miscounts of kine before 0.16.3.
+    /// Counts at the explicit revision, and avoids two miscounts of kine before 0.16.3 (kine 0.14's
+    /// pkg/logstructured/logstructured.go, `Count`).
     async fn count_again(&self, counted: &Counted, listed: usize) -> Result<usize> {
         let mut range = counted.range.clone();
         if self.lists_only_directories().await? {

@@ -32,7 +32,8 @@ use crate::rpc::{self, Rpc};
 
 type Result<T> = std::result::Result<T, CallError>;
 
-/// Whether the member list comes from kine, which lists one member named `kine` with ID 0.
+/// Whether the member list comes from kine, which lists one member named `kine` with ID 0 (kine's
+/// pkg/server/cluster.go, `MemberList`).
 pub fn is_of_kine(list: &PbMemberListResponse) -> bool {
     matches!(&list.members[..], [member] if member.id == 0 && member.name == "kine")
         && list.header.is_some()
@@ -95,7 +96,8 @@ impl Connection {
         body: &[u8],
         send: impl Future<Output = Result<Response<Body>>>,
     ) -> Result<Response<Body>> {
-        // Check before sending, because kine confirms a compaction without doing it.
+        // Check before sending, because kine confirms a compaction without doing it (kine's
+        // pkg/logstructured/sqllog/sql.go, `Compact`).
         if rpc == rpc::COMPACT && self.is_native() {
             self.live_with_retries(rpc).await?;
             if self.is_kine().await {

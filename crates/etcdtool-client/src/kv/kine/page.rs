@@ -69,7 +69,8 @@ impl Connection {
     }
 
     /// Sends a read, and repeats it for a moment after "future revision". kine 0.14 checks an empty
-    /// list against a cached revision, which can be older than one that it has just reported.
+    /// list against a cached revision, which can be older than one that it has just reported (kine
+    /// 0.14.12's pkg/logstructured/sqllog/sql.go, `List`).
     async fn read_kine(&self, request: RangeRequest) -> Result<PbRangeResponse> {
         let mut backoff = Backoff::new(FIRST_PAUSE);
         for _ in 1..MAX_READS {

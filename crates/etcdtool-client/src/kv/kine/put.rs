@@ -1,5 +1,6 @@
-//! Writes to kine. Some versions refuse a plain write, and others confirm it but keep the old
-//! value. The transaction that the API server uses works on all.
+//! Writes to kine. Some versions refuse a plain write (kine 0.14.3's pkg/server/kv.go, `Put`), and
+//! others confirm it but keep the old value (0.14.12's pkg/server/put.go, `Put`). The transaction
+//! that the API server uses works on all.
 
 use etcd_client::proto::{PbPutResponse, PbResponseHeader, PbTxnRequest, PbTxnResponse};
 use etcd_client::{Compare, CompareOp, PutOptions, Txn, TxnOp};

@@ -1,5 +1,5 @@
 //! Probes the properties of kine and its database that decide which ranges it can list. The probes
-//! look for a key that kine writes itself.
+//! look for a key that kine writes itself (kine's pkg/logstructured/logstructured.go, `Start`).
 
 use std::sync::Arc;
 
@@ -36,7 +36,8 @@ impl Connection {
     /// bytes.
     pub(super) async fn starts_by_bytes(&self) -> Result<bool> {
         let probe = async || {
-            // Name a revision, because kine otherwise repeats an empty read without its start.
+            // Name a revision, because kine otherwise repeats an empty read without its start (kine
+            // 0.14's pkg/logstructured/logstructured.go, `List`).
             let key = KeyRange::single(OWN_KEY);
             let header = self.page(&key, key.key(), 0, 0, false).await?.header;
             let revision = header.unwrap_or_default().revision;

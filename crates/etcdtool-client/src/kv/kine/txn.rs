@@ -1,6 +1,6 @@
-//! Transactions on kine. It recognises the API server's requests by their shape, and ignores
-//! most of their keys and options. Newer versions accept more shapes, so a transaction that writes
-//! is sent only if its shape is known to be safe.
+//! Transactions on kine. It recognises the API server's requests by their shape, and ignores most
+//! of their keys and options (kine's pkg/server/limited.go, `Txn`). Newer versions accept more
+//! shapes, so a transaction that writes is sent only if its shape is known to be safe.
 
 use etcd_client::CompareOp;
 use etcd_client::proto::{
@@ -20,7 +20,7 @@ use crate::connection::call::call_error::{CallError, Failure};
 use crate::kv::KeyRange;
 use crate::rpc::{self, Rpc};
 
-/// The only key whose version kine compares.
+/// The only key whose version kine compares (kine's pkg/server/compact.go, `isCompact`).
 const COMPACTION_KEY: &[u8] = b"compact_rev_key";
 
 /// How kine's result of a transaction differs from etcd's.
@@ -75,7 +75,8 @@ impl Connection {
             Difference::Response(change) => change,
         };
 
-        // Leave `prev_kv` out, because kine 0.17 crashes on it if the key is missing.
+        // Leave `prev_kv` out, because kine 0.17.6 crashes on it if the key is missing (kine's
+        // pkg/server/delete.go, `delete`).
         let response = if change.is_deletion && change.prev_kv && self.connects_to_kine(rpc).await?
         {
             for operation in &mut txn.success {
@@ -129,8 +130,9 @@ impl Connection {
         Ok(response)
     }
 
-    /// Adds the previous key if it was requested. kine also confirms the deletion of a key that
-    /// does not exist, so that becomes a failed condition.
+    /// Adds the previous key if it was requested. Older versions of kine also confirm the deletion
+    /// of a key that does not exist (kine 0.17.6's pkg/logstructured/logstructured.go, `Delete`),
+    /// so that becomes a failed condition.
     async fn correct(&self, mut response: PbTxnResponse, change: &Change) -> Result<PbTxnResponse> {
         if !response.succeeded {
             return Ok(response);

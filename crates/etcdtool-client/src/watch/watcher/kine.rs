@@ -1,5 +1,6 @@
-//! Adapts watches to kine, which supports only some ranges. Before 0.16.3 it also sends past events
-//! to a watch without a revision.
+//! Adapts watches to kine, which supports only some ranges. Older versions, such as 0.16.3, also
+//! send past events to a watch without a revision (kine's pkg/logstructured/logstructured.go,
+//! `Watch`).
 
 use super::{Watch, WatchNumber, Watcher};
 use crate::CallError;
@@ -47,7 +48,8 @@ impl Watch {
                 kv.lease = 0;
                 kv.value.clear();
             }
-            // kine ignores event filters and may watch a wider range, so filter here.
+            // kine ignores event filters and may watch a wider range, so filter here (kine's
+            // pkg/server/watch.go, `Create`).
             self.request.range.contains(&kv.key)
                 && self.request.excluded_type() != Some(event.r#type)
         });

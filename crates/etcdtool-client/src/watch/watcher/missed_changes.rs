@@ -2,10 +2,11 @@
 //! cluster.
 //!
 //! Since etcd 3.6, a deletion at exactly the compacted revision is sent. Older members silently
-//! drop it. So a watch that must not miss it starts one revision earlier, at a revision that it has
-//! already seen. If the member refuses because its history begins at the next revision, the watch
-//! continues only if the member's version sends these deletions. Otherwise it ends as after any
-//! compaction.
+//! drop it (etcd 3.5.12's server/mvcc/key_index.go, `compact`). So a watch that must not miss it
+//! starts one revision earlier, at a revision that it has already seen. If the member refuses
+//! because its history begins at the next revision (etcd's server/storage/mvcc/watcher_group.go,
+//! `chooseAll`), the watch continues only if the member's version sends these deletions. Otherwise
+//! it ends as after any compaction.
 //!
 //! A cluster that was restored from a snapshot reuses revisions that were already seen for
 //! different changes.
@@ -165,7 +166,8 @@ impl Watcher {
     }
 
     /// When the next periodic check is due. Checks keep the surplus up to date, and detect a
-    /// restore behind a proxy, which reconnects silently.
+    /// restore behind a proxy, which reconnects silently (etcd's
+    /// server/proxy/grpcproxy/watch_broadcast.go, `newWatchBroadcast`).
     pub(super) fn next_check(&self) -> Option<Instant> {
         let is_needed = self.furthest.min_surplus.is_some() || self.is_proxy == Some(true);
         is_needed.then(|| self.checked + CHECK_INTERVAL)

@@ -314,7 +314,8 @@ impl Watcher {
                 && watch.id.is_none()
             {
                 // A new watch for future events requests revision 0. Given the next revision
-                // instead, newer servers would send no progress until that revision exists.
+                // instead, newer servers would send no progress until that revision exists (etcd
+                // 3.7's server/storage/mvcc/watchable_store.go, `progressIfSync`).
                 let revision =
                     if watch.was_confirmed { watch.resume_revision() } else { watch.next_revision };
                 let starts_earlier =

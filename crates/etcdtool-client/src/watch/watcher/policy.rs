@@ -79,7 +79,8 @@ fn is_transient_to_etcdctl(error: &CallError) -> bool {
     match &error.failure {
         Failure::Status(status) => match status.code() {
             Code::Unavailable | Code::Internal => true,
-            // Retry, because a server that is shutting down cancels its watches.
+            // Retry, because a server that is shutting down cancels its watches (etcd's
+            // server/etcdserver/api/v3rpc/watch.go, `Watch`).
             Code::Cancelled => error.is(ServerError::WatchCanceled),
             _ => false,
         },

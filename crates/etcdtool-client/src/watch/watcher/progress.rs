@@ -1,8 +1,9 @@
 //! Advances the position of idle watches, so that they can resume even if a compaction happened
 //! while they were connected.
 //!
-//! etcd's own progress notifications come every 10 minutes, but Kubernetes compacts every 5. So the
-//! watcher also requests them.
+//! etcd's own progress notifications come every 10 minutes (etcd's
+//! server/etcdserver/api/v3rpc/watch.go, `progressReportInterval`), but Kubernetes compacts every
+//! 5. So the watcher also requests them.
 
 use std::time::Duration;
 
@@ -12,8 +13,9 @@ use tokio::time::Instant;
 use super::{Watch, WatchNumber, Watcher};
 use crate::cluster::has_fix;
 
-/// The first versions that send progress only after all earlier events. Older members can let it
-/// overtake events.
+/// The first versions that send progress only after all earlier events (etcd's
+/// server/storage/mvcc/watchable_store.go, `progressIfSync`). Older members can let it overtake
+/// events.
 const ORDERED_SINCE: [[u32; 3]; 3] = [[3, 4, 31], [3, 5, 13], [3, 6, 0]];
 const INTERVAL: Duration = Duration::from_secs(5);
 /// The polling interval doubles up to this limit while requests go unanswered or cannot be sent.
@@ -77,8 +79,8 @@ impl Watcher {
         polling.due = Instant::now() + polling.interval;
         polling.interval = MAX_INTERVAL.min(polling.interval * 2);
         let allowed = self.connection.side_timeout(STATUS_TIMEOUT);
-        // Poll only real members, because the gRPC proxy logs each progress request as an error,
-        // and old versions crash.
+        // Poll only real members, because the gRPC proxy logs each progress request as an error
+        // (etcd's server/proxy/grpcproxy/watch.go, `recvLoop`), and old versions crash.
         if polling.ordered_member.is_none() && self.connection.is_member(allowed).await {
             let status = self.connection.status_of_member(allowed).await;
             let status = status.filter(|status| has_fix(&status.version, &ORDERED_SINCE));

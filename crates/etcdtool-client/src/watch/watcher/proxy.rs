@@ -1,10 +1,12 @@
 //! Watches behind etcd's gRPC proxy, which can drop events without an error.
 //!
 //! A member sends past events in batches of 1,000 revisions, each with the current revision in its
-//! header. The proxy mistakes that revision for the watch's position, merges the watch with another
-//! client's, and drops the remaining batches. So the watcher restarts the stream after each batch
-//! that may not be the last. Two cases cannot be detected: the rare one where the proxy first
-//! merged the watch with a lagging one, and a watch that the proxy fails to resume.
+//! header (etcd's server/storage/mvcc/watchable_store.go, `syncWatchers`). The proxy mistakes that
+//! revision for the watch's position (server/proxy/grpcproxy/watch_broadcast.go, `bcast`), merges
+//! the watch with another client's (watch_broadcasts.go, `coalesce`), and drops the remaining
+//! batches. So the watcher restarts the stream after each batch that may not be the last. Two cases
+//! cannot be detected: the rare one where the proxy first merged the watch with a lagging one, and
+//! a watch that the proxy fails to resume.
 
 use std::time::Duration;
 

@@ -41,7 +41,7 @@ impl Watcher {
             return Ok(());
         };
         // Cancel the ended watch explicitly. Otherwise the gRPC proxy keeps it, and attaches the
-        // range's next watch to it.
+        // range's next watch to it (etcd's server/proxy/grpcproxy/watch_broadcast.go, `add`).
         if response.canceled
             && let Some(stream) = &self.stream
         {
@@ -82,8 +82,9 @@ impl Watcher {
     /// Handles the response to the request for a watch.
     fn confirm(&mut self, number: WatchNumber, response: WatchResponse) -> Result<(), CallError> {
         let header = response.header.unwrap_or_default();
-        // The gRPC proxy fakes the confirmation of a shared watch, so that header must not be used
-        // to check the cluster.
+        // The gRPC proxy fakes the confirmation of a shared watch (etcd's
+        // server/proxy/grpcproxy/watch_broadcast.go, `add`), so that header must not be used to
+        // check the cluster.
         let is_shared = header.cluster_id == 0;
         // Fail if the cluster has changed, because its revisions are unrelated to those already
         // seen.
@@ -117,16 +118,16 @@ impl Watcher {
         watch.was_confirmed = true;
         watch.uncovered_until = if has_polled { header.revision } else { 0 };
         if watch.began == 0 {
-            // Include the header's revision: newer servers read it after creating the watch, so its
-            // event may still come.
+            // Include the header's revision: newer servers read it after creating the watch (etcd
+            // 3.7's server/etcdserver/api/v3rpc/watch.go, `recvLoop`), so its event may still come.
             watch.began = header.revision;
         }
         Ok(())
     }
 
     /// Whether logging in again may help. Older servers report an expired token as a missing
-    /// permission, so that error is retried once per watch, but only if the token worked for
-    /// another watch.
+    /// permission (etcd 3.5.2's server/etcdserver/api/v3rpc/watch.go, `isWatchPermitted`), so that
+    /// error is retried once per watch, but only if the token worked for another watch.
     fn may_log_in_again(&mut self, number: WatchNumber, reason: &str) -> bool {
         if !self.policy.is_native() {
             return false;

@@ -93,7 +93,7 @@ impl Connection {
         endpoints: &[&Endpoint],
     ) -> std::result::Result<OpenSession, CallError> {
         let dialer = self.dialer();
-        let dialer = dialer.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
+        let dialer = dialer.map_err(|error| CallError::local(rpc, Failure::Local(error)))?;
 
         let attempt = async |index: usize, endpoint: &Endpoint, pause: Option<Duration>| {
             if let Some(pause) = pause {

@@ -208,7 +208,7 @@ impl Session {
         let message = root_cause(error);
         // The client resets a call only if the encoder found its request too large.
         if message.starts_with("stream error sent by user") {
-            return self.error(rpc, Failure::Settings(too_large(rpc)));
+            return self.error(rpc, Failure::Local(too_large(rpc)));
         }
         let sent = !is_unsent && !is_unprocessed(error);
         self.error(rpc, Failure::Lost { sent, message })

@@ -24,7 +24,9 @@ pub(crate) const TOO_LARGE: &str = "decoded message length too large";
 #[derive(Clone, Debug)]
 pub enum Failure {
     Dial(Vec<DialError>),
-    Settings(Error),
+    /// The client itself has stopped the call, for example for unusable settings, an oversized
+    /// request or a restored cluster.
+    Local(Error),
     /// A preliminary call failed: the login, or the check of the member's or the cluster's ID.
     LogIn(Box<CallError>),
     /// The connection broke. `sent` is false only if the server certainly did not process the call.
@@ -68,7 +70,7 @@ impl CallError {
         match &self.failure {
             Failure::Status(status) => refusals::identify(status.message()),
             Failure::Denied(denied) => refusals::identify(denied.status.message()),
-            Failure::Settings(error) => error.server_error(),
+            Failure::Local(error) => error.server_error(),
             Failure::Http(status) if status.is_too_large() => Some(ServerError::TooLarge),
             _ => None,
         }
@@ -212,7 +214,7 @@ impl Failure {
             Self::WrongCluster(wrong) => wrong.to_string(),
             Self::WrongMember(wrong) => wrong.reason(),
             Self::Http(status) => status.to_string(),
-            Self::Settings(error) => error.message().to_owned(),
+            Self::Local(error) => error.message().to_owned(),
         }
     }
 }

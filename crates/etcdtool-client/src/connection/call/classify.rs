@@ -43,10 +43,10 @@ impl From<CallError> for Error {
         let failed = format!("{} failed", rpc.doing);
         let error =
             match failure {
-                Failure::Settings(error) => error,
+                Failure::Local(error) => error,
                 // etcdctl logs in while creating its client, so a failed login gets its exit code
                 // for a bad connection.
-                Failure::LogIn(error) if !matches!(error.failure, Failure::Settings(_)) => {
+                Failure::LogIn(error) if !matches!(error.failure, Failure::Local(_)) => {
                     Self::from(*error).etcdctl_code(exit::etcdctl::BAD_CONNECTION)
                 }
                 Failure::LogIn(error) => Self::from(*error),

@@ -63,7 +63,7 @@ impl Connection {
             let rpc = rpc::of_request(&request);
             let confirmed = self.confirmed(rpc).await;
             let mut confirmed =
-                confirmed.map_err(|error| CallError::local(rpc, Failure::Settings(error)))?;
+                confirmed.map_err(|error| CallError::local(rpc, Failure::Local(error)))?;
             confirmed.deadline = confirmed.deadline.renewed();
             Box::pin(confirmed.send_confirmed(request, rpc)).await
         })
@@ -97,7 +97,7 @@ impl Connection {
         let body = body
             .collect()
             .await
-            .map_err(|_| CallError::local(rpc, Failure::Settings(session::too_large(rpc))))?;
+            .map_err(|_| CallError::local(rpc, Failure::Local(session::too_large(rpc))))?;
         let mut body = body.to_bytes();
         if body.len() < ENCODER_BUFFER / 2 {
             // Copy a small request, so that the encoder's larger buffer is freed while the call

@@ -107,7 +107,7 @@ impl Connection {
         let error = Error::failed("reading keys failed")
             .cause(Stage::ServerRefusal, self.endpoint(), reason)
             .hint("use a prefix that has a /: all keys of Kubernetes have the prefix /");
-        Err(CallError::local(rpc::RANGE, Failure::Settings(error)))
+        Err(CallError::local(rpc::RANGE, Failure::Local(error)))
     }
 }
 

@@ -160,7 +160,7 @@ impl Connection {
     }
 
     fn missing(&self, rpc: Rpc) -> CallError {
-        CallError::local(rpc, Failure::Settings(missing_in_kine(rpc.doing, self.endpoint())))
+        CallError::local(rpc, Failure::Local(missing_in_kine(rpc.doing, self.endpoint())))
     }
 
     /// Sends a call directly, without adapting it to kine.

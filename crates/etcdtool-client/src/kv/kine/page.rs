@@ -91,7 +91,7 @@ pub(super) fn missing_keys(counted: usize, listed: usize, endpoint: Option<Strin
     let error = Error::failed("reading keys failed")
         .cause(Stage::ServerRefusal, endpoint, reason)
         .hint("try a longer prefix that ends with /, and check kine's log and its database");
-    CallError::local(rpc::RANGE, Failure::Settings(error))
+    CallError::local(rpc::RANGE, Failure::Local(error))
 }
 
 fn plain(range: &KeyRange, start: &[u8], revision: i64) -> RangeRequest {

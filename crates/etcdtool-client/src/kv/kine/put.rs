@@ -80,6 +80,6 @@ impl Connection {
             Kind::ConditionNotMet,
             "the key was not written: another client changes it all the time",
         );
-        Err(CallError::local(rpc::PUT, Failure::Settings(error)))
+        Err(CallError::local(rpc::PUT, Failure::Local(error)))
     }
 }

@@ -169,7 +169,7 @@ impl Connection {
             .cause(Stage::ServerRefusal, self.endpoint(), reason)
             .with_server_error(ServerError::Kine)
             .hint("kine can compare the mod revision of one key, then put or delete that key, and otherwise get it");
-        CallError::local(rpc, Failure::Settings(error))
+        CallError::local(rpc, Failure::Local(error))
     }
 }
 

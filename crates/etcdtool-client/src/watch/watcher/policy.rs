@@ -100,7 +100,7 @@ fn is_transient(error: &CallError) -> bool {
         // Do not retry. In particular, a watch cannot resume in another cluster, whose revisions
         // are unrelated.
         Failure::WrongCluster(_)
-        | Failure::Settings(_)
+        | Failure::Local(_)
         | Failure::Deadline { .. }
         | Failure::Denied(_)
         | Failure::Unreadable(_) => false,

@@ -217,7 +217,7 @@ impl Watcher {
         }
         // Do not suggest resuming in a restored cluster, because the old revisions mean nothing
         // there.
-        let is_impossible = matches!(error.failure, Failure::Settings(_));
+        let is_impossible = matches!(error.failure, Failure::Local(_));
         let mut revisions = self.watches.iter().flatten().map(Watch::resume_revision);
         if self.was_connected
             && !is_impossible
@@ -285,5 +285,5 @@ pub(super) fn other_timeline(reason: String) -> CallError {
 }
 
 pub(super) fn impossible(error: Error) -> CallError {
-    CallError::local(rpc::WATCH, Failure::Settings(error))
+    CallError::local(rpc::WATCH, Failure::Local(error))
 }

@@ -34,7 +34,7 @@ pub mod watch;
 
 pub use auth::permission::denied_keys;
 pub use base::error::{Error, Result};
-pub use cluster::startup::{can_pass, wait_for_server};
+pub use cluster::startup::{is_transient, wait_for_server};
 pub use connection::backoff::Backoff;
 pub use connection::call::call_error::{CallError, Failure};
 pub use connection::call::classify::refusal;

@@ -27,7 +27,7 @@ pub async fn wait_for_server(connection: &Connection) -> Result<()> {
         let error = match maintenance::status(connection).await {
             Ok(status) if status.leader != 0 || connection.is_kine().await => return Ok(()),
             Ok(_) => no_leader(),
-            Err(error) if can_pass(&error) => error,
+            Err(error) if is_transient(&error) => error,
             Err(error) if error.kind() == Kind::Refused => {
                 match reason_to_wait(connection, &mut defragmenting).await {
                     Some(error) => error,
@@ -90,7 +90,7 @@ fn no_leader() -> Error {
 
 /// Whether the error may go away once the server has started. A rejection, such as an untrusted
 /// certificate, will not.
-pub fn can_pass(error: &Error) -> bool {
+pub fn is_transient(error: &Error) -> bool {
     let is_rejection = |cause: &Cause| cause.dial.is_some_and(DialFailure::is_rejection);
     let is_rejected = !error.causes().is_empty() && error.causes().iter().all(is_rejection);
     error.kind() == Kind::Unreachable && !is_rejected

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::error::{Cause, DialFailure, Kind, Stage};
 use etcdtool_client::cluster::{Listing, list_members};
-use etcdtool_client::{Connection, Error, can_pass};
+use etcdtool_client::{Connection, Error, is_transient};
 use etcdtool_keys::mirror::ContinuousMirror;
 use tokio::time::{Instant, sleep};
 
@@ -38,7 +38,9 @@ impl FailedHandshakes {
     fn counts(&self, error: &Error) -> bool {
         let causes = error.causes();
         let is_of_tls = !causes.is_empty() && causes.iter().all(is_of_handshake);
-        error.kind() == Kind::Unreachable && is_of_tls && !(self.has_own_limit && can_pass(error))
+        error.kind() == Kind::Unreachable
+            && is_of_tls
+            && !(self.has_own_limit && is_transient(error))
     }
 }
 

@@ -15,7 +15,7 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, counted, printable};
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_client::{Connection, Error, Result, can_pass};
+use etcdtool_client::{Connection, Error, Result, is_transient};
 use etcdtool_keys::metrics_server::{Address, Server};
 use etcdtool_keys::mirror::{
     CHECKPOINT_PREFIX, CheckpointFile, CheckpointLocation, ContinuousMirror, Differences,
@@ -259,7 +259,7 @@ async fn check(
         let destination = destination.with_command_timeout();
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
             Err(error) if args.once && handshakes.is_lasting(Some(&error)) => Ok(Err(error)),
-            Err(error) if can_pass(&error) => {
+            Err(error) if is_transient(&error) => {
                 if !is_dry_run && !is_reported {
                     is_reported = true;
                     let message = error.summary();

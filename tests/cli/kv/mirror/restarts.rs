@@ -215,7 +215,11 @@ fn mirror_notices_a_restored_source_with_a_higher_revision() {
     let finished = once(&source);
     assert!(finished.stderr_text().contains("the source lacks changes"), "{finished}");
     let finished = once(&source);
-    assert!(!finished.stderr_text().contains("older"), "{finished}");
+    let url = &destination.endpoints[0];
+    let expected = format!(
+        "mirroring to {url}\nall keys as of revision 4 are copied\n1 key exists only at the destination; --prune deletes it\n"
+    );
+    assert_eq!(finished.stderr_text(), expected);
 }
 
 /// A service manager may start the mirror before the clusters.

@@ -69,11 +69,11 @@ fn root_with(has_flag: impl Fn(&Setting) -> bool, mode: Mode) -> Grammar {
         return root;
     }
     let root = root.bin_name(mode.program());
-    root.mut_args(|flag| match flag.get_id().as_str() {
-        "debug" => flag.hide(false),
-        id if OUR_FLAGS.contains(&id) => flag.hide(true),
-        _ => flag,
-    })
+    root.mut_args(
+        |flag| {
+            if OUR_FLAGS.contains(&flag.get_id().as_str()) { flag.hide(true) } else { flag }
+        },
+    )
 }
 
 /// The top-level commands that exist in this mode.

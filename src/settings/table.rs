@@ -246,8 +246,7 @@ impl Setting {
             .value_name(self.value_name())
             .value_parser(clap::value_parser!(OsString))
             .long_help(full.join("\n"))
-            .help(summary)
-            .hide(self == DEBUG);
+            .help(summary);
 
         match self.kind {
             // Repeating the flag adds to the list, as in etcdctl.

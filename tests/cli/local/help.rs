@@ -81,8 +81,7 @@ fn options_command_lists_every_global_option() {
     let help = offline(["options"]).run().expect(0);
     let text = help.stdout_text();
     let root = etcdtool::internal::cli::command();
-    let options = root.get_arguments().filter(|it| !it.is_hide_set());
-    for flag in options.filter_map(|option| option.get_long()) {
+    for flag in root.get_arguments().filter_map(|option| option.get_long()) {
         let count = text.lines().filter(|line| {
             let mut words = line.split([' ', '[', '.']);
             line.starts_with("  ") && words.any(|word| word == format!("--{flag}"))

@@ -72,7 +72,12 @@ fn read(cx: &Context) -> Result<ConfigFile> {
 
 /// Warns that the connection flags on the line do not become part of the context `name`.
 fn warn_of_unstored_flags(name: &str, cx: &Context) {
-    let given = cx.settings().given_for_connection();
+    let mut given = cx.settings().given_for_connection();
+    // An alias can add `--context` to each command.
+    let chosen = cx.settings().explanation(table::CONTEXT).and_then(|it| it.value.as_deref());
+    if chosen == Some(name) {
+        given.retain(|it| *it != table::CONTEXT);
+    }
     if given.is_empty() {
         return;
     }

@@ -2,7 +2,7 @@
 
 use std::path::{self, Path};
 
-use etcdtool_client::base::{Message, Suggestion, message, printable};
+use etcdtool_client::base::{Message, Suggestion, joined_with_and, message, printable};
 use etcdtool_client::path_on_host;
 
 use crate::settings::config::{ConfigFile, NamedContext, in_home};
@@ -22,14 +22,57 @@ pub(super) fn unprotected(context: &NamedContext) -> Option<Message> {
     ))
 }
 
-/// The warning for a relative path that names no file beside the config file, where commands look
-/// for it.
-pub(super) fn missing_file(
-    setting: &Setting,
+/// The warning for relative paths that name no file beside the config file, where commands look for
+/// them.
+pub(super) fn missing_files(
+    settings: &[&Setting],
     context: &NamedContext,
     file: &ConfigFile,
 ) -> Option<Message> {
-    let (text, arguments) = context.get(setting)?.items.split_first()?;
+    let directory = path::absolute(&file.path).ok()?.with_file_name("");
+    let mut missing = Vec::new();
+    let mut remarks = String::new();
+    let mut corrections = Vec::new();
+    for setting in settings {
+        let items = context.get(setting).and_then(|value| value.items.split_first());
+        let Some((text, arguments)) = items else { continue };
+        if !is_relative_path(setting, text) || directory.join(text).exists() {
+            continue;
+        }
+        missing.push(printable(setting.redacted(text).as_bytes()).into_owned());
+        if !Path::new(text).exists() {
+            continue;
+        }
+
+        let absolute = path::absolute(text).ok()?.display().to_string();
+        // The arguments of a program are not repeated, because they may be secret.
+        let is_one_word = arguments.is_empty() && !absolute.contains(char::is_whitespace);
+        if matches!(setting.kind, Kind::Command) && !is_one_word {
+            remarks += &format!("; the working directory has {absolute}");
+        } else {
+            corrections.push(format!("{}={absolute}", setting.name));
+        }
+    }
+    if missing.is_empty() {
+        return None;
+    }
+
+    let warning = format!(
+        "relative paths are looked up in {}, which lacks {}{remarks}",
+        directory.display(),
+        joined_with_and(&missing)
+    );
+    if corrections.is_empty() {
+        return Some(warning.into());
+    }
+    let mut set = Suggestion::on_config("config set").arg(&context.name);
+    for correction in corrections {
+        set = set.arg(correction);
+    }
+    Some(message!("{warning}; to use the working directory, run `{}`", set))
+}
+
+fn is_relative_path(setting: &Setting, text: &str) -> bool {
     let is_path = match setting.kind {
         Kind::Path => true,
         // A program without a directory is looked up in PATH.
@@ -37,29 +80,5 @@ pub(super) fn missing_file(
         _ => false,
     };
     let path = Path::new(text);
-    let is_relative = path.is_relative() && in_home(text).is_none() && path_on_host(path).is_none();
-    let directory = file.path.with_file_name("");
-    if !is_path || !is_relative || directory.join(path).exists() {
-        return None;
-    }
-
-    let warning = format!(
-        "{}: there is no file {} in {}, where relative paths are looked up",
-        setting.name,
-        printable(setting.redacted(text).as_bytes()),
-        path::absolute(&file.path).ok()?.with_file_name("").display()
-    );
-    if !path.exists() {
-        return Some(warning.into());
-    }
-
-    let absolute = path::absolute(path).ok()?.display().to_string();
-    // The arguments of a program are not repeated, because they may be secret.
-    let is_one_word = arguments.is_empty() && !absolute.contains(char::is_whitespace);
-    if matches!(setting.kind, Kind::Command) && !is_one_word {
-        return Some(format!("{warning}; the working directory has it as {absolute}").into());
-    }
-    let set = Suggestion::on_config("config set").arg(&context.name);
-    let set = set.arg(format!("{}={absolute}", setting.name));
-    Some(message!("{warning}; for the file in the working directory, run `{}`", set))
+    is_path && path.is_relative() && in_home(text).is_none() && path_on_host(path).is_none()
 }

@@ -87,10 +87,9 @@ fn warn_of_mistakes(name: &str, settings: &[(&Setting, &str)], cx: &Context) {
     let Ok(file) = read(cx) else { return };
     let Ok(context) = file.context(name) else { return };
 
-    for (setting, _) in settings {
-        if let Some(warning) = mistakes::missing_file(setting, context, &file) {
-            cx.reporter().warn_always(&warning);
-        }
+    let keys: Vec<_> = settings.iter().map(|(setting, _)| *setting).collect();
+    if let Some(warning) = mistakes::missing_files(&keys, context, &file) {
+        cx.reporter().warn_always(&warning);
     }
     if let Some(warning) = mistakes::unprotected(context) {
         cx.reporter().warn_always(&warning);

@@ -21,21 +21,23 @@ fn home(name: &str, server: &Cluster) -> Home {
 #[test]
 fn relative_path_that_commands_will_not_find_is_reported() {
     let (home, work) = (Home::with("relative", ""), folder("config-relative-work"));
-    for file in [work.join("ca.pem"), work.join("pass"), home.0.join("etcdtool/beside.pem")] {
-        fs::write(file, "").unwrap();
+    for file in ["ca.pem", "c.pem", "k.pem", "pass"] {
+        fs::write(work.join(file), "").unwrap();
     }
+    fs::write(home.0.join("etcdtool/beside.pem"), "").unwrap();
     let set = |line: &str| stderr_of(home.run(&format!("config set {line}")).in_folder(&work), 0);
 
-    let warning = set("a cacert=ca.pem -q");
-    assert!(warning.starts_with("warning: cacert: there is no file ca.pem in "), "{warning}");
+    let warning = set("a cacert=ca.pem cert=c.pem key=k.pem -q");
+    assert_eq!(warning.lines().count(), 1, "{warning}");
+    assert!(warning.contains("which lacks ca.pem, c.pem and k.pem;"), "{warning}");
     assert!(home.text().contains("cacert = \"ca.pem\""));
     let advice = warning.split('`').nth(1).unwrap().strip_prefix("etcdtool config set ");
     assert_eq!(set(advice.unwrap()), "");
-    assert!(home.text().contains(work.canonicalize().unwrap().join("ca.pem").to_str().unwrap()));
+    assert_eq!(home.text().matches(work.canonicalize().unwrap().to_str().unwrap()).count(), 3);
 
     assert!(set("a user=u password-command=./pass").contains("password-command=/"));
     let secret = set("b user=u password-file=hunter2");
-    assert!(secret.contains("there is no file") && !secret.contains("hunter"), "{secret}");
+    assert!(secret.contains("which lacks") && !secret.contains("hunter"), "{secret}");
     for line in [
         "a cacert=beside.pem",
         "a cacert=~/later.pem",

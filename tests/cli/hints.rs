@@ -48,6 +48,18 @@ fn refusal(line: &str) -> (String, String) {
 }
 
 #[test]
+fn output_of_lease_grant_as_a_lease_gets_the_way_to_the_id() {
+    let way = "-o json | jq -r .id";
+    assert!(refusal("put k v --lease lease 694d granted with TTL(60s)").1.contains(way));
+    let quoted = offline(["put", "k", "v", "--lease", "lease 694d granted with TTL(60s)"]);
+    assert!(stderr_of(quoted, 2).contains(way));
+
+    let quotes = "put takes one key and one value: write a value with spaces in quotes";
+    assert!(refusal("put k two words --lease 694d").1.starts_with(quotes));
+    assert_eq!(refusal("put k two words").1, quotes);
+}
+
+#[test]
 fn wrong_flags_and_subcommands_lead_on() {
     #[rustfmt::skip]
     let cases = [

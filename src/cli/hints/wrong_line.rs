@@ -19,6 +19,9 @@ use crate::commands::shared::line::{is_short, suggestion, switch_with_value, tex
 const SUPERFLUOUS: &str = "...";
 /// Switches whose key or directory may follow as the next word.
 const BEFORE_A_WORD: &[&str] = &["--prefix", "--from-key", "--wal"];
+/// Scripts pass the output of `lease grant` to `--lease`, but that is a whole sentence.
+const LEASE_ID: &str =
+    "to get only the ID for --lease, run `etcdtool lease grant TTL -o json | jq -r .id`";
 /// The maximum number of commands that a hint lists; a longer list would not help.
 const MAX_COMMANDS: usize = 3;
 
@@ -52,7 +55,11 @@ pub(in crate::cli) fn for_wrong_line(
         ErrorKind::UnknownArgument if argument.starts_with('-') => {
             typed.for_flag(&argument, has(&typed.path, Fact::Secrets))
         }
+        ErrorKind::UnknownArgument if typed.path == "put" && typed.has_flag("--lease") => {
+            Some(format!("{}; {LEASE_ID}", typed.for_superfluous(&argument)?))
+        }
         ErrorKind::UnknownArgument => typed.for_superfluous(&argument),
+        ErrorKind::ValueValidation if argument.starts_with("--lease ") => Some(LEASE_ID.to_owned()),
         ErrorKind::InvalidSubcommand => {
             Some(typed.for_subcommand(&text(error, ContextKind::InvalidSubcommand)?))
         }
@@ -117,6 +124,10 @@ impl<'a> Typed<'a> {
     fn count_arguments(&self, words: &[OsString]) -> usize {
         let find = |flag: &str| find(self.command, flag).or_else(|| find(self.program, flag));
         classify(words, find).filter(|word| matches!(word, Word::Argument(_))).count()
+    }
+
+    fn has_flag(&self, flag: &str) -> bool {
+        self.words.iter().any(|word| is_flag(word, flag))
     }
 
     /// Whether the line lacks an argument, so that an unknown flag may have been meant as one.

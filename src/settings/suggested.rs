@@ -1,6 +1,6 @@
 //! The connection flags of suggested commands.
 
-use etcdtool_client::base::ConnectionFlags;
+use etcdtool_client::base::{ConnectionFlags, FlagRole};
 
 use super::table::{self, ADDRESS};
 use super::{Origin, Settings};
@@ -40,6 +40,14 @@ impl Settings {
                 }
             }
         }
-        given.connection_flags(self.connection.identity.is_some())
+
+        let mut flags = given.connection_flags(self.connection.identity.is_some());
+        // Take only the name, because the flag's value can contain a password.
+        if self.given.settings.get(table::USER).is_some()
+            && let Some(name) = self.connection.user()
+        {
+            flags.push(FlagRole::User, table::USER.name, name);
+        }
+        flags
     }
 }

@@ -162,11 +162,18 @@ fn command_for_root_lacks_the_refused_credentials() {
     let denied = refusal(&ann);
     let expected = [
         format!("{cluster} {ann} user get ann --detail"),
-        format!("{cluster} role grant-permission"),
-        format!("{cluster} user grant-role"),
+        "role grant-permission".to_owned(),
+        "user grant-role".to_owned(),
     ];
     assert_eq!(commands(&denied), expected);
     offline_line(&expected[0]).run().expect(0);
+
+    // The command for the own roles logs in as the same user, but never shows the password.
+    offline_line(&format!("user add ci:secret {cluster} {root}")).run().expect(0);
+    let denied = refusal(&format!("{ann} --user ci:secret"));
+    let get = format!("{cluster} {ann} --user ci user get ci --detail");
+    assert_eq!(commands(&denied)[0], get);
+    offline_line(&get).env("ETCDTOOL_PASSWORD", "secret").run().expect(0);
 
     // Beside a password, the certificate only opens the connection.
     let wrong = refusal(&format!("{ann} --user bob:secret"));

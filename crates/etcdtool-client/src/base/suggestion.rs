@@ -58,6 +58,8 @@ pub enum FlagRole {
     Cluster,
     /// Identifies the user.
     Credentials,
+    /// Names the user who logs in. Only a command that is about this user gets it.
+    User,
 }
 
 /// The connection flags of the running command. They contain no secret.
@@ -136,6 +138,13 @@ impl Suggestion {
     #[must_use]
     pub(crate) fn for_other_user(self) -> Self {
         self.without(FlagRole::Credentials)
+    }
+
+    /// Adds `--user NAME` if that flag gave the login of the running command.
+    #[must_use]
+    pub(crate) fn for_same_user(mut self) -> Self {
+        self.roles.push(FlagRole::User);
+        self
     }
 
     /// Leaves out `--endpoints`, for a command whose arguments name the members.

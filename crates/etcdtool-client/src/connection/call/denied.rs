@@ -104,15 +104,15 @@ impl Denied {
                 as_root("user grant-role").operand(&user.name).operand("ROLE")
             );
         }
-        let mut get = Suggestion::on_cluster("user get");
+        let mut get = Suggestion::on_cluster("user get").for_same_user();
         if let Some(user) = &self.user {
             get = get.operand(&user.name);
         }
         message!(
             "`{}` shows what is allowed; root allows more with `{}` and `{}`",
             get.words("--detail"),
-            as_root("role grant-permission"),
-            as_root("user grant-role")
+            Suggestion::local("role grant-permission"),
+            Suggestion::local("user grant-role")
         )
     }
 }

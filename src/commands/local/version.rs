@@ -38,7 +38,7 @@ async fn server(cx: &Context) -> Result<ServerVersion> {
 }
 
 /// The version of etcdctl and etcdutl that the drop-in is compatible with.
-const ETCDCTL_VERSION: &str = "3.7.3";
+const ETCDCTL_VERSION: &str = "3.7.5";
 
 /// The text that the `version` command of etcdctl or etcdutl prints.
 pub fn version_of_original(program: &str) -> String {

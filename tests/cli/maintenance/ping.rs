@@ -104,7 +104,7 @@ fn ping_in_every_format() {
     http://127.0.0.1:[port] tls skipped - the endpoint has no TLS
     http://127.0.0.1:[port] http2 ok [time] the server speaks HTTP/2
     http://127.0.0.1:[port] authentication skipped - no user is given
-    http://127.0.0.1:[port] status ok [time] etcd 3.7.3, leader [id] of cluster [id]
+    http://127.0.0.1:[port] status ok [time] etcd 3.7.5, leader [id] of cluster [id]
     http://127.0.0.1:[port] serializable_read ok [time] at revision 1
     http://127.0.0.1:[port] linearizable_read ok [time] at revision 1
     --- stderr
@@ -119,7 +119,7 @@ fn ping_in_every_format() {
     │ tls ┆ skipped ┆ ┆ the endpoint has no TLS │
     │ http2 ┆ ok ┆ [time] ┆ the server speaks HTTP/2 │
     │ authentication ┆ skipped ┆ ┆ no user is given │
-    │ status ┆ ok ┆ [time] ┆ etcd 3.7.3, leader [id] of cluster [id] │
+    │ status ┆ ok ┆ [time] ┆ etcd 3.7.5, leader [id] of cluster [id] │
     │ serializable_read ┆ ok ┆ [time] ┆ at revision 1 │
     │ linearizable_read ┆ ok ┆ [time] ┆ at revision 1 │
     --- stderr
@@ -182,7 +182,7 @@ fn ping_in_every_format() {
               "step": "status",
               "result": "ok",
               "took_seconds[time],
-              "detail": "etcd 3.7.3, leader [id] of cluster [id]",
+              "detail": "etcd 3.7.5, leader [id] of cluster [id]",
               "error": null
             },
             {
@@ -204,7 +204,7 @@ fn ping_in_every_format() {
           "member": {
             "cluster_id": "[id]",
             "member_id": "[id]",
-            "version": "3.7.3",
+            "version": "3.7.5",
             "role": "leader",
             "leader": "[id]",
             "revision": 1
@@ -259,7 +259,7 @@ fn ping_in_every_format() {
       - step: status
         result: ok
         took_seconds[time]
-        detail: etcd 3.7.3, leader [id] of cluster [id]
+        detail: etcd 3.7.5, leader [id] of cluster [id]
         error: null
       - step: serializable_read
         result: ok
@@ -275,7 +275,7 @@ fn ping_in_every_format() {
       member:
         cluster_id: [id]
         member_id: [id]
-        version: "3.7.3"
+        version: "3.7.5"
         role: leader
         leader: [id]
         revision: 1

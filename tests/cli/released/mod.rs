@@ -90,6 +90,8 @@ fn normalize(stdout: &str, directory: &Path) -> String {
         (r#""(hash|size|size_in_use|[a-z_]*bytes)": "?[[:word:]]+"?"#, r#""$1": 0"#),
         (r"\([0-9]+ B\) as of", "(SIZE) as of"),
         (r#""tool_version":"[0-9.]+""#, r#""tool_version":"VERSION""#),
+        // The lines were recorded with this patch.
+        (r#""server_version":"3\.7\.[0-9]+""#, r#""server_version":"3.7.3""#),
     ] {
         text = Regex::new(pattern).unwrap().replace_all(&text, replacement).into_owned();
     }

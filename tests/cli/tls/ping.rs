@@ -205,7 +205,7 @@ fn ping_shows_certificates_in_every_format() {
         https://127.0.0.1:[port] certificate shown - CN=dated; for localhost, 127.0.0.1, ::1; signed by CN=the authority; 2001-01-01 to 2998-01-01, [days] days left
         https://127.0.0.1:[port] http2 ok [time] the server speaks HTTP/2
         https://127.0.0.1:[port] authentication skipped - no user is given
-        https://127.0.0.1:[port] status ok [time] etcd 3.7.3, leader [id] of cluster [id]
+        https://127.0.0.1:[port] status ok [time] etcd 3.7.5, leader [id] of cluster [id]
         https://127.0.0.1:[port] serializable_read ok [time] at revision 1
         https://127.0.0.1:[port] linearizable_read ok [time] at revision 1
         --- stderr

@@ -159,7 +159,7 @@ impl Reporter {
     }
 
     /// Like [`Reporter::warn`], unless the same warning was given before.
-    pub(crate) fn warn_once(&self, message: &str) {
+    pub fn warn_once(&self, message: &str) {
         if self.keep_if_new(message) && !self.quiet {
             self.print_warning(message);
         }

@@ -113,7 +113,7 @@ impl Survey {
     fn warn_of_copies(self, connector: &Connector) -> Self {
         for Twins { first, other, .. } in self.copies() {
             let warning = describe_copy(first.as_str(), other.as_str());
-            connector.reporter().warn(&warning);
+            connector.reporter().warn_once(&warning);
         }
         self
     }
@@ -146,7 +146,7 @@ impl Survey {
                 && places::is_of_other_cluster(status, header)
             {
                 let warning = format!("{given} is not used: it belongs to another cluster");
-                connector.reporter().warn(&warning);
+                connector.reporter().warn_once(&warning);
                 survey.other_clusters.push(given.clone());
             }
 

@@ -21,6 +21,9 @@ use crate::output::{Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
 
+/// Names a replacement in the prompt of a protected context.
+pub(super) const REPLACING: &str = "replacing the member";
+
 /// The guards of a change.
 #[derive(Args, Clone, Copy, Debug)]
 pub(super) struct ChangeOptions {
@@ -142,10 +145,10 @@ impl ChangeOptions {
         Ok(wait.is_some() || corruption.has_alarm())
     }
 
-    /// Shows the plan, and asks for confirmation on a terminal. Returns the time limit for the
-    /// change, or nothing with --dry-run.
+    /// Shows the plan, asks for confirmation on a terminal, and then for the name of a protected
+    /// context. Returns the time limit for the change, or nothing with --dry-run.
     ///
-    /// The cluster can change while the prompt is open, so `plan_again` then replaces the plan with
+    /// The cluster can change while a prompt is open, so `plan_again` then replaces the plan with
     /// one for a new survey, which must pass as well.
     pub(super) async fn confirm(
         self,
@@ -159,12 +162,18 @@ impl ChangeOptions {
         if self.guard.dry_run {
             return Ok(None);
         }
+
+        if asks {
+            cx.agree(&plan.question())?;
+        }
+        let connection = cx.connection();
+        let asks_for_name = connection.needs_confirmation().await;
+        connection.confirm(describe(plan.change)).await?;
+
         let connector = cx.connector();
-        if !asks {
+        if !asks && !asks_for_name {
             return Ok(Some(connector.deadline()));
         }
-
-        cx.agree(&plan.question())?;
         if !self.force {
             let survey = Box::pin(Survey::before_change(connector, connector.fresh_deadline()));
             *plan = Box::pin(plan_again(survey.await?)).await?;
@@ -231,6 +240,17 @@ impl ChangeOptions {
         }
 
         if self.force { Ok(()) } else { check_refusal(plan) }
+    }
+}
+
+/// Names a change in the prompt of a protected context.
+fn describe(change: PlannedChange) -> &'static str {
+    match change {
+        PlannedChange::AddVoter | PlannedChange::AddLearner => "adding the member",
+        PlannedChange::Remove(_) => "removing the member",
+        PlannedChange::Replace(_) => REPLACING,
+        PlannedChange::Update(_) => "updating the member",
+        PlannedChange::Promote(_) => "promoting the learner",
     }
 }
 

@@ -93,26 +93,46 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
     if let Some(error) = inside_data_dir(&files.data_dir) {
         return Err(error);
     }
-    let corruption = compare(&mut files, id, cx).await?;
-    if let Some(warning) = corruption.replacement_warning(id) {
-        cx.reporter().warn_always(&warning);
-    }
-    let plan = set_aside::plan(&files, args.force, exists).map_err(refusal)?;
-    if let Some(doubt) = &plan.doubt {
-        cx.reporter().warn_always(doubt);
-    }
-    for warning in &plan.warnings {
-        cx.reporter().warn(*warning);
-    }
+    let mut plan = plan_moves(args, &mut files, id, cx).await?;
     if !args.guard.dry_run {
         if cx.must_ask(args.guard) {
             cx.agree(&format!("Move the data in {} aside?", shown(&files.data_dir)))?;
+            // The cluster can change while the prompt is open, so check it again.
+            if !args.force {
+                plan = plan_moves(args, &mut files, id, cx).await?;
+            }
         }
         move_aside(&plan, &files, cx)?;
     }
     let moved =
         plan.moves.iter().map(|Move { from, to }| Moved { from: shown(from), to: shown(to) });
     Ok(SetAsideOutput { member: id.clone(), dry_run: args.guard.dry_run, moved: moved.collect() })
+}
+
+/// Plans the moves, and fails if the cluster may still need the files.
+async fn plan_moves(
+    args: &SetAsideArgs,
+    files: &mut MemberFiles,
+    id: &str,
+    cx: &Context,
+) -> Result<SetAsidePlan> {
+    let corruption = compare(files, id, cx).await?;
+    if let Some(warning) = corruption.replacement_warning(id) {
+        cx.reporter().warn_always_once(&warning);
+    }
+    let plan = set_aside::plan(files, args.force, exists).map_err(refusal)?;
+    warn_of_risks(&plan, cx);
+    Ok(plan)
+}
+
+/// Prints each of the plan's warnings once, because the plan is made again after a prompt.
+pub(super) fn warn_of_risks(plan: &SetAsidePlan, cx: &Context) {
+    if let Some(doubt) = &plan.doubt {
+        cx.reporter().warn_always_once(doubt);
+    }
+    for warning in &plan.warnings {
+        cx.reporter().warn_once(*warning);
+    }
 }
 
 /// Checks that the cluster works without the member `id`, and compares the files with it. Returns
@@ -132,7 +152,7 @@ pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> 
     let corruption = seen.corruption();
     let others_agree = corruption.has_alarm() && corruption.replacement_warning(id).is_none();
     if others_agree && matches!(files.write_verdict, WriteVerdict::Differs(_)) {
-        cx.reporter().warn_always(&message!(
+        cx.reporter().warn_always_once(&message!(
             "the alarm CORRUPT is raised, so a value that only this member has can be the damage itself: see `{}`",
             Suggestion::local("help troubleshooting")
         ));

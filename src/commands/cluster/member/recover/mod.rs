@@ -197,7 +197,7 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
         None => Target::New(new_directory(args, &cluster, reporter)?),
     };
     let etcd = write::etcd_if_needed(&files, end, &args.etcd, reporter).await?;
-    confirm(args, &files, cx)?;
+    confirm(args, &files, cx).await?;
 
     let written = write::run(files, etcd, end, (cluster, target), old, cx);
     let recovered = Box::pin(written).await?;
@@ -323,7 +323,7 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
                 )));
             }
             Sighting::Quorum(endpoint) => {
-                cx.reporter().warn_always(&format!("the cluster at {endpoint} has a quorum"));
+                cx.reporter().warn_always_once(&format!("the cluster at {endpoint} has a quorum"));
             }
             // Refuse a running member too, because without credentials a member that has a quorum
             // looks the same.
@@ -334,11 +334,11 @@ async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Conte
                     "with the flags for TLS and log-in, the command checks whether it has a quorum. If it has none, stop it, and compare it as a survivor; --ignore-endpoints with that URL is for a server that is not an old member",
                 ));
             }
-            Sighting::Silent(name, reason) => cx.reporter().warn_always(&format!(
+            Sighting::Silent(name, reason) => cx.reporter().warn_always_once(&format!(
                 "{} may be running ({reason}): make sure that its machine is lost, or that etcd is stopped there",
                 printable(name.as_bytes())
             )),
-            Sighting::Member(endpoint, reason) | Sighting::Server(endpoint, reason) => cx.reporter().warn_always(&format!(
+            Sighting::Member(endpoint, reason) | Sighting::Server(endpoint, reason) => cx.reporter().warn_always_once(&format!(
                 "a server responds at {endpoint} ({reason}): if it is an old member, stop it first, and compare it as a survivor"
             )),
         }
@@ -383,12 +383,15 @@ fn new_directory(args: &RecoverArgs, cluster: &NewCluster, reporter: &Reporter) 
     Ok(path)
 }
 
-fn confirm(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
+/// Asks for confirmation on a terminal, and then looks for the old cluster again, because it can
+/// return while the prompt is open.
+async fn confirm(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
     if !cx.must_ask(args.guard) {
         return Ok(());
     }
     let survivor = files.survivor.label();
     cx.agree(&format!(
         "Is etcd stopped on all other machines, and should the cluster continue from {survivor} alone?"
-    ))
+    ))?;
+    if args.force { Ok(()) } else { check_old_cluster(args, files, cx).await }
 }

@@ -19,10 +19,10 @@ use etcdtool_cluster::joining_member::initial_cluster;
 use etcdtool_cluster::member_files::{MemberFiles, State, WriteVerdict};
 use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::set_aside::{self, SetAsidePlan};
-use etcdtool_cluster::{Survey, naming, write_check};
+use etcdtool_cluster::{MemberStatus, Survey, naming, write_check};
 
-use super::super::change::endpoints_without;
-use super::super::set_aside::{compare, exists, move_aside, refusal, shown};
+use super::super::change::{REPLACING, endpoints_without};
+use super::super::set_aside::{compare, exists, move_aside, refusal, shown, warn_of_risks};
 use super::local_files::{Local, read_local};
 use super::{
     CONTINUE, ReplaceArgs, members_except, permission, replace, start, warn_of_corruption,
@@ -73,8 +73,8 @@ pub(super) async fn run(
 
     warn_of_corruption(&corruption, old.as_ref(), cx);
     check_before_changes(args, &replacement, &local, cx).await?;
-    let prepared = prepare_files(args, &replacement, &mut local, survey, cx, printer);
-    if Box::pin(prepared).await? == Decision::DryRun {
+    Box::pin(prepare_files(args, &replacement, &mut local, survey, cx, printer)).await?;
+    if args.change.is_dry_run() {
         return match new {
             Some(new) => args.promote(new, Some(&local.file.settings), cx, printer).await,
             None => Ok(Outcome::DONE),
@@ -157,13 +157,10 @@ async fn prepare_files(
     survey: Survey,
     cx: &Context,
     printer: &mut Printer,
-) -> Result<Decision> {
+) -> Result<()> {
     let Replacement { name, urls, join: Join { old, new, data }, others, .. } = replacement;
     let changes = local.file.settings.changes(name, urls, &initial_cluster(others, name, urls));
-    let aside = match &mut local.files {
-        Some(files) => plan_moves(args, files, data, args.settings.is_some(), cx).await?,
-        None => None,
-    };
+    let mut aside = plan_moves(args, local, data, cx).await?;
     local.file.check_changed(&changes, cx)?;
 
     let mut steps: Vec<_> = aside
@@ -180,8 +177,20 @@ async fn prepare_files(
         }
         args.plan_again(survey, old.as_ref(), name, urls, cx).await
     };
-    if Box::pin(confirm(args, plan, plan_again, &steps, cx, printer)).await? == Decision::DryRun {
-        return Ok(Decision::DryRun);
+    let has_asked = Box::pin(confirm(args, plan, plan_again, &steps, cx, printer)).await?;
+    if args.change.is_dry_run() {
+        return Ok(());
+    }
+
+    if has_asked && !args.change.is_forced() {
+        // A resumed run has no plan, so `confirm` has not surveyed the members again.
+        if new.is_some() {
+            let connector = cx.connector();
+            let survey = Survey::before_change(connector, connector.fresh_deadline()).await?;
+            let corruption = Box::pin(corruption::examine(&survey, connector)).await;
+            warn_of_corruption(&corruption, None, cx);
+        }
+        aside = plan_moves(args, local, data, cx).await?;
     }
 
     local.file.apply(changes, cx)?;
@@ -190,7 +199,7 @@ async fn prepare_files(
     {
         move_aside(plan, files, cx)?;
     }
-    Ok(Decision::Proceed)
+    Ok(())
 }
 
 /// Replaces the member in the cluster, unless an earlier run has done so. Returns the new member,
@@ -280,8 +289,8 @@ fn check_running(
         Standing::Unknown => corruption.names_no_member(),
         Standing::Named | Standing::Outvoted => true,
     };
-    let is_healthy = survey.members.iter().any(|it| it.member.id == member.id && it.is_healthy());
-    if is_healthy && !is_suspect {
+    let seen = survey.members.iter().find(|it| it.member.id == member.id);
+    if seen.is_some_and(MemberStatus::is_healthy) && !is_suspect {
         return Ok(());
     }
     Err(running(data_dir))
@@ -337,11 +346,13 @@ fn peer_urls(
 /// Plans how to move the old files aside. Returns `None` if they stay in place.
 async fn plan_moves(
     args: &ReplaceArgs,
-    files: &mut MemberFiles,
+    local: &mut Local<'_>,
     data: &OldData,
-    is_configured: bool,
     cx: &Context,
 ) -> Result<Option<SetAsidePlan>> {
+    let Some(files) = &mut local.files else {
+        return Ok(None);
+    };
     let guard = args.change.guard();
     let is_forced = args.change.is_forced();
     let id = format!("{:x}", files.ids.map_or(0, |ids| ids.member));
@@ -366,26 +377,15 @@ async fn plan_moves(
 
     let mut plan = set_aside::plan(files, is_forced, exists).map_err(refusal)?;
     plan.moves.retain(|it| exists(&it.from));
-    if is_configured {
+    if args.settings.is_some() {
         plan.warnings.retain(|warning| *warning != set_aside::EMPTY_CLUSTER);
     }
-
-    if let Some(doubt) = &plan.doubt {
-        cx.reporter().warn_always(doubt);
-    }
-    for warning in &plan.warnings {
-        cx.reporter().warn(*warning);
-    }
+    warn_of_risks(&plan, cx);
     Ok(Some(plan))
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Decision {
-    Proceed,
-    DryRun,
-}
-
-/// Shows one prompt for both the local `steps` and the membership change, if that is still pending.
+/// Shows one prompt for both the local `steps` and the membership change, if that is still pending,
+/// and then asks for the name of a protected context. Returns whether it has shown either prompt.
 async fn confirm(
     args: &ReplaceArgs,
     plan: Option<MembershipPlan>,
@@ -393,9 +393,12 @@ async fn confirm(
     steps: &[String],
     cx: &Context,
     printer: &mut Printer,
-) -> Result<Decision> {
+) -> Result<bool> {
     let guard = args.change.guard();
-    let asks = !guard.dry_run && cx.must_ask(guard);
+    let has_changes = plan.is_some() || !steps.is_empty();
+    let asks = !guard.dry_run && cx.must_ask(guard) && has_changes;
+    let asks_for_name = !guard.dry_run && cx.connection().needs_confirmation().await;
+
     let is_refused =
         plan.as_ref().is_some_and(|plan| plan.refusal().is_some()) && !args.change.is_forced();
     if !is_refused {
@@ -407,10 +410,14 @@ async fn confirm(
             }
         }
     }
+
     if let Some(mut plan) = plan {
         args.change.confirm(&mut plan, plan_again, cx, printer).await?;
-    } else if asks && !steps.is_empty() {
-        cx.agree("Continue the replacement with these steps?")?;
+    } else if !guard.dry_run {
+        if asks {
+            cx.agree("Continue the replacement with these steps?")?;
+        }
+        cx.connection().confirm(REPLACING).await?;
     }
-    Ok(if guard.dry_run { Decision::DryRun } else { Decision::Proceed })
+    Ok(asks || asks_for_name)
 }

@@ -30,7 +30,7 @@ use etcdtool_cluster::plan::{MembershipPlan, NewRole};
 use etcdtool_cluster::{MemberStatus, Survey, naming, peer_urls};
 
 use super::add::add;
-use super::change::{ChangeOptions, endpoints_without, find_again};
+use super::change::{ChangeOptions, REPLACING, endpoints_without, find_again};
 use super::output::MemberChangeOutput;
 use super::promote::{self, PromoteArgs};
 use super::remove::remove;
@@ -281,6 +281,8 @@ pub(super) async fn run(
     if let Some(mut file) = file
         && !is_started
     {
+        // A resumed run has shown no prompt yet, and would otherwise ask only at the promotion.
+        cx.connection().confirm(REPLACING).await?;
         file.write(joining.environment(cluster_id, &others).as_bytes())?;
         file.finish()?;
     }

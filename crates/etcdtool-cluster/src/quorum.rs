@@ -91,6 +91,8 @@ pub enum Refusal {
     QuorumLost,
     /// The member to replace still responds.
     Responds,
+    /// The member to replace does not respond only because it is defragmenting.
+    Defragmenting,
     /// Another voter is down. Older versions of etcd then refuse to add a member.
     OtherVoterDown,
     /// Too many voters are down for etcd to accept a new member, so the command would wait forever.

@@ -87,15 +87,16 @@ impl MembershipPlan {
     }
 
     pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
-        let responds = survey.members.iter().any(|seen| {
-            seen.member.id == member.id
-                && (seen.status().is_some() || seen.presence != Presence::Down)
-        });
+        let refusal = match survey.members.iter().find(|seen| seen.member.id == member.id) {
+            Some(seen) if seen.is_defragmenting() => Some(Refusal::Defragmenting),
+            Some(seen) if seen.status().is_some() || seen.presence != Presence::Down => {
+                Some(Refusal::Responds)
+            }
+            _ => None,
+        };
         let urls = Some(peer_urls.to_vec());
         let mut plan = Self::new(survey, PlannedChange::Replace(member.id), member, urls);
-        if responds && plan.assessment.refusal.is_none() {
-            plan.assessment.refusal = Some(Refusal::Responds);
-        }
+        plan.assessment.refusal = plan.assessment.refusal.or(refusal);
         plan
     }
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use etcd_client::proto::PbMember;
 use etcdtool_client::Error;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, Suggestion, counted, joined_with_and, message, printable};
 use etcdtool_client::majority_hint;
 
@@ -152,6 +153,9 @@ impl MembershipPlan {
                 "it may still run, and its data would be lost".to_owned()
             }
             Refusal::Responds => "it still responds, and its data would be lost".to_owned(),
+            Refusal::Defragmenting => {
+                "it is only defragmenting, and its data would be lost".to_owned()
+            }
             Refusal::OtherVoterDown => {
                 "another voter is down, and etcd could then refuse to add the new member".to_owned()
             }
@@ -214,7 +218,7 @@ impl MembershipPlan {
         }
 
         let advice = match (self.change, self.assessment.refusal) {
-            (_, Some(Refusal::NoQuorum)) => return majority_hint(),
+            (_, Some(Refusal::NoQuorum)) => return self.how_to_find_quorum(),
             (_, Some(Refusal::Hidden)) => {
                 "set --endpoints to the addresses of the members; --force does it anyway"
             }
@@ -248,6 +252,9 @@ impl MembershipPlan {
             (_, Some(Refusal::Responds)) => {
                 "stop it first; 'member update' changes only its peer URLs; --force replaces it anyway"
             }
+            (_, Some(Refusal::Defragmenting)) => {
+                "wait until the defragmentation has ended; --force replaces it anyway"
+            }
             (_, Some(Refusal::OtherVoterDown)) => {
                 "first start the other voter, or remove it with 'member remove'; --force does it anyway"
             }
@@ -259,6 +266,24 @@ impl MembershipPlan {
             _ => "start the members that are down first; --force does it anyway",
         };
         advice.into()
+    }
+
+    /// What the user can do if too few voters are known to be healthy.
+    fn how_to_find_quorum(&self) -> Message {
+        // A denial hides a member's state, and does not show that the member is down.
+        let errors = self.survey.members.iter().filter_map(|it| it.answer.as_ref().err());
+        let mut denials = errors.filter(|error| error.kind() == Kind::Refused);
+        if let Some(hint) = denials.find_map(Error::hint_message) {
+            return hint.clone();
+        }
+
+        match self.survey.leader() {
+            Some(leader) if leader.is_healthy() => message!(
+                "{} is still the leader, so the cluster may have a quorum: start the members that are down first; --force does it anyway",
+                naming::name(&leader.member)
+            ),
+            _ => majority_hint(),
+        }
     }
 
     /// What the user can do if the quorum depends on members in an unknown state.
@@ -394,7 +419,8 @@ impl MembershipPlan {
 
     pub fn warnings(&self) -> Vec<String> {
         let mut warnings = Vec::new();
-        if matches!(self.change, PlannedChange::Replace(_)) {
+        let is_defragmenting = self.assessment.refusal == Some(Refusal::Defragmenting);
+        if matches!(self.change, PlannedChange::Replace(_)) && !is_defragmenting {
             warnings.push(
                 "check on its machine that etcd has stopped: a running member that cannot be reached from here is removed as well"
                     .to_owned(),

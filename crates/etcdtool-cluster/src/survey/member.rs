@@ -67,6 +67,11 @@ impl MemberStatus {
         }
     }
 
+    /// Whether the member's status has timed out because it is defragmenting.
+    pub fn is_defragmenting(&self) -> bool {
+        self.answer.as_ref().is_err_and(Error::is_defragmenting)
+    }
+
     /// Whether the member may be up or down.
     pub(crate) fn is_unknown(&self) -> bool {
         self.presence == Presence::Unknown

@@ -3,7 +3,8 @@
 use rustix::process::Signal;
 
 use super::changes::{id, members, voters};
-use crate::support::{Cluster, free_url, newest, run, signal, wait_for};
+use crate::recovery::assert_ends;
+use crate::support::{Cluster, free_url, installed, newest, run, signal, wait_for};
 
 #[test]
 fn dead_member_can_be_removed() {
@@ -35,4 +36,17 @@ fn single_member_is_protected() {
     assert!(updated.stdout_text().contains(" updated in cluster "), "{updated}");
     let listed = run(&cluster, "member list").expect(0);
     assert!(listed.stdout_text().contains(&url), "{listed}");
+}
+
+/// After an update, etcd 3.4 lists a learner as a voter, and the cluster then seems to lack one.
+#[test]
+fn refusal_names_force_while_a_member_leads() {
+    let cluster = Cluster::start(&installed(&[3, 4]), 1, &[]);
+    let [first, second] = [free_url(), free_url()];
+    run(&cluster, &format!("member add m2 --learner --peer-urls {first}")).expect(0);
+    run(&cluster, &format!("member update {first} --peer-urls {second} --force")).expect(0);
+
+    let refused = run(&cluster, &format!("member remove {second}"));
+    assert_ends(refused, 5, &["only 1 of 2 voters", "is still the leader", "--force"]);
+    run(&cluster, &format!("member remove {second} --force")).expect(0);
 }

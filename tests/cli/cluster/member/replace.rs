@@ -9,11 +9,12 @@ use serde_json::Value;
 
 use crate::maintenance::diagnose::slow::lab::{Lab, Link};
 use crate::maintenance::snapshot::Folder;
+use crate::recovery::assert_ends;
 use crate::schema::check;
 use crate::support::{
     self, Cluster, Members, Program, Running, SlowDisk, USUAL_ELECTIONS, Version, free_url,
-    in_parallel, installed, newest, newest_since, run, signal, spawn, tool, versions, wait_for,
-    wait_until_applied, words,
+    in_parallel, installed, metric, newest, newest_since, run, signal, spawn, tool, versions,
+    wait_for, wait_until_applied, words,
 };
 
 /// A new member, started as the command prints it.
@@ -373,4 +374,31 @@ fn start_is_requested_after_each_voter_has_applied_the_addition() {
     let list = format!("member list --consistency s --endpoints {}", lab.members.client_urls[3]);
     let listed = Program::new(newest().program("etcdctl"), words(&list)).run().expect(0);
     assert!(listed.stdout_text().contains(&url), "{listed}");
+}
+
+#[test]
+#[ignore = "slow: waits for timeouts"]
+fn defragmenting_member_is_replaced_only_with_force() {
+    const WAIT_OR_FORCE: &str = "hint: wait until the defragmentation has ended; --force";
+    // Older members respond to a status request during a defragmentation.
+    let version = newest_since(&[3, 7]);
+    // A defragmentation begins by locking its new file, and ends by renaming it. Only at the end
+    // has etcd released the old file, so that the data directory looks unused.
+    let stages = [("flock", "hint: it is only defragmenting: wait"), ("/^rename", WAIT_OR_FORCE)];
+    for (calls, local_hint) in stages {
+        let members = Members::start(&version, 3, &[]);
+        let run = |line: &str| members.tool(words(line)).in_folder(members.folder()).run();
+        wait_for("m1 to lead", || run("move-leader m1").code == 0);
+        let url = &members.client_urls[2];
+        let _disk = SlowDisk::of_calls(members.pid(2), calls, "3600s");
+        let _defrag = Running::start(members.tool(["defrag", "--endpoints", url]));
+        wait_for("the defragmentation", || metric(url, "etcd_disk_defrag_inflight") == 1.0);
+
+        let replace = format!("member replace m3 --wait=1s --endpoints {}", members.client_urls[0]);
+        for (flags, hint) in [("", WAIT_OR_FORCE), (" --data-dir m3", local_hint)] {
+            let refused = assert_ends(run(&format!("{replace}{flags}")), 5, &[hint]);
+            assert!(!refused.stderr_text().contains("stop"), "{refused}");
+        }
+        run(&format!("{replace} --dry-run --force")).expect(0);
+    }
 }

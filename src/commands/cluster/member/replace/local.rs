@@ -293,6 +293,9 @@ fn check_running(
     if seen.is_some_and(MemberStatus::is_healthy) && !is_suspect {
         return Ok(());
     }
+    if seen.is_some_and(MemberStatus::is_defragmenting) {
+        return Err(running(data_dir).hint("it is only defragmenting: wait until that has ended"));
+    }
     Err(running(data_dir))
 }
 

@@ -446,3 +446,16 @@ fn wrong_names_and_commands_lead_to_the_right_ones() {
         assert!(finished.stderr_text().contains(text), "{finished}");
     }
 }
+
+#[test]
+fn printed_commands_are_not_called_restored_in_a_pipe() {
+    let folder = Folder::new();
+    let run = |line: &str| tool(SERVERS.newest(), words(line)).in_folder(&folder.path("")).run();
+    run("snapshot save saved.db").expect(0);
+    run("backup create .").expect(0);
+    for command in ["snapshot restore saved.db", "backup restore ."] {
+        let printed = run(&format!("{command} --members a=http://a:1")).expect(0);
+        let first = printed.stdout_text().lines().next().unwrap();
+        assert!(first.contains(", not restored yet; "), "{printed}");
+    }
+}

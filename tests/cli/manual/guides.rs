@@ -275,7 +275,7 @@ fn three_members_are_restored_from_a_bucket_as_documented() {
         let url = format!("http://10.0.0.{}:2380", place + 1);
         print = print.replace(&url, &members.peer_urls[place]);
     }
-    for end in ["", "-o table", "| cat"] {
+    for end in ["", "-o table", "> /dev/null", "2> /dev/null | cat"] {
         let (shown, _) =
             Terminal::start(shell(&format!("{} {end}", print.trim_end()), &folder)).end();
         assert_eq!(shown.matches("not restored yet").count(), 1, "{shown}");

@@ -124,8 +124,8 @@ pub(in crate::commands) async fn restore(
     let arguments = built_by.unwrap_or(&own);
     let members = target.members(args, &backup.members, arguments, storage.identity_files())?;
 
-    // Report that nothing is restored yet, because only the plain output on a terminal includes
-    // that.
+    // Report that nothing is restored yet, because only the plain output includes that, and the
+    // user does not see it if it is redirected.
     if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
     } else if args.is_plan() && !printer.audience().is_person() {

@@ -150,11 +150,8 @@ impl Output for SnapshotRestoreOutput {
         let revision = self.revision;
         let file = printable(self.file.as_os_str().as_encoded_bytes());
         let is_plan = self.members.iter().all(|it| it.restore.is_some());
-        let state = if is_plan && out.audience().is_person() {
-            "not restored yet; these commands restore the data"
-        } else {
-            "restored"
-        };
+        let state =
+            if is_plan { "not restored yet; these commands restore the data" } else { "restored" };
         writeln!(out, "# {file}: {keys}, {state} at revision {revision}")?;
 
         for note in &self.notes {

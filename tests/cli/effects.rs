@@ -4,6 +4,7 @@ mod backups;
 mod damaged_member;
 mod deleting;
 mod failed_lookup;
+mod failed_lookups;
 mod late_write;
 mod root_role;
 mod shrinking;

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use etcd_client::proto::PbHashKvResponse;
-use etcdtool_client::base::error::ServerError;
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::HEALTH_KEY;
 use etcdtool_client::{Connection, Connector, Endpoint, Error};
 use schemars::JsonSchema;
@@ -79,6 +79,23 @@ impl Hashes {
 pub async fn hash(connection: &Connection, rev: i64) -> Result<PbHashKvResponse, Error> {
     let mut maintenance = connection.maintenance().await?;
     Ok(maintenance.hash_kv(rev).await?.0)
+}
+
+/// Returns etcd's denial if the user lacks the role root. Warns if that cannot be checked.
+pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
+    // A hash needs that role, and costs nothing for a future revision. The Auth module would not
+    // do, because older versions skip its checks while the alarm NOSPACE is raised.
+    let error = Box::pin(hash(connection, i64::MAX)).await.err()?;
+    if error.kind() == Kind::Refused {
+        return Some(error);
+    }
+    if !error.is(ServerError::FutureRevision) {
+        connection.reporter().warn_once(&format!(
+            "could not check whether this user has the permission for all steps: {}",
+            error.reason()
+        ));
+    }
+    None
 }
 
 /// The revision up to which keys were hashed. Servers before 3.6 don't return it.

@@ -10,7 +10,7 @@ use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
 use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
 
-use crate::metrics::{Sample, label};
+use crate::metrics::{Sample, is_timeout, label};
 
 /// This metric can only show that a connection is closed, because it stays 1 for a frozen member:
 /// for up to 5 seconds with etcd 3.4, and indefinitely with later versions.
@@ -48,7 +48,7 @@ impl Links {
 }
 
 /// Whether the members at `peers` keep reporting that none of them can connect to the member `id`.
-/// False without their metrics.
+/// False without their metrics, with a warning if those have timed out.
 pub async fn is_closed_to_peers(id: u64, peers: &[Endpoint], connector: &Connector) -> bool {
     let id = format!("{id:x}");
     let limit = Deadline::after(TIME_TO_CONNECT);
@@ -61,10 +61,18 @@ pub async fn is_closed_to_peers(id: u64, peers: &[Endpoint], connector: &Connect
             .iter()
             .filter_map(|(_, sample)| Links::new(None, sample.as_ref().ok()?))
             .collect();
+        if reports.is_empty() {
+            if samples.iter().any(|(_, sample)| sample.as_ref().is_err_and(is_timeout)) {
+                connector.reporter().warn_always_once(
+                    "could not check whether the other members can connect to the learner: their metrics timed out",
+                );
+            }
+            return false;
+        }
 
         // Wait for a second report, because an incoming connection briefly sets the metric, too.
         let is_connected = reports.iter().any(|links| links.connected.contains(&id));
-        if reports.is_empty() || (is_connected && was_connected) {
+        if is_connected && was_connected {
             return false;
         }
         if !is_connected && limit.left() == Some(Duration::ZERO) {

@@ -70,7 +70,7 @@ impl OverwriteOptions {
             Err(error) if error.kind() == Kind::Refused && !self.no_overwrite => None,
             size => size?,
         };
-        if Location::Bucket(Box::new(object.clone())).has_backups() {
+        if is_backup_location(object, cx) {
             cx.reporter().warn_always(&message!(
                 "{} is a location of backups, and some stores hide them behind an object with that name; `{}` adds a backup",
                 object.url(),
@@ -130,6 +130,23 @@ impl OverwriteOptions {
     /// With `--no-overwrite`, makes the draft fail instead of replacing an existing file.
     pub fn protect(self, draft: Draft) -> Draft {
         if self.no_overwrite { draft.without_replacing() } else { draft }
+    }
+}
+
+/// Whether there are backups below the object's name. Warns if the store cannot list them, unless
+/// it has denied the listing.
+fn is_backup_location(object: &Bucket, cx: &Context) -> bool {
+    match Location::Bucket(Box::new(object.clone())).try_has_backups() {
+        Ok(has_backups) => has_backups,
+        Err(error) if matches!(error.kind(), Kind::Refused | Kind::NotFound) => false,
+        Err(error) => {
+            cx.reporter().warn_always(&format!(
+                "could not check whether {} is a location of backups: {}",
+                object.url(),
+                error.reason()
+            ));
+            false
+        }
     }
 }
 

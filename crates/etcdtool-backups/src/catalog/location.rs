@@ -97,7 +97,12 @@ impl Location {
 
     /// Whether `backup create` has written here. False if the listing fails.
     pub fn has_backups(&self) -> bool {
-        has_backup(&self.files().unwrap_or_default())
+        self.try_has_backups().unwrap_or(false)
+    }
+
+    /// Like [`Self::has_backups`], but returns the listing's error.
+    pub fn try_has_backups(&self) -> Result<bool> {
+        Ok(has_backup(&self.files()?))
     }
 
     /// The directories or folders among `files` in which `backup create` has written. Searches only

@@ -136,15 +136,11 @@ fn with_cause_and_hint(error: Error, original: &Error) -> Error {
 
 /// Fails if etcd will refuse to defragment for this user. Call it before dropping any history.
 pub(in crate::commands) async fn require_permission(cx: &Context) -> Result<()> {
-    // A hash needs the same role, and costs nothing for a future revision. The Auth module would
-    // not do, because older versions skip its checks while the alarm NOSPACE is raised.
-    match comparison::hash(&cx.connection_after_prompt(), i64::MAX).await {
-        Err(error) if error.kind() == Kind::Refused => {
-            let message = "only a user with the role root may defragment: nothing was changed";
-            Err(with_cause_and_hint(Error::new(Kind::Refused, message), &error))
-        }
-        _ => Ok(()),
-    }
+    let Some(denial) = comparison::find_root_denial(&cx.connection_after_prompt()).await else {
+        return Ok(());
+    };
+    let message = "only a user with the role root may defragment: nothing was changed";
+    Err(with_cause_and_hint(Error::new(Kind::Refused, message), &denial))
 }
 
 /// Defragments member `number` of `count`, and returns its new status. A signal ends the command,

@@ -23,12 +23,9 @@ pub(super) async fn check(
         return Ok(());
     }
 
-    // A hash needs the same role, and costs nothing for a future revision. Any other failure shows
-    // nothing about the permission, so the replacement goes ahead.
     let connection = cx.connector().connection_to(voters.to_vec(), cx.connector().fresh_deadline());
-    let denial = match Box::pin(comparison::hash(&connection, i64::MAX)).await {
-        Err(error) if error.kind() == Kind::Refused => error,
-        _ => return Ok(()),
+    let Some(denial) = comparison::find_root_denial(&connection).await else {
+        return Ok(());
     };
 
     if options.is_dry_run() {

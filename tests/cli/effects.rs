@@ -3,8 +3,8 @@
 mod backups;
 mod damaged_member;
 mod deleting;
-mod failed_lookup;
-mod failed_lookups;
+mod failed_key_lookups;
+mod failed_member_lookups;
 mod late_write;
 mod root_role;
 mod shrinking;

@@ -1,16 +1,13 @@
-//! Types that are strings in every format: IDs in hex digits, and paths.
+//! Types that are strings in every format: lease IDs in hex digits, and paths.
 
 use std::borrow::Cow;
 use std::fmt;
 use std::path::PathBuf;
 
 use etcdtool_client::lease::hex_id;
+pub use etcdtool_cluster::Id;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Serialize, Serializer};
-
-/// The ID of a cluster or a member.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Id(pub u64);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeaseId(pub i64);
@@ -18,12 +15,6 @@ pub struct LeaseId(pub i64);
 /// A path, which need not be UTF-8.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FilePath(pub PathBuf);
-
-impl fmt::Display for Id {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:x}", self.0)
-    }
-}
 
 impl fmt::Display for LeaseId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -60,4 +51,4 @@ macro_rules! strings {
         }
     )*};
 }
-strings!(Id, LeaseId, FilePath);
+strings!(LeaseId, FilePath);

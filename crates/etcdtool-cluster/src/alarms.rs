@@ -4,13 +4,17 @@
 use std::collections::BTreeSet;
 
 use etcdtool_client::maintenance::AlarmKind;
+use serde::{Deserialize, Serialize};
+
+use crate::Id;
 
 /// An alarm that the cluster stores and every member reports. It stays in effect even if its member
 /// is not in the cluster: a restored backup keeps the alarms of its old members.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Alarm {
     /// ID of the member that raised it.
-    pub member: u64,
+    pub member: Id,
+    #[serde(rename = "name")]
     pub kind: AlarmKind,
 }
 
@@ -22,7 +26,7 @@ pub fn alarms<'a>(errors: impl IntoIterator<Item = &'a String>) -> Vec<Alarm> {
             let id = field(error, "memberID:").and_then(|id| id.parse().ok());
             Some(Alarm {
                 // Go omits a member ID of zero.
-                member: id.unwrap_or(0),
+                member: Id(id.unwrap_or(0)),
                 kind: field(error, "alarm:")?.to_owned().into(),
             })
         })
@@ -53,7 +57,7 @@ mod tests {
             "alarm:NOSPACE ".to_owned(),
         ];
         let found = alarms(&errors).into_iter();
-        let found: Vec<_> = found.map(|alarm| (alarm.member, alarm.kind.to_string())).collect();
+        let found: Vec<_> = found.map(|alarm| (alarm.member.0, alarm.kind.to_string())).collect();
         let expected = [(0, "NOSPACE"), (12, "CORRUPT"), (12, "NOSPACE")];
         assert_eq!(found, expected.map(|(id, name)| (id, name.to_owned())));
     }

@@ -27,6 +27,7 @@ pub mod disk;
 pub mod downgrade;
 mod failed_calls;
 pub mod health;
+mod id;
 pub mod in_place;
 pub mod join;
 pub mod joining_member;
@@ -52,6 +53,7 @@ pub mod thresholds;
 pub mod upgrade;
 pub mod write_check;
 
+pub use id::Id;
 pub(crate) use survey::Twins;
 pub use survey::{
     MemberStatus, Presence, Survey, client_urls, describe_copy, endpoints, endpoints_of_members,

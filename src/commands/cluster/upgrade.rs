@@ -88,7 +88,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         }
 
         let members = seen.members.as_deref().unwrap_or_default();
-        let urls = members.iter().map(|it| (it.shown_name().to_owned(), &it.client_urls[..]));
+        let urls = members.iter().map(|it| (it.shown_name(), &it.client_urls[..]));
         let local = local_members(&Vec::from_iter(urls), cx.connector());
         if sources.is_empty() {
             findings.extend(unknown_flags(&seen, &local));
@@ -149,7 +149,7 @@ async fn v2_api(
     let serving: Vec<_> = join_all(requests).await.into_iter().flatten().collect();
 
     let mut findings = Vec::new();
-    for member in members.iter().filter(|it| serving.contains(&it.id)) {
+    for member in members.iter().filter(|it| serving.contains(&it.id.to_string())) {
         if !local.iter().any(|it| it.name == member.shown_name() && it.enables_v2()) {
             findings.push(serves_v2_api(member));
         }

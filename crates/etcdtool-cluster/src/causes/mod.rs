@@ -13,8 +13,7 @@ use serde::Serialize;
 pub use self::start::Sources;
 use etcdtool_client::base::{Message, Suggestion, message};
 
-use crate::health::{Check, Finding, Level, Member, Observation};
-use crate::quorum::majority;
+use crate::health::{Check, Finding, Level, Observation};
 
 /// The cause ID for a member that does not respond. Its log or its files can show why.
 pub(crate) const MEMBER_DOWN: &str = "member-down";
@@ -193,12 +192,4 @@ impl Diagnosis {
         }
         found
     }
-}
-
-/// Whether the voters other than `id`, in hex, were seen to be a working majority. Only then may a
-/// remedy discard the data of `id`.
-pub(crate) fn others_have_quorum(members: &[Member], id: &str) -> bool {
-    let voters = members.iter().filter(|it| !it.is_learner);
-    let serving = voters.clone().filter(|it| it.id != id && it.read_seconds.is_ok());
-    serving.count() >= majority(voters.count())
 }

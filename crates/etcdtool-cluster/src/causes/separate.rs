@@ -23,7 +23,7 @@ pub(super) fn of_endpoints(seen: &Observation) -> Option<Cause> {
         return None;
     }
     let name = member.shown_name();
-    let cause = cause(name)
+    let cause = cause(&name)
         .evidence(format!("{name} is the only member of its cluster"))
         .evidence(format!("these endpoints belong to another cluster: {}", others.join(", ")))
         .now(RemedyAction::advice(
@@ -43,7 +43,7 @@ pub(super) fn of_member(member: &Member) -> Option<Cause> {
     let summary = format!(
         "a separate cluster runs at the address of {name}, as after an empty start or a restore of only some members"
     );
-    let cause = Cause::new(ID, Some(name), summary)
+    let cause = Cause::new(ID, Some(&name), summary)
         .evidence(reason)
         .now(RemedyAction::advice(
             "let the clients use only one of the two clusters, because neither receives the writes of the other",

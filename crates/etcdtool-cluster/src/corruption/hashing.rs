@@ -8,7 +8,7 @@ use futures_util::future::join_all;
 
 use super::rule::{Corruption, Hash, Voter};
 use crate::comparison::{self, compacted_at, hashed_revision};
-use crate::{MemberStatus, Survey, naming};
+use crate::{Id, MemberStatus, Survey, naming};
 
 /// How many bytes of its database a member hashes per second, even on a slow disk.
 const SLOWEST_RATE: u64 = 20_000_000;
@@ -16,7 +16,7 @@ const SLOWEST_RATE: u64 = 20_000_000;
 /// Reads the CORRUPT alarms from the survey. Hashes the voters' keys only if there is one.
 pub async fn examine(survey: &Survey, connector: &Connector) -> Corruption {
     let alarms = survey.alarms().into_iter().filter(|alarm| alarm.kind == AlarmKind::Corrupt);
-    let named: Vec<_> = alarms.map(|alarm| format!("{:x}", alarm.member)).collect();
+    let named: Vec<_> = alarms.map(|alarm| alarm.member).collect();
 
     // A copy of a member has the same ID, so a hash could clear the wrong server.
     if named.is_empty() || survey.copies().next().is_some() {
@@ -25,7 +25,7 @@ pub async fn examine(survey: &Survey, connector: &Connector) -> Corruption {
 
     let voters = survey.members.iter().filter(|it| !it.member.is_learner);
     let voters = join_all(voters.map(async |voter| Voter {
-        id: format!("{:x}", voter.member.id),
+        id: Id(voter.member.id),
         name: naming::short_name(&voter.member),
         hash: hash(voter, connector).await,
     }));

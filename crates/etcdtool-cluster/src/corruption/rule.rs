@@ -3,24 +3,24 @@
 use etcdtool_client::base::{Message, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
+use crate::Id;
 use crate::quorum::majority;
 
 /// The member ID of an alarm for which etcd could not identify the damaged member.
-const WHOLE_CLUSTER: &str = "0";
+const WHOLE_CLUSTER: Id = Id(0);
 
 /// A cluster's CORRUPT alarms, and its voters' hashes.
 #[derive(Clone, Debug, Default)]
 pub struct Corruption {
-    /// The hex IDs that the alarms name; empty if no alarm is raised.
-    pub named: Vec<String>,
+    /// The IDs that the alarms name; empty if no alarm is raised.
+    pub named: Vec<Id>,
     /// All voters, including those without a hash; empty if no hashes were requested.
     pub voters: Vec<Voter>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Voter {
-    /// Member ID in hex.
-    pub id: String,
+    pub id: Id,
     pub name: String,
     /// `None` if the member has not returned one.
     pub hash: Option<Hash>,
@@ -52,8 +52,8 @@ impl Corruption {
         !self.named.is_empty()
     }
 
-    /// Judges the member with this hex ID. The hashes overrule the alarm.
-    pub fn standing(&self, id: &str) -> Standing {
+    /// Judges the member with this ID. The hashes overrule the alarm.
+    pub fn standing(&self, id: Id) -> Standing {
         let voter = self.voters.iter().find(|voter| voter.id == id);
         if let Some(own) = voter.and_then(|voter| voter.hash)
             && let Some(agreed) = self.majority_hash()
@@ -63,7 +63,7 @@ impl Corruption {
             return if own.value == agreed.value { Standing::Cleared } else { Standing::Outvoted };
         }
 
-        if self.named.iter().any(|named| named == id) { Standing::Named } else { Standing::Unknown }
+        if self.named.contains(&id) { Standing::Named } else { Standing::Unknown }
     }
 
     /// The hash that a majority of all voters has. It takes at least two, because a cluster's only
@@ -81,19 +81,19 @@ impl Corruption {
 
     /// The voters that have this standing.
     pub(crate) fn voters_with(&self, standing: Standing) -> Vec<&Voter> {
-        self.voters.iter().filter(|voter| self.standing(&voter.id) == standing).collect()
+        self.voters.iter().filter(|voter| self.standing(voter.id) == standing).collect()
     }
 
     /// The voters that have returned a hash, but not the majority's. etcd refuses writes during the
     /// alarm, so a member that stays at another revision has lost or gained writes.
     fn doubtful_voters(&self) -> Vec<&Voter> {
         let hashed = self.voters.iter().filter(|voter| voter.hash.is_some());
-        hashed.filter(|voter| self.standing(&voter.id) != Standing::Cleared).collect()
+        hashed.filter(|voter| self.standing(voter.id) != Standing::Cleared).collect()
     }
 
     /// Whether the alarm is for the whole cluster.
     pub fn names_no_member(&self) -> bool {
-        self.named.iter().any(|id| id == WHOLE_CLUSTER)
+        self.named.contains(&WHOLE_CLUSTER)
     }
 
     /// Says which members can be damaged, as far as the alarm alone shows.
@@ -119,24 +119,24 @@ impl Corruption {
         }
 
         let mut incomparable = self.doubtful_voters();
-        incomparable.retain(|voter| self.standing(&voter.id) != Standing::Outvoted);
+        incomparable.retain(|voter| self.standing(voter.id) != Standing::Outvoted);
         if !incomparable.is_empty() {
             text += &format!(", and the data of {} is at another revision", names(&incomparable));
         }
         Some(text)
     }
 
-    /// The warning before the member `id` is removed or another one is added, unless the hashes
+    /// The warning before the member `removed` leaves or another one is added, unless the hashes
     /// show that the others have the right data. Replacing a healthy member can give the damaged
     /// data a majority.
-    pub fn replacement_warning(&self, id: &str) -> Option<Message> {
+    pub fn replacement_warning(&self, removed: Option<Id>) -> Option<Message> {
         if !self.has_alarm() {
             return None;
         }
 
         let risk = "the alarm CORRUPT is raised, and a new member can copy damaged data";
         let mut doubtful = self.doubtful_voters();
-        doubtful.retain(|voter| voter.id != id);
+        doubtful.retain(|voter| Some(voter.id) != removed);
         if let Some(result) = self.describe_majority() {
             if doubtful.is_empty() {
                 return None;

@@ -2,20 +2,22 @@ use etcdtool_client::base::simulation::for_each_seed;
 use fastrand::Rng;
 
 use super::{Corruption, Hash, Standing, Voter};
+use crate::Id;
 
 /// The members `1`, `2` and so on. Each digit of `hashes` is a hash, and `-` is none.
 fn cluster(hashes: &str, named: &str) -> Corruption {
     let voters = (1..).zip(hashes.chars()).map(|(id, hash)| Voter {
-        id: format!("{id}"),
+        id: Id(id),
         name: format!("m{id}"),
         hash: hash.to_digit(10).map(|value| Hash { revision: 9, compact_revision: None, value }),
     });
-    Corruption { named: named.chars().map(String::from).collect(), voters: voters.collect() }
+    let id_of = |digit: char| Id(digit.to_digit(10).unwrap().into());
+    Corruption { named: named.chars().map(id_of).collect(), voters: voters.collect() }
 }
 
 /// The first letter of each voter's standing.
 fn standings(corruption: &Corruption) -> String {
-    let standings = corruption.voters.iter().map(|voter| corruption.standing(&voter.id));
+    let standings = corruption.voters.iter().map(|voter| corruption.standing(voter.id));
     standings.map(|standing| format!("{standing:?}").remove(0)).collect()
 }
 
@@ -61,7 +63,7 @@ fn replacement_warns_unless_the_others_have_the_right_data() {
         ("7-7--", "0", "2", "could not tell"),
         ("8-777", "2", "2", "stop m1 first"),
     ] {
-        let warning = cluster(hashes, named).replacement_warning(replaced);
+        let warning = cluster(hashes, named).replacement_warning(replaced.parse().ok().map(Id));
         let warning = warning.as_ref().map_or("", |it| it.without_flags());
         assert!(warning.contains(expected), "{hashes}: {warning}");
         assert_eq!(warning.is_empty(), expected.is_empty(), "{hashes}: {warning}");
@@ -72,10 +74,10 @@ fn replacement_warns_unless_the_others_have_the_right_data() {
 fn member_that_has_lost_writes_is_named_beside_the_majority() {
     let mut corruption = cluster("8-777", "2");
     corruption.voters[0].hash.as_mut().unwrap().revision = 5;
-    let warning = corruption.replacement_warning("2").unwrap();
+    let warning = corruption.replacement_warning(Some(Id(2))).unwrap();
     let warning = warning.without_flags();
     assert!(warning.ends_with("m1 is at another revision; stop m1 first"), "{warning}");
-    assert!(corruption.replacement_warning("1").is_none());
+    assert!(corruption.replacement_warning(Some(Id(1))).is_none());
 }
 
 /// A simulated member. `values` has the value that each revision has written.
@@ -104,7 +106,7 @@ impl Node {
             compact_revision: (self.compacted > 0).then_some(self.compacted as i64),
             value: digits * 10 + self.compacted as u32,
         };
-        Voter { id: id.to_string(), name: String::new(), hash: self.responds.then_some(hash) }
+        Voter { id: Id(id as u64), name: String::new(), hash: self.responds.then_some(hash) }
     }
 }
 
@@ -137,14 +139,14 @@ fn simulation_never_clears_a_damaged_member_or_outvotes_a_healthy_one() {
     for_each_seed(20_000, |rng| {
         let nodes = random_nodes(rng);
         let corruption = Corruption {
-            named: vec![rng.usize(..nodes.len()).to_string()],
+            named: vec![Id(rng.usize(..nodes.len()) as u64)],
             voters: nodes.iter().enumerate().map(|(id, node)| node.voter(id)).collect(),
         };
         let witnesses = nodes.iter().filter(|node| node.is_ready() && !node.is_damaged()).count();
         let is_decidable = witnesses > 1 && witnesses > nodes.len() - witnesses;
 
         for (id, node) in nodes.iter().enumerate() {
-            match corruption.standing(&id.to_string()) {
+            match corruption.standing(Id(id as u64)) {
                 Standing::Cleared => assert!(!node.is_damaged()),
                 Standing::Outvoted => assert!(node.is_damaged()),
                 Standing::Unknown | Standing::Named => assert!(!is_decidable || !node.is_ready()),

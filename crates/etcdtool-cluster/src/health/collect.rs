@@ -24,7 +24,7 @@ use super::unreached;
 use crate::comparison::{self, Hashes, Verdict};
 use crate::corruption;
 use crate::naming::{self, Names};
-use crate::{MemberStatus, Survey};
+use crate::{Id, MemberStatus, Survey};
 
 /// What to measure.
 #[derive(Clone, Debug, Default)]
@@ -280,13 +280,13 @@ impl HealthTarget<'_> {
         connector: &Connector,
     ) -> Member {
         let listed = &self.0.member;
-        let alarms = survey.alarms().into_iter().filter(|alarm| alarm.member == listed.id);
+        let alarms = survey.alarms().into_iter().filter(|alarm| alarm.member == Id(listed.id));
         let is_serving = read_seconds.is_ok() || listed.is_learner;
         let leader = if is_serving { survey.leader().and_then(MemberStatus::status) } else { None };
 
         let status = self.0.answer.as_ref().map(|(_, status)| Status {
             version: status.version.clone(),
-            leader: (status.leader != 0).then(|| hex(status.leader)),
+            leader: (status.leader != 0).then_some(Id(status.leader)),
             raft_term: status.raft_term,
             raft_index: status.raft_index,
             raft_applied_index: applied_index(status, leader),
@@ -297,7 +297,7 @@ impl HealthTarget<'_> {
         });
 
         Member {
-            id: hex(listed.id),
+            id: Id(listed.id),
             name: listed.name.clone(),
             is_learner: listed.is_learner,
             client_urls: listed.client_ur_ls.clone(),
@@ -330,10 +330,6 @@ fn applied_index(status: &PbStatusResponse, leader: Option<&PbStatusResponse>) -
         }
         _ => status.raft_applied_index,
     }
-}
-
-fn hex(id: u64) -> String {
-    format!("{id:x}")
 }
 
 /// Converts a size, treating a negative one as 0. Only a broken server reports that.

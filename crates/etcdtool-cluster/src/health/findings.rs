@@ -107,10 +107,8 @@ impl Finding {
         message: impl std::fmt::Display,
     ) -> Self {
         let name = member.shown_name();
-        Self {
-            member: Some(name.to_owned()),
-            ..Self::new(level, check, format!("{name} {message}"))
-        }
+        let message = format!("{name} {message}");
+        Self { member: Some(name), ..Self::new(level, check, message) }
     }
 
     /// Whether the finding is a note about the release of etcd, which stays until the next upgrade.

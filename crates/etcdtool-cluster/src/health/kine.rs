@@ -10,8 +10,8 @@ use super::check::Check;
 use super::findings::{Finding, Level, readable};
 use super::observation::{Data, Member, Observation, Problem};
 use super::timing::Latency;
-use crate::Presence;
 use crate::thresholds::READ;
+use crate::{Id, Presence};
 
 const MISSING: &str = "kine lacks this feature";
 
@@ -26,7 +26,7 @@ pub(super) async fn collect(compares_data: bool, connector: &Connector) -> Obser
     };
 
     let kine = Member {
-        id: "0".to_owned(),
+        id: Id(0),
         name: "kine".to_owned(),
         is_learner: false,
         client_urls: Vec::new(),

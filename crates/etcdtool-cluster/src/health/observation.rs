@@ -14,7 +14,7 @@ use super::work::Work;
 use crate::alarms::Alarm;
 use crate::corruption::{Corruption, Voter};
 use crate::quorum::Quorum;
-use crate::{Presence, Survey};
+use crate::{Id, Presence, Survey};
 
 /// A measured value, or the reason why it could not be measured.
 pub type Reading<T> = Result<T, Problem>;
@@ -24,9 +24,9 @@ pub type Reading<T> = Result<T, Problem>;
 pub struct Observation {
     /// Unix time in seconds.
     pub taken: i64,
-    /// Cluster ID in hex; `None` if no member responds.
+    /// `None` if no member responds.
     #[serde(default)]
-    pub cluster_id: Option<String>,
+    pub cluster_id: Option<Id>,
     /// Time between the two metrics samples; 0 for a single sample.
     pub sample_seconds: f64,
     #[serde(with = "ReadingForm")]
@@ -66,9 +66,9 @@ pub struct Observation {
     /// which blocks a login.
     #[serde(default)]
     pub is_blocked_by_defragmentation: bool,
-    /// Alarms of members that the cluster does not have.
+    /// Alarms of members that were removed, or that belong to the cluster of a restored backup.
     #[serde(default)]
-    pub stray_alarms: Vec<StrayAlarm>,
+    pub stray_alarms: Vec<Alarm>,
     /// Unix time at which the client certificate expires.
     pub client_certificate_end: Option<i64>,
     /// Unix time from which the client certificate is valid.
@@ -89,8 +89,7 @@ pub struct Observation {
 /// A member as the cluster lists it, and its own responses.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Member {
-    /// Member ID in hex.
-    pub id: String,
+    pub id: Id,
     /// Empty if the member has never started.
     pub name: String,
     pub is_learner: bool,
@@ -178,17 +177,15 @@ impl Observation {
     /// Like `new`, but also includes what the survey found.
     pub fn of(survey: &Survey, members: Vec<Member>, sample: Duration) -> Self {
         let strays = survey.alarms().into_iter().filter(|alarm| !survey.has_member(alarm.member));
-        let stray =
-            |alarm: Alarm| StrayAlarm { member: format!("{:x}", alarm.member), kind: alarm.kind };
         let copies = survey.copies();
         let proxy = survey.behind_proxy.as_ref().map(|it| it.endpoint());
         Self {
-            cluster_id: survey.header.map(|it| format!("{:x}", it.cluster_id)),
+            cluster_id: survey.header.map(|it| Id(it.cluster_id)),
             proxy: proxy.map(|it| it.map_or("the endpoint", Endpoint::as_str).to_owned()),
             other_clusters: survey.other_clusters.iter().map(Endpoint::to_string).collect(),
             copies: copies.map(|it| [it.first.to_string(), it.other.to_string()]).collect(),
             unanswered: survey.describe_unanswered().collect(),
-            stray_alarms: strays.map(stray).collect(),
+            stray_alarms: strays.collect(),
             ..Self::new(Ok(members), sample)
         }
     }
@@ -198,12 +195,12 @@ impl Observation {
         let mut named = Vec::new();
         for member in self.members.as_deref().unwrap_or_default() {
             if member.alarms.contains(&AlarmKind::Corrupt) {
-                named.push(member.id.clone());
+                named.push(member.id);
             }
         }
         for alarm in &self.stray_alarms {
             if alarm.kind == AlarmKind::Corrupt {
-                named.push(alarm.member.clone());
+                named.push(alarm.member);
             }
         }
         Corruption { named, voters: self.hashes.clone() }
@@ -235,8 +232,8 @@ impl Member {
     }
 
     /// The name, or the ID of a member without a name.
-    pub fn shown_name(&self) -> &str {
-        if self.name.is_empty() { &self.id } else { &self.name }
+    pub fn shown_name(&self) -> String {
+        if self.name.is_empty() { self.id.to_string() } else { self.name.clone() }
     }
 
     /// Maximum size of the database file in bytes. Before etcd 3.6 only the metrics have it.
@@ -278,20 +275,10 @@ impl Member {
     }
 }
 
-/// An alarm of a member that was removed, or that belongs to the cluster of a restored backup.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct StrayAlarm {
-    /// Member ID in hex.
-    pub member: String,
-    #[serde(rename = "name")]
-    pub kind: AlarmKind,
-}
-
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Status {
     pub version: String,
-    /// Member ID of the leader, in hex.
-    pub leader: Option<String>,
+    pub leader: Option<Id>,
     pub raft_term: u64,
     pub raft_index: u64,
     pub raft_applied_index: u64,

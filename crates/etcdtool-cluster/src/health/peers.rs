@@ -46,7 +46,7 @@ pub(crate) fn has_lasted(member: &Member) -> bool {
 
 /// Whether `from` has a connection to `to`; `None` if that is unknown.
 pub(super) fn connects(from: &Member, to: &Member) -> Option<bool> {
-    Some(links(from)?.connected.contains(&to.id))
+    Some(links(from)?.connected.contains(&to.id.to_string()))
 }
 
 /// The pairs of voters that have no connection in either direction.

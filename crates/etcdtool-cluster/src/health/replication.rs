@@ -19,7 +19,7 @@ pub fn leader(members: &[Member]) -> Option<(&Member, &Status)> {
     members
         .iter()
         .filter_map(|member| Some((member, member.status.as_ref().ok()?)))
-        .filter(|(member, status)| status.leader.as_ref() == Some(&member.id))
+        .filter(|(member, status)| status.leader == Some(member.id))
         .max_by_key(|(_, status)| status.raft_term)
 }
 

@@ -155,8 +155,8 @@ impl Compared<'_> {
         let slow_sync = |member: &Member| {
             MEAN_SYNC(member).filter(|sync| *sync >= WAL_FSYNC_MEAN.warning).unwrap_or(0.0)
         };
-        let leader_id = self.leader.map(|leader| &leader.id);
-        let followers = self.members.iter().filter(|it| Some(&it.id) != leader_id);
+        let leader_id = self.leader.map(|leader| leader.id);
+        let followers = self.members.iter().filter(|it| Some(it.id) != leader_id);
         2.0 * self.leader.map_or(0.0, slow_sync) + followers.map(slow_sync).fold(0.0, f64::max)
     }
 

@@ -5,7 +5,9 @@ use etcdtool_client::maintenance::AlarmKind;
 
 use super::check::Check;
 use super::findings::{Finding, Level, notable, readable};
-use super::observation::{Member, Observation, Status, StrayAlarm};
+use super::observation::{Member, Observation, Status};
+use crate::Id;
+use crate::alarms::Alarm;
 use crate::corruption::{Standing, compare_members};
 use crate::thresholds::Threshold;
 
@@ -80,7 +82,7 @@ fn member_corruption(member: &Member, seen: &Observation) -> Finding {
     let corruption = seen.corruption();
     let name = member.shown_name();
     let raised = format!("the alarm CORRUPT is raised for {name}");
-    let standing = corruption.standing(&member.id);
+    let standing = corruption.standing(member.id);
     let has_hash = corruption.voters.iter().any(|it| it.id == member.id && it.hash.is_some());
 
     let (message, damaged) = match corruption.describe_majority() {
@@ -89,12 +91,12 @@ fn member_corruption(member: &Member, seen: &Observation) -> Finding {
             let damaged = outvoted.first().map(|voter| voter.name.clone());
             (format!("{raised}, but {result}"), damaged)
         }
-        Some(result) if has_hash => (format!("{raised}: {result}"), Some(name.to_owned())),
+        Some(result) if has_hash => (format!("{raised}: {result}"), Some(name)),
         Some(result) => (
             format!("{raised}, which was not compared: {}; {result}", corruption.caveat()),
-            Some(name.to_owned()),
+            Some(name),
         ),
-        None => (format!("{raised}: {}", corruption.caveat()), Some(name.to_owned())),
+        None => (format!("{raised}: {}", corruption.caveat()), Some(name)),
     };
     Finding { member: damaged, ..corruption_finding(message) }
 }
@@ -118,9 +120,9 @@ fn has_room(member: &Member) -> bool {
 /// Reports an alarm of an unlisted member. Behind the gRPC proxy, that member may just be hidden.
 /// Otherwise the alarm still blocks writes, but its cause is gone, because a member that is really
 /// full raises its own alarm.
-fn stray_alarm(StrayAlarm { member, kind }: &StrayAlarm, seen: &Observation) -> Finding {
+fn stray_alarm(Alarm { member, kind }: &Alarm, seen: &Observation) -> Finding {
     if *kind == AlarmKind::Corrupt {
-        return stray_corruption(member, seen);
+        return stray_corruption(*member, seen);
     }
     if seen.proxy.is_some() {
         let message =
@@ -139,10 +141,10 @@ fn stray_alarm(StrayAlarm { member, kind }: &StrayAlarm, seen: &Observation) -> 
 /// Reports a CORRUPT alarm that names no listed member. etcd uses the ID 0 if it cannot tell which
 /// member is wrong. Disarming the alarm lets a damaged member serve wrong values, so the advice
 /// always begins with a comparison.
-fn stray_corruption(member: &str, seen: &Observation) -> Finding {
+fn stray_corruption(member: Id, seen: &Observation) -> Finding {
     let subject = match member {
-        "0" => "the whole cluster".to_owned(),
-        _ if seen.proxy.is_some() => member.to_owned(),
+        Id(0) => "the whole cluster".to_owned(),
+        _ if seen.proxy.is_some() => member.to_string(),
         _ => format!("{member}, which is not a member"),
     };
     let mut message = format!(

@@ -53,8 +53,8 @@ const FAULTS: &[(&[[u32; 3]], Level, &str)] = &[
 const OLDEST_SUPPORTED: [u32; 2] = [3, 5];
 
 /// The names of the members that have returned their status, by version.
-fn members_by_version(seen: &Observation) -> BTreeMap<&str, Vec<&str>> {
-    let mut members: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+fn members_by_version(seen: &Observation) -> BTreeMap<&str, Vec<String>> {
+    let mut members: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for member in seen.members.as_deref().unwrap_or_default() {
         if let Ok(status) = &member.status {
             let names = members.entry(&status.version).or_default();

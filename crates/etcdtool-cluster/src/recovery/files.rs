@@ -16,6 +16,7 @@ use etcdtool_client::{Error, Result};
 use sha2::{Digest, Sha256};
 
 use super::survivor::{CHECKSUM_DIGITS, KnownAlarm, LoggedRequest, Survivor, TermStart};
+use crate::Id;
 use crate::in_place::{InPlace, running, wrong_level};
 use crate::member_files::{read_ids, read_members};
 
@@ -31,8 +32,6 @@ pub struct SurvivorFiles {
     pub database: Arc<MappedFile>,
     pub log: LogContent,
     pub members: Vec<Member>,
-    /// The survivor's member ID, or `NO_ID` if it is unknown.
-    id: u64,
     /// The cluster version; `None` for a new cluster.
     pub version: Option<Minor>,
     /// Index of the first log entry with a write that the database lacks.
@@ -98,7 +97,7 @@ impl SurvivorFiles {
             (commit_index..=last_index).map(|index| TermStart { index, term: term_at(index) });
 
         let mut survivor = Survivor {
-            cluster_id: format!("{:x}", read_ids(&wal).map_or(0, |ids| ids.cluster)),
+            cluster_id: Id(read_ids(&wal).map_or(0, |ids| ids.cluster)),
             data_dir: data_dir.display().to_string(),
             voters: applied.members.iter().filter(|it| !it.is_learner).count(),
             term: term_at(last_index),
@@ -133,7 +132,6 @@ impl SurvivorFiles {
             _ => log.member,
         };
         let mut files = Self {
-            id,
             has_logged_members,
             survivor,
             database,
@@ -164,8 +162,7 @@ impl SurvivorFiles {
     }
 
     fn set_id(&mut self, id: u64) {
-        self.id = id;
-        self.survivor.id = format!("{id:x}");
+        self.survivor.id = Id(id);
         if let Some(own) = self.own().cloned() {
             self.survivor.name = own.name;
             self.survivor.is_learner = own.is_learner;
@@ -173,16 +170,16 @@ impl SurvivorFiles {
     }
 
     pub fn is_identified(&self) -> bool {
-        self.id != NO_ID
+        self.survivor.id.0 != NO_ID
     }
 
     /// The survivor's entry in the list of members.
     pub fn own(&self) -> Option<&Member> {
-        self.members.iter().find(|it| it.id == self.id)
+        self.members.iter().find(|it| it.id == self.survivor.id.0)
     }
 
     pub fn others(&self) -> impl Iterator<Item = &Member> {
-        self.members.iter().filter(|it| it.id != self.id)
+        self.members.iter().filter(|it| it.id != self.survivor.id.0)
     }
 
     /// The members that may still run. Only the log's own ID exempts a member, because a mistaken
@@ -193,7 +190,7 @@ impl SurvivorFiles {
 }
 
 fn known_alarm(alarm: &Alarm) -> KnownAlarm {
-    KnownAlarm { member_id: format!("{:x}", alarm.member), alarm: AlarmKind::of_number(alarm.kind) }
+    KnownAlarm { member_id: Id(alarm.member), alarm: AlarmKind::of_number(alarm.kind) }
 }
 
 fn read_database(

@@ -10,6 +10,7 @@ use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::Id;
 use crate::corruption::{Corruption, Standing};
 
 /// Hex digits per entry checksum: enough to distinguish timelines, but too few to confirm a guessed
@@ -17,17 +18,17 @@ use crate::corruption::{Corruption, Standing};
 pub(super) const CHECKSUM_DIGITS: usize = 2;
 
 /// The cluster ID of a survivor whose write-ahead log is empty. Only the log records that ID.
-const UNKNOWN_CLUSTER: &str = "0";
+const UNKNOWN_CLUSTER: Id = Id(0);
 
 /// A stopped member. Its JSON is read on other machines.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 pub struct Survivor {
     /// Member ID in hex.
-    pub id: String,
+    pub id: Id,
     /// Name; empty if the files do not list the member.
     pub name: String,
     /// ID of the old cluster, in hex.
-    pub cluster_id: String,
+    pub cluster_id: Id,
     /// Data directory on the member's machine.
     pub data_dir: String,
     /// Whether the member is a learner.
@@ -67,7 +68,7 @@ pub struct Survivor {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct KnownAlarm {
     /// ID of the member that the alarm is about, in hex.
-    pub member_id: String,
+    pub member_id: Id,
     /// `NOSPACE` or `CORRUPT`.
     #[schemars(with = "String")]
     pub alarm: AlarmKind,
@@ -104,7 +105,7 @@ impl Survivor {
 
     /// Whether the files of any survivor have a CORRUPT alarm that names this member.
     pub fn is_named_by_alarm(&self, all: &[Self]) -> bool {
-        corruption(all).standing(&self.id) == Standing::Named
+        corruption(all).standing(self.id) == Standing::Named
     }
 
     /// Whether the log has each entry that `other` has recorded as committed.
@@ -176,7 +177,7 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
     let intact_voters: BTreeSet<_> = survivors
         .iter()
         .filter(|survivor| !survivor.is_learner && survivor.damage.is_none())
-        .map(|survivor| &survivor.id)
+        .map(|survivor| survivor.id)
         .collect();
     let count = intact_voters.len();
     count > 1 && survivors.iter().all(|survivor| count > survivor.voters / 2)
@@ -187,7 +188,7 @@ pub fn are_quorum(survivors: &[Survivor]) -> bool {
 pub fn corruption(survivors: &[Survivor]) -> Corruption {
     let alarms = survivors.iter().flat_map(|survivor| &survivor.alarms);
     let corrupt = alarms.filter(|known| known.alarm == AlarmKind::Corrupt);
-    Corruption { named: corrupt.map(|known| known.member_id.clone()).collect(), voters: Vec::new() }
+    Corruption { named: corrupt.map(|known| known.member_id).collect(), voters: Vec::new() }
 }
 
 /// How good a survivor is. Ranks compare field by field, so the most important field comes first.

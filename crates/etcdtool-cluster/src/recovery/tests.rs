@@ -4,6 +4,7 @@ use etcdtool_client::maintenance::AlarmKind;
 use fastrand::Rng;
 
 use super::survivor::{KnownAlarm, Survivor, TermStart, are_quorum, best};
+use crate::Id;
 
 /// A member of a simulated cluster. Its log has the term of each entry, from index 1 on.
 #[derive(Clone, Default)]
@@ -22,7 +23,7 @@ impl Node {
         let mut terms = Vec::from_iter(entries.map(|(index, &term)| TermStart { index, term }));
         terms.dedup_by_key(|start| start.term);
         Survivor {
-            id: id.to_string(),
+            id: Id(id as u64),
             term: self.log.last().copied().unwrap_or(0),
             last_index: self.log.len() as u64,
             commit_index: self.commit as u64,
@@ -69,7 +70,7 @@ fn simulation_of_raft_finds_each_recorded_commit_in_the_best_survivor() {
         nodes.truncate(rng.usize(2..=nodes.len()));
         let survivors = nodes.iter().enumerate().map(|(id, node)| node.survivor(id));
         let survivors = Vec::from_iter(survivors);
-        let chosen = &nodes[best(&survivors).unwrap().id.parse::<usize>().unwrap()];
+        let chosen = &nodes[best(&survivors).unwrap().id.0 as usize];
         for node in &nodes {
             assert!(chosen.log.starts_with(&node.log[..node.commit]));
             assert!(node.log == chosen.log || !node.log.starts_with(&chosen.log));
@@ -81,9 +82,9 @@ fn simulation_of_raft_finds_each_recorded_commit_in_the_best_survivor() {
 fn later_term_does_not_win_against_a_recorded_commit() {
     let node = |log: &[u64], commit| Node { log: log.to_vec(), commit };
     let survivors = [node(&[1, 3, 3], 1).survivor(0), node(&[1, 2], 2).survivor(1)];
-    assert_eq!(best(&survivors).unwrap().id, "1");
+    assert_eq!(best(&survivors).unwrap().id, Id(0x1));
     let survivors = [node(&[1, 2, 2], 1).survivor(0), node(&[1, 3], 1).survivor(1)];
-    assert_eq!(best(&survivors).unwrap().id, "1");
+    assert_eq!(best(&survivors).unwrap().id, Id(0x1));
 }
 
 #[test]
@@ -116,8 +117,8 @@ fn no_survivor_is_the_best_after_a_fork() {
     }
 }
 
-fn voter(id: &str, voters: usize) -> Survivor {
-    Survivor { id: id.to_owned(), voters, ..Survivor::default() }
+fn voter(id: u64, voters: usize) -> Survivor {
+    Survivor { id: Id(id), voters, ..Survivor::default() }
 }
 
 #[test]
@@ -125,52 +126,52 @@ fn only_a_majority_of_several_voters_needs_no_recovery() {
     for (count, voters, is_quorum) in
         [(1, 1, false), (1, 3, false), (2, 3, true), (2, 4, false), (2, 5, false), (3, 5, true)]
     {
-        let survivors = ["a", "b", "c"].map(|id| voter(id, voters));
+        let survivors = [0xa, 0xb, 0xc].map(|id| voter(id, voters));
         assert_eq!(are_quorum(&survivors[..count]), is_quorum, "{count} of {voters}");
     }
 }
 
 #[test]
 fn learner_damaged_member_or_duplicate_report_does_not_complete_a_quorum() {
-    let learner = Survivor { is_learner: true, ..voter("b", 3) };
-    let damaged = Survivor { damage: Some("wrong checksum".to_owned()), ..voter("b", 3) };
-    for second in [learner, damaged, voter("a", 3)] {
-        assert!(!are_quorum(&[voter("a", 3), second]));
+    let learner = Survivor { is_learner: true, ..voter(0xb, 3) };
+    let damaged = Survivor { damage: Some("wrong checksum".to_owned()), ..voter(0xb, 3) };
+    for second in [learner, damaged, voter(0xa, 3)] {
+        assert!(!are_quorum(&[voter(0xa, 3), second]));
     }
 }
 
 #[test]
 fn longest_log_loses_if_another_member_has_recorded_its_corruption() {
-    for (alarm, chosen) in [(AlarmKind::Corrupt, "b"), (AlarmKind::NoSpace, "a")] {
-        let longest = Survivor { last_index: 9, ..voter("a", 5) };
-        let alarms = vec![KnownAlarm { member_id: "a".to_owned(), alarm }];
-        let shorter = Survivor { last_index: 8, alarms, ..voter("b", 5) };
+    for (alarm, chosen) in [(AlarmKind::Corrupt, Id(0xb)), (AlarmKind::NoSpace, Id(0xa))] {
+        let longest = Survivor { last_index: 9, ..voter(0xa, 5) };
+        let alarms = vec![KnownAlarm { member_id: Id(0xa), alarm }];
+        let shorter = Survivor { last_index: 8, alarms, ..voter(0xb, 5) };
         assert_eq!(best(&[longest, shorter]).unwrap().id, chosen);
     }
 }
 
 #[test]
 fn survivors_of_different_clusters_are_refused_by_name() {
-    let first = Survivor { name: "m1".to_owned(), cluster_id: "1".to_owned(), ..voter("a", 3) };
-    let second = Survivor { name: "m2".to_owned(), cluster_id: "2".to_owned(), ..voter("b", 3) };
+    let first = Survivor { name: "m1".to_owned(), cluster_id: Id(1), ..voter(0xa, 3) };
+    let second = Survivor { name: "m2".to_owned(), cluster_id: Id(2), ..voter(0xb, 3) };
     let error = best(&[first, second]).unwrap_err().to_string();
     assert!(error.contains("m1 (a) and m2 (b) belong to different clusters"), "{error}");
 }
 
 #[test]
 fn survivor_without_a_cluster_id_is_compared_and_hides_no_other_cluster() {
-    let of_cluster = |id: &str, survivor| Survivor { cluster_id: id.to_owned(), ..survivor };
-    let empty = Survivor { damage: Some("it is empty".to_owned()), ..voter("a", 3) };
-    let mut survivors = vec![of_cluster("1", voter("b", 3)), of_cluster("0", empty)];
-    assert_eq!(best(&survivors).unwrap().id, "b");
+    let of_cluster = |id, survivor| Survivor { cluster_id: Id(id), ..survivor };
+    let empty = Survivor { damage: Some("it is empty".to_owned()), ..voter(0xa, 3) };
+    let mut survivors = vec![of_cluster(1, voter(0xb, 3)), of_cluster(0, empty)];
+    assert_eq!(best(&survivors).unwrap().id, Id(0xb));
 
-    survivors.push(of_cluster("2", voter("c", 3)));
+    survivors.push(of_cluster(2, voter(0xc, 3)));
     assert!(best(&survivors).unwrap_err().to_string().contains("different clusters"));
 }
 
 #[test]
 fn member_that_lags_by_several_entries_is_no_fork() {
-    let behind = Survivor { commit_index: 5, checksums: "aabbcc".to_owned(), ..voter("a", 5) };
-    let ahead = Survivor { commit_index: 7, checksums: "ccddee".to_owned(), ..voter("b", 5) };
-    assert_eq!(best(&[behind, ahead]).unwrap().id, "b");
+    let behind = Survivor { commit_index: 5, checksums: "aabbcc".to_owned(), ..voter(0xa, 5) };
+    let ahead = Survivor { commit_index: 7, checksums: "ccddee".to_owned(), ..voter(0xb, 5) };
+    assert_eq!(best(&[behind, ahead]).unwrap().id, Id(0xb));
 }

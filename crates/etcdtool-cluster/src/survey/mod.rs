@@ -24,8 +24,8 @@ use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint, Error, MemberId, Result};
 
 use crate::alarms::{Alarm, alarms};
-use crate::naming;
 use crate::quorum::{Peer, Quorum};
+use crate::{Id, naming};
 
 /// The first fixed patches. Older versions list a learner as a voter after its peer URLs are
 /// updated, although raft still treats it as a learner.
@@ -344,8 +344,8 @@ impl Survey {
     }
 
     /// Whether the cluster has a member with this ID.
-    pub fn has_member(&self, id: u64) -> bool {
-        self.visible().iter().any(|it| it.member.id == id)
+    pub fn has_member(&self, id: Id) -> bool {
+        self.visible().iter().any(|it| it.member.id == id.0)
     }
 
     /// The endpoints of the healthy voters other than `id`; learners refuse most calls.

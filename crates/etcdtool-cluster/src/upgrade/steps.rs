@@ -29,7 +29,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<RollingUpgradeStep> {
         None => format!("the newest etcd {to}"),
     };
     let mut left: Vec<_> = members(seen).filter(|(_, status)| upgrade.is_pending(status)).collect();
-    left.sort_by_key(|(member, status)| status.leader.as_ref() == Some(&member.id));
+    left.sort_by_key(|(member, status)| status.leader == Some(member.id));
 
     let mut steps = Vec::new();
     if left.len() == members(seen).count() {
@@ -43,7 +43,7 @@ pub fn steps(seen: &Observation, upgrade: Upgrade) -> Vec<RollingUpgradeStep> {
         let name = member.shown_name();
         let action = format!("on the machine of {name}, install {release} and restart the member");
         steps.push(RollingUpgradeStep {
-            member: Some(name.to_owned()),
+            member: Some(name.clone()),
             ..RollingUpgradeStep::new(action, "systemctl restart etcd")
         });
         let action = format!("repeat this until it exits with code 0 and no longer lists {name}");

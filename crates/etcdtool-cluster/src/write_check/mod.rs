@@ -20,27 +20,24 @@ use futures_util::future::try_join_all;
 use self::comparison::{KeyState, Reading, Readings, earlier_revision};
 use self::tail::{Tail, Write, hash};
 use self::verdict::Position;
+use crate::Id;
 use crate::member_files::{MemberFiles, State, WriteVerdict};
 
 const CONCURRENT_READS: usize = 16;
 
-/// Compares the files with the cluster whose hex ID is `cluster_id`. Changes nothing.
-pub async fn compare(
-    files: &MemberFiles,
-    cluster_id: &str,
-    connection: &Connection,
-) -> WriteVerdict {
+/// Compares the files with the cluster that has this ID. Changes nothing.
+pub async fn compare(files: &MemberFiles, cluster: Id, connection: &Connection) -> WriteVerdict {
     if matches!(files.state, State::InUse | State::Unreadable(_)) {
         return WriteVerdict::default();
     }
     let Some(tail) = files::read_tail(files) else {
         return WriteVerdict::Unknown("its newest writes cannot be read from the files".to_owned());
     };
-    let is_foreign = files.ids.is_some_and(|ids| format!("{:x}", ids.cluster) != cluster_id);
+    let is_foreign = files.ids.is_some_and(|ids| Id(ids.cluster) != cluster);
     if let Some(verdict) = verdict::of_files(&tail, is_foreign) {
         return verdict;
     }
-    match compare_tail(&tail, cluster_id, connection).await {
+    match compare_tail(&tail, cluster, connection).await {
         Ok(verdict) => verdict,
         Err(error) => {
             WriteVerdict::Unknown(format!("the cluster cannot be read: {}", error.reason()))
@@ -61,16 +58,12 @@ pub fn is_unwritten(files: &MemberFiles) -> bool {
         && files::has_other_data(files) == Some(false)
 }
 
-async fn compare_tail(
-    tail: &Tail,
-    cluster_id: &str,
-    connection: &Connection,
-) -> Result<WriteVerdict> {
+async fn compare_tail(tail: &Tail, cluster: Id, connection: &Connection) -> Result<WriteVerdict> {
     // Do a linearizable read first, so that the status below is up to date.
     kv::read_from_majority(&connection.with_command_timeout()).await?;
     let status = maintenance::status(&connection.with_command_timeout()).await?;
     let header = status.header.unwrap_or_default();
-    if format!("{:x}", header.cluster_id) != cluster_id {
+    if Id(header.cluster_id) != cluster {
         return Err(Error::failed("the endpoints belong to several clusters"));
     }
     let position = Position { revision: header.revision, index: status.raft_index };

@@ -17,7 +17,7 @@ use super::output::{MemberChange, MemberChangeOutput};
 use super::plan::PlanOutput;
 use super::waiting::Waiting;
 use crate::commands::shared::lost_response;
-use crate::output::{Output, Printer};
+use crate::output::{Id, Output, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
 
@@ -139,7 +139,7 @@ impl ChangeOptions {
         if !matches!(plan.change, PlannedChange::Update(_)) {
             corruption = Box::pin(corruption::examine(&plan.survey, connector)).await;
         }
-        if let Some(warning) = corruption.replacement_warning(&format!("{:x}", plan.member.id)) {
+        if let Some(warning) = corruption.replacement_warning(Some(Id(plan.member.id))) {
             cx.reporter().warn_always_once(&warning);
         }
         Ok(wait.is_some() || corruption.has_alarm())

@@ -20,7 +20,7 @@ use etcdtool_cluster::write_check;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::output::{Output, Table, Text, table};
+use crate::output::{Id, Output, Table, Text, table};
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
 
@@ -62,7 +62,7 @@ pub struct SetAsideArgs {
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SetAsideOutput {
     /// Member ID in hex.
-    member: String,
+    member: Id,
     /// Whether nothing was changed, because of `--dry-run`.
     dry_run: bool,
     /// The directories that were renamed.
@@ -78,17 +78,15 @@ struct Moved {
     to: String,
 }
 
-/// Parses a member ID, and normalizes it to the form that etcd prints.
-fn parse_id(text: &str) -> Result<String> {
-    let id = naming::parse_id(text).ok_or_else(|| {
+fn parse_id(text: &str) -> Result<Id> {
+    naming::parse_id(text).map(Id).ok_or_else(|| {
         Error::usage(format!("{} is not a member ID", printable(text.as_bytes())))
             .hint(message!("run `{}` to see the IDs", Suggestion::on_cluster("member list")))
-    })?;
-    Ok(format!("{id:x}"))
+    })
 }
 
 pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOutput> {
-    let id = &parse_id(&args.member)?;
+    let id = parse_id(&args.member)?;
     let mut files = MemberFiles::read(&args.data_dir, args.wal_dir.as_deref())?;
     if let Some(error) = inside_data_dir(&files.data_dir) {
         return Err(error);
@@ -106,18 +104,18 @@ pub(super) async fn run(args: &SetAsideArgs, cx: &Context) -> Result<SetAsideOut
     }
     let moved =
         plan.moves.iter().map(|Move { from, to }| Moved { from: shown(from), to: shown(to) });
-    Ok(SetAsideOutput { member: id.clone(), dry_run: args.guard.dry_run, moved: moved.collect() })
+    Ok(SetAsideOutput { member: id, dry_run: args.guard.dry_run, moved: moved.collect() })
 }
 
 /// Plans the moves, and fails if the cluster may still need the files.
 async fn plan_moves(
     args: &SetAsideArgs,
     files: &mut MemberFiles,
-    id: &str,
+    id: Id,
     cx: &Context,
 ) -> Result<SetAsidePlan> {
     let corruption = compare(files, id, cx).await?;
-    if let Some(warning) = corruption.replacement_warning(id) {
+    if let Some(warning) = corruption.replacement_warning(Some(id)) {
         cx.reporter().warn_always_once(&warning);
     }
     let plan = set_aside::plan(files, args.force, exists).map_err(refusal)?;
@@ -137,7 +135,7 @@ pub(super) fn warn_of_risks(plan: &SetAsidePlan, cx: &Context) {
 
 /// Checks that the cluster works without the member `id`, and compares the files with it. Returns
 /// the CORRUPT alarms and the voters' hashes.
-pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> Result<Corruption> {
+pub(super) async fn compare(files: &mut MemberFiles, id: Id, cx: &Context) -> Result<Corruption> {
     safety::check_directory(files, id).map_err(refusal)?;
 
     let mut seen = health::collect(&Scope::default(), cx.connector()).await?;
@@ -146,11 +144,11 @@ pub(super) async fn compare(files: &mut MemberFiles, id: &str, cx: &Context) -> 
     }
     safety::check_member(files, id, &seen, time::now()).map_err(refusal)?;
 
-    let cluster_id = seen.cluster_id.as_deref().unwrap_or_default();
+    let cluster_id = seen.cluster_id.unwrap_or_default();
     files.write_verdict = Box::pin(write_check::compare(files, cluster_id, &cx.connection())).await;
 
     let corruption = seen.corruption();
-    let others_agree = corruption.has_alarm() && corruption.replacement_warning(id).is_none();
+    let others_agree = corruption.has_alarm() && corruption.replacement_warning(Some(id)).is_none();
     if others_agree && matches!(files.write_verdict, WriteVerdict::Differs(_)) {
         cx.reporter().warn_always_once(&message!(
             "the alarm CORRUPT is raised, so a value that only this member has can be the damage itself: see `{}`",

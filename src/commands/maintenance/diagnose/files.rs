@@ -85,7 +85,7 @@ impl Files {
     /// Checks whether the cluster has the writes in the data directory.
     pub(super) async fn compare(&mut self, seen: &Observation, cx: &Context) {
         if let Some(files) = &mut self.member
-            && let Some(cluster_id) = &seen.cluster_id
+            && let Some(cluster_id) = seen.cluster_id
             && seen.members.as_deref().is_ok_and(has_quorum)
         {
             files.write_verdict = write_check::compare(files, cluster_id, &cx.connection()).await;

@@ -8,7 +8,7 @@ use etcdtool_cluster::health::{Check, Finding, Level, Observation, Verdict, unme
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::output::{Audience, Cell, Output, Table, Text, Tone, table};
+use crate::output::{Audience, Cell, Id, Output, Table, Text, Tone, table};
 
 /// The output of `health`.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -18,7 +18,7 @@ pub struct HealthOutput {
     /// The health of the whole cluster.
     pub verdict: Verdict,
     /// Cluster ID in hex; null if no member responds.
-    cluster_id: Option<String>,
+    cluster_id: Option<Id>,
     /// Time of the measurement in UTC, as in `2027-01-31T12:00:00Z`.
     measured_at: String,
     /// The results of all checks, the worst first.
@@ -114,7 +114,7 @@ impl HealthOutput {
             ok: verdict(findings) == Verdict::Healthy,
             verdict: verdict(findings),
             unmeasured: unmeasured(seen, findings),
-            cluster_id: seen.cluster_id.clone(),
+            cluster_id: seen.cluster_id,
             measured_at: time::date_and_time(seen.taken),
             findings: findings.iter().map(shown).collect(),
             taken: seen.taken,

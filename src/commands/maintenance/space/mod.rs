@@ -98,7 +98,7 @@ async fn read_keys(cx: &Context) -> Result<KeySpace> {
 }
 
 fn database(member: &MemberStatus, alarms: &[Alarm], quotas: &Quotas) -> Database {
-    let alarms = alarms.iter().filter(|alarm| alarm.member == member.member.id);
+    let alarms = alarms.iter().filter(|alarm| alarm.member.0 == member.member.id);
     let (endpoint, sizes) = match &member.answer {
         Ok((endpoint, status)) => {
             let alarms = alarms.map(|alarm| alarm.kind.to_string()).collect();

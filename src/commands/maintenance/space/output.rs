@@ -60,7 +60,7 @@ pub struct SpaceDocument<'a> {
 #[derive(Serialize, JsonSchema)]
 struct StrayAlarmView<'a> {
     /// Member ID in hex.
-    member_id: String,
+    member_id: Id,
     /// `NOSPACE` or `CORRUPT`.
     alarm: &'a str,
 }
@@ -223,7 +223,7 @@ impl SpaceOutput {
         }
         for Alarm { member, kind } in &self.stray_alarms {
             let name = kind.name();
-            writeln!(out, "{:>49} {member:x} {name} (not a member)", "")?;
+            writeln!(out, "{:>49} {member} {name} (not a member)", "")?;
         }
         Ok(())
     }
@@ -254,10 +254,10 @@ impl View for SpaceOutput {
             error: database.sizes.as_ref().err().map(Error::reason),
             sizes: database.sizes.as_ref().ok().map(Sizes::view),
         });
-        let stray_alarms = self.stray_alarms.iter().map(|alarm| StrayAlarmView {
-            member_id: Id(alarm.member).to_string(),
-            alarm: alarm.kind.name(),
-        });
+        let stray_alarms = self
+            .stray_alarms
+            .iter()
+            .map(|alarm| StrayAlarmView { member_id: alarm.member, alarm: alarm.kind.name() });
         SpaceDocument {
             databases: databases.collect(),
             stray_alarms: stray_alarms.collect(),
@@ -315,7 +315,7 @@ impl Output for SpaceOutput {
 
         for Alarm { member, kind } in &self.stray_alarms {
             let name = kind.name();
-            let row = [format!("{member:x} (not a member)")]
+            let row = [format!("{member} (not a member)")]
                 .into_iter()
                 .chain(std::iter::repeat_n(String::new(), 5));
             let alarm = Cell::new(name, Tone::Bad);

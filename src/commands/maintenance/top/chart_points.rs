@@ -6,6 +6,7 @@ use std::time::Duration;
 use ratatui::style::Color;
 
 use super::output::{MemberLoad, latency, rate, size};
+use crate::output::Id;
 
 /// The time span that the charts cover once enough values are collected. With long intervals they
 /// cover more.
@@ -60,7 +61,7 @@ pub(super) const METRICS: [Metric; 4] = [
 #[derive(Clone, Default)]
 pub(super) struct ChartPoints {
     /// The points of each member by ID, oldest first.
-    members: HashMap<String, VecDeque<Point>>,
+    members: HashMap<Id, VecDeque<Point>>,
     now: Duration,
     interval: Duration,
 }
@@ -79,10 +80,9 @@ impl ChartPoints {
         let is_late = now > (self.now + MAX_DELAY).saturating_add(interval.saturating_mul(2));
         let start = if is_late { now } else { self.now };
         (self.now, self.interval) = (now, interval);
-        let is_listed = |id: &String| members.iter().any(|member| member.id == *id);
-        self.members.retain(|id, _| is_listed(id));
+        self.members.retain(|id, _| members.iter().any(|member| member.id == *id));
         for member in members {
-            let points = self.members.entry(member.id.clone()).or_default();
+            let points = self.members.entry(member.id).or_default();
             if points.len() == MAX_POINTS {
                 points.pop_front();
             }
@@ -108,7 +108,7 @@ impl ChartPoints {
 
     /// The highest value within each bar's time span, newest first; `None` for a bar without a
     /// value.
-    pub(super) fn bars(&self, member: &str, metric: usize, bars: u16) -> Vec<Option<f64>> {
+    pub(super) fn bars(&self, member: Id, metric: usize, bars: u16) -> Vec<Option<f64>> {
         let bar_time = self.bar_time(bars).as_millis().max(1);
         // Bars begin at fixed times, so that they keep their heights while they move.
         let age = |time: Duration| {
@@ -116,7 +116,7 @@ impl ChartPoints {
             usize::try_from(age).unwrap_or(usize::MAX)
         };
         let mut bars: Vec<Option<f64>> = vec![None; bars.into()];
-        for point in self.members.get(member).into_iter().flatten() {
+        for point in self.members.get(&member).into_iter().flatten() {
             let Some(value) = point.values.get(metric).copied().flatten() else {
                 continue;
             };
@@ -147,7 +147,7 @@ mod tests {
         for (second, value) in [(1, Some(0.0)), (2, None), (4, Some(7.0)), (14, Some(1.0))] {
             add(&mut chart_points, second, value);
         }
-        let bars = chart_points.bars("", 0, 15);
+        let bars = chart_points.bars(Id(0), 0, 15);
         assert_eq!(bars[0], Some(1.0));
         assert_eq!(bars[1..10], [None; 9]);
         assert_eq!(bars[10..], [Some(7.0), Some(7.0), None, Some(0.0), None]);
@@ -160,9 +160,9 @@ mod tests {
             let value = if second == 4_993 { 9.0 } else { 1.0 };
             add(&mut chart_points, second, Some(value));
         }
-        assert_eq!(chart_points.members[""].len(), MAX_POINTS);
+        assert_eq!(chart_points.members[&Id(0)].len(), MAX_POINTS);
         assert_eq!(chart_points.bar_time(30) * 30, PERIOD);
-        assert_eq!(chart_points.bars("", 0, 30)[..3], [1.0, 9.0, 1.0].map(Some));
+        assert_eq!(chart_points.bars(Id(0), 0, 30)[..3], [1.0, 9.0, 1.0].map(Some));
         chart_points.add(&[], SECOND * 5_001, SECOND);
         assert!(chart_points.is_empty());
     }

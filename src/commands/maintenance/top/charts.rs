@@ -94,7 +94,7 @@ impl<'a> Charts<'a> {
                 let bars: Vec<_> = self
                     .members
                     .iter()
-                    .map(|it| chart_points.bars(&it.id, number, self.bars()))
+                    .map(|it| chart_points.bars(it.id, number, self.bars()))
                     .collect();
                 let color = if has_colors { metric.color } else { Color::Reset };
                 self.draw_metric(frame, *column, metric, &bars, color);

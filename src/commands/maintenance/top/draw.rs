@@ -88,7 +88,7 @@ pub(super) fn draw(
     ])
     .areas(area);
 
-    let id = load.cluster_id.as_deref().unwrap_or("-");
+    let id = load.cluster_id.map_or("-".to_owned(), |id| id.to_string());
     let name = without_middle(&format!("cluster {id}  {cluster}"), area.width.into());
     let name = Line::styled(name, HEADING);
     frame.render_widget(Paragraph::new(vec![name, summary(load, state, styles)]), top);

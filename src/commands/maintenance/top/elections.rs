@@ -3,6 +3,7 @@
 use std::collections::{HashMap, VecDeque};
 use std::time::Duration;
 
+use etcdtool_cluster::Id;
 use etcdtool_cluster::health::Member;
 use tokio::time::Instant;
 
@@ -16,10 +17,10 @@ pub(super) struct Elections {
     term: Option<u64>,
     times: VecDeque<Instant>,
     /// The Unix time at which each voter's process started, by member ID.
-    starts: HashMap<String, f64>,
+    starts: HashMap<Id, f64>,
     /// When each voter's last restart was detected, by member ID. A voter counts only once, so that
     /// a crash loop cannot explain all the elections that it causes.
-    restarts: HashMap<String, Instant>,
+    restarts: HashMap<Id, Instant>,
 }
 
 impl Elections {
@@ -36,9 +37,9 @@ impl Elections {
             let Some(start) = voter.metrics.as_ref().ok().and_then(|it| it.started) else {
                 continue;
             };
-            let earlier = self.starts.insert(voter.id.clone(), start);
+            let earlier = self.starts.insert(voter.id, start);
             if earlier.is_some_and(|earlier| start > earlier) {
-                self.restarts.insert(voter.id.clone(), now);
+                self.restarts.insert(voter.id, now);
             }
         }
 

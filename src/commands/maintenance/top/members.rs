@@ -121,8 +121,7 @@ impl<'c> Members<'c> {
 
     /// Adds the writes, the CPU time and the memory of the member's process.
     pub(super) fn add_usage(&self, member: &mut MemberLoad) {
-        let id = u64::from_str_radix(&member.id, 16).ok();
-        if let Some(latest) = id.and_then(|id| self.samples.get(&id)) {
+        if let Some(latest) = self.samples.get(&member.id.0) {
             let memory = latest.sample.value("process_resident_memory_bytes");
             member.memory_bytes = memory.map(|bytes| bytes as u64);
             member.cpu_cores = latest.cpu_cores;

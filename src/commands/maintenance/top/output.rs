@@ -15,7 +15,7 @@ use serde::{Serialize, Serializer};
 
 use super::elections::Elections;
 use crate::output::key_value::Key;
-use crate::output::{Output, Table, Text, table};
+use crate::output::{Id, Output, Table, Text, table};
 
 /// The state and the load of a cluster at the end of an interval.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -24,7 +24,7 @@ pub struct TopOutput {
     /// UTC time, as in `2027-01-31T12:00:00Z`.
     pub time: String,
     /// Cluster ID in hex; null if no member responds.
-    pub cluster_id: Option<String>,
+    pub cluster_id: Option<Id>,
     /// Number of members with a vote.
     pub voters: usize,
     /// Number of voters that respond and have a leader.
@@ -58,7 +58,7 @@ pub struct TopOutput {
 #[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 pub struct MemberLoad {
     /// Member ID in hex.
-    pub id: String,
+    pub id: Id,
     /// Member name; empty if the member has never started.
     pub name: String,
     /// `leader`, `follower`, `learner`, `down`, or `unknown` if the user may not read the status,
@@ -156,7 +156,7 @@ impl TopOutput {
             .collect();
         Self {
             time: time::date_and_time(seen.taken),
-            cluster_id: seen.cluster_id.clone(),
+            cluster_id: seen.cluster_id,
             alarms: alarms.into_iter().map(ToString::to_string).collect(),
             voters: quorum.voters,
             healthy_voters: quorum.healthy,
@@ -196,7 +196,7 @@ impl MemberLoad {
         let used = size.zip(quota).map(|(size, quota)| size as f64 / quota * 100.0);
 
         Self {
-            id: member.id.clone(),
+            id: member.id,
             name: member.name.clone(),
             role: role(member, all),
             problem: member.status.as_ref().err().map(|it| it.reason.clone()),
@@ -225,7 +225,7 @@ impl MemberLoad {
     /// Name, or the ID of a member without a name.
     pub fn label(&self) -> String {
         match &*self.name {
-            "" => self.id.clone(),
+            "" => self.id.to_string(),
             name => printable(name.as_bytes()).into_owned(),
         }
     }
@@ -235,7 +235,7 @@ impl MemberLoad {
 fn named_leader(members: &[Member]) -> Option<&Member> {
     let statuses = members.iter().filter_map(|it| it.status.as_ref().ok());
     let latest = statuses.filter(|it| it.leader.is_some()).max_by_key(|it| it.raft_term)?;
-    members.iter().find(|it| latest.leader.as_ref() == Some(&it.id))
+    members.iter().find(|it| latest.leader == Some(it.id))
 }
 
 fn is_unchecked_voter(member: &Member) -> bool {
@@ -246,7 +246,7 @@ fn role(member: &Member, all: &[Member]) -> &'static str {
     let leads = named_leader(all).is_some_and(|leader| leader.id == member.id);
     let may_be_up = member.is_up() || member.is_unreached() || member.presence == Presence::Up;
     match &member.status {
-        Ok(status) if status.leader.as_ref() == Some(&member.id) => "leader",
+        Ok(status) if status.leader == Some(member.id) => "leader",
         Ok(_) if member.is_learner => "learner",
         Ok(_) => "follower",
         Err(_) if may_be_up && leads => "leader",

@@ -39,7 +39,7 @@ pub(super) fn hangs(subject: &Subject<'_>) -> Option<Cause> {
     }
     let evidence = format!("it {input}, but saves no log entry and sends nothing");
     let mut cause = subject.cause("the disk of", "hangs").evidence(evidence);
-    if safety::can_stop(subject.members, &subject.member.id) {
+    if safety::can_stop(subject.members, subject.member.id) {
         let stop = format!("stop {}, so that its clients fail over", subject.name());
         cause = cause.now(RemedyAction::advice(stop));
     }

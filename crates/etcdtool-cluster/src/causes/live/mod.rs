@@ -93,7 +93,7 @@ fn apply_rules(seen: &Observation) -> Vec<Cause> {
     for &(id, rule, symptom_of) in RULES {
         for &compared in &all {
             let explains = |cause: &Cause| {
-                let is_at = |it: &Member| cause.member.as_deref() == Some(it.shown_name());
+                let is_at = |it: &Member| cause.member == Some(it.shown_name());
                 is_at(compared.member)
                     || IN_ALL_MEMBERS.contains(&cause.id)
                     || symptom_of == Leader && leader.is_some_and(is_at)

@@ -30,7 +30,8 @@ pub(super) fn link_cut(subject: &Subject<'_>) -> Option<Cause> {
     // Accept any traffic at all, because a member without a leader sends only occasional vote
     // requests.
     let is_bridge = |other: &&Member| {
-        let rate = other.work().and_then(|work| work.received_rates.get(&subject.member.id));
+        let rate =
+            other.work().and_then(|it| it.received_rates.get(&subject.member.id.to_string()));
         other.id != leader.id && !is_stalled(other) && rate.is_some_and(|rate| *rate > 0.0)
     };
     let cause = match subject.others().find(is_bridge) {
@@ -154,7 +155,7 @@ pub(super) fn loss(subject: &Subject<'_>) -> Option<Cause> {
     }
 
     let reads: usize = affected.iter().map(|it| it.latency.reads).sum();
-    let through = if is_common { "all members" } else { subject.name() };
+    let through = if is_common { "all members" } else { &subject.name() };
     let cause = subject.cause("the network link of", "loses or delays packets").evidence(format!(
         "{late_reads} of {reads} reads through {through} were about {} late, which disks and CPUs do not explain", readable(late_by)
     ));

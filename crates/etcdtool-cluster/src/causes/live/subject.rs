@@ -32,7 +32,7 @@ impl<'a> Subject<'a> {
         Self { id, compared, taken }
     }
 
-    pub(super) fn name(&self) -> &str {
+    pub(super) fn name(&self) -> String {
         self.member.shown_name()
     }
 
@@ -47,7 +47,7 @@ impl<'a> Subject<'a> {
             ", the leader,"
         };
         let summary = format!("{before} {name}{role} {after}");
-        Cause::new(self.id, Some(name), summary.trim())
+        Cause::new(self.id, Some(&name), summary.trim())
     }
 
     /// The other voters.
@@ -108,7 +108,7 @@ pub(super) fn is_stalled(member: &Member) -> bool {
 
 /// Whether `to` has received messages from `from` during the sample; `None` without its metrics.
 pub(super) fn receives(to: &Member, from: &Member) -> Option<bool> {
-    let rate = to.work()?.received_rates.get(&from.id);
+    let rate = to.work()?.received_rates.get(&from.id.to_string());
     Some(rate.is_some_and(|it| *it >= MIN_TRAFFIC))
 }
 

@@ -6,7 +6,7 @@
 use etcdtool_client::base::{Message, Suggestion, message};
 use etcdtool_client::maintenance::AlarmKind;
 
-use super::others_have_quorum;
+use crate::Id;
 use crate::corruption::{Corruption, Standing, compare_members};
 use crate::health::{Member, Observation};
 use crate::member_files::{MemberFiles, State, WriteVerdict};
@@ -31,29 +31,31 @@ impl Blocker {
 
 /// Whether a majority stays up without member `id`. Does not require working reads, because they
 /// can be waiting for `id` if it is a hung leader.
-pub(super) fn can_stop(members: &[Member], id: &str) -> bool {
+pub(super) fn can_stop(members: &[Member], id: Id) -> bool {
     let voters = members.iter().filter(|member| !member.is_learner);
     let others_up = voters.clone().filter(|voter| voter.id != id && voter.is_up()).count();
     others_up >= majority(voters.count())
 }
 
 /// The names of the members other than `id`, if they had a quorum shortly before the Unix time
-/// `now`.
-pub(super) fn quorum<'a>(seen: &'a Observation, id: &str, now: i64) -> Option<Vec<&'a str>> {
+/// `now`. Only then may a remedy discard the data of `id`.
+pub(super) fn quorum(seen: &Observation, id: Option<Id>, now: i64) -> Option<Vec<String>> {
     let members = seen.members.as_deref().ok()?;
+    let voters = members.iter().filter(|it| !it.is_learner).count();
+    let serving = members.iter().filter(|it| Some(it.id) != id && it.read_seconds.is_ok());
+    let serving_voters = serving.clone().filter(|it| !it.is_learner).count();
     let is_recent = now - seen.taken <= MAX_AGE;
-    if !is_recent || !others_have_quorum(members, id) {
+    if !is_recent || serving_voters < majority(voters) {
         return None;
     }
-    let others = members.iter().filter(|member| member.id != id && member.read_seconds.is_ok());
-    Some(others.map(Member::shown_name).collect())
+    Some(serving.map(Member::shown_name).collect())
 }
 
-/// Checks that the files belong to the stopped member with the hex ID `id`, and that the cluster
-/// works without them.
+/// Checks that the files belong to the stopped member `id`, and that the cluster works without
+/// them.
 pub fn check_member(
     files: &MemberFiles,
-    id: &str,
+    id: Id,
     seen: &Observation,
     now: i64,
 ) -> Result<(), Blocker> {
@@ -61,7 +63,7 @@ pub fn check_member(
     let members = seen.members.as_deref().unwrap_or_default();
     let blocker = |reason: &str, next: &str| Err(Blocker::new(reason, next));
 
-    if quorum(seen, id, now).is_none() {
+    if quorum(seen, Some(id), now).is_none() {
         return blocker(
             "the others were not seen to have a quorum",
             "start the other members, and name them in --endpoints",
@@ -93,7 +95,7 @@ pub fn check_member(
 
 /// Fails if the alarm CORRUPT names a member other than `id`, unless the hashes clear that member
 /// and show no other damaged one. Otherwise the files of `id` may be needed for their right values.
-fn check_corruption(members: &[Member], id: &str, corruption: &Corruption) -> Result<(), Blocker> {
+fn check_corruption(members: &[Member], id: Id, corruption: &Corruption) -> Result<(), Blocker> {
     let others = members.iter().filter(|member| member.id != id);
     if !others.clone().any(|member| member.alarms.contains(&AlarmKind::Corrupt)) {
         return Ok(());
@@ -101,7 +103,7 @@ fn check_corruption(members: &[Member], id: &str, corruption: &Corruption) -> Re
 
     for member in others {
         let name = member.shown_name();
-        match corruption.standing(&member.id) {
+        match corruption.standing(member.id) {
             Standing::Cleared | Standing::Unknown => {}
             Standing::Named => {
                 return Err(Blocker::new(
@@ -132,10 +134,9 @@ fn check_corruption(members: &[Member], id: &str, corruption: &Corruption) -> Re
 }
 
 /// The part of [`check_member`] that works without contacting the cluster.
-pub fn check_directory(files: &MemberFiles, id: &str) -> Result<(), Blocker> {
+pub fn check_directory(files: &MemberFiles, id: Id) -> Result<(), Blocker> {
     let path = files.data_dir.display();
-    let stored = files.ids.map(|ids| format!("{:x}", ids.member));
-    if let Some(stored) = stored
+    if let Some(stored) = files.ids.map(|ids| Id(ids.member))
         && stored != id
     {
         return Err(Blocker::new(

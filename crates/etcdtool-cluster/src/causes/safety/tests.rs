@@ -30,7 +30,7 @@ fn cluster(states: &str) -> Observation {
     let find = |is_up| recorded.iter().find(|member| member.is_up() == is_up);
     let (up, down) = (find(true).unwrap(), find(false).unwrap());
     let members = (1..).zip(states.chars()).map(|(id, state)| Member {
-        id: format!("{id}"),
+        id: Id(id),
         name: format!("m{id}"),
         is_learner: state == 'l',
         read_seconds: if "dw".contains(state) { down } else { up }.read_seconds.clone(),
@@ -42,7 +42,7 @@ fn cluster(states: &str) -> Observation {
 
 /// The reason against moving the files of the member `3`; empty for none.
 fn objection(files: &MemberFiles, seen: &Observation) -> String {
-    let checked = check_member(files, "3", seen, seen.taken);
+    let checked = check_member(files, Id(3), seen, seen.taken);
     checked.err().map(|obstacle| obstacle.reason).unwrap_or_default()
 }
 
@@ -67,8 +67,8 @@ fn other_voters_must_be_a_majority_that_serves_reads() {
 #[test]
 fn quorum_of_an_old_report_does_not_count() {
     let seen = cluster("uud");
-    let after = |seconds| quorum(&seen, "3", seen.taken + seconds);
-    assert_eq!(after(MAX_AGE), Some(vec!["m1", "m2"]));
+    let after = |seconds| quorum(&seen, Some(Id(3)), seen.taken + seconds);
+    assert_eq!(after(MAX_AGE), Some(vec!["m1".to_owned(), "m2".to_owned()]));
     assert_eq!(after(MAX_AGE + 1), None);
 }
 
@@ -76,7 +76,7 @@ fn quorum_of_an_old_report_does_not_count() {
 fn member_can_stop_if_a_majority_of_other_voters_runs() {
     for (states, expected) in [("uuu", true), ("wwu", true), ("udu", false), ("ulu", false)] {
         let members = cluster(states).members.unwrap();
-        assert_eq!(can_stop(&members, "3"), expected, "{states}");
+        assert_eq!(can_stop(&members, Id(3)), expected, "{states}");
     }
 }
 
@@ -118,7 +118,7 @@ fn alarm_of_another_member_is_no_obstacle_if_the_hashes_clear_it() {
         for (id, digit) in (1..).zip(hashes.chars()) {
             let hash =
                 digit.to_digit(10).map(|value| Hash { revision: 9, compact_revision: None, value });
-            seen.hashes.push(Voter { id: format!("{id}"), name: format!("m{id}"), hash });
+            seen.hashes.push(Voter { id: Id(id), name: format!("m{id}"), hash });
         }
 
         let objection = objection(&files(), &seen);

@@ -22,7 +22,7 @@ pub(super) struct Case<'a> {
     pub sources: Sources<'a>,
     pub log: Option<&'a LogOutput>,
     pub files: Option<&'a MemberFiles>,
-    /// Member ID in hex.
+    /// Member ID in hex. It is text, because it can come from the log.
     pub id: Option<String>,
     /// Cluster ID in hex.
     pub cluster_id: Option<String>,
@@ -62,7 +62,7 @@ impl<'a> Sources<'a> {
 
     /// The member of the cluster with this ID.
     pub(super) fn listed(self, id: &str) -> Option<&'a Member> {
-        self.members().iter().find(|it| it.id == id)
+        self.members().iter().find(|it| it.id.to_string() == id)
     }
 
     /// The name of a member in any source, or else its ID.
@@ -122,8 +122,8 @@ impl<'a> Case<'a> {
         let cluster_id =
             stored.map(|it| format!("{:x}", it.cluster)).or_else(|| log?.cluster_id.clone());
         let by_id = id.as_deref().and_then(|id| sources.listed(id));
-        let seen_id = sources.seen.and_then(|seen| seen.cluster_id.as_ref());
-        let is_related = by_id.is_some() || cluster_id.is_none() || cluster_id.as_ref() == seen_id;
+        let seen_id = sources.seen.and_then(|seen| seen.cluster_id).map(|id| id.to_string());
+        let is_related = by_id.is_some() || cluster_id.is_none() || cluster_id == seen_id;
 
         let name = log.and_then(|it| it.flags.name.clone());
         let mut case = Self {
@@ -146,7 +146,7 @@ impl<'a> Case<'a> {
         if case.name.is_none() && has_failed {
             let stored = files.map(|it| it.members.as_slice()).unwrap_or_default();
             let is_stored = |listed: &&Member| {
-                stored.is_empty() || stored.iter().any(|own| format!("{:x}", own.id) == listed.id)
+                stored.is_empty() || stored.iter().any(|own| own.id == listed.id.0)
             };
             case.listed = only(case.members.iter().filter(|it| !it.is_up())).filter(is_stored);
             case.is_inferred = case.listed.is_some();
@@ -252,21 +252,21 @@ impl<'a> Case<'a> {
         let id = log.id.as_ref().or(log.earlier_id.as_ref())?;
         // A re-added member has no name until it starts with its own data, so only a named member
         // with another ID makes the log stale.
-        let is_stale = self.listed.is_some_and(|it| it.id != *id && !it.name.is_empty());
+        let is_stale =
+            self.listed.is_some_and(|it| it.id.to_string() != *id && !it.name.is_empty());
         is_stale
             .then(|| format!("{} is the log of the member {id}, and it has another ID", log.source))
     }
 
     /// The names of the other members, if they were seen to have a quorum without this one.
-    pub(super) fn quorum(&self) -> Option<Vec<&'a str>> {
-        let own = self.listed.map_or("", |it| it.id.as_str());
+    pub(super) fn quorum(&self) -> Option<Vec<String>> {
         // A member that was not found in the list could be any listed member, unless its cluster ID
         // shows that it was removed.
         let is_known = self.listed.is_some() || self.cluster_id.is_some();
         if !is_known || self.members.is_empty() {
             return None;
         }
-        safety::quorum(self.sources.seen?, own, self.sources.now)
+        safety::quorum(self.sources.seen?, self.listed.map(|it| it.id), self.sources.now)
     }
 
     /// A cause about this member; `None` without evidence.

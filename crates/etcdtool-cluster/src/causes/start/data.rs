@@ -20,7 +20,7 @@ pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
     let unlisted = if let Some(id) = &case.id
         && case.cluster_id.is_some()
         && case.quorum().is_some()
-        && case.members.iter().all(|member| member.id != *id)
+        && case.members.iter().all(|member| member.id.to_string() != *id)
     {
         Some(format!("the cluster has no member {id}"))
     } else {
@@ -28,7 +28,7 @@ pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
     };
     let evidence = [case.line(LogEvent::Removed), unlisted];
     let replacement =
-        case.listed.filter(|listed| case.id.as_ref().is_some_and(|own| *own != listed.id));
+        case.listed.filter(|it| case.id.as_ref().is_some_and(|own| *own != it.id.to_string()));
     let cause = match replacement {
         Some(new) => {
             let summary =
@@ -46,8 +46,8 @@ pub(super) fn removed(case: &Case<'_>) -> Option<Cause> {
 
 pub(super) fn other_cluster(case: &Case<'_>) -> Option<Cause> {
     let ids = if let Some(own) = &case.cluster_id
-        && let Some(seen) = case.sources.seen.and_then(|it| it.cluster_id.as_ref())
-        && own != seen
+        && let Some(seen) = case.sources.seen.and_then(|it| it.cluster_id)
+        && *own != seen.to_string()
         && case.listed.is_some()
     {
         Some(format!("its cluster ID is {own}, that of the others is {seen}"))
@@ -222,7 +222,7 @@ pub(super) fn of_other_member(case: &Case<'_>) -> Option<Cause> {
         log.source, owner.id, member.id
     );
     Some(
-        Cause::new(COPIED, Some(who), summary)
+        Cause::new(COPIED, Some(&who), summary)
             .evidence(evidence)
             .now(RemedyAction::advice(format!(
                 "stop etcd at {}, and keep its files: two processes with one ID can break the cluster",

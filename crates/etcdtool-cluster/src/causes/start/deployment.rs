@@ -4,6 +4,7 @@ use std::path::Path;
 
 use etcdtool_client::base::Suggestion;
 
+use crate::Id;
 use crate::causes::RemedyAction;
 use crate::logs::LogOutput;
 
@@ -114,7 +115,7 @@ impl Deployment {
     pub(super) fn rejoin(
         self,
         who: &str,
-        removed: Option<&str>,
+        removed: Option<Id>,
         set_aside: RemedyAction,
     ) -> Option<Vec<RemedyAction>> {
         let advice = |text: String| Some(RemedyAction::advice(text));

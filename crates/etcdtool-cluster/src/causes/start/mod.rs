@@ -228,8 +228,7 @@ fn first_cause(case: &Case<'_>) -> Option<(usize, Cause)> {
 /// Whether `live`, a cause found in the running cluster, is only a symptom of `cause`.
 fn explains(cause: &Cause, case: &Case<'_>, live: &Cause) -> bool {
     // Compare by `shown_name`, because the cluster has no name for a member that never started.
-    let is_same_member =
-        case.listed.is_some_and(|it| live.member.as_deref() == Some(it.shown_name()));
+    let is_same_member = case.listed.is_some_and(|it| live.member == Some(it.shown_name()));
     match cause.id {
         data::COPIED => live.member == cause.member,
         peers::ALONE => live.id == NO_QUORUM || (is_same_member && live.id == MEMBER_DOWN),

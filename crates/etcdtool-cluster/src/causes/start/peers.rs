@@ -151,7 +151,7 @@ pub(super) fn url_changed(case: &Case<'_>) -> Option<Cause> {
         case.cause("peer-url-changed", summary, [Some(urls), case.line(LogEvent::Waits)])?;
 
     let member = match case.check_change() {
-        Ok(_) => &case.listed?.id,
+        Ok(_) => case.listed?.id,
         Err(blocker) => {
             let later =
                 message!("give it the new URL with `{}`", Suggestion::on_cluster("member update"));

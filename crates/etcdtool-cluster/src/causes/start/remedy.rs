@@ -9,6 +9,7 @@ use etcdtool_client::base::{
 
 use super::case::Case;
 use super::deployment::{Deployment, real_data_dir};
+use crate::Id;
 use crate::causes::safety::{self, Blocker};
 use crate::causes::{Cause, RemedyAction};
 use crate::logs::LogEvent;
@@ -49,7 +50,7 @@ impl Case<'_> {
 
     /// Checks that the sources are about this member and that the cluster works without it. Returns
     /// the other members' names.
-    pub(super) fn check_change(&self) -> Result<Vec<&str>, Blocker> {
+    pub(super) fn check_change(&self) -> Result<Vec<String>, Blocker> {
         if let Some(doubt) = self.doubt() {
             let next = format!("{AGAIN} with its current log, or with its --data-dir");
             return Err(Blocker::new(doubt, next));
@@ -120,9 +121,8 @@ impl Case<'_> {
             Blocker::new(reason, next)
         };
 
-        let has_stored_id = self.files.is_some_and(|files| files.ids.is_some());
-        let stored_id = if has_stored_id { self.id.as_ref() } else { None };
-        let id = stored_id.or(self.listed.map(|listed| &listed.id));
+        let stored_id = self.files.and_then(|files| files.ids).map(|ids| Id(ids.member));
+        let id = stored_id.or(self.listed.map(|listed| listed.id));
         let (Some(files), Some(id), Some(seen)) = (self.files, id, self.sources.seen) else {
             return Err(elsewhere(
                 "its data directory was not compared with the cluster".to_owned(),
@@ -234,8 +234,8 @@ impl Case<'_> {
     fn procedure(&self, set_aside: RemedyAction) -> Vec<RemedyAction> {
         let who = self.who();
         let deployment = self.deployment();
-        let id = self.listed.map(|it| it.id.as_str());
-        if let Some(steps) = deployment.rejoin(who, id, set_aside.clone()) {
+        if let Some(steps) = deployment.rejoin(who, self.listed.map(|it| it.id), set_aside.clone())
+        {
             return steps;
         }
         let start = deployment.start(who);
@@ -248,7 +248,7 @@ impl Case<'_> {
             Some(listed) => steps.extend([
                 RemedyAction::Tool(
                     Suggestion::on_cluster("member replace")
-                        .arg(&listed.id)
+                        .arg(listed.id)
                         .words("--peer-urls")
                         .arg(listed.peer_urls.join(",")),
                 ),
@@ -292,7 +292,7 @@ impl Case<'_> {
         let mut pairs = Vec::new();
         for member in self.members {
             let is_own = self.listed.is_some_and(|it| it.id == member.id);
-            let name = if is_own { self.who() } else { member.shown_name() };
+            let name = if is_own { self.who() } else { &member.shown_name() };
             pairs.extend(member.peer_urls.iter().map(|url| format!("{name}={url}")));
         }
         pairs.join(",")

@@ -19,10 +19,9 @@ fn files() -> MemberFiles {
     let seen = as_of_now(INCIDENT);
     let members = seen.members.unwrap();
     let m3 = members.iter().find(|member| member.name == "m3").unwrap();
-    let number = |id: &str| u64::from_str_radix(id, 16).unwrap();
     MemberFiles {
         data_dir: DATA_DIR.into(),
-        ids: Some(Ids { member: number(&m3.id), cluster: number(&seen.cluster_id.unwrap()) }),
+        ids: Some(Ids { member: m3.id.0, cluster: seen.cluster_id.unwrap().0 }),
         state: State::WalDamaged("wrong checksum".to_owned()),
         ..safety::tests::files()
     }

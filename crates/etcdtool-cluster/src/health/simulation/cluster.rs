@@ -2,13 +2,13 @@
 
 use std::time::{Duration, Instant};
 
-use crate::Presence;
 use crate::activity::{Activity, WAL_FSYNC};
 use crate::failed_calls::REQUESTS;
 use crate::health::timing::Latency;
 use crate::health::{Check, Finding, Member, Metrics, Observation, Problem, Status, judge};
 use crate::metrics::Sample;
 use crate::quorum::majority;
+use crate::{Id, Presence};
 
 const SAMPLE: Duration = Duration::from_secs(2);
 const NOW: i64 = 1_800_000_000;
@@ -101,7 +101,7 @@ impl Cluster {
         let leader = self.leader();
         let status = Status {
             version: "3.7.3".to_owned(),
-            leader: leader.map(|leader| leader.to_string()),
+            leader: leader.map(|leader| Id(leader as u64)),
             raft_term: 2,
             raft_index: 100,
             raft_applied_index: 100,
@@ -124,7 +124,7 @@ impl Cluster {
         }
 
         let mut member = Member {
-            id: place.to_string(),
+            id: Id(place as u64),
             name: format!("m{}", place + 1),
             is_learner: machine.is_learner,
             client_urls: Vec::new(),

@@ -25,7 +25,7 @@ pub struct MemberRecoverOutput {
     /// The members whose files or reports were read, in the order of the arguments.
     pub(super) survivors: Vec<Survivor>,
     /// ID of the survivor with the most of the cluster's writes, in hex.
-    best: String,
+    best: Id,
     #[serde(skip)]
     best_label: String,
     /// Index of the last entry that is kept; null for a dry run without `--until-index`.
@@ -77,7 +77,7 @@ impl MemberRecoverOutput {
         let best = recovery::best(&survivors)?;
         Ok(Self {
             dry_run: true,
-            best: best.id.clone(),
+            best: best.id,
             best_label: best.label(),
             survivors,
             until_index: None,
@@ -118,10 +118,10 @@ impl MemberRecoverOutput {
             );
         }
         for known in &survivor.alarms {
-            match (&known.alarm, known.member_id.as_str()) {
+            match (&known.alarm, known.member_id) {
                 // The survivor's own alarm is reported above.
                 (AlarmKind::Corrupt, id) if id == survivor.id => {}
-                (AlarmKind::Corrupt, "0") => lines.push(
+                (AlarmKind::Corrupt, Id(0)) => lines.push(
                     "  alarm CORRUPT for an unknown member: compare the values of the survivors first"
                         .to_owned(),
                 ),
@@ -209,7 +209,7 @@ impl Output for MemberRecoverOutput {
     fn table(&self) -> Table {
         table!(&self.survivors, |survivor| {
             "NAME" => &survivor.name,
-            "ID" => &survivor.id,
+            "ID" => survivor.id,
             "TERM" => survivor.term,
             "LAST ENTRY" => survivor.last_index,
             "REVISION" => survivor.revision,

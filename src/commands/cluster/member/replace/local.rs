@@ -27,7 +27,7 @@ use super::local_files::{Local, read_local};
 use super::{
     CONTINUE, ReplaceArgs, members_except, permission, replace, start, warn_of_corruption,
 };
-use crate::output::Printer;
+use crate::output::{Id, Printer};
 use crate::settings::context::Context;
 
 const EARLIER_CLUSTER: &str = "the files are from another cluster, or from before a recovery or a restore, and were not compared: they may have writes that this cluster lacks";
@@ -275,7 +275,7 @@ fn check_running(
         return Ok(());
     }
 
-    let standing = corruption.standing(&format!("{:x}", member.id));
+    let standing = corruption.standing(Id(member.id));
     if corruption.has_alarm() && matches!(standing, Standing::Unknown | Standing::Named) {
         cx.reporter().warn_always(&message!(
             "the alarm CORRUPT is raised: {}; `{}` shows which one differs",
@@ -312,7 +312,7 @@ fn check_no_learner(others: &[PbMember]) -> Result<()> {
     );
     Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
         "let it finish joining, or remove it with `{}`; --force is for a cluster that allows more learners",
-        Suggestion::on_cluster("member remove").arg(format!("{:x}", learner.id))
+        Suggestion::on_cluster("member remove").arg(Id(learner.id))
     )))
 }
 
@@ -358,11 +358,11 @@ async fn plan_moves(
     };
     let guard = args.change.guard();
     let is_forced = args.change.is_forced();
-    let id = format!("{:x}", files.ids.map_or(0, |ids| ids.member));
+    let id = Id(files.ids.map_or(0, |ids| ids.member));
     match data {
         OldData::Stays => return Ok(None),
         OldData::OfMember(id) => {
-            compare(files, &format!("{id:x}"), cx).await?;
+            compare(files, Id(*id), cx).await?;
         }
         OldData::Blank => files.write_verdict = WriteVerdict::Shared(String::new()),
         OldData::OfEarlierCluster => {
@@ -370,7 +370,7 @@ async fn plan_moves(
         }
     }
 
-    safety::check_directory(files, &id).map_err(refusal)?;
+    safety::check_directory(files, id).map_err(refusal)?;
     let is_confirmed = guard.yes || guard.dry_run || is_forced || cx.must_ask(guard);
     if *data == OldData::OfEarlierCluster && !is_confirmed {
         let error =

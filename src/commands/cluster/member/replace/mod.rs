@@ -35,7 +35,7 @@ use super::output::MemberChangeOutput;
 use super::promote::{self, PromoteArgs};
 use super::remove::remove;
 use super::waiting::{Waiting, is_unsettled};
-use crate::output::Printer;
+use crate::output::{Id, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, not_negative};
 
@@ -164,7 +164,7 @@ impl ReplaceArgs {
     ) -> Result<Outcome> {
         let is_dry_run = self.change.is_dry_run();
         let promote = PromoteArgs {
-            member: format!("{:x}", new.id),
+            member: Id(new.id).to_string(),
             wait: if is_dry_run { None } else { Some(self.wait.flatten()) },
             is_added: true,
             has_unit: settings.is_some_and(Settings::is_unit),
@@ -307,8 +307,7 @@ fn members_except(old: Option<&PbMember>, survey: &Survey) -> Vec<PbMember> {
 
 /// Warns if the new member could copy damaged data from a member other than `old`.
 fn warn_of_corruption(corruption: &Corruption, old: Option<&PbMember>, cx: &Context) {
-    let id = old.map(|old| format!("{:x}", old.id)).unwrap_or_default();
-    if let Some(warning) = corruption.replacement_warning(&id) {
+    if let Some(warning) = corruption.replacement_warning(old.map(|old| Id(old.id))) {
         cx.reporter().warn_always_once(&warning);
     }
 }

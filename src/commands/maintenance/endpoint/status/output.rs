@@ -117,7 +117,7 @@ impl<'a> MemberStatus<'a> {
         let downgrade = status.downgrade_info.as_ref().filter(|info| info.enabled);
         let leader = all.leader_of(header.cluster_id);
         let own_alarms =
-            alarms(&status.errors).into_iter().filter(|alarm| alarm.member == header.member_id);
+            alarms(&status.errors).into_iter().filter(|alarm| alarm.member.0 == header.member_id);
         Self {
             cluster_id: Id(header.cluster_id).to_string(),
             member_id: Id(header.member_id).to_string(),
@@ -355,8 +355,8 @@ impl StatusView<'_> {
         let errors = status.errors.iter().map(String::as_str).filter(|error| !is_alarm(error));
         let others = alarms(status.errors)
             .into_iter()
-            .filter(|alarm| !members.contains(&alarm.member))
-            .map(|Alarm { member, kind }| format!("alarm {kind} of {member:x}"));
+            .filter(|alarm| !members.contains(&alarm.member.0))
+            .map(|Alarm { member, kind }| format!("alarm {kind} of {member}"));
         errors.map(str::to_owned).chain(others).collect::<Vec<_>>().join("\n")
     }
 }

@@ -10,6 +10,7 @@ use etcdtool_client::{Connection, Endpoint, Error, MemberId, Result, maintenance
 use etcdtool_cluster::alarms::{Alarm, alarms};
 use etcdtool_cluster::corruption::{self, Corruption, Standing, compare_members};
 
+use crate::output::Id;
 use crate::settings::context::Context;
 
 pub(in crate::commands) struct Source {
@@ -126,7 +127,7 @@ impl Source {
 /// cleared, so this cannot stop a snapshot.
 async fn find_corruption(alarms: Vec<Alarm>, cx: &Context) -> Corruption {
     let corrupt = alarms.into_iter().filter(|alarm| alarm.kind == AlarmKind::Corrupt);
-    let named: Vec<_> = corrupt.map(|alarm| format!("{:x}", alarm.member)).collect();
+    let named: Vec<_> = corrupt.map(|alarm| alarm.member).collect();
     if named.is_empty() {
         return Corruption::default();
     }
@@ -134,7 +135,7 @@ async fn find_corruption(alarms: Vec<Alarm>, cx: &Context) -> Corruption {
 }
 
 fn standing(status: &PbStatusResponse, corruption: &Corruption) -> Standing {
-    corruption.standing(&format!("{:x}", status.header.unwrap_or_default().member_id))
+    corruption.standing(Id(status.header.unwrap_or_default().member_id))
 }
 
 /// The order of preference. A cleared member without a leader gets no advantage, because a backup

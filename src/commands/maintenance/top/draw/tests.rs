@@ -8,10 +8,11 @@ use ratatui::buffer::Buffer;
 use super::*;
 use crate::commands::maintenance::top::collect::Options;
 use crate::commands::maintenance::top::output::PrefixWrites;
+use crate::output::Id;
 
 fn load() -> TopOutput {
     let member = |name: &str, role, fsync| MemberLoad {
-        id: "8e9e05c52164694d".to_owned(),
+        id: Id(0x8e9e05c52164694d),
         name: name.to_owned(),
         role,
         version: Some("3.6.12".to_owned()),
@@ -28,7 +29,7 @@ fn load() -> TopOutput {
     let down = MemberLoad { name: "m3".to_owned(), role: "down", ..MemberLoad::default() };
     TopOutput {
         time: "2027-01-31T12:00:00Z".to_owned(),
-        cluster_id: Some("cdf818194e3a8c32".to_owned()),
+        cluster_id: Some(Id(0xcdf818194e3a8c32)),
         voters: 3,
         healthy_voters: 2,
         unchecked_voters: 0,

@@ -36,5 +36,9 @@ fn tutorial_prints_the_documented_output() {
 #[test]
 #[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn readme_prints_the_documented_output() {
-    run_in_playground(&steps(&file("README.md")));
+    let readme = file("README.md");
+    // The first example stops a member, so the others get a new playground, as the README says.
+    let (first_screen, rest) = readme.split_once("\n## Everyday use\n").unwrap();
+    run_in_playground(&steps(first_screen));
+    run_in_playground(&steps(rest));
 }

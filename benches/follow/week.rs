@@ -1,5 +1,6 @@
 //! A week of `backup follow` in MinIO: a snapshot each hour, and a file with one change every 10
-//! seconds. The snapshots are real. The files are written here, as docs/formats.md describes them.
+//! seconds. The snapshots are real. The files are written here, in the format that the module
+//! `changes` of etcdtool-backups describes.
 
 use std::time::Instant;
 

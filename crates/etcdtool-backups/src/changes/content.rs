@@ -1,4 +1,6 @@
-//! The content of a change file: a version line followed by a protobuf message.
+//! The content of a change file: the line `etcdtool-changes 1`, followed by the protobuf message
+//! [`Content`]. It has one [`ReceivedRevision`] for each revision, in order, with the events as a
+//! watch of all keys sends them. Times are Unix milliseconds, unless a field says otherwise.
 
 use std::collections::BTreeMap;
 

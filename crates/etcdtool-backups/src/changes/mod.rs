@@ -1,5 +1,5 @@
-//! The files of `backup follow`: changes of keys that continue snapshots. docs/formats.md describes
-//! the format.
+//! The files of `backup follow`: changes of keys that continue snapshots. `name.rs` describes a
+//! file's name, and `content.rs` its content. A file is never modified.
 //!
 //! Revisions and IDs do not identify a timeline, since a restored cluster reuses them. So each file
 //! names the file before it, and some files name a snapshot. A follower writes such a link only

@@ -1,5 +1,22 @@
 //! The name of a change file. It holds everything needed to choose files and to resume, so neither
 //! needs a private key.
+//!
+//! The name is `UNTIL_CLUSTER_AFTER_LAST_PARENT_ID_FINGERPRINT_SURPLUS_SNAPSHOT_AUTH.changes`,
+//! followed by `.zst` and `.age` as for a snapshot. [`ChangeFile`] explains the fields. They are
+//! written as follows:
+//!
+//! - `UNTIL` is a time in UTC, such as `20270131T140550.123Z`. It is 1 ms after the parent's if the
+//!   follower could not confirm that it was up to date at any later time, and 2 ms after it if the
+//!   file has revisions that were received late, as happens after an outage.
+//! - `AFTER`, `LAST` and `SURPLUS` are decimal. If `AFTER` is higher than the parent's `LAST`, the
+//!   revisions between them were compacted.
+//! - `CLUSTER`, `PARENT` and `ID` are hex. `ID` is the first 16 digits of the file's SHA-256.
+//! - `FINGERPRINT` is the first 8 hex digits of the SHA-256 of the length-delimited events of
+//!   revision `LAST`. For an encrypted file, every byte of the values is first replaced by 0. All
+//!   zeros mean unknown, so a hash that begins with eight zeros is written as `00000001`.
+//! - `SNAPSHOT` is `none`, or the time in the name of a backup.
+//! - `AUTH` is twice the auth revision, plus 1 if authentication is enabled. It was read just
+//!   before the backup `SNAPSHOT` started, or else at the time `UNTIL`.
 
 use std::fmt;
 

@@ -26,6 +26,7 @@ use crate::output::{Output, Printer};
 use crate::settings::Origin;
 use crate::settings::context::Context;
 use crate::settings::options::GuardOptions;
+use crate::settings::table;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -300,9 +301,8 @@ fn check_best(survivors: &[Survivor]) -> Result<()> {
 /// because a recovery would create a second cluster. URLs in --ignore-endpoints, and servers whose
 /// state is unclear, only cause a warning.
 async fn check_old_cluster(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Result<()> {
-    let is_given = cx.settings().explained.iter().any(|explained| {
-        ["endpoints", "discovery-srv"].contains(&explained.setting)
-            && !matches!(explained.origin, Origin::Default)
+    let is_given = [table::ENDPOINTS, table::DISCOVERY_SRV].into_iter().any(|setting| {
+        cx.settings().explanation(setting).is_some_and(|it| !matches!(it.origin, Origin::Default))
     });
     let tunnel = cx.settings().connection.tunnel.as_ref();
     let given = if is_given || tunnel.is_some_and(|tunnel| tunnel.via().names_cluster()) {

@@ -90,10 +90,8 @@ pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
         return Some(error);
     }
     if !error.is(ServerError::FutureRevision) {
-        connection.reporter().warn_once(&format!(
-            "could not check whether this user has the permission for all steps: {}",
-            error.reason()
-        ));
+        let whether = "this user has the permission for all steps";
+        connection.reporter().warn_of_failed_check(whether, &error);
     }
     None
 }

@@ -136,18 +136,12 @@ impl OverwriteOptions {
 /// Whether there are backups below the object's name. Warns if the store cannot list them, unless
 /// it has denied the listing.
 fn is_backup_location(object: &Bucket, cx: &Context) -> bool {
-    match Location::Bucket(Box::new(object.clone())).try_has_backups() {
-        Ok(has_backups) => has_backups,
-        Err(error) if matches!(error.kind(), Kind::Refused | Kind::NotFound) => false,
-        Err(error) => {
-            cx.reporter().warn_always(&format!(
-                "could not check whether {} is a location of backups: {}",
-                object.url(),
-                error.reason()
-            ));
-            false
-        }
+    let listed = Location::Bucket(Box::new(object.clone())).try_has_backups();
+    if let Err(error) = &listed {
+        let whether = format!("{} is a location of backups", object.url());
+        cx.reporter().warn_of_failed_check(&whether, error);
     }
+    listed.unwrap_or(false)
 }
 
 /// Whether the path leads to the snapshot or the JSON file of a backup that has its JSON file.

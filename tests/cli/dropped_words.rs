@@ -126,7 +126,7 @@ fn config_set_names_the_flags_that_it_does_not_store() {
     };
     assert_eq!(config("set prod user=root -o json"), "");
     assert_eq!(config("set prod user=root --context prod"), "");
-    assert!(config("set dev user=root --context prod").contains("does not get --context"));
+    assert!(config("set test user=root --context prod").contains("does not get --context"));
 
     let warning = config("set prod user=root --endpoints a:1 --password hunter -q");
     assert!(warning.contains("does not get --endpoints and --password"), "{warning}");

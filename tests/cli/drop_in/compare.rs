@@ -135,7 +135,7 @@ impl Target<'_> {
                 ..outcome
             };
         }
-        let mut stdout = outcome.stdout;
+        let mut stdout = normalize::with_single_spaces(outcome.stdout);
         let mut stderr = normalize::messages(&outcome.stderr);
         if case.own_message {
             stderr = stderr.contains("Error: ").to_string();

@@ -80,8 +80,15 @@ pub(super) fn without_ids(stdout: &[u8], target: &Target<'_>) -> Vec<u8> {
             text = text.replace(&spelling, name);
         }
     }
-    // Go's text format has one or two spaces, depending on the build.
-    text.replace("  alarm:", " alarm:").into_bytes()
+    text.into_bytes()
+}
+
+/// Go's text format has one or two spaces between fields, depending on the build.
+pub(super) fn with_single_spaces(stdout: Vec<u8>) -> Vec<u8> {
+    match std::str::from_utf8(&stdout) {
+        Ok(text) => text.replace("  alarm:", " alarm:").into_bytes(),
+        Err(_) => stdout,
+    }
 }
 
 /// Replaces all other long IDs, in hex or decimal, with `FRESH`.

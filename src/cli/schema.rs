@@ -62,7 +62,7 @@ use crate::commands::local::playground::PlaygroundOutput;
 use crate::commands::local::version::VersionOutput;
 use crate::commands::maintenance::alarm::output::AlarmOutput;
 use crate::commands::maintenance::backup::output::{
-    BackupCreateOutput, BackupListOutput, BackupPruneOutput,
+    BackupCheckOutput, BackupCreateOutput, BackupListOutput, BackupPruneOutput,
 };
 use crate::commands::maintenance::backup::status::output::BackupStatusOutput;
 use crate::commands::maintenance::bench::output::BenchDocument;
@@ -173,6 +173,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("bench", of::<BenchDocument<'_>>()),
         ("space", of::<SpaceDocument<'_>>()),
         ("space-reclaim", of::<SpaceReclaimDocument<'_>>()),
+        ("backup-check", of::<BackupCheckOutput>()),
         ("backup-create", of::<BackupCreateOutput>()),
         ("backup-file", of::<BackupRecord>()),
         ("backup-list", of::<BackupListOutput>()),

@@ -285,7 +285,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
     assert!(future.stdout_text().contains("no good backup"), "{future}");
     let (_, cluster) = good.rsplit_once('-').unwrap();
     let good_one = run("check", &folder, &format!("--cluster {cluster} -o json")).expect(0).json();
-    check("backup-list", &good_one);
+    check("backup-check", &good_one);
     assert_eq!(good_one["ok"], true);
     // The size and the checksum at the end are still right.
     let mut damaged = snapshot;

@@ -13,7 +13,7 @@ use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
 
 use super::SelectionArgs;
-use super::output::BackupListOutput;
+use super::output::BackupCheckOutput;
 use crate::commands::maintenance::snapshot::check::{BootOptions, check_file};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -52,7 +52,7 @@ pub struct CheckArgs {
 }
 
 pub(super) async fn run(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    printer.check::<BackupListOutput>()?;
+    printer.check::<BackupCheckOutput>()?;
     for _ in 0..MAX_REPEATS {
         if let Some(outcome) = Box::pin(check_location(args, cx, printer)).await? {
             return Ok(outcome);
@@ -173,9 +173,7 @@ async fn check_location(
         return Err(error);
     }
     let failure = (!is_good).then_some(Kind::Unhealthy);
-    let mut checked = BackupListOutput::from(backups);
-    checked.ok = Some(is_good);
-    printer.print(&checked)?;
+    printer.print(&BackupCheckOutput { ok: is_good, list: backups.into() })?;
     Outcome::unless(failure).map(Some)
 }
 

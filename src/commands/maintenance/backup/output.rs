@@ -9,12 +9,9 @@ use serde::Serialize;
 
 use crate::output::{Auto, Cell, FilePath, Id, Lines, Output, Table, Text, readable_size, table};
 
-/// The output of `backup list` and `backup check`. With jsonl each backup is a line.
+/// The output of `backup list`. With jsonl each backup is a line.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct BackupListOutput {
-    /// Whether the exit code is 0. Only `backup check` has this field.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) ok: Option<bool>,
     /// The backups, the oldest first.
     backups: Vec<ListedBackup>,
 }
@@ -55,7 +52,7 @@ pub(super) struct ListedBackup {
 
 impl From<Vec<Backup>> for BackupListOutput {
     fn from(backups: Vec<Backup>) -> Self {
-        Self { ok: None, backups: backups.into_iter().map(ListedBackup::from).collect() }
+        Self { backups: backups.into_iter().map(ListedBackup::from).collect() }
     }
 }
 
@@ -133,6 +130,31 @@ impl Output for BackupListOutput {
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
         out.all(&self.backups)
+    }
+}
+
+/// The output of `backup check`. With jsonl each backup is a line.
+#[derive(Debug, Serialize, JsonSchema)]
+pub struct BackupCheckOutput {
+    /// Whether the exit code is 0.
+    pub(super) ok: bool,
+    #[serde(flatten)]
+    pub(super) list: BackupListOutput,
+}
+
+impl Output for BackupCheckOutput {
+    const AUTO: Auto = BackupListOutput::AUTO;
+
+    fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
+        self.list.plain(out)
+    }
+
+    fn table(&self) -> Table {
+        self.list.table()
+    }
+
+    fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
+        self.list.lines(out)
     }
 }
 

@@ -75,24 +75,6 @@ fn administrator_is_warned_if_its_roles_cannot_be_read() {
 }
 
 #[test]
-fn restore_warns_if_it_cannot_compare_the_backups_with_the_cluster() {
-    let site = Site::start(&[]);
-    let revision = put(&site.cluster, "db", "old");
-    let created = site.run("backup create . -o json").expect(0).json();
-    let cluster = site.run("get db -o json").json()["header"]["cluster_id"].clone();
-
-    for source in [
-        format!("--from {}", created["name"].as_str().unwrap()),
-        "--from .".to_owned(),
-        "--backups . --at now".to_owned(),
-        format!("--backups . --rev {revision} --cluster-id {}", cluster.as_str().unwrap()),
-    ] {
-        let stderr = site.run_with_refusal(&format!("revert db {source}"), "Status", INTERNAL);
-        assert_warns(&stderr, "the backups are of this cluster");
-    }
-}
-
-#[test]
 fn preview_of_a_mirror_warns_of_the_checks_that_failed() {
     let [source, destination] = [(); 2].map(|()| Site::start(&[]));
     put(&source.cluster, "app/a", "1");

@@ -45,7 +45,7 @@ use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_backups::{Address, Storage, snapshot_or_newest_backup};
 use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::kv::KeyRange;
-use etcdtool_client::{Connector, Error, Result};
+use etcdtool_client::{Connector, Result};
 
 use self::backups::Backups;
 use self::wal::{Doubts, KeyRules, LoggedHistory};
@@ -183,14 +183,6 @@ impl Access<'_> {
         match purpose {
             Purpose::Restore => self.storage.reporter().warn_always(message),
             Purpose::Show | Purpose::History => self.storage.reporter().warn(message),
-        }
-    }
-
-    /// Warns that the connected cluster is unknown, if keys will be written. Reading backups works
-    /// without a cluster.
-    fn warn_of_unknown_cluster(&self, error: &Error, purpose: Purpose) {
-        if purpose == Purpose::Restore {
-            self.storage.reporter().warn_of_failed_check("the backups are of this cluster", error);
         }
     }
 

@@ -51,15 +51,10 @@ pub(super) async fn to_restore(
 /// Warns if a single snapshot has the name of another cluster's backup.
 async fn warn_of_cluster_in_name(address: &Address, access: &Access<'_>) {
     let file = address.as_written().file_name().and_then(|it| it.to_str());
-    let Some(name) = file.and_then(BackupName::of_argument) else {
-        return;
-    };
-    match access.current_cluster().await {
-        Ok(current) => {
-            if let Err(other) = current.check_is(name.cluster) {
-                access.warn(other.message(), Purpose::Restore);
-            }
-        }
-        Err(error) => access.warn_of_unknown_cluster(&error, Purpose::Restore),
+    if let Some(name) = file.and_then(BackupName::of_argument)
+        && let Ok(current) = access.current_cluster().await
+        && let Err(other) = current.check_is(name.cluster)
+    {
+        access.warn(other.message(), Purpose::Restore);
     }
 }

@@ -132,12 +132,9 @@ impl Request<'_> {
     async fn open_saved(&self, current: Result<CurrentCluster>) -> Result<KeySource> {
         let all = AllBackups::read(self.backups, None, self.access)?;
         // Ask for the position after listing, so that no listed file is newer than the position.
-        let position = match &current {
+        let position = match current {
             Ok(_) => Position::ask(&self.brief_connection()).await.ok(),
-            Err(error) => {
-                self.access.warn_of_unknown_cluster(error, self.purpose);
-                None
-            }
+            Err(_) => None,
         };
 
         let connected_id = current.as_ref().ok().map(|it| it.id);

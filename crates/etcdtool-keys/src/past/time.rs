@@ -117,12 +117,9 @@ pub(super) async fn warn_of_other_timeline(
                 .with_capped_timeout(BRIEFLY)
         }
     };
-    match CurrentCluster::ask(&connection).await {
-        Ok(current) => {
-            if let Err(other) = own.check_timeline(known, &current) {
-                access.warn(other.message(), purpose);
-            }
-        }
-        Err(error) => access.warn_of_unknown_cluster(&error, purpose),
+    if let Ok(current) = CurrentCluster::ask(&connection).await
+        && let Err(other) = own.check_timeline(known, &current)
+    {
+        access.warn(other.message(), purpose);
     }
 }

@@ -89,7 +89,7 @@ pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
     if error.kind() == Kind::Refused {
         return Some(error);
     }
-    if !error.is(ServerError::FutureRevision) {
+    if !error.is(ServerError::FutureRevision) && !error.is(ServerError::Kine) {
         let whether = "this user has the permission for all steps";
         connection.reporter().warn_of_failed_check(whether, &error);
     }

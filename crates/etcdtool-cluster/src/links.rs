@@ -6,11 +6,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use etcdtool_client::base::error::Stage;
 use etcdtool_client::{Connection, Connector, Deadline, Endpoint};
 use serde::{Deserialize, Serialize};
 use tokio::time::sleep;
 
-use crate::metrics::{Sample, is_timeout, label};
+use crate::metrics::{Sample, label};
 
 /// This metric can only show that a connection is closed, because it stays 1 for a frozen member:
 /// for up to 5 seconds with etcd 3.4, and indefinitely with later versions.
@@ -62,7 +63,9 @@ pub async fn is_closed_to_peers(id: u64, peers: &[Endpoint], connector: &Connect
             .filter_map(|(_, sample)| Links::new(None, sample.as_ref().ok()?))
             .collect();
         if reports.is_empty() {
-            if samples.iter().any(|(_, sample)| sample.as_ref().is_err_and(is_timeout)) {
+            // Other errors usually mean that the address serves no metrics, which is a normal setup.
+            let errors = samples.iter().filter_map(|(_, sample)| sample.as_ref().err());
+            if errors.flat_map(|error| error.causes()).any(|cause| cause.stage == Stage::Timeout) {
                 connector.reporter().warn_always_once(
                     "could not check whether the other members can connect to the learner: their metrics timed out",
                 );

@@ -2,17 +2,10 @@
 
 use std::time::Instant;
 
-use etcdtool_client::base::error::Stage;
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::{Connection, Result};
 
 /// The most series of a histogram that are examined one by one. etcd has one for each peer.
 const MAX_SERIES: usize = 100;
-
-/// Whether [`Sample::take`] has timed out. Its other errors usually mean that the address serves no
-/// metrics, which is a normal setup.
-pub(crate) fn is_timeout(error: &Error) -> bool {
-    error.causes().iter().any(|cause| cause.stage == Stage::Timeout)
-}
 
 /// All metrics of a member at one moment, in Prometheus's text format.
 #[derive(Clone, Debug)]

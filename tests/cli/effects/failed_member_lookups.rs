@@ -63,23 +63,15 @@ fn failed_check_of_the_role_root_causes_a_warning() {
 #[ignore = "slow: waits for timeouts"]
 fn metrics_that_time_out_cause_a_warning() {
     let site = Site::start(&[USUAL_ELECTIONS]);
-    let on_metrics = |action| {
-        let proxy = Proxy::filtering(&site.cluster.endpoints[0], move |chunk, _| {
-            if chunk.starts_with(b"HTTP/1.") { action } else { Action::Forward }
-        });
-        through(&site, &proxy.endpoint())
-    };
+    let proxy = Proxy::filtering(&site.cluster.endpoints[0], |chunk, _| {
+        if chunk.starts_with(b"HTTP/1.") { Action::Hold } else { Action::Forward }
+    });
     let peer_url = free_url();
     let added = site.run(&format!("member add m2 --learner --peer-urls {peer_url}")).expect(0);
     let _learner = NewMember::start(&newest(), added.stdout_text(), &peer_url);
 
-    // A member that serves no metrics closes the connection.
-    for (action, warnings) in [(Action::Disconnect, 0), (Action::Hold, 1)] {
-        let defragmented = site.run(&format!("defrag {}", on_metrics(action))).expect(0);
-        assert_eq!(unchecked_warnings(&defragmented), warnings, "{defragmented}");
-    }
-    let promoted = site.run(&format!("member promote m2 --wait {}", on_metrics(Action::Hold)));
-    let promoted = promoted.expect(0);
+    let flags = through(&site, &proxy.endpoint());
+    let promoted = site.run(&format!("member promote m2 --wait {flags}")).expect(0);
     assert_eq!(unchecked_warnings(&promoted), 1, "{promoted}");
 }
 

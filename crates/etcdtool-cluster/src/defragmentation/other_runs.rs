@@ -13,7 +13,7 @@ use tokio::time::{Instant, sleep};
 
 use super::DefragTarget;
 use crate::activity::DEFRAG_IN_FLIGHT;
-use crate::metrics::{Sample, is_timeout};
+use crate::metrics::Sample;
 
 /// The default limit of a wait. A member with a hung disk reports its defragmentation forever.
 const MAX_WAIT: Duration = Duration::from_secs(5 * 60);
@@ -140,16 +140,11 @@ impl<'a> OtherRuns<'a> {
         while Deadline::after(quiet).limit(self.wait_until_busy()).await.is_some() {}
     }
 
-    /// The address of a member that reports a defragmentation. Unreadable metrics report none,
-    /// with a warning if they have timed out.
+    /// The address of a member that reports a defragmentation. Ignores members whose metrics
+    /// cannot be read.
     async fn find_busy(&self) -> Option<String> {
         let is_busy = async |connection: Connection| {
             let sample = Sample::take(&connection).await;
-            if sample.as_ref().is_err_and(is_timeout) {
-                self.connector.reporter().warn_once(
-                    "could not check whether another defragmentation is running: a member's metrics timed out",
-                );
-            }
             sample.is_ok_and(|it| self.is_of_member(&it) && it.value(DEFRAG_IN_FLIGHT) > Some(0.0))
         };
         let addresses = [&self.members, self.metrics].concat();

@@ -13,7 +13,7 @@ use crate::support::{
     start_grpc_proxy, started_calls, tool_as, wait_for, words,
 };
 
-/// Longer than the time after which a login is followed by its first probe.
+/// Longer than the interval between the probes of a login.
 const DELAY: Duration = Duration::from_millis(800);
 
 /// etcd does not promise how it treats an empty transaction, so this runs on every version.

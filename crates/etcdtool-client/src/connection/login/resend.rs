@@ -1,7 +1,7 @@
 //! Sends a copy of a login that was probably lost.
 //!
 //! Time alone does not show a loss: a slow member is usually busy, and each copy would cost it
-//! another bcrypt. So a slow login is followed by probes, and there are two reasons for a copy:
+//! another bcrypt. So probes run beside the login, and there are two reasons for a copy:
 //!
 //! - The raft term has risen. A member passes a checked login on to the leader, so the login is
 //!   lost if the leader fails (etcd's server/etcdserver/v3_server.go, `Authenticate`).
@@ -57,9 +57,11 @@ where
     Probe: Future<Output = Option<u64>>,
 {
     /// Waits until the login on `session` is probably lost, and returns the session for its copy.
+    ///
+    /// The first probe goes with the login, because a leader that hands over drops the login and
+    /// raises the term within milliseconds. A later probe would see only the new term.
     async fn next_loss(&mut self, session: S) -> S {
         loop {
-            sleep(PATIENCE).await;
             let (term, overtaking) = tokio::select! {
                 biased;
                 term = (self.read_term)(session.clone()) => (term, None),
@@ -74,6 +76,7 @@ where
             if is_new_term {
                 return session;
             }
+            sleep(PATIENCE).await;
         }
     }
 
@@ -143,9 +146,16 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn usual_login_sends_no_probe() {
+    async fn usual_login_sends_one_probe() {
         let run = run(|_, _| 499, |_, _| (0, Some(2)), |_| Some('b')).await;
-        assert_eq!((run.answered, run.logins, run.probes), (Some(0), vec![(0, 'a')], vec![]));
+        assert_eq!((run.logins, run.probes), (vec![(0, 'a')], vec![(0, 'a')]));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn login_that_is_dropped_in_a_handover_is_sent_again() {
+        let login = |sent, _| if sent == 0 { NEVER } else { 0 };
+        let run = run(login, |sent, _| (0, Some(if sent < 60 { 2 } else { 3 })), |_| None).await;
+        assert_eq!(run.answered, Some(500));
     }
 
     #[tokio::test(start_paused = true)]
@@ -161,7 +171,7 @@ mod tests {
     async fn member_that_answers_all_probes_after_a_pause_gets_one_login() {
         // The first probe is answered last.
         let probe =
-            |sent: u64, _| (if sent == 500 { 3900 } else { 4000u64.saturating_sub(sent) }, Some(2));
+            |sent: u64, _| (if sent == 0 { 4400 } else { 4000u64.saturating_sub(sent) }, Some(2));
         assert_eq!(run(|_, _| 6000, probe, |_| None).await.logins, [(0, 'a')]);
     }
 
@@ -182,7 +192,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn earlier_copy_keeps_running() {
         let login = |sent, _| if sent == 0 { 3000 } else { NEVER };
-        let run = run(login, |sent, _| (0, Some(sent.min(1000))), |_| None).await;
+        let run = run(login, |sent, _| (0, Some(u64::from(sent >= 1000))), |_| None).await;
         assert_eq!((run.answered, run.logins), (Some(0), vec![(0, 'a'), (1000, 'a')]));
     }
 
@@ -190,25 +200,25 @@ mod tests {
     async fn probes_at_a_frozen_member_are_repeated_until_one_is_answered() {
         let delay = |sent| if sent < 3000 { NEVER } else { 0 };
         let run = run(|sent, _| delay(sent), |sent, _| (delay(sent), Some(2)), |_| None).await;
-        assert_eq!(run.probes, [(500, 'a'), (1500, 'a'), (2500, 'a'), (3500, 'a')]);
-        assert_eq!(run.answered, Some(4000));
+        assert_eq!(run.probes[..4], [(0, 'a'), (1000, 'a'), (2000, 'a'), (3000, 'a')]);
+        assert_eq!(run.answered, Some(3500));
     }
 
     #[tokio::test(start_paused = true)]
     async fn copy_goes_to_the_waiting_session_that_has_answered() {
         // `a` is silent, `b` goes silent at its login, and `c` is broken.
         let probe = |sent, session| match (session, sent) {
-            ('b', ..2000) | ('d', _) => (0, Some(2)),
+            ('b', ..1500) | ('d', _) => (0, Some(2)),
             ('c', _) => (0, None),
             _ => (NEVER, None),
         };
         let waiting = |now| match now {
-            ..3000 => Some('b'),
-            3000..4000 => Some('c'),
+            ..2000 => Some('b'),
+            2000..3000 => Some('c'),
             _ => Some('d'),
         };
         let run = run(|_, session| if session == 'd' { 0 } else { NEVER }, probe, waiting).await;
-        assert_eq!(run.probes, [(500, 'a'), (1500, 'b'), (2500, 'b'), (3500, 'c'), (4500, 'd')]);
-        assert_eq!(run.logins, [(0, 'a'), (2000, 'b'), (5000, 'd')]);
+        assert_eq!(run.probes[..5], [(0, 'a'), (1000, 'b'), (1500, 'b'), (2500, 'c'), (3500, 'd')]);
+        assert_eq!(run.logins, [(0, 'a'), (1500, 'b'), (4000, 'd')]);
     }
 }

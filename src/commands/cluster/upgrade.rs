@@ -82,7 +82,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     let upgrade = Upgrade::new(&seen, args.to);
     let mut findings = gates(&seen, upgrade);
     if let Some(upgrade) = upgrade {
-        // A target without its patch has no known fault.
+        // This finds a fault only if `--to` names a patch release, such as 3.6.4.
         if let Some((_, fault)) = known_fault(&upgrade.target()) {
             cx.reporter().warn(&fault);
         }

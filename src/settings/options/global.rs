@@ -11,8 +11,8 @@ use etcdtool_client::base::{ConnectionFlags, FlagRole};
 use super::Candidates;
 use crate::settings::table::{self, Kind, OUTPUT_HEADING, Setting};
 
-/// The flags that suggested commands repeat. The user is left out, because the next command may
-/// need another one, and `--user` can contain a password.
+/// The flags that suggested commands repeat. `--user` is not among them, because the next command
+/// may need another user, and its value can contain a password.
 const CONNECTION_FLAGS: &[(&Setting, FlagRole)] = &[
     (table::CONFIG, FlagRole::Config),
     (table::CONTEXT, FlagRole::Cluster),

@@ -192,8 +192,7 @@ impl Reporter {
         }
     }
 
-    /// Warns once that the lookup for another warning has failed, so that its absence proves
-    /// nothing. A denial or "not found" counts as the answer "no".
+    /// Warns once that a check could not run. A denial or "not found" counts as the answer "no".
     pub fn warn_of_failed_check(&self, whether: &str, error: &Error) {
         if !matches!(error.kind(), Kind::Refused | Kind::NotFound) {
             let reason = error.reason();

@@ -130,7 +130,7 @@ fn later_header(rows: &mut Rows<impl BufRead>, names: Option<&ColumnNames>) -> O
         if Columns::find(&row, names).is_ok() {
             let line = row.line;
             return Some(format!(
-                "the header must be the first row, but it is on line {line}: delete the rows above it, or move them below it if they are records"
+                "this row comes before the header on line {line}: delete the rows above the header, or move them below it if they are records"
             ));
         }
     }

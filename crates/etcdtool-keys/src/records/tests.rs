@@ -254,7 +254,7 @@ fn hash_word_is_a_comment_only_in_a_file_that_is_named_as_env() {
 fn title_above_the_header_of_a_csv_file_is_refused_with_the_line_of_the_header() {
     let below = |rows| shown(&("Title,\n".repeat(rows) + "\nkey,value\na,1"), RecordFormat::Csv);
     for (rows, line) in [(1, 3), (9, 11)] {
-        let start = format!("line 1: the header must be the first row, but it is on line {line}:");
+        let start = format!("line 1: this row comes before the header on line {line}:");
         assert!(below(rows).starts_with(&start), "{}", below(rows));
     }
     assert!(below(10).starts_with("line 1: expected the columns"), "{}", below(10));

@@ -129,7 +129,7 @@ pub(super) fn warn_of_risks(plan: &SetAsidePlan, cx: &Context) {
         cx.reporter().warn_always_once(doubt);
     }
     for warning in &plan.warnings {
-        cx.reporter().warn_once(*warning);
+        cx.reporter().warn_once(warning);
     }
 }
 

@@ -69,7 +69,7 @@ pub(super) fn missing_files(
     for correction in corrections {
         set = set.arg(correction);
     }
-    Some(message!("{warning}; to use the working directory, run `{}`", set))
+    Some(message!("{warning}; to use the files in the working directory, run `{}`", set))
 }
 
 fn is_relative_path(setting: &Setting, text: &str) -> bool {

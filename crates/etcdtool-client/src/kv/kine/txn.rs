@@ -208,8 +208,8 @@ fn difference(txn: &PbTxnRequest) -> Difference {
     }
 }
 
-/// Whether the transaction is on a single key, and compares more than its mod revision, as with
-/// `--if-absent` and `--if-value`. Sending it unchecked saves a round trip on etcd.
+/// Whether kine itself refuses the transaction: it is on a single key, and compares more than its
+/// mod revision, as with `--if-absent`. Sending it unchecked saves a round trip on etcd.
 fn kine_refuses(compares: &[PbCompare], write: &PbTxnOpRequest, get: &PbTxnOpRequest) -> bool {
     let key = match write {
         PbTxnOpRequest::RequestPut(put) => &put.key,

@@ -167,7 +167,8 @@ fn no_change_is_made_if_a_member_dies_at_any_of_its_prompts() {
 #[ignore = "slow: etcd adds a member only 5 s after a change"]
 fn replacement_changes_no_file_until_the_protected_context_is_confirmed() {
     let local = "member replace m3 --data-dir m3 --settings own";
-    in_parallel(&[with_dead_m3, with_unfinished_replacement], |start| {
+    let starts: [fn() -> Members; 2] = [with_dead_m3, with_unfinished_replacement];
+    in_parallel(&starts, |start| {
         let members = start();
         std::fs::write(members.folder().join("own"), "ETCD_NAME=m3\n").unwrap();
         let remote = format!("member replace m3 --peer-urls {}", members.peer_urls[2]);

@@ -63,7 +63,8 @@ pub async fn is_closed_to_peers(id: u64, peers: &[Endpoint], connector: &Connect
             .filter_map(|(_, sample)| Links::new(None, sample.as_ref().ok()?))
             .collect();
         if reports.is_empty() {
-            // Other errors usually mean that the address serves no metrics, which is normal.
+            // Warn only of a timeout, because other errors usually mean that the address serves no
+            // metrics.
             let errors = samples.iter().filter_map(|(_, sample)| sample.as_ref().err());
             if errors.flat_map(|error| error.causes()).any(|cause| cause.stage == Stage::Timeout) {
                 connector.reporter().warn_always_once(

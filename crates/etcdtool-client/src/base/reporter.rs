@@ -192,7 +192,8 @@ impl Reporter {
         }
     }
 
-    /// Warns once that a check could not run. A denial or "not found" counts as the answer "no".
+    /// Warns once that a check could not run. A denial or "not found" is an answer, and gives no
+    /// warning.
     pub fn warn_of_failed_check(&self, whether: &str, error: &Error) {
         if !matches!(error.kind(), Kind::Refused | Kind::NotFound) {
             let reason = error.reason();

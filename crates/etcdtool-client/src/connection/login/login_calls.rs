@@ -16,7 +16,7 @@ use crate::connection::session::Session;
 use crate::protocol::RangeRequest;
 use crate::rpc;
 
-/// A response that takes longer than this is compared with another request.
+/// How long to wait for a response before sending a probe, or acting on one.
 pub(super) const PATIENCE: Duration = Duration::from_millis(500);
 
 /// Whether the member accepts the token, whatever its user may do. A member that lacks the token

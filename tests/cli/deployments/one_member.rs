@@ -1,10 +1,11 @@
 //! Clusters in which the user reaches only a follower, as with k0s or a forwarded port.
 
+use etcdtool_client::cluster::has_fix;
 use rustix::process::Signal;
 
 use crate::support::{
-    Action, Finished, Layout, Proxy, Screen, Site, Terminal, Version, free_url, in_parallel,
-    newest, offline_line, signal, tool_as, versions, wait_for, words,
+    Action, Finished, Layout, Proxy, Screen, Site, Terminal, Version, every_version, free_url,
+    in_parallel, newest, offline_line, signal, tool_as, versions, wait_for, words,
 };
 
 const WAITING: &str = "cannot reach m3 from here: waiting 6s";
@@ -95,20 +96,26 @@ fn add_and_remove(version: &Version) {
     wait_for("a write without m2", || site.run("put k v").code == 0);
 }
 
+/// The reason and the hint of a refusal, a few seconds after m3 has frozen.
+fn refusal_for_frozen_m3(version: &Version) -> [&'static str; 2] {
+    // From 3.5.0 up to these patches, etcd never closes the connection to a frozen peer.
+    let is_fixed = has_fix(&version.to_string(), &[[3, 5, 37], [3, 6, 18], [3, 7, 5]]);
+    if version.at_least(&[3, 5]) && !is_fixed {
+        ["m3 may be frozen", "on the machine of the leader, m2 "]
+    } else {
+        ["m1 has no connection to it either", "start the members that are down"]
+    }
+}
+
 #[test]
 #[ignore = "slow: waits for two samples"]
 fn frozen_voter_does_not_count_while_its_connection_is_still_active() {
-    in_parallel(&versions(), |version| {
+    in_parallel(&every_version(), |version| {
         let site = at_follower(version);
         signal(site.members.pid(2), Signal::STOP);
         in_parallel(&["member remove m2".to_owned(), add_voter()], |line| {
             let refused = site.run(line).expect(5);
-            // Only etcd 3.4 ever closes the connection.
-            let texts = if version.at_least(&[3, 5]) {
-                ["m3 may be frozen", "on the machine of the leader, m2 "]
-            } else {
-                ["m1 has no connection to it either", "start the members that are down"]
-            };
+            let texts = refusal_for_frozen_m3(version);
             assert!(texts.iter().all(|text| refused.stderr_text().contains(text)), "{refused}");
         });
 
@@ -125,7 +132,7 @@ fn voter_that_freezes_during_the_prompt_is_noticed() {
     terminal.wait_for("[y/N] ");
     signal(site.members.pid(2), Signal::STOP);
     terminal.type_line("y");
-    terminal.wait_for("m3 may be frozen");
+    terminal.wait_for(refusal_for_frozen_m3(&newest())[1]);
     assert_eq!(terminal.end().1, 5);
 }
 

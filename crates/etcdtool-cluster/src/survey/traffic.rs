@@ -1,9 +1,10 @@
 //! Shows from two samples of a follower's metrics that none of its connected peers is frozen, or
 //! cut off from the leader.
 //!
-//! A connection to a frozen peer stays active, but every running member sends link heartbeats to
-//! each peer at a fixed rate. The metrics have only their sum over all peers. A follower sends
-//! nothing else to another follower, so the bytes that it sends there are one peer's share.
+//! A connection to a frozen peer stays active for 5 seconds, or forever from etcd 3.5.0 up to
+//! 3.5.36, 3.6.17 and 3.7.4. But every running member sends link heartbeats to each peer at a fixed
+//! rate. The metrics have only their sum over all peers. A follower sends nothing else to another
+//! follower, so the bytes that it sends there are one peer's share.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -237,7 +237,7 @@ pub(crate) fn of_request<B>(request: &http::Request<B>) -> Rpc {
     rpc.unwrap_or_else(|| of_path(request.uri().path()))
 }
 
-pub fn of_path(path: &str) -> Rpc {
+pub(crate) fn of_path(path: &str) -> Rpc {
     KNOWN.iter().find(|rpc| rpc.path == path).copied().unwrap_or(UNKNOWN)
 }
 

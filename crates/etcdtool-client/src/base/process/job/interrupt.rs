@@ -1,5 +1,7 @@
-//! The rule for a job's processes after Ctrl-C, as `docs/leases.md` states it. A process does not
-//! show whether it is a clean-up or a service, so it is named, and the user decides.
+//! The rule for a job's processes after Ctrl-C. They may still be cleaning up after the command has
+//! exited, so a process that got the Ctrl-C is awaited until it ends, one that missed it for the
+//! grace period, and a daemon not at all. A process does not show whether it is a clean-up or a
+//! service, so it is named, and the user decides.
 
 use std::process::ExitStatus;
 use std::time::Duration;

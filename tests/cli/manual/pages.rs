@@ -134,6 +134,10 @@ const MODULES: [(&str, &[&str]); 6] = [
     ("Maintenance", &["maintenance", "monitoring", "troubleshooting", "backup", "restore", "undo"]),
 ];
 
+/// Commands whose examples stand only in `--help`, because a page would only repeat their flags.
+const ONLY_IN_HELP: [&str; 6] =
+    ["hashkv", "bench get", "bench range", "bench txn", "bench lease", "bench lock"];
+
 #[test]
 fn each_command_of_the_six_modules_has_an_example_on_their_pages() {
     let (all, mut missing) = (all_commands(), Vec::new());
@@ -144,8 +148,9 @@ fn each_command_of_the_six_modules_has_an_example_on_their_pages() {
         let names = Vec::from_iter(list.lines().filter_map(|row| row.split('`').nth(1)));
         assert!(!names.is_empty(), "{module}");
         for (path, command) in &all {
-            let is_wanted =
-                !command.has_subcommands() && names.contains(&path.split(' ').next().unwrap());
+            let is_wanted = !command.has_subcommands()
+                && names.contains(&path.split(' ').next().unwrap())
+                && !ONLY_IN_HELP.contains(&path.as_str());
             if is_wanted && !blocks.contains(&format!("etcdtool {path} ")) {
                 missing.push(format!("{module}: {path}"));
             }

@@ -48,7 +48,8 @@ Examples:
 
 It runs until it gets a signal, and waits indefinitely for an unreachable cluster or store.
 'backup restore' and all commands with --at can use any second in the periods that 'backup status'
-shows. The command saves a snapshot at startup, after a gap, and after users change.";
+shows. The command saves a snapshot at startup, after a gap, and after users change. It also saves
+one within 30 intervals if a file that it depends on is missing, or 'backup check' found it damaged.";
 
 /// After a signal, how long to wait for the cluster to confirm the last changes.
 const LAST_POSITION: Duration = Duration::from_secs(2);

@@ -1,4 +1,4 @@
-//! `move-leader`
+//! `move-leader`, and the handover before the leader is removed or defragmented.
 
 use std::cmp::Reverse;
 use std::io::{self, Write};
@@ -8,7 +8,7 @@ use clap::Args;
 use etcd_client::proto::PbMoveLeaderResponse;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::maintenance;
-use etcdtool_client::{Connection, Endpoint, Error, Result, majority_hint};
+use etcdtool_client::{Connection, Deadline, Endpoint, Error, Result, majority_hint};
 use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -46,17 +46,17 @@ pub async fn run(args: &MoveLeaderArgs, cx: &Context) -> Result<MoveLeaderOutput
     let response = if target.member.id == leader.member.id {
         None
     } else {
-        let from = naming::name(&leader.member);
-        let to = naming::name(&target.member);
         if let Some(problem) = blocker(target) {
+            let to = naming::name(&target.member);
             let message = format!("{to} cannot become the leader: {problem}");
             return Err(Error::new(Kind::ConditionNotMet, message));
         }
+        let handover = Handover { leader, target };
         // On a terminal, the result names both members, so the status would only repeat it.
         if !cx.reporter().is_human_readable() {
-            cx.reporter().status(&format!("leader: {from} → {to}"));
+            cx.reporter().status(&format!("leader: {}", handover.describe()));
         }
-        Some(hand_over(leader, target, cx).await?)
+        Some(handover.send(cx.connector().deadline(), cx).await?)
     };
     let named = |it: &MemberStatus| Leader { id: Id(it.member.id), name: it.member.name.clone() };
     Ok(MoveLeaderOutput::new(named(leader), named(target), response))
@@ -107,33 +107,64 @@ fn no_leader(survey: &Survey) -> Error {
     error
 }
 
-/// Sends the request to the leader, and polls the target (or the old leader, if the target is
-/// unreachable) until the target leads.
-async fn hand_over(
-    leader: &MemberStatus,
-    target: &MemberStatus,
-    cx: &Context,
-) -> Result<PbMoveLeaderResponse> {
-    let connect = |endpoint: &Endpoint| {
-        cx.connector().connection_to([endpoint.clone()], cx.connector().deadline())
-    };
-    let old = leader.endpoint().map_err(|error| {
-        let message = "only the leader accepts the request, and it does not respond";
-        Error::new(error.kind(), message).because(&error)
-    })?;
-    let response = move_leader(&connect(old), target.member.id).await?;
-    let connection = connect(target.endpoint().unwrap_or(old));
-    let leads = async {
-        while maintenance::status(&connection).await?.leader != target.member.id {
-            tokio::time::sleep(PAUSE).await;
+/// A planned move of the leadership.
+pub(crate) struct Handover<'a> {
+    leader: &'a MemberStatus,
+    target: &'a MemberStatus,
+}
+
+impl<'a> Handover<'a> {
+    /// Chooses a successor for member `id`. Returns nothing if that member does not lead, or is the
+    /// only voter.
+    pub(crate) fn away_from(id: u64, survey: &'a Survey) -> Result<Option<Self>> {
+        let leader = survey.leader().ok_or_else(|| no_leader(survey))?;
+        let voters = survey.members.iter().filter(|it| !it.member.is_learner).count();
+        if leader.member.id != id || voters == 1 {
+            return Ok(None);
         }
-        Ok(response)
-    };
-    cx.connector().deadline().limit(leads).await.unwrap_or_else(|| {
-        let name = naming::name(&target.member);
-        let message = format!("the leader accepted the request, but {name} is not the leader yet");
-        Err(Error::new(Kind::ConditionNotMet, message))
-    })
+        Ok(Some(Self { leader, target: choose(survey)? }))
+    }
+
+    /// Whether the leader and its successor have both returned their status.
+    pub(crate) fn has_both_statuses(&self) -> bool {
+        self.leader.status().is_some() && self.target.status().is_some()
+    }
+
+    pub(crate) fn describe(&self) -> String {
+        format!("{} → {}", naming::name(&self.leader.member), naming::name(&self.target.member))
+    }
+
+    /// Announces and makes the handover as a step of another command, with a deadline of its own.
+    pub(crate) async fn run(&self, cx: &Context) -> Result<()> {
+        cx.reporter().status(&format!("moving the leadership: {}", self.describe()));
+        Box::pin(self.send(cx.connector().fresh_deadline(), cx)).await?;
+        Ok(())
+    }
+
+    /// Sends the request to the leader, and polls the target (or the old leader, if the target is
+    /// unreachable) until the target leads.
+    async fn send(&self, deadline: Deadline, cx: &Context) -> Result<PbMoveLeaderResponse> {
+        let Self { leader, target } = self;
+        let connect = |at: &Endpoint| cx.connector().connection_to([at.clone()], deadline);
+        let old = leader.endpoint().map_err(|error| {
+            let message = "only the leader accepts the request, and it does not respond";
+            Error::new(error.kind(), message).because(&error)
+        })?;
+        let response = move_leader(&connect(old), target.member.id).await?;
+        let connection = connect(target.endpoint().unwrap_or(old));
+        let leads = async {
+            while maintenance::status(&connection).await?.leader != target.member.id {
+                tokio::time::sleep(PAUSE).await;
+            }
+            Ok(response)
+        };
+        deadline.limit(leads).await.unwrap_or_else(|| {
+            let name = naming::name(&target.member);
+            let message =
+                format!("the leader accepted the request, but {name} is not the leader yet");
+            Err(Error::new(Kind::ConditionNotMet, message))
+        })
+    }
 }
 
 pub(crate) async fn move_leader(

@@ -435,9 +435,7 @@ impl MembershipPlan {
             Warning::DownUntilReached => {
                 "it counts as down until its peers reach it at the new URLs".to_owned()
             }
-            Warning::LeaderGoes => {
-                "it is the leader: the other members will elect a new one".to_owned()
-            }
+            Warning::LeaderGoes => "it is the leader: another member must take over".to_owned(),
             Warning::LearnerDown => "it does not respond".to_owned(),
             Warning::VotesLater => "the new member gets a vote once it has caught up".to_owned(),
         });

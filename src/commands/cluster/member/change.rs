@@ -1,5 +1,5 @@
-//! Changes of members: shows the plan, refuses it if the cluster would lose its quorum, and asks
-//! for confirmation.
+//! Changes of members: shows the plan, refuses it if the cluster would lose its quorum, asks for
+//! confirmation, and moves the leadership away from a member that is to be removed.
 
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
@@ -16,6 +16,7 @@ use tokio::time::sleep;
 use super::output::{MemberChange, MemberChangeOutput};
 use super::plan::PlanOutput;
 use super::waiting::Waiting;
+use crate::commands::cluster::move_leader::Handover;
 use crate::commands::shared::lost_response;
 use crate::output::{Id, Output, Printer};
 use crate::settings::context::Context;
@@ -102,7 +103,7 @@ impl ChangeOptions {
     pub(super) async fn examine_and_confirm(
         self,
         plan: &mut MembershipPlan,
-        plan_again: impl AsyncFnOnce(Survey) -> Result<MembershipPlan>,
+        plan_again: impl AsyncFn(Survey) -> Result<MembershipPlan>,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
@@ -150,10 +151,13 @@ impl ChangeOptions {
     ///
     /// The cluster can change while a prompt is open, so `plan_again` then replaces the plan with
     /// one for a new survey, which must pass as well.
+    ///
+    /// The last step moves the leadership away from a member that is to be removed. Otherwise the
+    /// cluster would accept no write and no renewal of a lease until it has elected a new leader.
     pub(super) async fn confirm(
         self,
         plan: &mut MembershipPlan,
-        plan_again: impl AsyncFnOnce(Survey) -> Result<MembershipPlan>,
+        plan_again: impl AsyncFn(Survey) -> Result<MembershipPlan>,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
@@ -171,15 +175,38 @@ impl ChangeOptions {
         connection.confirm(describe(plan.change)).await?;
 
         let connector = cx.connector();
-        if !asks && !asks_for_name {
-            return Ok(Some(connector.deadline()));
+        let has_asked = asks || asks_for_name;
+        if has_asked && !self.force {
+            check_again(plan, &plan_again, "while the prompt was open", cx).await?;
         }
-        if !self.force {
-            let survey = Box::pin(Survey::before_change(connector, connector.fresh_deadline()));
-            *plan = Box::pin(plan_again(survey.await?)).await?;
-            check_after_prompt(plan, cx)?;
+
+        let Some(handover) = self.handover(plan) else {
+            return Ok(Some(if has_asked {
+                connector.fresh_deadline()
+            } else {
+                connector.deadline()
+            }));
+        };
+        // Do not survey after a handover that has worked: a slow follower briefly has no leader
+        // then, so a sound cluster would be refused. A denial is reported by the removal itself.
+        if let Err(error) = handover.run(cx).await
+            && error.kind() != Kind::Refused
+        {
+            // The successor may just have died, and the removal could then lose the quorum.
+            cx.reporter().warn(&format!("could not move the leadership: {}", error.reason()));
+            check_again(plan, &plan_again, "during the handover", cx).await?;
         }
         Ok(Some(connector.fresh_deadline()))
+    }
+
+    /// The handover before the removal of the leader. There is none if the leader or its successor
+    /// cannot be reached from here, because the removal must work without it.
+    fn handover(self, plan: &MembershipPlan) -> Option<Handover<'_>> {
+        if self.force || !matches!(plan.change, PlannedChange::Remove(_)) {
+            return None;
+        }
+        let handover = Handover::away_from(plan.member.id, &plan.survey).ok()?;
+        handover.filter(Handover::has_both_statuses)
     }
 
     /// Prints the plan with its warnings, and fails if the change is refused.
@@ -262,13 +289,21 @@ fn check_refusal(plan: &MembershipPlan) -> Result<()> {
     Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()))
 }
 
-/// Fails if a confirmed change is now refused. Prints the new plan only then.
-fn check_after_prompt(plan: &MembershipPlan, cx: &Context) -> Result<()> {
+/// Replaces the plan of a confirmed change with one for a new survey, and fails if that is refused.
+/// Prints the new plan only then, with `when` as the time at which the cluster has changed.
+async fn check_again(
+    plan: &mut MembershipPlan,
+    plan_again: &impl AsyncFn(Survey) -> Result<MembershipPlan>,
+    when: &str,
+    cx: &Context,
+) -> Result<()> {
+    let survey = Box::pin(Survey::before_change(cx.connector(), cx.connector().fresh_deadline()));
+    *plan = Box::pin(plan_again(survey.await?)).await?;
     if let Some(warning) = plan.unchecked_warning() {
         cx.reporter().warn_always_once(&warning);
     }
     if plan.refusal().is_some() {
-        cx.reporter().line("the cluster has changed while the prompt was open");
+        cx.reporter().line(&format!("the cluster has changed {when}"));
         for line in plan.summary() {
             cx.reporter().line(&line);
         }

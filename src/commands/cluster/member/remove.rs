@@ -21,6 +21,8 @@ Examples:
   etcdtool member remove m3 --dry-run -o json | jq .after.fault_tolerance
 
 Exit code 5 if the remaining healthy members would have no quorum.
+If the member leads, the leadership first moves to a follower, so that clients need not wait for an
+election. That needs both members to be reachable, and --force skips it.
 A removed member stops, and can only join again as a new member with an empty data directory.";
 
 /// Remove a member from the cluster

@@ -392,7 +392,7 @@ async fn plan_moves(
 async fn confirm(
     args: &ReplaceArgs,
     plan: Option<MembershipPlan>,
-    plan_again: impl AsyncFnOnce(Survey) -> Result<MembershipPlan>,
+    plan_again: impl AsyncFn(Survey) -> Result<MembershipPlan>,
     steps: &[String],
     cx: &Context,
     printer: &mut Printer,

@@ -5,6 +5,7 @@ mod bytes;
 mod compaction;
 mod copy;
 mod del;
+mod del_batched;
 mod diff;
 mod du;
 mod edit;

@@ -1,7 +1,7 @@
 //! `del`: deletes keys, after checks and prompts that prevent accidents.
 
+mod batched;
 pub(super) mod danger;
-mod matching;
 pub mod output;
 
 use clap::Args;
@@ -32,14 +32,23 @@ Examples:
   etcdtool del greeting
   etcdtool del jobs/ --prefix --dry-run    # show the keys, delete nothing
   etcdtool del jobs/ --prefix --yes        # without confirmation
+  etcdtool del jobs/ --prefix --batched    # many keys, while other clients write
   etcdtool del jobs/ --prefix --match 'jobs/*/tmp' --grep '^done'
   etcdtool del a f --range                 # a up to, not including, f
-  etcdtool del leader --if-value $HOSTNAME # exit code 5 if another host leads";
+  etcdtool del leader --if-value $HOSTNAME # exit code 5 if another host leads
+
+A deletion is one atomic request, and all writes of the cluster wait for it. With --batched, --match
+or --grep, it uses many small transactions instead. Keys that other clients create meanwhile then
+stay. So do keys that they change, and the exit code is then 5.";
 
 /// Up to this many keys, a confirmed deletion checks that no key has changed since the prompt.
 /// Above it, only the key count is compared, because comparing revisions makes the members read all
 /// values.
 const MAX_COMPARED: i64 = 1000;
+
+/// An atomic deletion of more keys can hold up the cluster's other writes for a second or longer.
+const MAX_UNNOTICED: usize = 100_000;
+const BLOCKS_WRITES: &str = "all writes of the cluster will wait for this deletion; --batched deletes in small transactions";
 
 /// Delete a key or a range of keys
 ///
@@ -64,11 +73,19 @@ pub struct DelArgs {
     /// Allow deleting every key in the store
     #[arg(long)]
     all: bool,
+    /// Delete the keys in many small transactions instead of one
+    #[arg(long)]
+    batched: bool,
 }
 
 impl DelArgs {
     pub fn request(&self) -> DeleteRequest {
         DeleteRequest { range: self.keys.range(), prev_kv: self.prev_kv }
+    }
+
+    /// Whether the keys are read first, and then deleted in several transactions.
+    fn is_batched(&self) -> bool {
+        self.batched || !self.filter.is_empty()
     }
 
     /// Why this deletion probably removes more than was meant.
@@ -83,7 +100,7 @@ impl DelArgs {
     /// The first given flag that has no effect inside a transaction. The patterns have no `..`, so
     /// that a new flag does not compile until it is either listed here or used by `request`.
     pub fn flag_without_effect_in_txn(&self) -> Option<&'static str> {
-        let Self { keys, prev_kv: _, range: _, filter, conditions, guard, all } = self;
+        let Self { keys, prev_kv: _, range: _, filter, conditions, guard, all, batched } = self;
         let KeyRangeOptions { key: _, range_end: _, prefix: _, from_key: _ } = keys;
         let ConditionOptions { if_mod_rev, if_value, fence } = conditions;
         let GuardOptions { yes, dry_run } = guard;
@@ -92,6 +109,7 @@ impl DelArgs {
             (*dry_run, "--dry-run"),
             (*yes, "--yes"),
             (*all, "--all"),
+            (*batched, "--batched"),
             (!filter.is_empty(), "--match and --grep"),
             (if_mod_rev.is_some(), "--if-mod-rev"),
             (if_value.is_some(), "--if-value"),
@@ -104,6 +122,11 @@ impl DelArgs {
     /// the effect.
     fn check(&self, request: &DeleteRequest, cx: &Context) -> Result<()> {
         let is_conditional = !self.conditions.compares(request.range.key()).is_empty();
+        if self.batched && (is_conditional || self.prev_kv || self.conditions.fence.is_given()) {
+            let message =
+                "--batched cannot be combined with --prev-kv, --if-value, --if-mod-rev or --fence";
+            return Err(Error::usage(message));
+        }
         if is_conditional && !request.range.is_single() {
             let message = "--if-value and --if-mod-rev work only on a single key";
             return Err(Error::usage(message));
@@ -150,8 +173,8 @@ pub async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
 
     printer.check::<DelOutput>()?;
-    if !args.filter.is_empty() {
-        return matching::run(args, cx, printer).await;
+    if args.is_batched() {
+        return batched::run(args, cx, printer).await;
     }
 
     let mut connection = cx.connection();
@@ -362,6 +385,9 @@ async fn dry_run(
     let style = GetStyle { keys_only: true, ..GetStyle::default() };
     show_list(style, &mut scan, printer.list()?).await?;
     cx.reporter().status(&format!("{} would be deleted", counted(scan.keys(), "key", "keys")));
+    if !args.is_batched() && scan.keys() > MAX_UNNOTICED {
+        cx.reporter().warn(BLOCKS_WRITES);
+    }
     Ok(Outcome::DONE)
 }
 
@@ -385,6 +411,9 @@ async fn ask(
     let shown = found.kvs.iter().map(|kv| kv.key.as_slice());
     let all = usize::try_from(found.count).unwrap_or(usize::MAX);
     cx.reporter().some_keys(shown, all);
+    if all > MAX_UNNOTICED {
+        cx.reporter().warn_always(BLOCKS_WRITES);
+    }
     cx.agree(&format!("Delete {}?", counted(found.count, "key", "keys")))?;
     Ok(Some(Confirmed {
         count: found.count,

@@ -2,9 +2,9 @@
 //!
 //! etcd does not record which transactions belong to one command, but its history keeps the order
 //! of the keys in each transaction. A range deletion lists its keys in ascending order. `del` with
-//! a filter uses a different order as a signature: descending, with the first two keys swapped. No
-//! matter how the keys are split into transactions, the first transaction is recognizable, and so
-//! is every later one with more than one key.
+//! a filter or with `--batched` uses a different order as a signature: descending, with the first
+//! two keys swapped. No matter how the keys are split into transactions, the first transaction is
+//! recognizable, and so is every later one with more than one key.
 
 mod read;
 

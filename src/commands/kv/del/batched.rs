@@ -1,4 +1,5 @@
-//! `del` with a filter: deletes the keys that it selects, unless they have changed since.
+//! `del` with a filter or with `--batched`: selects the keys, and deletes them in many
+//! transactions, unless they have changed since.
 
 use etcd_client::proto::{PbDeleteResponse, PbResponseHeader};
 use etcdtool_client::base::error::Kind;
@@ -7,7 +8,7 @@ use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget, GetRequest, W
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
 use etcdtool_keys::past::deletion::arrange_for_deletion;
-use etcdtool_keys::{Revisions, Scan, ScanOptions, WriteChecksum};
+use etcdtool_keys::{Revisions, Scan, ScanOptions, WriteChecksum, read_keys};
 use tokio::sync::watch;
 
 use super::DelArgs;
@@ -61,7 +62,7 @@ async fn delete(
 
     let progress = cx.reporter().progress("deleting", Some(selected.len() as u64), Unit::Items);
     let options = BulkOptions { stop: Some(stop.clone()), ..BulkOptions::default() };
-    let mut writer = BulkWriter::new(connection, options);
+    let mut writer = BulkWriter::new(connection.clone(), options);
     let mut written = Ok(());
     // `arrange_for_deletion` needs the first transaction to finish before the others are sent,
     // which the writer ensures.
@@ -80,7 +81,7 @@ async fn delete(
     drop(progress);
 
     let mut deleted = 0;
-    let mut changed = 0_usize;
+    let mut unmet = Vec::new();
     let mut refused = Ok(());
     let mut revisions = Revisions::default();
     let mut checksum = WriteChecksum::default();
@@ -95,7 +96,7 @@ async fn delete(
                 }
                 header.revision = header.revision.max(revision);
             }
-            WriteResult::Unmet { .. } => changed += 1,
+            WriteResult::Unmet { .. } => unmet.extend(selected.get(index)),
             WriteResult::Refused(error) => refused = refused.and(Err(*error)),
         }
     }
@@ -113,6 +114,8 @@ async fn delete(
         report_interruption(deleted, Some(selected.len() as u64), "deleted", cx);
         return Ok(());
     }
+    // A key that has expired meanwhile is gone, as requested. Without an answer, all count as left.
+    let changed = count_existing(&unmet, &connection, cx).await.unwrap_or(unmet.len());
     if changed > 0 {
         let keys = counted(changed, "key was", "keys were");
         let message = format!(
@@ -126,6 +129,28 @@ async fn delete(
         deleted: i64::try_from(deleted).unwrap_or(i64::MAX),
         prev_kvs: Vec::new(),
     }))
+}
+
+/// Counts the keys of these conditions that still exist.
+async fn count_existing(
+    unmet: &[&Compare],
+    connection: &Connection,
+    cx: &Context,
+) -> Result<usize> {
+    let mut existing = 0;
+    let options = ScanOptions::new(cx.command_timeout());
+    read_keys(
+        connection,
+        options,
+        unmet,
+        |it| &it.key,
+        |_, current| {
+            existing += usize::from(current?.is_some());
+            Ok(())
+        },
+    )
+    .await?;
+    Ok(existing)
 }
 
 /// The scope of the undo command: the only selected key, or the keys' longest common prefix.

@@ -13,12 +13,14 @@ use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::{duration, humanize};
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
+use etcdtool_cluster::Survey;
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree, OtherRuns};
 use etcdtool_cluster::health::risks_of_defragmenting;
 use futures_util::future::join_all;
 
 use self::output::DefragOutput;
-use self::sequence::{ProgressLine, Sequence};
+use self::sequence::{ProgressLine, Sequence, with_cause_and_hint};
+use crate::commands::cluster::move_leader::Handover;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -27,6 +29,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool defrag --cluster --dry-run
   etcdtool defrag --cluster
+  etcdtool defrag --cluster --move-leader
   etcdtool defrag --cluster --if-free 20%    # for cron jobs
   etcdtool defrag --endpoints 10.0.0.1:2379 --timeout 1m
   etcdtool defrag --data-dir /var/lib/etcd   # of a stopped member
@@ -34,7 +37,11 @@ Examples:
 A member keeps voting while it defragments, but serves no clients. So members are defragmented
 one at a time, the leader last, and each has to be healthy before and after. There is no time
 limit, because the server continues even without the client: after a lost connection, the command
-waits until the member serves reads again. After a failure no other member is started.";
+waits until the member serves reads again. After a failure no other member is started.
+
+The leader renews all leases, so they can expire while it defragments. --move-leader prevents that
+for the clients of the other members, but a handover can drop the writes that are in flight. A
+member's own clients wait while it defragments, whatever its role, and so do their renewals.";
 
 /// A defragmentation that frees less than this share of the databases has freed little.
 const LITTLE_PERCENT: i64 = 10;
@@ -49,6 +56,9 @@ pub struct DefragArgs {
     /// Only members that can free at least FREE, such as 20% or 1GB
     #[arg(long, value_name = "FREE")]
     if_free: Option<MinFree>,
+    /// Move the leadership away from a member before it is defragmented
+    #[arg(long)]
+    move_leader: bool,
     /// Show the order of the members and how much space each could free
     #[arg(long)]
     dry_run: bool,
@@ -62,7 +72,7 @@ pub struct DefragArgs {
     #[arg(
         long,
         value_name = "DIR",
-        conflicts_with_all = ["cluster", "if_free", "dry_run", "keep_going", "timeout"]
+        conflicts_with_all = ["cluster", "if_free", "move_leader", "dry_run", "keep_going", "timeout"]
     )]
     data_dir: Option<PathBuf>,
 }
@@ -127,8 +137,22 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     warn_of_faults(&targets.members, cx);
 
+    let prepare = async |target: &DefragTarget| {
+        if !args.move_leader {
+            return Ok(());
+        }
+        Box::pin(step_down(target, args.dry_run, &other_runs, cx)).await.map_err(|error| {
+            let name = target.label();
+            let message = format!(
+                "{name} was not defragmented, because the leadership could not be moved: {}",
+                error.message()
+            );
+            with_cause_and_hint(Error::new(error.kind(), message), &error)
+        })
+    };
     if args.dry_run {
         for target in targets.members {
+            prepare(&target).await?;
             show.next(&DefragOutput::planned(target))?;
         }
         show.end()?;
@@ -165,7 +189,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
         show.next(&DefragOutput::done(target, done, took))
     };
-    let result = sequence.run(targets, &other_runs, async |_| Ok(()), report, cx).await;
+    let result = sequence.run(targets, &other_runs, prepare, report, cx).await;
     show.end()?;
     result?;
 
@@ -176,6 +200,27 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         ));
     }
     Ok(Outcome::DONE)
+}
+
+/// Moves the leadership away from the member if it leads now. Surveys the cluster anew, because the
+/// leader can change while the earlier members defragment.
+async fn step_down(
+    member: &DefragTarget,
+    is_dry_run: bool,
+    other_runs: &OtherRuns<'_>,
+    cx: &Context,
+) -> Result<()> {
+    let survey =
+        async || Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await;
+    let survey = other_runs.when_idle(survey).await?;
+    let Some(handover) = Handover::away_from(member.id(), &survey)? else {
+        return Ok(());
+    };
+    if is_dry_run {
+        cx.reporter().status(&format!("the leadership would move: {}", handover.describe()));
+        return Ok(());
+    }
+    handover.run(cx).await
 }
 
 /// The total size of the defragmented databases, in bytes.

@@ -126,7 +126,7 @@ pub(in crate::commands) fn after_change(error: Error) -> Error {
     with_cause_and_hint(Error::new(Kind::Unhealthy, error.message()), &error)
 }
 
-fn with_cause_and_hint(error: Error, original: &Error) -> Error {
+pub(super) fn with_cause_and_hint(error: Error, original: &Error) -> Error {
     let error = error.because(original);
     match original.hint_message() {
         Some(hint) => error.hint(hint),

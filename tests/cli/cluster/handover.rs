@@ -1,0 +1,235 @@
+//! `member remove` and `defrag --move-leader` move the leadership away from a member first.
+
+use std::time::Duration;
+
+use rustix::process::Signal;
+use tokio::net::TcpStream;
+
+use crate::recovery::assert_ends;
+use crate::support::{
+    Cluster, Finished, Members, Running, SlowDisk, Version, drop_in, free_url, grpc_proxy,
+    in_parallel, newest, run, signal, started_calls, tool_as, versions, wait_for, words,
+};
+
+const UNKNOWN: u32 = 2;
+const PERMISSION_DENIED: u32 = 7;
+
+/// Three members, of which m3 leads.
+struct Three(Members);
+
+impl Three {
+    fn start(version: &Version, flags: &[&str]) -> Self {
+        let three = Self(Members::start(version, 3, flags));
+        wait_for("m3 to lead", || three.run("move-leader m3").code == 0);
+        wait_for("all members", || three.run("endpoint health").code == 0);
+        three
+    }
+
+    fn run(&self, line: &str) -> Finished {
+        self.0.tool(words(line)).run()
+    }
+
+    fn address(&self, place: usize) -> &str {
+        self.0.client_urls[place].trim_start_matches("http://")
+    }
+
+    fn log(&self, place: usize) -> String {
+        std::fs::read_to_string(self.0.log(place)).unwrap()
+    }
+
+    /// The number of times that m1 and m2 were asked to take over. Their logs outlive m3.
+    fn handovers(&self) -> usize {
+        (self.log(0) + &self.log(1)).matches("received MsgTimeoutNow").count()
+    }
+
+    /// Flags that make these members unreachable for the program.
+    fn hiding(&self, places: &[usize]) -> String {
+        let visible = (0..3).find(|place| !places.contains(place)).unwrap();
+        let map = places.iter().map(|place| format!("{}={}", self.address(*place), free_url()));
+        let map = Vec::from_iter(map).join(",");
+        format!("--endpoints {} --endpoint-map {map}", self.address(visible))
+    }
+
+    /// Flags that make m3 refuse a handover with this status, after `meanwhile` has run.
+    fn refusing(
+        &self,
+        (code, message): (u32, &'static str),
+        meanwhile: impl Fn() + Clone + Send + 'static,
+    ) -> String {
+        let leader = self.address(2).to_owned();
+        let proxy = grpc_proxy::start(move |call| {
+            let (leader, meanwhile) = (leader.clone(), meanwhile.clone());
+            async move {
+                if call.text().contains("/MoveLeader") {
+                    meanwhile();
+                    return call.refuse(code, message);
+                }
+                call.forward(TcpStream::connect(leader).await?, Duration::ZERO).await
+            }
+        });
+        let endpoints = format!("{proxy},{},{}", self.address(0), self.address(1));
+        format!("--endpoints {endpoints} --endpoint-map {}={proxy}", self.address(2))
+    }
+
+    fn defragmentations(&self) -> [u64; 3] {
+        [0, 1, 2].map(|place| started_calls(&self.0.client_urls[place], "Defragment"))
+    }
+}
+
+fn warnings(finished: &Finished) -> usize {
+    finished.stderr_text().matches("warning: could not move the leadership").count()
+}
+
+#[test]
+#[ignore = "slow: etcd waits 5 s before it changes its members"]
+fn leader_hands_over_before_it_is_removed() {
+    for version in versions() {
+        let three = Three::start(&version, &[]);
+        let before = three.handovers();
+        let removed = three.run("member remove m3").expect(0);
+        assert!(removed.stdout_text().contains(" removed from cluster "), "{removed}");
+        assert_eq!(removed.stdout_text().lines().count(), 1, "{removed}");
+        assert!(removed.stderr_text().contains("moving the leadership: m3 ("), "{removed}");
+        assert_eq!(three.handovers(), before + 1);
+    }
+}
+
+/// A follower with a slow disk has no leader for a moment after a handover.
+#[test]
+#[ignore = "slow, timed: the members must keep their leader"]
+fn slow_follower_does_not_prevent_the_removal() {
+    let three = Three::start(&newest(), &["--unsafe-no-fsync=false"]);
+    let _slow = SlowDisk::of(three.0.pid(0), "200ms");
+    let statuses = || started_calls(&three.0.client_urls[0], "Status");
+    // The slow follower must not become the leader, so keep its log shorter than that of m2.
+    let flags = format!("--endpoints {}", three.address(1));
+    let writer = three.0.tool(words(&format!("bench put --clients 1 --duration 60s {flags}")));
+    let _writer = Running::start(writer);
+    wait_for("writes", || started_calls(&three.0.client_urls[1], "Put") > 10);
+
+    let before = statuses();
+    let removed = three.run("member remove m3").expect(0);
+    assert!(removed.stderr_text().contains("→ m2 ("), "{removed}");
+    assert_eq!(statuses() - before, 1, "a second survey: {removed}");
+}
+
+#[test]
+#[ignore = "slow: etcd waits 5 s before it changes its members"]
+fn other_removals_move_nothing() {
+    let cases: [fn(&Three); 6] = [
+        |three| {
+            let preview = three.run("member remove m3 --dry-run").expect(0);
+            let note = "note: it is the leader: another member must take over";
+            assert!(preview.stdout_text().contains(note), "{preview}");
+            let replacement = three.run("member replace m3 --dry-run");
+            assert!(replacement.stdout_text().contains(note), "{replacement}");
+            assert_ne!(replacement.code, 0, "{replacement}");
+            three.run("member remove m1").expect(0);
+        },
+        |three| {
+            signal(three.0.pid(0), Signal::KILL);
+            wait_for("a refusal", || three.run("member remove m3 --dry-run").code == 5);
+            assert_ends(three.run("member remove m3"), 5, &["would lose its quorum"]);
+        },
+        |three| wait_for("the removal", || three.run("member remove m3 --force").code == 0),
+        |three| {
+            let removed = three.run(&format!("member remove m3 {}", three.hiding(&[0, 1])));
+            assert!(!removed.stderr_text().contains("the leadership"), "{removed}");
+            removed.expect(0);
+        },
+        |three| {
+            let removed = three.run(&format!("member remove m3 {}", three.hiding(&[2])));
+            assert!(!removed.stderr_text().contains("the leadership"), "{removed}");
+            removed.expect(0);
+        },
+        |three| {
+            let leader = three.run("move-leader m3 -o json").expect(0).json();
+            let id = leader["to"]["id"].as_str().unwrap();
+            let line = ["member", "remove", id, "--endpoints", three.address(0)];
+            wait_for("the removal", || tool_as("etcdctl", line).run().code == 0);
+        },
+    ];
+    in_parallel(&cases, |case| {
+        let three = Three::start(&newest(), &[]);
+        let before = three.handovers();
+        case(&three);
+        assert_eq!(three.handovers(), before);
+    });
+}
+
+#[test]
+#[ignore = "slow: etcd waits 5 s before it changes its members"]
+fn removal_goes_on_after_a_failed_handover() {
+    let cases =
+        [((UNKNOWN, "broken"), 1), ((PERMISSION_DENIED, "etcdserver: permission denied"), 0)];
+    in_parallel(&cases, |(status, expected_warnings)| {
+        let three = Three::start(&newest(), &[]);
+        let flags = three.refusing(*status, || {});
+        let removed = three.run(&format!("member remove m3 {flags}")).expect(0);
+        assert!(removed.stderr_text().contains("moving the leadership"), "{removed}");
+        assert_eq!(warnings(&removed), *expected_warnings, "{removed}");
+    });
+}
+
+#[test]
+#[ignore = "slow: faults and timeouts"]
+fn removal_is_refused_if_a_follower_has_died_during_the_handover() {
+    let three = Three::start(&newest(), &[]);
+    let follower = three.0.pid(0);
+    let address = three.address(0).to_owned();
+    let flags = three.refusing((UNKNOWN, "broken"), move || {
+        signal(follower, Signal::KILL);
+        wait_for("the follower's end", || std::net::TcpStream::connect(&address).is_err());
+    });
+    let refused = three.run(&format!("member remove m3 {flags}"));
+    let texts = ["the cluster has changed during the handover", "would lose its quorum"];
+    assert_eq!(warnings(&assert_ends(refused, 5, &texts)), 1);
+    assert_eq!(started_calls(&three.0.client_urls[1], "MemberRemove"), 0);
+}
+
+#[test]
+#[ignore = "slow: three members"]
+fn no_member_leads_while_it_is_defragmented() {
+    for version in versions() {
+        let three = Three::start(&version, &[]);
+        let before = three.handovers();
+        let preview = three.run("defrag --cluster --move-leader --dry-run").expect(0);
+        assert_eq!(preview.stderr_text().matches("the leadership would move: m3 (").count(), 1);
+        three.run("defrag --cluster").expect(0);
+        assert_eq!((three.handovers(), three.defragmentations()), (before, [1; 3]));
+
+        let done = three.run("defrag --cluster --move-leader").expect(0);
+        assert_eq!((three.handovers(), three.defragmentations()), (before + 1, [2; 3]), "{done}");
+        let log = three.log(2);
+        // etcd 3.4 has another wording.
+        let log = log.replace("starting to defragment", "starting defragment");
+        let (earlier, _) = log.rsplit_once("starting defragment").unwrap();
+        assert!(earlier.rfind("became follower") > earlier.rfind("became leader"), "{log}");
+    }
+}
+
+#[test]
+#[ignore = "slow: three members"]
+fn leader_is_not_defragmented_after_a_failed_handover() {
+    let three = Three::start(&newest(), &[]);
+    let flags = three.refusing((UNKNOWN, "broken"), || {});
+    let failed = three.run(&format!("defrag --cluster --move-leader {flags}"));
+    assert_ne!(failed.code, 0, "{failed}");
+    assert!(failed.stderr_text().contains("error: m3 was not defragmented"), "{failed}");
+    assert_eq!(three.defragmentations(), [1, 1, 0]);
+}
+
+#[test]
+fn only_voter_is_defragmented_while_it_leads() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    run(&cluster, &format!("member add m2 --learner --peer-urls {}", free_url())).expect(0);
+    for flag in ["--dry-run", ""] {
+        let done = run(&cluster, &format!("defrag --cluster --move-leader {flag}")).expect(0);
+        assert!(!done.stderr_text().contains("leadership"), "{done}");
+    }
+
+    let as_etcdctl = drop_in(&cluster, words("defrag --move-leader")).run().expect_unknown(1);
+    assert!(as_etcdctl.stderr_text().contains("unknown flag: --move-leader"), "{as_etcdctl}");
+    run(&cluster, "defrag --move-leader --data-dir .").expect(2);
+    assert_eq!(started_calls(&cluster.endpoints[0], "Defragment"), 1);
+}

@@ -33,11 +33,17 @@ impl Site {
     }
 
     fn start_with_tls(incident: &str) -> Self {
+        Self::start_with_certificates("tls", incident)
+    }
+
+    /// The members use the certificates from their start only if `directory` is `tls`.
+    fn start_with_certificates(directory: &str, incident: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let names =
             Vec::from_iter((1..=5).flat_map(|n| [format!("10.0.0.{n}"), format!("127.0.0.{n}")]));
         let names = Vec::from_iter(names.iter().map(String::as_str));
-        Authority::new(&folder.path().join("tls"), "site").sign("member", &certificate(&names, ""));
+        let authority = Authority::new(&folder.path().join(directory), "site");
+        authority.sign("member", &certificate(&names, ""));
         Self::start_in(folder, incident)
     }
 
@@ -326,6 +332,77 @@ fn full_database_accepts_writes_again() {
     site.follow(&delete);
     site.run(&scripts(&delete)[0]);
     assert_eq!(site.value("jobs/state").len(), 200_000);
+}
+
+/// Writes numbered keys with the settings in `client.env`, and lists the confirmed ones.
+const START_WRITER: &str = r#"touch client.env confirmed; trap '' HUP
+    setsid bash -c 'for ((n = 0; ; n++)); do
+        . ./client.env; etcdtool put written/$n x && echo written/$n >>confirmed; sleep 0.1
+    done' </dev/null &>/dev/null &"#;
+
+/// Waits for further writes, and checks that the cluster has all confirmed ones.
+const CHECK_WRITER: &str = r#". ./client.env; before=$(wc -l <confirmed)
+    until (($(wc -l <confirmed) > before + 1)); do sleep 0.1; done
+    sort confirmed >wanted; etcdtool get written/ --prefix --keys-only | sort >stored
+    test -z "$(comm -23 wanted stored)""#;
+
+#[test]
+#[ignore = "slow, timed: the verdicts depend on the speed of the members"]
+fn tls_is_turned_on_and_off_while_a_client_writes() {
+    let [peers, _, close] = steps("security", "Turn TLS on in a running cluster");
+    let site = Site::start_with_certificates(
+        "issued",
+        "start_cluster; cp -r issued /var/lib/tls; cp issued/ca.pem /var/lib/tls/trusted.pem
+        chmod -R a+rX /var/lib/tls",
+    );
+    site.run(START_WRITER);
+    let on_each_member = |script: &str| {
+        for n in 1..=3 {
+            let script = script.replace("10.0.0.1:", &format!("10.0.0.{n}:"));
+            let script = script.replace(" m1 ", &format!(" m{n} "));
+            let script = script.replace("/etc/etcd/tls", "/var/lib/tls");
+            site.run(&on(&format!("m{n}"), &format!(". ./client.env; {script}")));
+            site.run(CHECK_WRITER);
+        }
+    };
+    let settings = |step: &str| {
+        let lines = step.lines().map(str::trim).filter(|line| line.starts_with("ETCD_"));
+        Vec::from_iter(lines).join(" ")
+    };
+    let add = |step| format!("printf '%s\n' {} >>/etc/default/etcd", settings(step));
+    let remove_urls = |step| {
+        format!(
+            "printf '%s\\n' {} | grep _URLS= | grep -vxFf - /etc/default/etcd >kept &&
+            cp kept /etc/default/etcd",
+            settings(step)
+        )
+    };
+    let update = &scripts(&peers)[0];
+    let (_, restart) = update.split_once("&&").unwrap();
+    let peer_urls = |scheme: &str| {
+        site.run(&format!(
+            ". ./client.env; etcdtool member list | grep -c '{scheme}://[0-9.]*:2380'"
+        ))
+    };
+
+    on_each_member(&format!("{} && {update}", add(&peers)));
+    site.run(
+        "echo export ETCDTOOL_ENDPOINTS=$(echo https://10.0.0.{1,2,3}:2382 | tr ' ' ,) \
+            ETCDTOOL_{CACERT=issued/ca,CERT=issued/member,KEY=issued/member-key}.pem >new.env
+        mv new.env client.env",
+    );
+    site.run(CHECK_WRITER);
+    on_each_member(&format!("{} && {restart}", add(&close)));
+    assert_eq!(peer_urls("https").trim(), "3");
+    site.run("! etcdtool get shop/currency");
+
+    on_each_member(&format!("{} && {restart}", remove_urls(&close)));
+    site.run(
+        "echo export ETCDTOOL_ENDPOINTS=$ETCDTOOL_ENDPOINTS >new.env
+        echo unset ETCDTOOL_{CACERT,CERT,KEY} >>new.env; mv new.env client.env",
+    );
+    on_each_member(&format!("{} && {}", remove_urls(&peers), update.replace("https:", "http:")));
+    assert_eq!(peer_urls("http").trim(), "3");
 }
 
 /// m1 leads, and its disk changes a value. m1 is frozen meanwhile, so that it reuses no page.

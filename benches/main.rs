@@ -11,6 +11,7 @@
 
 mod bucket;
 mod bulk;
+mod bystander;
 mod diff;
 mod failing;
 mod follow;
@@ -50,9 +51,10 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 19] = [
+const BENCHMARKS: [(&str, fn()); 20] = [
     ("bucket", bucket::main),
     ("bulk", bulk::main),
+    ("bystander", bystander::main),
     ("diff", diff::main),
     ("failing", failing::main),
     ("follow", follow::main),

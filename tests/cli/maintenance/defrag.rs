@@ -11,7 +11,8 @@ use serde_json::Value;
 
 use crate::schema::check;
 use crate::support::{
-    Action, Cluster, Members, Proxy, Running, Servers, newest, run, signal, tool, wait_for, words,
+    Action, Cluster, Members, Proxy, Running, Servers, free_url, newest, run, signal, tool,
+    wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -266,4 +267,16 @@ fn member_that_dies_after_the_request_has_an_unknown_outcome() {
     });
     let failed = run(&server, &format!("defrag --endpoints {}", proxy.endpoint())).expect(8);
     assert!(failed.stderr_text().contains("may have been defragmented"), "{failed}");
+}
+
+#[test]
+fn wrong_password_is_not_called_a_member_that_does_not_respond() {
+    let server = Cluster::start(&newest(), 1, &["--auth"]);
+    let defrag = |line: &str| tool(&server, words(line)).env("ETCDTOOL_USER", "root:wrong").run();
+    let denied = defrag("defrag").expect(7);
+    assert!(denied.stderr_text().contains("a member has denied access: none was"), "{denied}");
+
+    let with_dead = format!("defrag --endpoints {},{}", server.endpoints[0], free_url());
+    let both = defrag(&with_dead).expect(7);
+    assert!(both.stderr_text().contains("not all members respond"), "{both}");
 }

@@ -123,12 +123,10 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         return Err(error.hint("promote the learner, or stop it and use --data-dir on its machine"));
     }
 
-    let message = if args.dry_run {
-        "not all members respond"
-    } else {
-        "not all members respond: none was defragmented"
-    };
-    let failure = no_answer(&targets, message);
+    let is_denied = targets.failed.iter().all(|(_, error)| error.kind() == Kind::Refused);
+    let problem = if is_denied { "a member has denied access" } else { "not all members respond" };
+    let consequence = if args.dry_run { "" } else { ": none was defragmented" };
+    let failure = no_answer(&targets, &format!("{problem}{consequence}"));
     let has_response = !targets.members.is_empty();
 
     if let Some(limit) = args.if_free {

@@ -33,7 +33,7 @@ impl ValueCheck<'_> {
         let (problem, (state, command)) = match (item.envelope, item.refusal, &item.content) {
             (_, None, Err(DecodeError::UnknownKind(kind))) => {
                 let state = format!("not checked, because the type {kind} is unknown");
-                let command = "# etcdtool has the types of Kubernetes 1.30 to 1.37: upgrade it if the cluster is newer";
+                let command = "# etcdtool has the types of Kubernetes 1.30 to 1.38: upgrade it if the cluster is newer";
                 (Problem::Unchecked, (state, command.to_owned()))
             }
             (Some(envelope), ..) => match self.encrypted(item, envelope, facts) {

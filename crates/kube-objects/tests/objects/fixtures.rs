@@ -7,7 +7,10 @@ use kube_objects::{Error, Object, decode, decode_parts, validate};
 use serde_json::Value;
 
 fn fixtures() -> BTreeMap<String, Vec<u8>> {
-    let packed: &[u8] = include_bytes!("../fixtures.tar.zst");
+    unpack(include_bytes!("../fixtures.tar.zst"))
+}
+
+fn unpack(packed: &[u8]) -> BTreeMap<String, Vec<u8>> {
     let mut archive = tar::Archive::new(zstd::Decoder::new(packed).unwrap());
     let files = archive.entries().unwrap().map(|file| {
         let mut file = file.unwrap();
@@ -21,10 +24,19 @@ fn fixtures() -> BTreeMap<String, Vec<u8>> {
 
 #[test]
 fn every_kind_decodes_to_the_json_of_kubernetes() {
-    let files = fixtures();
+    assert_all_decode(&fixtures());
+}
+
+/// A release can give a field another type, and a cluster still has objects with the old one.
+#[test]
+fn every_kind_of_the_previous_release_still_decodes() {
+    assert_all_decode(&unpack(include_bytes!("../previous.tar.zst")));
+}
+
+fn assert_all_decode(files: &BTreeMap<String, Vec<u8>>) {
     let mut kinds = 0;
     let mut different = Vec::new();
-    for (name, stored) in &files {
+    for (name, stored) in files {
         let Some(kind) = name.strip_suffix(".pb") else {
             continue;
         };

@@ -9,7 +9,7 @@ use etcdtool_client::kv::{KeyValue, Pair};
 use etcdtool_client::watch::{DELETE, Event};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
-use serde_json::Value;
+use kube_objects::Object;
 
 use crate::{Decryptor, ObjectRange, ObjectReader, StoredObject};
 
@@ -18,12 +18,12 @@ use crate::{Decryptor, ObjectRange, ObjectReader, StoredObject};
 pub const UNKNOWN_REVISION: i64 = i64::MAX;
 
 /// An object's versions by revision. `None` marks a deletion.
-pub type History = BTreeMap<i64, Option<Value>>;
+pub type History = BTreeMap<i64, Option<Object>>;
 
 /// Adds a version to the history. Fails if the object cannot be decoded.
 pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
     let name = object.name.to_string();
-    let content = object.content.map_err(|error| {
+    let json = object.content.map_err(|error| {
         let failure =
             Error::failed(format!("{name} could not be decoded")).local_cause(error.to_string());
         match Decryptor::needed_for(&error) {
@@ -31,7 +31,7 @@ pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
             None => failure,
         }
     })?;
-    history.insert(object.revision, Some(content));
+    history.insert(object.revision, Some(Object { json, unknown_fields: object.unknown_fields }));
     Ok(())
 }
 

@@ -23,6 +23,14 @@ pub(super) struct Problems<'a> {
     incomplete: u64,
 }
 
+/// Warns, once per run, that a change may be hidden. Call it when two versions of an object look
+/// equal, and one of them has unknown fields.
+pub(super) fn warn_of_hidden_change(reporter: &Reporter) {
+    reporter.warn_always_once(
+        "changes may be missing, because some objects have fields of a newer Kubernetes, which cannot be compared: upgrade etcdtool",
+    );
+}
+
 impl<'a> Problems<'a> {
     pub(super) fn new(reporter: &'a Reporter) -> Self {
         Self {

@@ -188,3 +188,49 @@ fn each_context_of_a_diff_has_its_own_prefix_and_keys() {
     let flagged = with_config("kube diff @one @other --etcd-prefix /registry");
     assert!(flagged.stdout_text().contains("- secret/plain-1"), "{flagged}");
 }
+
+/// Stores a config map as protobuf. With `unknown`, it has the field 15, which no Kubernetes has.
+fn write_protobuf(kubernetes: &Kubernetes, name: &str, wall: &str, unknown: Option<&str>) {
+    let field = |number: u8, body: &[u8]| [&[number << 3 | 2, body.len() as u8], body].concat();
+    let kind = [field(1, b"v1"), field(2, b"ConfigMap")].concat();
+    let metadata = [field(1, name.as_bytes()), field(3, b"new")].concat();
+    let data = [field(1, b"wall"), field(2, wall.as_bytes())].concat();
+    let unknown = unknown.map(|it| field(15, it.as_bytes())).unwrap_or_default();
+    let object = [field(1, &metadata), field(2, &data), unknown].concat();
+    let value = [b"k8s\0".to_vec(), field(1, &kind), field(2, &object)].concat();
+    let key = format!("/registry/configmaps/new/{name}");
+    tool(&kubernetes.server, ["put", &key]).stdin(value).run().expect(0);
+}
+
+#[test]
+fn change_of_only_unknown_fields_gives_one_warning() {
+    let kubernetes = Kubernetes::start();
+    let write = |name, wall, unknown| write_protobuf(&kubernetes, name, wall, unknown);
+    let warnings = |line: &str, code| {
+        let finished = kubernetes.kube(line).expect(code);
+        finished.stderr_text().matches("changes may be missing").count()
+    };
+    let logs = ["log cm/a -n new", "log -n new"];
+
+    // No warning is needed if the change is shown, or if all fields are known.
+    write("a", "blue", Some("1"));
+    write("b", "blue", None);
+    kubernetes.save();
+    write("a", "green", Some("2"));
+    write("b", "blue", None);
+    assert_eq!(warnings("diff monday.db", 5), 0);
+    assert_eq!(logs.map(|line| warnings(line, 0)), [0, 0]);
+
+    kubernetes.save();
+    let stdout = |line| kubernetes.kube(line).stdout_text().to_owned();
+    let before = logs.map(stdout);
+    write("a", "green", Some("3"));
+    write("a", "green", None);
+    write("b", "blue", Some("1"));
+    for line in ["diff monday.db", "diff monday.db --quiet", logs[0], logs[1], "log cm/b -n new"] {
+        assert_eq!(warnings(line, 0), 1, "{line}");
+    }
+    assert_eq!(stdout("diff monday.db"), "");
+    assert_eq!(logs.map(stdout), before);
+    assert_eq!(warnings("diff monday.db -n shop", 0), 0);
+}

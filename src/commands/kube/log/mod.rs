@@ -17,7 +17,7 @@ use etcdtool_keys::past::wal::Entries;
 use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::history::{self, History};
 use etcdtool_kubernetes::{ObjectReader, Selected, wal};
-use kube_objects::{ObjectName, author, changes, managers};
+use kube_objects::{Object, ObjectName, author, changes, managers};
 use serde_json::Value;
 
 use self::overview::overview;
@@ -25,7 +25,7 @@ use self::saved::Saved;
 use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames, Scope};
 use super::empty;
 use super::options::{FilterOptions, ReaderOptions};
-use super::problems::Problems;
+use super::problems::{Problems, warn_of_hidden_change};
 use super::screen::Screen;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -313,10 +313,10 @@ impl KubeLogArgs {
 
         let last = versions.values().rev().flatten().next();
         let name = match last {
-            Some(version) => ObjectName::of(version),
+            Some(version) => ObjectName::of(&version.json),
             None => ObjectName::of_key(key),
         };
-        let mut logged = self.logged(&name.into(), &versions);
+        let mut logged = self.logged(&name.into(), &versions, cx);
 
         let mut times = Times::default();
         for change in &mut logged {
@@ -327,9 +327,9 @@ impl KubeLogArgs {
         Ok(logged)
     }
 
-    fn logged(&self, object: &ObjectNames, versions: &History) -> Vec<LoggedChange> {
+    fn logged(&self, object: &ObjectNames, versions: &History, cx: &Context) -> Vec<LoggedChange> {
         let mut logged = Vec::new();
-        let mut previous: Option<&Value> = None;
+        let mut previous: Option<&Object> = None;
         let mut is_deleted = false;
         for (&revision, version) in versions {
             let Some(new) = version else {
@@ -341,11 +341,15 @@ impl KubeLogArgs {
             match previous.replace(new) {
                 None => {
                     let entry = self.entry(revision);
-                    logged.extend(LoggedChange::first(object, managers(new), entry));
+                    logged.extend(LoggedChange::first(object, managers(&new.json), entry));
                 }
                 Some(old) => {
                     let is_deleted = std::mem::take(&mut is_deleted);
-                    logged.extend(self.change(object, [old, new], revision, is_deleted));
+                    let change = self.change(object, [&old.json, &new.json], revision, is_deleted);
+                    if change.is_none() && (old.unknown_fields > 0 || new.unknown_fields > 0) {
+                        warn_of_hidden_change(cx.reporter());
+                    }
+                    logged.extend(change);
                 }
             }
         }

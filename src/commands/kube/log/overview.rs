@@ -15,7 +15,7 @@ use super::saved::Saved;
 use super::{KubeLogArgs, Times, not_found};
 use crate::commands::kube::changes::{LoggedChange, ObjectNames};
 use crate::commands::kube::empty;
-use crate::commands::kube::problems::Problems;
+use crate::commands::kube::problems::{Problems, warn_of_hidden_change};
 use crate::settings::context::Context;
 
 /// Changes with the time by which they are sorted.
@@ -113,6 +113,7 @@ pub(super) async fn overview(
             });
             let is_creation = new.as_ref().is_some_and(|it| it.writes == 1);
             let creation = if is_creation { receipt } else { None };
+            let has_unknown_fields = old.iter().chain(&new).any(|it| it.unknown_fields > 0);
             let content = |object: Option<StoredObject>| object.map(|it| it.content).transpose();
             // Objects that cannot be decoded are reported below.
             let (Ok(old), Ok(new)) = (content(old), content(new)) else {
@@ -136,6 +137,8 @@ pub(super) async fn overview(
                 (Some(old), Some(new)) => {
                     if let Some(logged) = args.change(&name, [old, new], change.revision, false) {
                         log.add(logged, receipt);
+                    } else if has_unknown_fields {
+                        warn_of_hidden_change(cx.reporter());
                     }
                 }
                 (_, None) => log.add(LoggedChange::deletion(name, Some(change.revision)), receipt),

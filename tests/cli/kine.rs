@@ -99,7 +99,7 @@ fn program(version: &str) -> PathBuf {
     program
 }
 
-const VERSIONS: [&str; 2] = ["0.14", "0.17"];
+const VERSIONS: [&str; 2] = ["0.14", "0.18"];
 
 fn each(test: impl Fn(&Kine) + Sync) {
     in_parallel(&VERSIONS, |version| test(&Kine::start(version)));

@@ -49,7 +49,7 @@ fn values_are_read_if_a_page_leaves_out_its_start() {
 #[test]
 #[ignore = "full: kine"]
 fn only_requested_keys_are_listed_if_the_database_compares_bytes() {
-    let kine = Kine::start("0.17");
+    let kine = Kine::start("0.18");
     for key in ["/p/a1", "/p/a2", "/p/B", "/p/z"] {
         kine.put(key, "v");
     }

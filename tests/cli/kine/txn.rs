@@ -103,7 +103,7 @@ fn kine_itself_refuses_the_transactions_that_are_sent_unchecked() {
 #[test]
 #[ignore = "full: kine"]
 fn transaction_without_an_else_branch_has_the_result_of_etcd() {
-    let kine = Kine::start("0.17");
+    let kine = Kine::start("0.18");
     let txn = |revision: i64, write: &str, code| {
         let txn = format!("mod(\"/k/a\") = \"{revision}\"\n\n{write}\n\n\n");
         let ended = kine.tool("txn -o json").stdin(txn).run().expect(code);
@@ -124,7 +124,7 @@ fn transaction_without_an_else_branch_has_the_result_of_etcd() {
 #[test]
 #[ignore = "full: kine"]
 fn revert_and_undo_restore_a_key_on_the_newer_kine() {
-    let kine = Kine::start("0.17");
+    let kine = Kine::start("0.18");
     let run = |line: &str| kine.tool(line).in_folder(kine.folder.path()).run().expect(0);
     let first = kine.put("/k/a", "old");
     kine.put("/k/a", "new");
@@ -145,7 +145,7 @@ fn revert_and_undo_restore_a_key_on_the_newer_kine() {
 #[test]
 #[ignore = "full: kine"]
 fn mirror_writes_no_value_into_its_checkpoint() {
-    let (etcd, kine) = (Cluster::start(&newest(), 1, &[]), Kine::start("0.17"));
+    let (etcd, kine) = (Cluster::start(&newest(), 1, &[]), Kine::start("0.18"));
     put(&etcd, "/k/a", "mirrored");
 
     let refused = run(&etcd, &format!("mirror {} --prefix /k/ --once", kine.endpoint)).expect(1);

@@ -197,6 +197,7 @@ const PHRASES: &[(&str, LogEvent)] = &[
     ("do not increase continuously", LogEvent::WalCorrupt),
     ("unexpected block type", LogEvent::WalCorrupt),
     (" state.commit ", LogEvent::WalCorrupt),
+    (WAL_BEHIND, LogEvent::WalCorrupt),
     ("wal: snapshot not found", LogEvent::WalNotFound),
     (": Permission denied", LogEvent::Denied),
     (": operation not permitted", LogEvent::Denied),
@@ -338,6 +339,9 @@ const PHRASES: &[(&str, LogEvent)] = &[
     ("request stats", LogEvent::RequestStats),
 ];
 
+/// etcd refuses `--force-new-cluster` with these words if the write-ahead log lacks entries that
+/// the database has applied.
+pub(super) const WAL_BEHIND: &str = "ahead of the last WAL entry";
 const NO_SOCKET: &str = "socket: too many open files";
 
 /// Phrases that name the failed step. They are used only if no phrase in the message gives the

@@ -3,6 +3,7 @@
 use etcdtool_client::maintenance::AlarmKind;
 
 use super::entry::{Entry, Level, seconds};
+use super::events::WAL_BEHIND;
 use super::{LogEvent, LogOutput, Tally};
 
 impl LogOutput {
@@ -114,6 +115,8 @@ impl LogOutput {
             // Ignore rejections that do not mention a certificate, because clients and port
             // scanners also cause them.
             LogEvent::Handshake if !entry.message.contains("certificate") => {}
+            // This line is only an error, but etcd exits after it, and 3.5 logs no other reason.
+            LogEvent::WalCorrupt if entry.message.contains(WAL_BEHIND) => self.note(event, entry),
             _ if event.is_failure() && !matches!(entry.level, Level::Fatal | Level::Unknown) => {
                 self.unexplained.add(entry);
             }

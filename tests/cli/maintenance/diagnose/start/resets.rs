@@ -1,9 +1,10 @@
 //! Members that work, but have started without their data or with `--force-new-cluster`.
 
 use std::fs;
+use std::path::PathBuf;
 
 use super::{assert_only_stalls, diagnose, text};
-use crate::support::{Finished, Members, Version, versions};
+use crate::support::{Finished, Members, Version, installed, versions};
 
 /// Starts the stopped member, and waits until it serves.
 fn start(members: &mut Members, version: &Version, flags: &[&str]) {
@@ -69,5 +70,30 @@ fn forced_new_cluster_is_named() {
         let (earlier, last) = log.split_at(log.rfind("signal").unwrap());
         let log = earlier.replace(&data, "/k3s/db/etcd-tmp") + last;
         assert_only_stalls(&diagnose(["-"]).stdin(log).run());
+    }
+}
+
+/// etcd 3.5 panics after its refusal, and later versions log a fatal error in other words.
+#[test]
+#[ignore = "full: restarts etcd"]
+fn refusal_to_force_a_new_cluster_names_the_write_ahead_log() {
+    for version in [installed(&[3, 5, 37]), installed(&[3, 6, 18]), installed(&[3, 7, 5])] {
+        let mut members = Members::start(&version, 1, &[]);
+        members.stop(0);
+        let mut files = fs::read_dir(members.folder().join("m1/member/wal")).unwrap();
+        let is_wal = |path: &PathBuf| path.extension().is_some_and(|it| it == "wal");
+        let wal = files.find_map(|it| Some(it.unwrap().path()).filter(is_wal)).unwrap();
+        let earlier = members.folder().join("earlier");
+        fs::copy(&wal, &earlier).unwrap();
+        start(&mut members, &version, &[]);
+        members.stop(0);
+        fs::rename(&earlier, &wal).unwrap();
+
+        members.start_one(0, &version, &["--force-new-cluster"]);
+        members.wait_for_end(0);
+        let finished = of_log(&members).expect(6);
+        let cause = &finished.json()["causes"][0];
+        assert_eq!(cause["cause"], "wal-corrupt", "{version}: {finished}");
+        assert!(cause.to_string().contains("ahead of the last WAL entry"), "{finished}");
     }
 }

@@ -86,7 +86,11 @@ pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
     // A hash needs that role, and costs nothing for a future revision. The Auth module would not
     // do, because older versions skip its checks while the alarm NOSPACE is raised.
     let error = Box::pin(hash(connection, i64::MAX)).await.err()?;
-    if error.kind() == Kind::Refused {
+    // etcd 3.4 and 3.5 deny a certificate whose name is no user with this text (etcd's
+    // server/auth/store.go, `ErrUserNotFound`). It has no row in the client's `refusals.rs`,
+    // because that would change the exit codes of other commands.
+    let is_unknown_user = error.reason().contains("auth: user not found");
+    if error.kind() == Kind::Refused || is_unknown_user {
         return Some(error);
     }
     if !error.is(ServerError::FutureRevision) && !error.is(ServerError::Kine) {

@@ -1,5 +1,5 @@
 //! The server's error messages. Only this file matches their text; other code checks the type, as
-//! in `error.is(ServerError::Compacted)`.
+//! in `error.is(ServerError::Compacted)`. The one exception is `find_root_denial`.
 //!
 //! Most texts are from etcd's api/v3rpc/rpctypes/error.go. A comment names the source of each other
 //! one.

@@ -57,8 +57,9 @@ fn has_code(error: &CallError, code: Code) -> bool {
 
 /// The member's raft term; `None` if the call fails. It has no time limit.
 ///
-/// An empty transaction needs neither a token nor a leader, and leaves nothing in the member's log
+/// An empty transaction needs neither a token nor a leader, and a healthy member does not log it
 /// (etcd's server/etcdserver/v3_server.go, `Txn`). etcd does not promise that, so a test checks it.
+/// A defragmenting member logs each probe as a slow request, which we accept.
 pub(super) async fn read_term(session: Session) -> Option<u64> {
     let response = session.ask::<_, PbTxnResponse>(rpc::TERM, (), None, Deadline::never()).await;
     Some(response.ok()?.header?.raft_term)

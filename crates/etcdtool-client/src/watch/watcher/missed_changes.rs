@@ -1,12 +1,12 @@
 //! Detects changes that a watch would miss: deletions at a compacted revision, and restores of the
 //! cluster.
 //!
-//! Since etcd 3.6, a deletion at exactly the compacted revision is sent. Older members silently
-//! drop it (etcd 3.5.12's server/mvcc/key_index.go, `compact`). So a watch that must not miss it
-//! starts one revision earlier, at a revision that it has already seen. If the member refuses
-//! because its history begins at the next revision (etcd's server/storage/mvcc/watcher_group.go,
-//! `chooseAll`), the watch continues only if the member's version sends these deletions. Otherwise
-//! it ends as after any compaction.
+//! Since etcd 3.6, a deletion at exactly the compacted revision is sent. 3.5.18 and 3.4.36 send it
+//! too, but early patch releases silently drop it (etcd 3.5.12's server/mvcc/key_index.go,
+//! `compact`). So a watch that must not miss it starts one revision earlier, at a revision that it
+//! has already seen. If the member refuses because its history begins at the next revision (etcd's
+//! server/storage/mvcc/watcher_group.go, `chooseAll`), the watch continues only if the member has
+//! 3.6 or later. Otherwise it ends as after any compaction.
 //!
 //! A cluster that was restored from a snapshot reuses revisions that were already seen for
 //! different changes.

@@ -13,9 +13,9 @@ use tokio::time::Instant;
 use super::{Watch, WatchNumber, Watcher};
 use crate::cluster::has_fix;
 
-/// The first versions that send progress only after all earlier events (etcd's
-/// server/storage/mvcc/watchable_store.go, `progressIfSync`). Older members can let it overtake
-/// events.
+/// From these versions on, a member sends progress only after all earlier events (etcd's
+/// server/storage/mvcc/watchable_store.go, `progressIfSync`); on older ones, progress may overtake
+/// events. etcd's changelog names 3.4.25 and 3.5.8 for the fix. Ours are later, to be safe.
 const ORDERED_SINCE: [[u32; 3]; 3] = [[3, 4, 31], [3, 5, 13], [3, 6, 0]];
 const INTERVAL: Duration = Duration::from_secs(5);
 /// The polling interval doubles up to this limit while requests go unanswered or cannot be sent.

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help build-tools tools etcd minio slow-servers servers build demo playground test-docs test-release test test-plain test-slow test-full test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms bench bench-package bench-cargo-install generated clean
+.PHONY: help build-tools tools etcd minio slow-servers servers build demo playground test-docs test-release test-outdated test test-plain test-slow test-full test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms outdated bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -43,7 +43,10 @@ test-docs: tools
 test-release: tools ## Test the script that publishes a release
 	scripts/test-release
 
-test: test-docs ## Run the quick tests, on the newest etcd
+test-outdated:
+	scripts/test-outdated
+
+test: test-docs test-outdated ## Run the quick tests, on the newest etcd
 	scripts/get-etcd $(or $(ETCD_VERSIONS),newest)
 	scripts/test quick
 
@@ -57,7 +60,7 @@ test-slow: test slow-servers ## After make test: the slow tests that CI runs, on
 # The tier of scripts/test that test-full runs.
 FULL_TIER = full
 
-test-full: demo lint lint-workflows check-oldest-rust check-platforms test-docs test-release servers ## Run all checks for a release
+test-full: demo lint lint-workflows check-oldest-rust check-platforms test-docs test-release test-outdated servers ## Run all checks for a release
 	scripts/test $(FULL_TIER)
 	scripts/get-etcd distribution
 	scripts/test plain-full
@@ -94,6 +97,9 @@ check-oldest-rust: build-tools ## Check that the code compiles with the oldest s
 check-platforms: ## Check that the program compiles for macOS and Windows, without warnings
 	scripts/compile --check aarch64-darwin
 	scripts/compile --check x86_64-windows
+
+outdated: ## Look for new releases of etcd, kine and Kubernetes; needs Go and the network
+	scripts/outdated
 
 # The builds that `make bench` measures. Only the benchmarks `startup`, `bulk` and `kubernetes` use more than the first one.
 BUILDS = package cargo-install

@@ -16,8 +16,8 @@ use crate::settings::table::{self, Setting};
 
 /// Flags that the drop-in refuses.
 const OUR_FLAGS: &[&str] = &["config", "confirm_context", "context", "identity", "via"];
-/// Flags of single commands that are unknown to the drop-in.
-const NATIVE_FLAGS: &[&str] = &["batched", "move_leader"];
+/// Flags of single commands that exist only under the name etcdtool.
+const UNKNOWN_TO_DROP_IN: &[&str] = &["batched", "move_leader"];
 
 /// The grammar with all commands.
 pub(super) fn whole(mode: Mode) -> Grammar {
@@ -105,9 +105,13 @@ fn build(row: &Row, mode: Mode) -> Grammar {
     ours.fold(command, |command, ours| remove(command, ours.name))
 }
 
-/// clap cannot remove a flag, so this gives each of [`NATIVE_FLAGS`] a name that cannot be typed.
+/// Gives each of [`UNKNOWN_TO_DROP_IN`] a name that cannot be typed, because clap cannot remove it.
 fn without_native_flag(flag: Arg) -> Arg {
-    if NATIVE_FLAGS.contains(&flag.get_id().as_str()) { flag.long("\0").hide(true) } else { flag }
+    if UNKNOWN_TO_DROP_IN.contains(&flag.get_id().as_str()) {
+        flag.long("\0").hide(true)
+    } else {
+        flag
+    }
 }
 
 /// Finds the command that a line names, possibly abbreviated. Only top-level flags may precede it.

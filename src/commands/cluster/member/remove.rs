@@ -22,7 +22,7 @@ Examples:
 
 Exit code 5 if the remaining healthy members would have no quorum.
 If the member leads, the leadership first moves to a follower, so that clients need not wait for an
-election. That needs both members to be reachable, and --force skips it.
+election. This handover is skipped with --force, or if either member is unreachable.
 A removed member stops, and can only join again as a new member with an empty data directory.";
 
 /// Remove a member from the cluster

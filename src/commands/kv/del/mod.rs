@@ -38,8 +38,8 @@ Examples:
   etcdtool del leader --if-value $HOSTNAME # exit code 5 if another host leads
 
 A deletion is one atomic request, and all writes of the cluster wait for it. With --batched, --match
-or --grep, it uses many small transactions instead. Keys that other clients create meanwhile then
-stay. So do keys that they change, and the exit code is then 5.";
+or --grep, del reads the keys, deletes them in small transactions, and prints an undo command. Keys
+that other clients create or change meanwhile are kept; a changed key gives exit code 5.";
 
 /// Up to this many keys, a confirmed deletion checks that no key has changed since the prompt.
 /// Above it, only the key count is compared, because comparing revisions makes the members read all
@@ -47,8 +47,8 @@ stay. So do keys that they change, and the exit code is then 5.";
 const MAX_COMPARED: i64 = 1000;
 
 /// An atomic deletion of more keys can hold up the cluster's other writes for a second or longer.
-const MAX_UNNOTICED: usize = 100_000;
-const BLOCKS_WRITES: &str = "all writes of the cluster will wait for this deletion; --batched deletes in small transactions";
+const LARGE_DELETION: usize = 100_000;
+const BLOCKS_WRITES: &str = "all writes of the cluster will wait for this deletion; etcdtool del --batched uses small transactions";
 
 /// Delete a key or a range of keys
 ///
@@ -385,7 +385,7 @@ async fn dry_run(
     let style = GetStyle { keys_only: true, ..GetStyle::default() };
     show_list(style, &mut scan, printer.list()?).await?;
     cx.reporter().status(&format!("{} would be deleted", counted(scan.keys(), "key", "keys")));
-    if !args.is_batched() && scan.keys() > MAX_UNNOTICED {
+    if !args.is_batched() && scan.keys() > LARGE_DELETION {
         cx.reporter().warn(BLOCKS_WRITES);
     }
     Ok(Outcome::DONE)
@@ -411,7 +411,7 @@ async fn ask(
     let shown = found.kvs.iter().map(|kv| kv.key.as_slice());
     let all = usize::try_from(found.count).unwrap_or(usize::MAX);
     cx.reporter().some_keys(shown, all);
-    if all > MAX_UNNOTICED {
+    if all > LARGE_DELETION {
         cx.reporter().warn_always(BLOCKS_WRITES);
     }
     cx.agree(&format!("Delete {}?", counted(found.count, "key", "keys")))?;

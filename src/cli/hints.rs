@@ -29,7 +29,7 @@ pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
             error.add_hint("--lease takes an ID, and --ttl a duration")
         }
         Command::Put(_) | Command::Txn(_) if error.is(ServerError::NoSpace) => {
-            error.add_hint("the write that exceeded the quota may have been applied")
+            error.add_hint("the write may have been applied")
         }
         Command::Snapshot(SnapshotCommand::Save(_)) if error.login_lacks_quorum() => error
             .add_hint(

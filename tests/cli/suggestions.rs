@@ -35,10 +35,10 @@ fn hint_finding_and_warning_reach_the_same_cluster() {
 
     let disarm = format!("{flag} alarm disarm --type nospace");
     let refused = at_full("put a 1").expect(1);
-    assert_eq!(commands(refused.stderr_text()), [&disarm, &reclaim]);
+    assert_eq!(commands(refused.stderr_text()), [&reclaim, &disarm]);
     let refused = at_full("put a 1 -o json").expect(1);
     let error: serde_json::Value = serde_json::from_str(refused.stderr_text()).unwrap();
-    assert_eq!(commands(error["hint"].as_str().unwrap()), [&disarm, &reclaim]);
+    assert_eq!(commands(error["hint"].as_str().unwrap()), [&reclaim, &disarm]);
 
     let health = at_full("health -o json").expect(6).json();
     let mut findings = health["findings"].as_array().unwrap().iter();
@@ -67,7 +67,7 @@ fn hint_about_a_destination_reaches_the_destination() {
     let (from, to) = (source.endpoint_list(), full.endpoint_list());
     let copy = format!("copy copied/ other/ --endpoints {from} --to");
     let refused = run(source, &format!("{copy} {to}")).expect(1);
-    let remedies = ["alarm disarm --type nospace", "space reclaim"];
+    let remedies = ["space reclaim", "alarm disarm --type nospace"];
     let expected = remedies.map(|remedy| format!("--endpoints {to} {remedy}"));
     assert_eq!(commands(refused.stderr_text()), expected);
 

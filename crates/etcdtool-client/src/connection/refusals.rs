@@ -87,7 +87,7 @@ const REFUSALS: &[Refusal] = {
         ("election: not leader", None, Some((ConditionNotMet, ServerRefusal, Absent))),
         ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("revisions before the last compaction are gone: use a later one, or leave it out for the current state")))),
         ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, Text("the cluster has not reached that revision yet")))),
-        ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("etcd refuses writes while the alarm NOSPACE is raised: if there is room again, as after raising --quota-backend-bytes on every member, run `{}`; if the quota is used up, `{}` frees the space of old revisions; if that is not enough, delete keys first", Suggestion::on_cluster("alarm disarm --type nospace"), Suggestion::on_cluster("space reclaim")))))),
+        ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("`{}` frees space by dropping the history; if that is not enough, delete keys first; after raising --quota-backend-bytes on every member, `{}` suffices", Suggestion::on_cluster("space reclaim"), Suggestion::on_cluster("alarm disarm --type nospace")))))),
         ("request is too large", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
         // grpc-go's rpc_util.go.
         ("received message larger than max", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),

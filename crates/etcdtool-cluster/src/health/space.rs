@@ -45,8 +45,17 @@ pub(super) fn check(seen: &Observation, limit: Threshold) -> Vec<Finding> {
     let sizes = statuses
         .clone()
         .filter_map(|(member, status)| size(member, status, seen.sample_seconds, limit));
-    findings.extend(notable(sizes));
-    findings.extend(notable(statuses.filter_map(fragmentation)));
+    let mut usage = notable(sizes);
+    usage.extend(notable(statuses.filter_map(fragmentation)));
+
+    // The finding of the alarm NOSPACE has the remedy, and further commands would compete with it.
+    let strays = seen.stray_alarms.iter().map(|alarm| &alarm.kind);
+    if members.iter().flat_map(|it| &it.alarms).chain(strays).any(|it| *it == AlarmKind::NoSpace) {
+        for finding in &mut usage {
+            finding.command = None;
+        }
+    }
+    findings.extend(usage);
     findings
 }
 

@@ -94,6 +94,29 @@ fn alarm_is_only_disarmed_once_the_quota_was_raised() {
 }
 
 #[test]
+fn only_the_alarm_names_a_command_while_it_is_raised() {
+    let cluster = Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=2000000"]);
+    tool(&cluster, ["put", "big"]).stdin(vec![b'v'; 1_000_000]).run().expect(0);
+    wait_for("the commit", || {
+        let status = run(&cluster, "endpoint status -o json").expect(0).json();
+        status["endpoints"][0]["status"]["db_size"].as_u64().unwrap() > 1_000_000
+    });
+    let command_of = |check: &str| {
+        let health = run(&cluster, "health --sample 0 --threshold space=10% -o json").expect(6);
+        let findings = health.json()["findings"].as_array().unwrap().clone();
+        let finding = findings.iter().find(|it| it["check"] == check).unwrap();
+        assert_ne!(finding["level"], "ok", "{health}");
+        finding["command"].clone()
+    };
+    assert!(command_of("space").is_string());
+
+    let status = run(&cluster, "get k -w json").expect(0).json();
+    raise_for(status["header"]["member_id"].as_u64().unwrap(), &cluster, AlarmType::Nospace);
+    assert_eq!(command_of("alarms"), "etcdtool space reclaim");
+    assert!(command_of("space").is_null());
+}
+
+#[test]
 fn advice_on_corruption_begins_with_a_comparison() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     raise_for(0, &cluster, AlarmType::Corrupt);

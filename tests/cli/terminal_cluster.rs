@@ -151,8 +151,7 @@ fn without_a_quorum_health_has_one_command() {
     assert_eq!(shown.concat().matches('`').count(), 2, "{shown:#?}");
     assert!(shown.concat().contains("`etcdtool diagnose`"), "{shown:#?}");
     let piped = piped();
-    for command in ["help lost-majority", "endpoint status --cluster", "ping --cluster", "diagnose"]
-    {
+    for command in ["help lost-majority", "endpoint status --cluster", "diagnose"] {
         assert!(piped.stdout_text().contains(command), "{piped}");
     }
     let table = screen(members.tool(words("health --sample 0 -o table")), 6);

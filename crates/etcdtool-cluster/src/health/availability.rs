@@ -252,7 +252,7 @@ fn problem_of(member: &Member) -> Option<Finding> {
         }
         Err(problem) if !member.is_up() => {
             let finding = finding(&format!("does not respond: {}", problem.reason));
-            Some(finding.command(Suggestion::on_cluster("ping --cluster")))
+            Some(finding.command(Suggestion::on_cluster("diagnose")))
         }
         Err(problem) => {
             let message =

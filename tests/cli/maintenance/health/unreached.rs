@@ -75,3 +75,32 @@ fn accepted_members_behind_the_grpc_proxy_get_a_warning() {
     let blind = offline_line(&line).run().expect(0);
     assert!(blind.stderr_text().contains(CAVEAT), "{blind}");
 }
+
+#[test]
+#[ignore = "slow: starts three members, and samples their metrics"]
+fn member_that_is_out_of_reach_leads_through_diagnose_to_the_endpoint_map() {
+    require_etcd(&[3, 6]);
+    let mut members = Members::planned(3);
+    let hidden_metrics = format!("--listen-client-http-urls={}", free_url());
+    let unreachable = format!("--advertise-client-urls={}", free_url());
+    members.start_one(0, &newest(), &[&hidden_metrics]);
+    members.start_one(1, &newest(), &[]);
+    members.start_one(2, &newest(), &[&unreachable]);
+    wait_for("the members", || members.tool(words("endpoint health")).run().code == 0);
+    let failure = |line: &str| {
+        offline_line(&format!("{line} --endpoints {}", members.client_urls[0])).run().expect(6)
+    };
+
+    // Only the metrics of the leader show that m3 is up.
+    for (leader, finding) in [("m2", "m3 is up"), ("m1", "m3 does not respond")] {
+        wait_for("the leader", || members.tool(["move-leader", leader]).run().code == 0);
+        let health = failure("health --sample 0");
+        let line = health.stdout_text().lines().find(|line| line.contains(finding));
+        assert!(
+            line.is_some_and(|line| leader == "m2" || line.ends_with(" diagnose`")),
+            "{health}"
+        );
+        let diagnosis = failure("diagnose --sample 2s");
+        assert!(diagnosis.stdout_text().contains("--endpoint-map"), "{diagnosis}");
+    }
+}

@@ -20,7 +20,8 @@ pub(super) fn member_down(subject: &Subject<'_>) -> Option<Cause> {
     }
     // If the leader still gets its messages, the member is not down: it is too busy to respond, or
     // only clients cannot reach it.
-    if subject.leader.and_then(|leader| receives(leader, subject.member)) == Some(true) {
+    let reaches_leader = subject.leader.and_then(|leader| receives(leader, subject.member));
+    if reaches_leader == Some(true) {
         return None;
     }
     if let Some(cause) = separate::of_member(subject.member) {
@@ -44,7 +45,13 @@ pub(super) fn member_down(subject: &Subject<'_>) -> Option<Cause> {
             ),
         )
     };
-    Some(subject.cause("", state).evidence(&problem.reason).now(RemedyAction::advice(step)))
+    let cause = subject.cause("", state).evidence(&problem.reason).now(RemedyAction::advice(step));
+    // Without the leader's metrics, a member that is only out of reach looks the same.
+    if reaches_leader.is_none() && !subject.member.name.is_empty() {
+        let map = "if it is up, but its address cannot be reached from here, use --endpoint-map";
+        return Some(cause.then(RemedyAction::advice(map)));
+    }
+    Some(cause)
 }
 
 pub(super) fn no_quorum(seen: &Observation) -> Option<Cause> {

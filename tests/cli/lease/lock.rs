@@ -185,6 +185,23 @@ fn lock_wait_limits_the_waiting_time() {
 }
 
 #[test]
+fn held_lock_is_reported_once() {
+    let server = SERVERS.newest();
+    let mut holder = Running::start(tool(server, words("lock once")));
+    let key = holder.line();
+    let refused = |flags: &str| stderr_of(locked(server, &format!("lock once {flags}"), "true"), 5);
+
+    let expected = format!("error: the lock once is held by another client: {key}\n");
+    assert_eq!(refused("--wait 0"), expected);
+    assert!(refused("--wait 100ms").starts_with("waiting for the lock once: "));
+
+    let error: Value = serde_json::from_str(&refused("--wait 0 -o json")).unwrap();
+    assert_eq!(error["message"], "the lock once is held by another client");
+    assert_eq!(error["stage"], "server_refusal");
+    assert_eq!(error["causes"][0]["message"], format!("{key} holds it"));
+}
+
+#[test]
 fn lock_mistakes_are_usage_errors() {
     for line in [
         "lock",

@@ -16,7 +16,7 @@ use etcdtool_client::{Error, Result};
 use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;
-use crate::output::Printer;
+use crate::output::{Printer, wants_structure};
 use crate::settings::context::Context;
 use crate::settings::options::os_string;
 
@@ -113,9 +113,10 @@ impl Claim<'_> {
             }
         };
         check_blocker(holder);
-        let held_by = format!("{} holds it", printable(&holder.key));
-        let message = format!("waiting for the {self}: {held_by}");
-        self.cx.reporter().status(&message);
+        let holder = printable(&holder.key).into_owned();
+        if self.wait != Some(Duration::ZERO) {
+            self.cx.reporter().status(&format!("waiting for the {self}: {holder} holds it"));
+        }
 
         let timeout = async {
             match self.wait {
@@ -127,19 +128,25 @@ impl Claim<'_> {
             biased;
             waited = place.wait_behind(session, check_blocker) => waited.map_err(explain)?,
             why = session.lost() => return Err(self.lost_while_waiting(&why)),
-            () = timeout => {
-                let message = match self.wait {
-                    Some(limit) if !limit.is_zero() => {
-                        let limit = go_duration(limit);
-                        format!("the {self} is still held by another client after {limit}")
-                    }
-                    _ => format!("the {self} is held by another client"),
-                };
-                let error = Error::new(Kind::ConditionNotMet, message);
-                return Err(error.cause(Stage::ServerRefusal, None, held_by));
-            }
+            () = timeout => return Err(self.still_held(&holder)),
         }
         Ok(place)
+    }
+
+    /// The error when `--wait` is over. `holder` is the key of the client that has the claim.
+    fn still_held(&self, holder: &str) -> Error {
+        let message = match self.wait {
+            Some(limit) if !limit.is_zero() => {
+                format!("the {self} is still held by another client after {}", go_duration(limit))
+            }
+            _ => format!("the {self} is held by another client"),
+        };
+        // Scripts read the stage and the cause in JSON. As text, they would repeat the message.
+        if !wants_structure(self.cx.settings().output.format) {
+            return Error::new(Kind::ConditionNotMet, format!("{message}: {holder}"));
+        }
+        let error = Error::new(Kind::ConditionNotMet, message);
+        error.cause(Stage::ServerRefusal, None, format!("{holder} holds it"))
     }
 
     /// Warns of a key without a lease in the queue, which never expires.

@@ -275,13 +275,18 @@ fn wait_reports_a_wrong_password_at_once_and_keeps_waiting() {
 }
 
 #[test]
-fn wrong_password_is_called_a_refused_login() {
+fn wrong_password_is_reported_once() {
     let cluster = Cluster::start(&newest(), 1, &["--auth"]);
     for line in ["health --sample 0", "diagnose"] {
         let refused = run(&cluster, &format!("{line} --user root:wrong")).expect(6);
         let text = refused.stdout_text();
-        assert!(text.contains("login was refused") && !text.contains("log in with"), "{refused}");
+        assert!(text.contains("invalid user ID or password"), "{refused}");
+        assert!(text.ends_with(" check the user name and the password\n"), "{refused}");
+        assert!(!text.contains("refused"), "{refused}");
+        assert!(!refused.stderr_text().contains("invalid user ID"), "{refused}");
     }
+    let metrics = run(&cluster, "health --sample 0 -o metrics --user root:wrong").expect(6);
+    assert!(metrics.stderr_text().contains("invalid user ID"), "{metrics}");
 }
 
 #[test]

@@ -106,7 +106,11 @@ fn unlisted(problem: &Problem) -> Finding {
             Finding::new(Level::Unknown, Check::Quorum, message)
         }
     };
-    with_log_in(finding, problem).command(Suggestion::on_cluster("ping"))
+    // `ping` would only repeat a refusal.
+    if problem.kind == ProblemKind::Refused {
+        return with_log_in(finding, problem);
+    }
+    finding.command(Suggestion::on_cluster("ping"))
 }
 
 fn recovery_advice() -> Message {

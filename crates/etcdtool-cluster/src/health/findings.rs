@@ -16,7 +16,7 @@ use crate::thresholds::Severity;
 pub(crate) fn login_advice(reason: &str) -> &'static str {
     match identify(reason) {
         Some(ServerError::WrongPassword | ServerError::NoPassword) => {
-            "the login was refused: check the user name and the password"
+            "check the user name and the password"
         }
         Some(ServerError::PermissionDenied) => "log in as a user with the role root",
         // Any user is usually enough, and advising root would put its password into CI jobs.

@@ -18,7 +18,9 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::exit::nagios;
 use etcdtool_client::base::files::Draft;
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::health::{self, Check, Finding, Level, Observation, Scope, Verdict};
+use etcdtool_cluster::health::{
+    self, Check, Finding, Level, Observation, ProblemKind, Scope, Verdict,
+};
 use tokio::time::{Instant, sleep};
 
 use self::output::HealthOutput;
@@ -27,8 +29,9 @@ use self::threshold::Limit;
 use crate::commands::shared::checked;
 use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::{Printer, go_duration};
+use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::OutputChoice::{Auto, Plain, Table};
+use crate::settings::options::OutputChoice::{Auto, Metrics, Plain, Table};
 use crate::settings::options::{MetricsOptions, location, not_negative};
 
 const EXAMPLES: &str = "\
@@ -286,7 +289,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
     let seen = loop {
         let seen = health::collect(&scope, cx.connector()).await?;
         let findings = args.judge(&seen);
-        warn_of_new_failures(&seen, &mut warned, cx);
+        warn_of_new_failures(args, &seen, &mut warned, cx);
         if args.nagios_code(&findings) == nagios::OK || start.elapsed() >= limit {
             break seen;
         }
@@ -317,9 +320,18 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
 /// Names each endpoint that could not be used, and the reason. While `--wait` waits, the reason can
 /// change, for example from a refused connection to a wrong password. `warned` has the failures
 /// that were reported before.
-fn warn_of_new_failures(seen: &Observation, warned: &mut HashSet<String>, cx: &Context) {
+fn warn_of_new_failures(
+    args: &HealthArgs,
+    seen: &Observation,
+    warned: &mut HashSet<String>,
+    cx: &Context,
+) {
+    // A refused login needs no warning if its finding is printed at once. Metrics have no messages.
+    let is_refused = seen.members.as_ref().is_err_and(|it| it.kind == ProblemKind::Refused);
+    let has_messages = cx.settings().output.format != Format::Ours(Metrics);
+    let is_in_finding = is_refused && has_messages && args.wait_timeout().is_zero();
     for failure in &seen.connection_failures {
-        if warned.insert(failure.clone()) {
+        if !is_in_finding && warned.insert(failure.clone()) {
             cx.reporter().warn(failure);
         }
     }

@@ -128,3 +128,19 @@ fn put_dry_run_shows_the_change_and_writes_nothing() {
     tool(server, ["txn"]).stdin("\nput dry/a new --dry-run\n\n\n").run().expect(2);
     assert_eq!(stdout_of(server, "get dry/ --prefix"), "dry/a\nold\n");
 }
+
+#[test]
+fn failed_condition_says_whether_the_value_differs() {
+    let server = SERVERS.newest();
+    run(server, "put differs/mode Secr3t").expect(0);
+    for command in ["put differs/mode new", "put differs/mode new --dry-run", "del differs/mode"] {
+        for (conditions, state) in [
+            ("--if-value off", "' has another value, "),
+            ("--if-value Secr3t --if-mod-rev 1", "' exists, "),
+        ] {
+            let refused = run(server, &format!("{command} {conditions}")).expect(5);
+            let error = refused.stderr_text();
+            assert!(error.contains(state) && !error.contains("Secr3t"), "{refused}");
+        }
+    }
+}

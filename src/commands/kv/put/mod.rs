@@ -17,7 +17,7 @@ use etcdtool_client::lease::{self, lease_id};
 use etcdtool_client::{Connection, Error, Result};
 
 use self::output::PutOutput;
-use super::shared::condition::{self, ConditionOptions, Conditional, run_if};
+use super::shared::condition::{self, ConditionOptions, Conditional, Present, run_if};
 use super::shared::fence::FenceOptions;
 use super::shared::kubernetes::connect_to_put;
 use crate::commands::shared::git_bash;
@@ -223,7 +223,8 @@ fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcom
     if matches!(printer.format(), Format::Ours(_)) {
         printer.print(put)?;
     }
-    Err(condition::not_met(&bytes_of(&args.key), put.present.as_ref().map(|kv| &kv.0), "written"))
+    let present = put.present.as_ref().map(|kv| Present::new(kv.0.clone(), &args.conditions()));
+    Err(condition::not_met(&bytes_of(&args.key), present.as_ref(), "written"))
 }
 
 pub(crate) async fn put(connection: &Connection, request: &PutRequest) -> Result<PutOutput> {
@@ -276,7 +277,7 @@ pub(super) async fn put_if(
     let prev_kv = match result {
         Ok(Some(PbTxnOpResponse::ResponsePut(put))) => put.prev_kv,
         Ok(_) => None,
-        Err(present) => return Ok(PutOutput::refused(header, present)),
+        Err(present) => return Ok(PutOutput::refused(header, present.map(|it| it.kv))),
     };
     Ok(PutOutput::from(PbPutResponse { header, prev_kv }).with_lease(request.lease))
 }

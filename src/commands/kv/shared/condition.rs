@@ -59,7 +59,23 @@ pub(crate) fn equal(key: &[u8], target: CompareTarget) -> kv::Compare {
 pub(crate) struct Conditional {
     pub(crate) header: Option<PbResponseHeader>,
     /// The response to the operation, or the current state of the key if a condition was not met.
-    pub(crate) result: std::result::Result<Option<PbTxnOpResponse>, Option<PbKeyValue>>,
+    pub(crate) result: std::result::Result<Option<PbTxnOpResponse>, Option<Present>>,
+}
+
+/// A key as it was when a condition did not hold.
+pub(crate) struct Present {
+    pub(crate) kv: PbKeyValue,
+    /// Whether a condition expects another value.
+    has_other_value: bool,
+}
+
+impl Present {
+    pub(crate) fn new(kv: PbKeyValue, conditions: &[kv::Compare]) -> Self {
+        let has_other_value = conditions
+            .iter()
+            .any(|it| matches!(&it.target, CompareTarget::Value(value) if *value != kv.value));
+        Self { kv, has_other_value }
+    }
 }
 
 /// Runs the operation if the conditions hold, else reads the key, in one transaction.
@@ -79,7 +95,9 @@ pub(crate) async fn run_if(
     let answer = fence.run(connection, compares, writes, reads).await?;
     let inner = answer.responses.into_iter().next();
     let result = match inner.and_then(|operation| operation.response) {
-        Some(PbTxnOpResponse::ResponseRange(range)) => Err(range.kvs.into_iter().next()),
+        Some(PbTxnOpResponse::ResponseRange(range)) => {
+            Err(range.kvs.into_iter().next().map(|kv| Present::new(kv, conditions)))
+        }
         response => Ok(response),
     };
     let header = answer.header;
@@ -87,10 +105,13 @@ pub(crate) async fn run_if(
 }
 
 /// The error for a failed condition. `done` is the verb for the message, such as "written".
-pub(crate) fn not_met(key: &[u8], present: Option<&PbKeyValue>, done: &str) -> Error {
+pub(crate) fn not_met(key: &[u8], present: Option<&Present>, done: &str) -> Error {
     let key = printable(key);
     let why = match present {
-        Some(kv) => format!("'{key}' exists, last written by revision {}", kv.mod_revision),
+        Some(Present { kv, has_other_value }) => {
+            let state = if *has_other_value { "has another value" } else { "exists" };
+            format!("'{key}' {state}, last written by revision {}", kv.mod_revision)
+        }
         None => format!("'{key}' doesn't exist"),
     };
     let message = format!("not {done}, the condition did not hold: {why}");

@@ -34,6 +34,8 @@ pub enum ServerError {
     TooManyRequests,
     /// A membership change was refused because too few members are connected.
     UnhealthyCluster,
+    /// A member already has the peer URL, or the ID that etcd derives from it.
+    MemberExists,
     /// The learner cannot be promoted yet.
     LearnerBehind,
     /// The member is a learner, which refuses most calls.

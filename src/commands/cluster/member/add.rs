@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use clap::Args;
 use etcd_client::MemberAddOptions;
 use etcd_client::proto::{PbMember, PbMemberAddResponse, PbResponseHeader};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, unix_word};
 use etcdtool_client::cluster::{Listing, list_members};
@@ -100,6 +100,9 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     let response = Waiting::for_change(&plan, cx).repeat(&connection, cx, is_unsettled, add).await;
     let response = match response {
         Ok(response) => response,
+        Err(error) if error.is(ServerError::MemberExists) && !args.if_absent => {
+            return Err(error.hint("--if-absent prints the variables of the existing member"));
+        }
         // A concurrent run may have added the member.
         Err(error) => return show_if_listed(args, &urls, error, cx, printer).await,
     };

@@ -57,6 +57,15 @@ fn peer_urls_of_other_members_are_refused() {
 }
 
 #[test]
+fn repeated_add_names_if_absent() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let line = format!("member add m2 --learner --peer-urls {}", free_url());
+    run(&cluster, &line).expect(0);
+    let refused = run(&cluster, &line).expect(1);
+    assert!(refused.stderr_text().contains("hint: --if-absent "), "{refused}");
+}
+
+#[test]
 fn if_absent_prints_the_same_variables_again() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let line = format!("member add m2 --if-absent --learner --peer-urls {}", free_url());

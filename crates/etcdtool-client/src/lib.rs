@@ -49,7 +49,7 @@ pub use connection::login::{Login, token_cache};
 pub use connection::member_id::MemberId;
 pub use connection::protected::ProtectedContexts;
 pub use connection::protection::Protection;
-pub use connection::refusals::{identify, majority_hint};
+pub use connection::refusals::{LEARNER_HINT, identify, majority_hint};
 pub use connection::response_end::Cuts;
 pub use connection::round_trip::RoundTrip;
 pub use connection::settings::{ConnectionSettings, Identity, Password};

@@ -116,3 +116,14 @@ fn streams_with_only_a_learner_exit_with_1() {
         assert!(ended.stderr_text().contains(error), "{ended}");
     }
 }
+
+#[test]
+fn diagnose_at_a_learner_has_the_hint_of_get() {
+    let pair = Pair::start(&newest());
+    let get = pair.at_learner("get k").run().expect(1);
+    let (_, hint) = get.stderr_text().split_once("hint: ").unwrap();
+    let diagnosis = pair.at_learner("diagnose").run().expect(6);
+    let text = diagnosis.stdout_text();
+    assert!(text.contains(hint), "{diagnosis}");
+    assert!(!text.contains("certificates") && !text.contains("member that runs"), "{diagnosis}");
+}

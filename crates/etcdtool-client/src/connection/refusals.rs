@@ -28,6 +28,10 @@ pub fn majority_hint() -> Message {
     )
 }
 
+/// The hint for a call that a learner has refused.
+pub const LEARNER_HINT: &str =
+    "the endpoint is a learner, which answers few calls: use another member";
+
 const SIZE_LIMIT: &str = "the servers' --max-request-bytes is the limit, 1.5 MiB unless set: write less at once, or raise it on every member";
 
 /// Identifies the error in a server message, including a message inside a stream.
@@ -96,7 +100,7 @@ const REFUSALS: &[Refusal] = {
         ("unhealthy cluster", Some(UnhealthyCluster), Some((ConditionNotMet, Quorum, WithCommand(|| message!("every member has to be up and connected for 5 seconds first: `{}` checks them", Suggestion::on_cluster("endpoint health --cluster")))))),
         ("in sync with leader", Some(LearnerBehind), Some((ConditionNotMet, ServerRefusal, Text("use --wait to wait until it has caught up")))),
         ("too many learner members", None, Some((ConditionNotMet, ServerRefusal, Text("promote or remove the learner first; the servers' --max-learners is the limit")))),
-        ("rpc not supported for learner", Some(Learner), Some((Failed, ServerRefusal, Text("the endpoint is a learner, which answers few calls: use another member")))),
+        ("rpc not supported for learner", Some(Learner), Some((Failed, ServerRefusal, Text(LEARNER_HINT)))),
         ("invalid downgrade target version", None, Some((Failed, ServerRefusal, Text("a cluster can be downgraded by one minor version at a time, such as from 3.7 to 3.6")))),
         ("wrong downgrade target version format", None, Some((Failed, ServerRefusal, Text("use a version such as 3.6")))),
         ("downgrade job in progress", None, Some((ConditionNotMet, ServerRefusal, WithCommand(|| message!("install the older etcd for each member; only if you no longer want that, `{}` ends it", Suggestion::on_cluster("downgrade cancel")))))),

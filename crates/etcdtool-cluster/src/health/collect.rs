@@ -94,6 +94,7 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
                 is_rejected: error.is_about_tls_or_login(),
                 is_down: is_outage(&error),
                 is_blocked_by_defragmentation: error.is_defragmenting(),
+                is_at_learner: error.is(ServerError::Learner),
                 ..Observation::new(Err(problem), scope.sample)
             });
         }

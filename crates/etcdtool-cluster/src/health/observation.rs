@@ -66,6 +66,9 @@ pub struct Observation {
     /// which blocks a login.
     #[serde(default)]
     pub is_blocked_by_defragmentation: bool,
+    /// Whether the members could not be listed because the endpoint is a learner.
+    #[serde(default)]
+    pub is_at_learner: bool,
     /// Alarms of members that were removed, or that belong to the cluster of a restored backup.
     #[serde(default)]
     pub stray_alarms: Vec<Alarm>,
@@ -164,6 +167,7 @@ impl Observation {
             is_rejected: false,
             is_down: false,
             is_blocked_by_defragmentation: false,
+            is_at_learner: false,
             stray_alarms: Vec::new(),
             client_certificate_end: None,
             client_certificate_start: None,

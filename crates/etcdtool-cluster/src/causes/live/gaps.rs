@@ -33,6 +33,7 @@ pub(in crate::causes) fn find(
         Err(problem) => {
             let needs = match problem.kind {
                 ProblemKind::Refused => login_advice(&problem.reason),
+                _ if seen.is_at_learner => "set --endpoints to a voter",
                 _ => "set --endpoints to a member that runs, or use --log FILE and --data-dir DIR",
             };
             return vec![essential(format!("the cluster: {}", problem.reason), needs)];

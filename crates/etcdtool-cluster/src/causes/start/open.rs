@@ -3,6 +3,7 @@
 
 use std::cmp::Reverse;
 
+use etcdtool_client::LEARNER_HINT;
 use etcdtool_client::base::{counted, time};
 
 use super::case::{Case, Sources, quote};
@@ -194,7 +195,10 @@ pub(super) fn connection(sources: Sources<'_>) -> Option<Cause> {
         return None;
     }
     let cause = Cause::new("connection-failed", None, "the connection to the cluster fails");
-    let advice =
-        "correct the endpoints or the certificates that the reason names, or start the member";
+    let advice = if sources.seen?.is_at_learner {
+        LEARNER_HINT
+    } else {
+        "correct the endpoints or the certificates that the reason names, or start the member"
+    };
     Some(cause.evidence(&problem.reason).now(RemedyAction::advice(advice)))
 }

@@ -92,6 +92,7 @@ pub async fn run(args: &CountArgs, cx: &Context, printer: &mut Printer) -> Resul
     while scan.next().await?.is_some() {}
     printer.print(&CountOutput { header: *scan.header(), count: scan.count() })?;
     if scan.count() == 0 {
+        missing::mention_double_star(&args.filter, cx);
         missing::mention_prefix(state.keys, &request, cx).await;
     }
     Ok(Outcome::DONE)

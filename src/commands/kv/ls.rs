@@ -13,6 +13,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::shared::levels::{Fetch, LevelsOptions};
+use super::shared::missing;
 use super::shared::rows::{Row, name_cell, table_of_keys, write_name};
 use super::shared::show::ShowRows;
 use crate::output::key_value::Key;
@@ -96,44 +97,51 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
     };
 
     let timeout = cx.command_timeout();
-    if args.recursive {
+    let is_empty = if args.recursive {
         let scan = Scan::start(source, request, ScanOptions::new(timeout)).await?;
         let scan = scan.filtered(&args.filter.patterns(), 0).with_progress(cx.reporter());
-        all(has_sizes, scan, show).await?;
+        all(has_sizes, scan, show).await?
     } else {
         let store = Store::open(source, request, timeout).await?;
         let store = store.filtered(&args.filter.patterns(), cx.reporter());
-        one_level(has_sizes, &levels, store, show).await?;
+        one_level(has_sizes, &levels, store, show).await?
+    };
+    if is_empty {
+        missing::mention_double_star(&args.filter, cx);
     }
     Ok(Outcome::DONE)
 }
 
+/// Shows the keys and prefixes of one level. Returns whether there were none.
 async fn one_level(
     has_sizes: bool,
     levels: &Levels,
     store: Store,
     mut show: ShowRows<'_, Listed>,
-) -> Result<()> {
+) -> Result<bool> {
     show.begin(*store.header())?;
     let mut cursor = Cursor::new(store);
+    let mut is_empty = true;
     let show_row = |mut listed| {
+        is_empty = false;
         if !has_sizes && let Listed::Key(entry) = &mut listed {
             entry.size = None;
         }
         show.row(listed)
     };
     list(&mut cursor, levels, show_row).await?;
-    show.end()
+    show.end().map(|()| is_empty)
 }
 
-async fn all(has_sizes: bool, mut scan: Scan, mut show: ShowRows<'_, Listed>) -> Result<()> {
+/// Shows the keys of all levels. Returns whether there were none.
+async fn all(has_sizes: bool, mut scan: Scan, mut show: ShowRows<'_, Listed>) -> Result<bool> {
     show.begin(*scan.header())?;
     while let Some(chunk) = scan.next().await? {
         for pair in chunk.pairs() {
             show.row(Listed::Key(Entry::new(&pair?, has_sizes)))?;
         }
     }
-    show.end()
+    show.end().map(|()| scan.keys() == 0)
 }
 
 #[derive(Clone, Copy, Debug, Default)]

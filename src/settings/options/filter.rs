@@ -36,6 +36,13 @@ impl FilterOptions {
             && self.grep.as_ref().is_none_or(Pattern::matches_all)
     }
 
+    /// Whether the glob has a `*`, but cannot match a key with a slash.
+    pub fn stops_at_slashes(&self) -> bool {
+        let glob = self.glob.as_ref().map_or(&[][..], Glob::as_bytes);
+        let crosses_levels = glob.contains(&b'/') || glob.windows(2).any(|pair| pair == b"**");
+        glob.contains(&b'*') && !crosses_levels && !Glob::is_exclusion(glob)
+    }
+
     pub fn needs_values(&self) -> bool {
         self.grep.is_some()
     }

@@ -186,3 +186,24 @@ fn interrupted_del_prints_its_undo() {
     run(&server, undo.lines().next().unwrap()).expect(0);
     assert_eq!(count_keys(&server, "halt/"), 4_000);
 }
+
+#[test]
+fn glob_that_stops_at_a_slash_gets_a_note_on_a_terminal() {
+    let server = SERVERS.newest();
+    run(server, "put star/db/name x").expect(0);
+    run(server, "put starred x").expect(0);
+    for command in ["get star --prefix", "count star --prefix", "ls -r", "ls"] {
+        let program = |glob| tool(server, words(command).chain(["--match", glob]));
+        for (glob, has_note) in
+            [("*db*", true), ("starr*", false), ("**none", false), ("star/*", false), ("db", false)]
+        {
+            let (shown, code) = Terminal::start(program(glob)).end();
+            assert_eq!(
+                (shown.contains("but ** does"), code),
+                (has_note, 0),
+                "{command} {glob}: {shown}"
+            );
+        }
+        assert!(!program("*db*").run().expect(0).stderr_text().contains("**"), "{command}");
+    }
+}

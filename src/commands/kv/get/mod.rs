@@ -370,6 +370,7 @@ async fn report_missing(
     }
     if none && printer.audience().is_person() {
         cx.reporter().status(&missing::nothing_in(&request.range));
+        missing::mention_double_star(&args.filter, cx);
         missing::mention_prefix(source.clone(), request, cx).await;
     }
 

@@ -5,6 +5,7 @@ use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_keys::{KeySource, count_keys};
 
 use crate::settings::context::Context;
+use crate::settings::options::FilterOptions;
 
 /// Suggests `--prefix` if the missing key has other keys below it, like a directory. `request` is
 /// the read of the missing key.
@@ -89,6 +90,13 @@ pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
         "--match takes a pattern"
     };
     cx.reporter().status(&format!("note: * is not a wildcard in a key: {advice}"));
+}
+
+/// Notes on a terminal that `**` may find keys, after `--match` has found none.
+pub(crate) fn mention_double_star(filter: &FilterOptions, cx: &Context) {
+    if filter.stops_at_slashes() && cx.reporter().is_human_readable() {
+        cx.reporter().status("note: in --match, * does not match /, but ** does");
+    }
 }
 
 /// The message for a key or a range that was not found.

@@ -185,6 +185,17 @@ fn endpoint_status_keeps_a_quota_that_is_nearly_used() {
 }
 
 #[test]
+fn snapshot_status_says_that_there_is_no_alarm() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("snapshot.db").display().to_string();
+    run(&cluster, &format!("snapshot save {file}")).expect(0);
+    let line = format!("snapshot status {file}");
+    assert_in_order(&on_screen(&cluster, &line, 0), &["Alarms none Leases"]);
+    assert!(stdout_of(&cluster, &line).contains("\nAlarms\n"));
+}
+
+#[test]
 fn ping_shows_steps_only_for_failures_and_with_verbose() {
     let cluster = Cluster::start(&newest(), 3, &["--tls"]);
     let shown = on_screen(&cluster, "ping", 0);

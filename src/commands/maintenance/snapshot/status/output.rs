@@ -250,6 +250,7 @@ impl Output for SnapshotStatusOutput {
         };
         let version = view.storage_version.or(view.cluster_version);
         let auth = if view.auth_enabled { "enabled" } else { "disabled" };
+        let shows_none = view.alarms.is_empty() && out.audience().is_person();
         let lines = [
             ("Checksum", format!("{}{}", view.checksum.text(), writer(self.is_in_use))),
             ("Hash", self.hash()),
@@ -260,7 +261,7 @@ impl Output for SnapshotStatusOutput {
             ("In use", readable_size(view.size_in_use)),
             ("Version", printable(version.unwrap_or_default().as_bytes()).into_owned()),
             ("Members", self.members()),
-            ("Alarms", self.alarms()),
+            ("Alarms", if shows_none { "none".to_owned() } else { self.alarms() }),
             ("Leases", view.leases.to_string()),
             ("Users", format!("{}, authentication {auth}", view.users)),
             ("Kubernetes", yes(view.kubernetes)),

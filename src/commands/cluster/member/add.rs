@@ -110,6 +110,10 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     let added = MemberAddOutput::new(&args.name, &args.peer_urls, response);
     cx.reporter().status(&added.sentence());
     printer.print(&added)?;
+    if args.learner && cx.reporter().is_human_readable() {
+        let promote = Suggestion::on_cluster("member promote").operand(&args.name).words("--wait");
+        cx.reporter().status(&message!("once it has started, `{}` makes it a voter", promote));
+    }
     Ok(Outcome::DONE)
 }
 

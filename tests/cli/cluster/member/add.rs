@@ -14,6 +14,7 @@ fn member_add_prints_variables_for_a_shell() {
     let line = ["member", "add", name, "--learner", "--peer-urls", &url];
     let added = tool(&cluster, line).run().expect(0);
     assert!(added.stderr_text().contains(" as a learner\n"), "{added}");
+    assert!(!added.stderr_text().contains("promote"), "{added}");
     let variables = file("m2.env", added.stdout_text());
     let script = ". \"$0\"; printf '%s|' \"$ETCD_NAME\" \"$ETCD_INITIAL_CLUSTER\" \"$ETCD_INITIAL_ADVERTISE_PEER_URLS\" \"$ETCD_INITIAL_CLUSTER_STATE\"";
     let variables = variables.to_str().unwrap();
@@ -25,6 +26,14 @@ fn member_add_prints_variables_for_a_shell() {
     };
     assert_eq!((new, peers), (name, url.as_str()));
     assert!(members.contains(&format!("{name}={url}")), "{members}");
+}
+
+#[test]
+fn new_learner_gets_its_next_step_on_a_terminal() {
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    let line = format!("member add m2 --learner --yes --peer-urls {}", free_url());
+    let (shown, code) = Terminal::start(tool(&cluster, words(&line))).end();
+    assert!(code == 0 && shown.contains("`etcdtool member promote m2 --wait`"), "{shown}");
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn terminals_show_members_by_name() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     for (line, expected) in [
         ("ping", " m1 "),
-        ("ping -v", " m1 at http://"),
+        ("ping -v", " DETAIL m1 ok "),
         ("endpoint status", " m1 "),
         ("move-leader m1", "Leadership is at m1 already"),
         ("member promote m1", "Member m1 is a voter already"),

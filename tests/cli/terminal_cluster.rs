@@ -206,11 +206,19 @@ fn ping_shows_steps_only_for_failures_and_with_verbose() {
     for line in ["ping", "ping -o table"] {
         assert_eq!(steps(&stdout_of(&cluster, line)), 3);
     }
-    let endpoints = format!("{},{}", cluster.endpoint_list(), free_url());
+    assert_eq!(stdout_of(&cluster, "ping -o table").matches("ENDPOINT").count(), 3);
+    let dead = free_url();
+    let endpoints = format!("{},{dead}", cluster.endpoint_list());
     let ping = tool(&cluster, ["ping"]).env("ETCDTOOL_ENDPOINTS", endpoints);
     let shown = screen(ping, 6);
     assert!(shown.len() < 24, "{shown:#?}");
-    assert_in_order(&shown, &["m3 at", "connect failed", "refused"]);
+    assert_in_order(&shown, &["m3 ok", &format!("{dead} failed"), "connect failed", "refused"]);
+
+    let long = format!("unixs://{}/a-socket-with-a-long-name", std::env::temp_dir().display());
+    assert_in_order(
+        &on_screen(&cluster, &format!("ping --endpoints {long}"), 3),
+        &["ENDPOINT failed"],
+    );
 }
 
 #[test]

@@ -18,6 +18,10 @@ use self::tls::{CertificateView, TlsView};
 use crate::commands::maintenance::endpoint::status::output::role;
 use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, View, table};
 
+/// The longest name or address in the column of the steps. A longer one would push the details of
+/// all rows beyond 80 columns.
+const MAX_HEADING: usize = 30;
+
 #[derive(Debug)]
 pub struct PingOutput {
     /// The endpoints, as on the command line, and their steps.
@@ -243,15 +247,19 @@ impl<'a> EndpointPing<'a> {
             (true, None) => "well",
             (false, _) => "failed",
         };
-        let endpoint = match self.name(members) {
-            Some(name) => format!("{name} at {}", self.endpoint),
-            None => self.endpoint.to_owned(),
+        let (heading, detail) = match self.name(members) {
+            Some(name) if name.len() <= MAX_HEADING => (name, self.endpoint.to_owned()),
+            Some(name) => ("ENDPOINT", format!("{name} at {}", self.endpoint)),
+            None if members.is_some() && self.endpoint.len() <= MAX_HEADING => {
+                (self.endpoint, String::new())
+            }
+            None => ("ENDPOINT", self.endpoint.to_owned()),
         };
         table.row([
-            "ENDPOINT".into(),
+            heading.into(),
             Cell::verdict(result, self.well),
             milliseconds(self.took_seconds).into(),
-            endpoint.into(),
+            detail.into(),
         ]);
 
         if is_brief && self.well {

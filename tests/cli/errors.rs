@@ -55,8 +55,8 @@ fn errors_have_message_cause_and_hint() {
     --- stderr
     error: reading keys failed
       cause: server refusal at http://127.0.0.1:[port]: required revision is a future revision
-      hint: the cluster has not reached that revision yet
-    {"code":1,"kind":"failed","stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"reading keys failed","causes":[{"stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"required revision is a future revision"}],"hint":"the cluster has not reached that revision yet"}
+      hint: use an earlier revision
+    {"code":1,"kind":"failed","stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"reading keys failed","causes":[{"stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"required revision is a future revision"}],"hint":"use an earlier revision"}
     "#);
     insta::assert_snapshot!(shown(server, "get a --endpoints ftp://a"), @r#"
     code: 2

@@ -75,7 +75,7 @@ const REFUSALS: &[Refusal] = {
         ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what the roles of a user allow", Suggestion::on_cluster("user get --detail")))))),
         // etcd's server/auth/store.go, `ErrNoPasswordUser`.
         ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
-        ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("etcd does not report whether the user or the password is wrong; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
+        ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("check both; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
         ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
         ("invalid auth token", Some(InvalidToken), Some((Refused, Authentication, Text("the token has expired or belongs to another cluster: get a new one, or use --user")))),
         ("user name not found", Some(UserNotFound), Some((NotFound, ServerRefusal, Absent))),
@@ -89,8 +89,8 @@ const REFUSALS: &[Refusal] = {
         // This row and the next: etcd's client/v3/concurrency/election.go.
         ("election: no leader", None, Some((NotFound, ServerRefusal, Absent))),
         ("election: not leader", None, Some((ConditionNotMet, ServerRefusal, Absent))),
-        ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("revisions before the last compaction are gone: use a later one, or leave it out for the current state")))),
-        ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, Text("the cluster has not reached that revision yet")))),
+        ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("use a later revision, or leave it out for the current state")))),
+        ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, Text("use an earlier revision")))),
         ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("`{}` frees space by dropping the history; if that is not enough, delete keys first; after raising --quota-backend-bytes on every member, `{}` suffices", Suggestion::on_cluster("space reclaim"), Suggestion::on_cluster("alarm disarm --type nospace")))))),
         ("request is too large", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
         // grpc-go's rpc_util.go.

@@ -4,8 +4,8 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use crate::support::{
-    Members, Program, Proxy, Running, in_parallel, metric, newest, offline, started_calls, tool_as,
-    wait_for, words,
+    Members, Program, Proxy, Running, SlowDisk, in_parallel, metric, newest, offline,
+    started_calls, tool_as, wait_for, words,
 };
 
 const TTL: u64 = 6;
@@ -72,4 +72,18 @@ fn drop_in_with_a_password_does_not_wait_for_a_quorum() {
     let finished = lock("etcdctl", &members.client_urls[0], "--user root:secret").run().expect(2);
     assert_eq!(finished.stdout_text(), "");
     assert_eq!(started_calls(&members.client_urls[0], "LeaseGrant"), 0);
+}
+
+#[test]
+#[ignore = "slow: waits for slow grants"]
+fn drop_in_gets_a_grant_that_takes_longer_than_its_timeout() {
+    let syncs = newest().no_fsync().map(|_| "--unsafe-no-fsync=false");
+    let members = Members::start(&newest(), 1, syncs.as_slice());
+    let url = &members.client_urls[0];
+    let _disk = SlowDisk::of(members.pid(0), "1500ms");
+    let line = format!("lock job --command-timeout 1s --endpoints {url} true");
+    let _holder = Running::start(tool_as("etcdctl", words(&line)));
+    let grants = || started_calls(url, "LeaseGrant");
+    wait_for("the lock's key, or a third grant", || started_calls(url, "Txn") > 0 || grants() > 2);
+    assert_eq!(grants(), 2);
 }

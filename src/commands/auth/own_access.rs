@@ -22,6 +22,7 @@ pub(super) async fn warn_of_lockout(user: &str, cx: &Context) {
         return;
     }
 
+    cx.connector().settings().tls.load_certificate();
     let Some(reason) = caller(cx).lockout_reason(user) else {
         return;
     };

@@ -454,6 +454,12 @@ fn client_certificate_common_name_is_the_user() {
         // A user with a password wins over the certificate.
         get_as("guest", "--user root:pw").run().expect(0);
         get_as("root", "--user guest:pw").run().expect(7);
+
+        for line in ["user revoke-role guest root", "user delete guest"] {
+            run_as("root", "user grant-role guest root").run().expect(0);
+            let stderr = stderr_of(run_as("guest", line), 0);
+            assert!(stderr.contains("guest loses the root role"), "{line}: {stderr}");
+        }
     }
 }
 

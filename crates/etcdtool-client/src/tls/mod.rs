@@ -148,6 +148,14 @@ impl Tls {
         self.own_certificate()?.contents.ok()?.common_name
     }
 
+    /// Reads the client certificate before the first connection, so that its user is known. That
+    /// connection reports an error in the files.
+    pub fn load_certificate(&self) {
+        if self.has_certificate() {
+            let _ = self.built();
+        }
+    }
+
     pub fn new(settings: TlsSettings) -> Self {
         Self {
             settings,

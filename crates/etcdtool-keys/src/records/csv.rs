@@ -9,13 +9,17 @@ use etcdtool_client::base::printable;
 use super::input::check_encoding;
 use super::jsonl::lease_id;
 use super::lines::MAX_LINE;
-use super::{Reader, Record, RecordError};
+use super::{FileWarning, Reader, Record, RecordError};
 
 /// How many bytes to inspect when detecting the delimiter.
 const SAMPLE: usize = 1 << 12;
 
 /// How many rows are searched for a header that is not the first row.
 const ROWS_TO_SEARCH: usize = 10;
+
+/// A column with one of these words in its name changes what a row means, so only `--columns` may
+/// ignore it.
+const MEANINGFUL: [&str; 3] = ["ttl", "lease", "encoding"];
 
 /// The names of the columns in the first row; by default `key`, `value` and `lease`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +72,8 @@ struct Columns {
     leading: usize,
     /// The error for a filled cell in a leading column; `None` if those columns are ignored.
     leading_error: Option<String>,
+    /// The names of the columns that are ignored although the user has selected none.
+    ignored: Vec<String>,
 }
 
 impl<R: BufRead> Csv<R> {
@@ -142,13 +148,28 @@ impl<R: BufRead + Send> Reader for Csv<R> {
         let Some(row) = self.rows.next()? else {
             return Ok(None);
         };
+        // An unquoted comma moves the rest of a value into an ignored column. Only the number of
+        // cells shows that, and only if all rows are complete, so any other number ends the file.
+        let expected = self.columns.are_named.len();
+        if !self.columns.ignored.is_empty() && row.cells.len() != expected {
+            let reason = format!(
+                "this row does not have {expected} cells like the first row: is a quote or an empty cell missing?"
+            );
+            return Err(RecordError::file(row.line, reason));
+        }
         let record = self.record(&row);
         record.map(Some).map_err(|reason| RecordError::record(row.line, reason))
+    }
+
+    fn warning(&self) -> Option<FileWarning> {
+        let ignored = &self.columns.ignored;
+        (!ignored.is_empty()).then(|| FileWarning::IgnoredColumns(ignored.join(", ")))
     }
 }
 
 impl Columns {
-    /// Finds the columns by the first row. Other columns are an error unless `names` are given.
+    /// Finds the columns by the first row. Without `names`, a further column is an error if it
+    /// is [`MEANINGFUL`].
     fn find(first: &Row, names: Option<&ColumnNames>) -> Result<Self, String> {
         let titles: Vec<_> = first.cells.iter().map(|cell| printable(cell.trim_ascii())).collect();
         let ColumnNames(expected) = names.cloned().unwrap_or_default();
@@ -165,9 +186,14 @@ impl Columns {
         let lease = lease?;
 
         let known = [key, value, lease];
-        let mut columns = (0..).zip(&titles);
-        let has_others =
-            columns.any(|(index, title)| !title.is_empty() && !known.contains(&Some(index)));
+        let mut ignored = Vec::new();
+        for (index, title) in titles.iter().enumerate() {
+            if names.is_none() && !title.is_empty() && !known.contains(&Some(index)) {
+                ignored.push(title.to_string());
+            }
+        }
+        let others = ignored.join(",").to_lowercase();
+        let has_meaningful = MEANINGFUL.iter().any(|word| others.contains(word));
         let mismatch = || {
             let column = |found: Option<usize>, name| if found.is_some() { name } else { "NAME" };
             let key_column = column(key, "key");
@@ -185,13 +211,14 @@ impl Columns {
         };
 
         match (key, value) {
-            (Some(key), Some(value)) if names.is_some() || !has_others => Ok(Self {
+            (Some(key), Some(value)) if !has_meaningful => Ok(Self {
                 key,
                 value,
                 lease,
                 are_named: titles.iter().map(|title| !title.is_empty()).collect(),
                 leading: titles.iter().take_while(|title| title.is_empty()).count(),
                 leading_error: names.is_none().then(mismatch),
+                ignored,
             }),
             _ => Err(mismatch()),
         }

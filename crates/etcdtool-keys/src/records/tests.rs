@@ -277,7 +277,7 @@ fn csv_format() {
             "key, value\na, 1\n  \nb, \" 2\"\n",
             "sep=|\r\nkey|value\r\na|\"1|;\"\r\n",
             "key\tvalue\ra\t1\rb\t2",
-            "key,value,comment\na,1,x",
+            "key,value,ttl\na,1,60",
             "Name,Setting\na,1",
             "key,value\na, \"x\"",
             "key,value\na,\"hello\nb,\"x\"\n",

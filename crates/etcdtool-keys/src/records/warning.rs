@@ -22,6 +22,8 @@ pub enum FileWarning {
     EmptyContainers(FirstFew),
     /// The lines of a .env file whose value is empty because a word such as `#fff` is a comment.
     ValuesAsComments(FirstFew),
+    /// The names of a CSV file's columns other than key, value and lease.
+    IgnoredColumns(String),
 }
 
 impl FileWarning {
@@ -68,6 +70,7 @@ impl FileWarning {
                 };
                 format!("{problem} in {name}: {paths}; write \"\" for a key with an empty value")
             }
+            Self::IgnoredColumns(names) => format!("ignoring the other columns of {name}: {names}"),
             Self::ValuesAsComments(lines) => {
                 let place = match lines.count() {
                     1 => "value on line",

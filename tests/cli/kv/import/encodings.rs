@@ -75,7 +75,7 @@ fn refused_file_has_a_hint_with_the_missing_flag() {
             "line 2: its value is not UTF-8 text: name its encoding, for example --encoding windows-1252",
         ),
         (b"key,value\nrefused/a,Z\xfcrich\n", "--format csv", "--encoding windows-1252"),
-        (b"key,value,comment\nrefused/a,1,x\n", "--format csv", "--columns key=key,value=value"),
+        (b"key,value,ttl\nrefused/a,1,60\n", "--format csv", "--columns key=key,value=value"),
         (
             b"key,value\nrefused/a,\"hello\nb,\"x\"\n",
             "--format csv",

@@ -115,3 +115,34 @@ fn unnamed_first_column_needs_the_columns_flag() {
     assert!(!import(table, "- --columns key=key,value=value").contains("warning"));
     assert_eq!(stdout_of(server, "get frame/a --raw"), "1");
 }
+
+#[test]
+fn further_columns_are_ignored_with_one_warning() {
+    let table = "Owner,key,value,Remarks\nann,sheet/a,1,moved\n,sheet/b,\"2,5\",\n";
+    for arguments in ["keys.json --format csv", "-"] {
+        let stderr = import(table, arguments);
+        assert_eq!(stderr.matches("warning").count(), 1, "{stderr}");
+        assert!(stderr.contains(": Owner, Remarks\n"), "{stderr}");
+    }
+    assert_eq!(stdout_of(SERVERS.newest(), "get sheet/ --prefix --print-value-only"), "1\n2,5\n");
+    assert!(!import(table, "- --columns key=key,value=value").contains("warning"));
+}
+
+#[test]
+fn further_columns_are_refused_if_they_could_change_a_row() {
+    let server = SERVERS.newest();
+    for (table, reason) in [
+        ("key,value,Remarks\nunsure/a,1,5\nunsure/b,2\n", "line 3: this row does not have 3 cells"),
+        ("key,value,Remarks\nunsure/a,1,5,\n", "line 2: this row does not have 3 cells"),
+        ("key,value,Remarks,TTL (s)\nunsure/a,1,,60\n", "--columns key=key,value=value"),
+        ("key,value,lease_id\nunsure/a,1,77\n", "--columns key=key,value=value"),
+        ("key,value,Encoding\nunsure/a,MQ==,base64\n", "--columns key=key,value=value"),
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join("keys.csv"), table).unwrap();
+        let program = tool(server, words("import keys.csv")).in_folder(folder.path());
+        let refused = stderr_of(program, 1);
+        assert!(refused.contains(reason), "{refused}");
+        assert_eq!(stdout_of(server, "count unsure/ --prefix"), "0\n", "{table}");
+    }
+}

@@ -148,6 +148,26 @@ fn tab_completes_names_in_zsh() {
 }
 
 #[test]
+#[ignore = "needs: zsh"]
+fn zsh_lists_keys_without_a_separator() {
+    let server = SERVERS.newest();
+    put(server, "listed/k-one", "1");
+    put(server, "listed/k-two", "2");
+    let load = "autoload -Uz compinit; compinit -u -D; source <(etcdtool completion zsh)";
+    let mut shell = Shell::start(server, &folder("completion-list"), "zsh -f -i", load);
+    shell.0.type_text("etcdtool get listed/k-\t");
+    shell.0.wait_for("k-one");
+    let between = shell.0.wait_for("k-two");
+    assert!(!between.contains("--"), "{between}");
+
+    shell.0.press_control('u');
+    shell.expect("etcdtool member re\t", "-- Remove");
+    shell.0.press_control('u');
+    shell.0.type_line("exit");
+    shell.0.end();
+}
+
+#[test]
 #[ignore = "needs: fish"]
 fn tab_completes_names_in_fish() {
     tab_completes_names("fish --no-config -i", "etcdtool completion fish | source");

@@ -8,7 +8,7 @@ use etcd_client::proto::PbMember;
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::kv::{GetRequest, KeyRange};
-use etcdtool_client::lease::list_leases;
+use etcdtool_client::lease::{hex_id, list_leases};
 use etcdtool_client::{Connection, Result, auth};
 use etcdtool_keys::keyspace::Levels;
 
@@ -42,11 +42,7 @@ pub(super) async fn names(
         }
         Candidates::Leases => {
             let leases = list_leases(&connection).await?.leases;
-            leases
-                .iter()
-                .map(|lease| format!("{:x}", lease.id))
-                .map(CompletionCandidate::new)
-                .collect()
+            leases.iter().map(|it| lease(it.id, typed)).collect()
         }
         Candidates::Members => {
             // Use a serializable read, so that completion also works without a leader.
@@ -65,6 +61,12 @@ pub(super) async fn names(
             roles.roles().iter().map(CompletionCandidate::new).collect()
         }
     })
+}
+
+/// The ID as `lease list` shows it, or without its leading zeros if the user has left them out.
+fn lease(id: i64, typed: &str) -> CompletionCandidate {
+    let shown = hex_id(id);
+    CompletionCandidate::new(if shown.starts_with(typed) { shown } else { format!("{id:x}") })
 }
 
 fn member(member: &PbMember, by_name: bool) -> CompletionCandidate {

@@ -218,6 +218,8 @@ fn objects_of_the_cluster_are_candidates() {
         assert_eq!(complete("etcdtool lock loc"), ["locks/deploy"]);
         assert_eq!(complete("etcdtool elect locks/"), ["locks/deploy"]);
         assert_eq!(complete("etcdtool lease revoke 5e"), ["5eed"]);
+        assert_eq!(complete("etcdtool lease revoke 00"), ["0000000000005eed"]);
+        assert_eq!(complete("etcdtool put k v --lease=00"), ["--lease=0000000000005eed"]);
         assert_eq!(complete("etcdtool put k v --lease=5e"), ["--lease=5eed"]);
         assert_eq!(complete("etcdtool user get a"), ["alice"]);
         assert_eq!(complete("etcdtool user grant-role alice r"), ["readers"]);

@@ -6,10 +6,8 @@ use clap::Args;
 use etcd_client::proto::PbMemberListResponse;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::cluster::Listing;
-use etcdtool_client::kv;
 use etcdtool_client::{Connection, Result};
 use etcdtool_client::{Error, cluster};
-use etcdtool_cluster::Survey;
 
 use super::output::MemberListOutput;
 use super::states;
@@ -92,27 +90,9 @@ async fn show(
 
     let mut note = None;
     if shows_states(printer) {
-        output.terminal_table = Some(if kv::is_of_kine(&listed) {
-            states::unchecked(&listed.members)
-        } else if cluster::is_of_proxy(&listed) {
-            note = Some("the endpoint is etcd's gRPC proxy, which hides the members".into());
-            states::unchecked(&listed.members)
-        } else {
-            // Scale the survey's timeout by how long the list took, which shows how slow the
-            // network is.
-            let timeout = cx.command_timeout();
-            let survey_timeout = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
-            let survey_timeout = connection.side_timeout(survey_timeout).min(timeout);
-            let lister = connection.endpoint();
-            let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), survey_timeout);
-            // Silence messages during the survey, because the table already shows which members are
-            // slow.
-            cx.reporter().set_silent(cx.settings().output.verbose == 0);
-            let survey = Box::pin(survey).await;
-            cx.reporter().set_silent(false);
-            note = states::note(&survey);
-            states::surveyed(&survey)
-        });
+        let states = states::check(listed, connection, start, cx).await;
+        output.terminal_table = Some(states.table);
+        note = states.note;
     }
 
     printer.print(&output)?;

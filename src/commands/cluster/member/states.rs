@@ -2,19 +2,57 @@
 //! from here.
 
 use std::collections::HashSet;
+use std::time::Instant;
 
-use etcd_client::proto::PbMember;
+use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_client::{Connection, cluster, kv};
 use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
 
 use crate::output::{Cell, Id, Table, Tone, name_order, table};
+use crate::settings::context::Context;
+
+pub(super) struct States {
+    pub(super) table: Table,
+    /// A remark to print after the table.
+    pub(super) note: Option<Message>,
+}
+
+/// Briefly asks each member for its state. The list was requested on `connection` at `start`.
+pub(super) async fn check(
+    listed: PbMemberListResponse,
+    connection: &Connection,
+    start: Instant,
+    cx: &Context,
+) -> States {
+    if kv::is_of_kine(&listed) {
+        return States { table: unchecked(&listed.members), note: None };
+    }
+    if cluster::is_of_proxy(&listed) {
+        let note = "the endpoint is etcd's gRPC proxy, which hides the members";
+        return States { table: unchecked(&listed.members), note: Some(note.into()) };
+    }
+
+    // Scale the survey's timeout by how long the list took, which shows how slow the network is.
+    let timeout = cx.command_timeout();
+    let survey_timeout = (start.elapsed() * 2).clamp(timeout / 10, timeout / 5);
+    let survey_timeout = connection.side_timeout(survey_timeout).min(timeout);
+    let lister = connection.endpoint();
+    let survey = Survey::brief(listed, lister.as_deref(), cx.connector(), survey_timeout);
+
+    // Silence messages during the survey, because the table already shows which members are slow.
+    cx.reporter().set_silent(cx.settings().output.verbose == 0);
+    let survey = Box::pin(survey).await;
+    cx.reporter().set_silent(false);
+    States { table: surveyed(&survey), note: note(&survey) }
+}
 
 /// The table for kine or a gRPC proxy, where the members' states cannot be checked.
-pub(super) fn unchecked(members: &[PbMember]) -> Table {
+fn unchecked(members: &[PbMember]) -> Table {
     members_table(members.iter().map(|it| (it, "not checked".into())))
 }
 
-pub(super) fn surveyed(survey: &Survey) -> Table {
+fn surveyed(survey: &Survey) -> Table {
     let leader = survey.leader().map(|it| it.member.id);
     let rows = survey
         .members
@@ -24,7 +62,7 @@ pub(super) fn surveyed(survey: &Survey) -> Table {
 }
 
 /// A note on the members that could not be reached, which does not mean that they are down.
-pub(super) fn note(survey: &Survey) -> Option<Message> {
+fn note(survey: &Survey) -> Option<Message> {
     let mut silent: Vec<_> = survey
         .members
         .iter()

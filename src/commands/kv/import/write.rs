@@ -3,11 +3,13 @@
 use std::path::Path;
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, counted};
+use etcdtool_client::base::{Outcome, Progress, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
+use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::prune::plan::check_limit;
-use etcdtool_keys::import::{ImportOptions, Importer, UndoLog, WriteIf};
+use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, UndoLog, WriteIf};
+use etcdtool_keys::records::RecordFormat;
 use tokio::sync::watch;
 
 use super::cluster::{check_cluster, cluster_id};
@@ -66,107 +68,167 @@ async fn write(
     }
 
     let undo = start_undo_log(args.undo.as_deref(), cx).await?;
+    let mut written = Written {
+        total,
+        is_confirmed: plan.confirmed_at.is_some(),
+        pruned_prefix: if args.undo.is_none() { plan.prune.clone() } else { None },
+        is_whole: !lacks_parts,
+        ..Written::default()
+    };
+    let is_guarded_by_prompt = written.is_confirmed && plan.write_if != WriteIf::Unchanged;
     let progress = progress("importing", total, cx);
-    let connection = cx.endless_connection();
-    let pruned_prefix = if args.undo.is_none() { plan.prune.clone() } else { None };
-    let is_confirmed = plan.confirmed_at.is_some();
-    let is_guarded_by_prompt = is_confirmed && plan.write_if != WriteIf::Unchanged;
-    let mut importer = Importer::new(connection, cx.command_timeout(), plan, undo);
+    let importer = Importer::new(cx.endless_connection(), cx.command_timeout(), plan, undo);
+    let mut writer = Writer { args, cx, importer, stop, progress };
 
-    let mut first = Some(first);
-    let mut formats = Vec::new();
-    let mut is_whole = true;
-    let mut has_kept_later_write = false;
-    // The outer error aborts the import. The inner one means that a file is broken; the keys before
-    // that point are written.
-    let written: Result<Result<()>> = async {
+    let mut result = writer.write_files(sources, first, &mut written).await;
+    if result.is_ok() && written.file_error.is_none() {
+        written.has_kept_later_write =
+            is_guarded_by_prompt && writer.importer.stats().conflicts > 0;
+        result = writer.prune(stale).await;
+    }
+
+    drop(writer.progress);
+    written.is_stopped = *writer.stop.borrow();
+    written.report(result, writer.importer.stats(), args, cx, printer)
+}
+
+struct Writer<'a> {
+    args: &'a ImportArgs,
+    cx: &'a Context,
+    importer: Importer,
+    stop: Stop,
+    progress: Progress,
+}
+
+impl Writer<'_> {
+    /// Writes the files up to the first broken one, whose error goes into `written`. `first` is the
+    /// opened feed of the first file.
+    async fn write_files(
+        &mut self,
+        sources: &[ImportSource],
+        first: Feed,
+        written: &mut Written,
+    ) -> Result<()> {
+        let mut first = Some(first);
         for source in sources {
             let feed = match first.take() {
                 Some(feed) => Some(feed),
-                None => source.open(Check::Done, cx, &mut stop).await?,
+                None => source.open(Check::Done, self.cx, &mut self.stop).await?,
             };
             let Some(mut feed) = feed else {
                 break;
             };
 
-            importer.begin_file(source.label());
-            formats.push(feed.format());
-            importer.run(&mut feed, &mut stop, &progress).await?;
-            source.report_warnings_of_stream(&feed, cx);
-            let broken = importer.file_error();
-            let ended = check_end(args, &source.name(), broken).and(source.check_unchanged());
-            is_whole &= broken.is_none() && ended.is_ok();
-            if ended.is_err() {
-                return Ok(ended);
+            self.importer.begin_file(source.label());
+            written.formats.push(feed.format());
+            self.importer.run(&mut feed, &mut self.stop, &self.progress).await?;
+            source.report_warnings_of_stream(&feed, self.cx);
+            let broken = self.importer.file_error();
+            let ended = check_end(self.args, &source.name(), broken).and(source.check_unchanged());
+            written.is_whole &= broken.is_none() && ended.is_ok();
+            if let Err(error) = ended {
+                written.file_error = Some(error);
+                break;
             }
         }
+        Ok(())
+    }
 
-        has_kept_later_write = is_guarded_by_prompt && importer.stats().conflicts > 0;
-        if stale.is_empty() || *stop.borrow() {
-            return Ok(Ok(()));
+    async fn prune(&mut self, stale: Vec<KeyDifference>) -> Result<()> {
+        if stale.is_empty() || *self.stop.borrow() {
+            return Ok(());
         }
         // Prune only if all keys were written, because an unwritten key may be the replacement for
         // a stale one.
-        if check_tally(importer.stats()).is_ok() {
-            Box::pin(importer.prune(stale, &mut stop, &progress)).await?;
+        if check_tally(self.importer.stats()).is_ok() {
+            Box::pin(self.importer.prune(stale, &mut self.stop, &self.progress)).await?;
         } else {
-            cx.reporter().warn_always("nothing was deleted, because not all keys were written");
+            self.cx
+                .reporter()
+                .warn_always("nothing was deleted, because not all keys were written");
         }
-        Ok(Ok(()))
+        Ok(())
     }
-    .await;
-    drop(progress);
+}
 
-    let is_stopped = *stop.borrow();
-    let tally = importer.stats().clone();
-    report_problems(&tally, cx);
-    // If the user was asked, the warnings were already shown before the prompt.
-    if !is_confirmed {
-        warn_removed_leases(&tally.removed_leases, cx);
-    }
-    if tally.has_unchecked_leases && tally.written > 0 {
-        cx.reporter().warn("leases could not be checked, because a read was refused: overwritten keys may have lost their lease");
-    }
-    if let Some(prefix) = pruned_prefix {
-        prune::report_undo(&prefix, &tally, cx);
-    }
+/// What the report needs besides the importer's counts.
+#[derive(Default)]
+struct Written {
+    /// The number of keys to write or delete, if it was known in advance.
+    total: Option<u64>,
+    formats: Vec<RecordFormat>,
+    /// The prefix of `--prune`, unless `--undo` has saved the deleted keys.
+    pruned_prefix: Option<Vec<u8>>,
+    /// Why a file is broken. The keys before that point are written.
+    file_error: Option<Error>,
+    /// Whether each file was read to its end, and no part of an export is missing.
+    is_whole: bool,
+    /// Whether the user was asked. Some warnings were then shown before the prompt.
+    is_confirmed: bool,
+    /// Whether a key was left alone because another client has written it since the prompt.
+    has_kept_later_write: bool,
+    is_stopped: bool,
+}
 
-    let ended = match written {
-        Ok(ended) => ended,
-        // After a signal the writer stops waiting for the cluster, so report the interruption
-        // instead of this error.
-        Err(error) if is_stopped && error.kind() == Kind::Unreachable => Ok(()),
-        Err(error) => return Err(error.after_writing(tally.written)),
-    };
-
-    if !is_stopped && !is_confirmed {
-        warn_left_out(args, &tally, &formats, cx);
-    }
-    if args.reading.format.is_none() {
-        report_formats(&formats, cx);
-    }
-    printer.print(&ImportOutput {
-        restored: None,
-        is_complete: !is_stopped && is_whole && !lacks_parts,
-        tally: tally.clone(),
-        formats,
-        warnings: cx.reporter().warnings(),
-    })?;
-
-    if is_stopped {
-        let (keys, done) = match tally.unchanged + tally.skipped {
-            0 => (tally.written, "written"),
-            others => (tally.written + others, "written or skipped"),
-        };
-        report_interruption(keys, total, done, cx);
-        return Ok(());
-    }
-    ended?;
-    match check_tally(&tally) {
-        Err(error) if has_kept_later_write && error.kind() == Kind::ConditionNotMet => {
-            Err(error.hint(OVERWRITE_HINT))
+impl Written {
+    /// Prints the warnings and the output. `result` has the error that has aborted the import.
+    fn report(
+        self,
+        result: Result<()>,
+        tally: &ImportStats,
+        args: &ImportArgs,
+        cx: &Context,
+        printer: &mut Printer,
+    ) -> Result<()> {
+        report_problems(tally, cx);
+        if !self.is_confirmed {
+            warn_removed_leases(&tally.removed_leases, cx);
         }
-        checked => checked,
+        if tally.has_unchecked_leases && tally.written > 0 {
+            cx.reporter().warn("leases could not be checked, because a read was refused: overwritten keys may have lost their lease");
+        }
+        if let Some(prefix) = &self.pruned_prefix {
+            prune::report_undo(prefix, tally, cx);
+        }
+
+        match result {
+            // After a signal the writer stops waiting for the cluster, so report the interruption
+            // instead of this error.
+            Err(error) if self.is_stopped && error.kind() == Kind::Unreachable => {}
+            result => result.map_err(|error| error.after_writing(tally.written))?,
+        }
+
+        if !self.is_stopped && !self.is_confirmed {
+            warn_left_out(args, tally, &self.formats, cx);
+        }
+        if args.reading.format.is_none() {
+            report_formats(&self.formats, cx);
+        }
+        printer.print(&ImportOutput {
+            restored: None,
+            is_complete: !self.is_stopped && self.is_whole,
+            tally: tally.clone(),
+            formats: self.formats,
+            warnings: cx.reporter().warnings(),
+        })?;
+
+        if self.is_stopped {
+            let (keys, done) = match tally.unchanged + tally.skipped {
+                0 => (tally.written, "written"),
+                others => (tally.written + others, "written or skipped"),
+            };
+            report_interruption(keys, self.total, done, cx);
+            return Ok(());
+        }
+        if let Some(error) = self.file_error {
+            return Err(error);
+        }
+        match check_tally(tally) {
+            Err(error) if self.has_kept_later_write && error.kind() == Kind::ConditionNotMet => {
+                Err(error.hint(OVERWRITE_HINT))
+            }
+            checked => checked,
+        }
     }
 }
 

@@ -207,3 +207,14 @@ fn glob_that_stops_at_a_slash_gets_a_note_on_a_terminal() {
         assert!(!program("*db*").run().expect(0).stderr_text().contains("**"), "{command}");
     }
 }
+
+#[test]
+fn del_that_matches_nothing_gets_the_note_on_slashes() {
+    let server = SERVERS.newest();
+    put(server, "slash/db/name", "x");
+    for flag in ["--dry-run", "--yes"] {
+        let line = format!("del slash/ --prefix --match *name* {flag}");
+        let (shown, code) = Terminal::start(tool(server, words(&line))).end();
+        assert_eq!((shown.contains("but ** does"), code), (true, 0), "{shown}");
+    }
+}

@@ -13,6 +13,7 @@ use tokio::sync::watch;
 
 use super::DelArgs;
 use super::output::DelOutput;
+use crate::commands::kv::shared::missing;
 use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
 use crate::commands::kv::shared::undo::{self, Scope};
 use crate::output::Printer;
@@ -38,7 +39,9 @@ pub(super) async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> 
             });
         }
     }
-    if cx.must_ask(args.guard) && !selected.is_empty() {
+    if selected.is_empty() {
+        missing::mention_double_star(&args.filter, cx);
+    } else if cx.must_ask(args.guard) {
         let keys = selected.iter().map(|unchanged| unchanged.key.as_slice());
         cx.reporter().some_keys(keys, selected.len());
         cx.agree(&format!("Delete {}?", counted(selected.len(), "key", "keys")))?;

@@ -385,6 +385,9 @@ async fn dry_run(
     let style = GetStyle { keys_only: true, ..GetStyle::default() };
     show_list(style, &mut scan, printer.list()?).await?;
     cx.reporter().status(&format!("{} would be deleted", counted(scan.keys(), "key", "keys")));
+    if scan.keys() == 0 {
+        missing::mention_double_star(&args.filter, cx);
+    }
     if !args.is_batched() && scan.keys() > LARGE_DELETION {
         cx.reporter().warn(BLOCKS_WRITES);
     }

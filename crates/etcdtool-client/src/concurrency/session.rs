@@ -18,9 +18,9 @@ const TIMEOUT: Duration = Duration::from_secs(1);
 /// How long to wait for an unanswered grant to reach the server before revoking the lease.
 const GRANT_DELAY: Duration = Duration::from_millis(250);
 
-/// The minimum timeout when the drop-in repeats a grant. It repeats until it gets a response, so a
-/// `--command-timeout` that is shorter than a write would keep it going forever.
-const REPEATED_GRANT_TIMEOUT: Duration = Duration::from_secs(10);
+/// The minimum timeout of the drop-in's grant. The drop-in repeats a grant until it gets a
+/// response, so with a `--command-timeout` that is shorter than a write it would never end.
+const DROP_IN_GRANT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A contender's lease. Any operation that uses it can be cancelled safely, because
 /// [`Session::close`] removes its result.
@@ -51,8 +51,8 @@ impl Session {
         self.state = State::Requested;
         let requested_at = Instant::now();
         let mut timeout = self.connection.command_timeout();
-        if !is_new && !self.connection.is_native() {
-            timeout = timeout.max(REPEATED_GRANT_TIMEOUT);
+        if !self.connection.is_native() {
+            timeout = timeout.max(DROP_IN_GRANT_TIMEOUT);
         }
         let connection = self.connection.with_stall_timeout(timeout);
         let keeper = match lease::grant_lease_repeatedly(&connection, ttl, self.id).await {

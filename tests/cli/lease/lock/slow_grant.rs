@@ -84,6 +84,6 @@ fn drop_in_gets_a_grant_that_takes_longer_than_its_timeout() {
     let line = format!("lock job --command-timeout 1s --endpoints {url} true");
     let _holder = Running::start(tool_as("etcdctl", words(&line)));
     let grants = || started_calls(url, "LeaseGrant");
-    wait_for("the lock's key, or a third grant", || started_calls(url, "Txn") > 0 || grants() > 2);
-    assert_eq!(grants(), 2);
+    wait_for("the lock's key, or a second grant", || started_calls(url, "Txn") > 0 || grants() > 1);
+    assert_eq!(grants(), 1);
 }

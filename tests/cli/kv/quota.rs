@@ -33,7 +33,7 @@ fn db_size(cluster: &Cluster) -> u64 {
 
 fn assert_full(cluster: &Cluster, stderr: &str) {
     let version = &cluster.version;
-    assert!(stderr.contains("the quota is used up"), "{version}: {stderr}");
+    assert!(stderr.contains("space reclaim` frees space"), "{version}: {stderr}");
     let size = db_size(cluster);
     // etcd compares the quota with the size at its last commit, which can be some 100 ms old.
     assert!(size < 10 * QUOTA, "{version}: {size} bytes");

@@ -75,7 +75,7 @@ const REFUSALS: &[Refusal] = {
         ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what the roles of a user allow", Suggestion::on_cluster("user get --detail")))))),
         // etcd's server/auth/store.go, `ErrNoPasswordUser`.
         ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
-        ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("check both; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
+        ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("check the user name and the password; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
         ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
         ("invalid auth token", Some(InvalidToken), Some((Refused, Authentication, Text("the token has expired or belongs to another cluster: get a new one, or use --user")))),
         ("user name not found", Some(UserNotFound), Some((NotFound, ServerRefusal, Absent))),

@@ -70,7 +70,9 @@ impl FileWarning {
                 };
                 format!("{problem} in {name}: {paths}; write \"\" for a key with an empty value")
             }
-            Self::IgnoredColumns(names) => format!("ignoring the other columns of {name}: {names}"),
+            Self::IgnoredColumns(names) => format!(
+                "ignoring the other columns of {name}: {names}; a value with a comma needs quotes, or its rest is ignored, too"
+            ),
             Self::ValuesAsComments(lines) => {
                 let place = match lines.count() {
                     1 => "value on line",

@@ -13,7 +13,7 @@ use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{
     Feed, ImportOptions, Input, Inspected, LeaseMode, OverriddenRecords, inspect,
 };
-use etcdtool_keys::records::{ReadOptions, RecordFormat, STDIN};
+use etcdtool_keys::records::{FileWarning, ReadOptions, RecordFormat, STDIN};
 use etcdtool_keys::{KeySource, Purpose};
 
 use super::ImportArgs;
@@ -176,8 +176,9 @@ impl ImportSource {
 
     fn report_warnings(&self, feed: &Feed, prunes: bool, cx: &Context) {
         for warning in feed.warnings() {
+            let can_lose_data = prunes || matches!(warning, FileWarning::IgnoredColumns(_));
             let warning = warning.text(&self.name(), prunes);
-            if prunes {
+            if can_lose_data {
                 cx.reporter().warn_always(&warning);
             } else {
                 cx.reporter().warn(&warning);

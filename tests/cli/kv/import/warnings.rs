@@ -119,10 +119,10 @@ fn unnamed_first_column_needs_the_columns_flag() {
 #[test]
 fn further_columns_are_ignored_with_one_warning() {
     let table = "Owner,key,value,Remarks\nann,sheet/a,1,moved\n,sheet/b,\"2,5\",\n";
-    for arguments in ["keys.json --format csv", "-"] {
+    for arguments in ["keys.json --format csv", "-", "- --quiet"] {
         let stderr = import(table, arguments);
         assert_eq!(stderr.matches("warning").count(), 1, "{stderr}");
-        assert!(stderr.contains(": Owner, Remarks\n"), "{stderr}");
+        assert!(stderr.contains(": Owner, Remarks; a value with a comma needs quotes"), "{stderr}");
     }
     assert_eq!(stdout_of(SERVERS.newest(), "get sheet/ --prefix --print-value-only"), "1\n2,5\n");
     assert!(!import(table, "- --columns key=key,value=value").contains("warning"));

@@ -89,8 +89,12 @@ pub async fn find_root_denial(connection: &Connection) -> Option<Error> {
     // etcd 3.4 and 3.5 deny a certificate whose name is no user with this text (etcd's
     // server/auth/store.go, `ErrUserNotFound`). It has no row in the client's `refusals.rs`,
     // because that would change the exit codes of other commands.
-    let is_unknown_user = error.reason().contains("auth: user not found");
-    if error.kind() == Kind::Refused || is_unknown_user {
+    if error.reason().contains("auth: user not found") {
+        let hint =
+            "the client certificate's common name is no user: use another certificate, or --user";
+        return Some(error.hint(hint));
+    }
+    if error.kind() == Kind::Refused {
         return Some(error);
     }
     if !error.is(ServerError::FutureRevision) && !error.is(ServerError::Kine) {

@@ -41,7 +41,7 @@ fn unknown_user_is_denied_before_any_change() {
             assert!(!preview.stderr_text().contains("has the permission for"), "{preview}");
             assert_ends(preview, preview_code, &["the command would fail"]);
             let denied = as_node(&format!("{line} --yes"));
-            assert_ends(denied, 7, &["the role root", "nothing was changed"]);
+            assert_ends(denied, 7, &["the role root", "nothing was changed", "common name"]);
         };
         // This preview also reads the keys, which is denied too.
         assert_is_denied("space reclaim", 7);

@@ -32,7 +32,7 @@ Examples:
   etcdtool del greeting
   etcdtool del jobs/ --prefix --dry-run    # show the keys, delete nothing
   etcdtool del jobs/ --prefix --yes        # without confirmation
-  etcdtool del jobs/ --prefix --batched    # many keys, while other clients write
+  etcdtool del jobs/ --prefix --batched    # many keys, beside other clients
   etcdtool del jobs/ --prefix --match 'jobs/*/tmp' --grep '^done'
   etcdtool del a f --range                 # a up to, not including, f
   etcdtool del leader --if-value $HOSTNAME # exit code 5 if another host leads

@@ -88,7 +88,8 @@ fn first_command_for_each_symptom_answers_and_changes_nothing() {
 fn first_command_for_a_refused_certificate_prints_an_error_of_the_page() {
     let cluster = Cluster::start(&newest(), 1, &["--tls"]);
     let section = section("troubleshooting", "A certificate is refused");
-    let line = section.split('`').nth(1).unwrap().strip_prefix("etcdtool ");
+    let script = &super::scripts(&section)[0];
+    let line = script.split("   #").next().unwrap().strip_prefix("etcdtool ");
     let ping = offline(words(line.unwrap())).env("ETCDTOOL_ENDPOINTS", cluster.endpoint_list());
     let ping = ping.run();
     let quote = "signed by an unknown authority";

@@ -109,7 +109,7 @@ fn observe(job: &Job, client: Client, keys: usize) -> Noticed {
         }
         let job_time = start.elapsed();
 
-        // The read waits until the cluster has finished the job, and a lease then needs time to end.
+        // The read waits until the cluster has finished the job. A lease then needs time to end.
         run(&cluster, "get app --wait-for-server 1m").expect(0);
         sleep(LEASE_TTL * 2);
         is_over.store(true, Ordering::Relaxed);

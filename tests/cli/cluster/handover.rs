@@ -7,8 +7,8 @@ use tokio::net::TcpStream;
 
 use crate::recovery::assert_ends;
 use crate::support::{
-    Cluster, Finished, Members, Running, SlowDisk, Version, drop_in, free_url, grpc_proxy,
-    in_parallel, newest, run, signal, started_calls, tool_as, versions, wait_for, words,
+    Cluster, Finished, Members, SlowDisk, Version, drop_in, free_url, grpc_proxy, in_parallel,
+    newest, run, signal, started_calls, tool_as, versions, wait_for, words,
 };
 
 const UNKNOWN: u32 = 2;
@@ -99,17 +99,15 @@ fn leader_hands_over_before_it_is_removed() {
 #[ignore = "slow, timed: the members must keep their leader"]
 fn slow_follower_does_not_prevent_the_removal() {
     let three = Three::start(&newest(), &["--unsafe-no-fsync=false"]);
-    let _slow = SlowDisk::of(three.0.pid(0), "200ms");
-    let statuses = || started_calls(&three.0.client_urls[0], "Status");
-    // The slow follower must not become the leader, so keep its log shorter than that of m2.
-    let flags = format!("--endpoints {}", three.address(1));
-    let writer = three.0.tool(words(&format!("bench put --clients 1 --duration 60s {flags}")));
-    let _writer = Running::start(writer);
-    wait_for("writes", || started_calls(&three.0.client_urls[1], "Put") > 10);
+    // In an idle cluster the choice is always the same, so the preview shows the other follower.
+    let preview = three.run("defrag --cluster --move-leader --dry-run").expect(0);
+    let slow = usize::from(preview.stderr_text().contains("→ m1 ("));
+    let _slow_disk = SlowDisk::of(three.0.pid(slow), "200ms");
+    let statuses = || started_calls(&three.0.client_urls[slow], "Status");
 
     let before = statuses();
     let removed = three.run("member remove m3").expect(0);
-    assert!(removed.stderr_text().contains("→ m2 ("), "{removed}");
+    assert!(removed.stderr_text().contains(&format!("→ m{} (", 2 - slow)), "{removed}");
     assert_eq!(statuses() - before, 1, "a second survey: {removed}");
 }
 

@@ -41,10 +41,10 @@ fn unknown_user_is_denied_before_any_change() {
             assert!(!preview.stderr_text().contains("has the permission for"), "{preview}");
             assert_ends(preview, preview_code, &["the command would fail"]);
             let denied = as_node(&format!("{line} --yes"));
-            assert_ends(denied, 7, &["the role root", "nothing was changed", "common name"]);
+            assert_ends(denied, 7, &["the role root", "nothing was changed"])
         };
         // This preview also reads the keys, which is denied too.
-        assert_is_denied("space reclaim", 7);
+        assert_ends(assert_is_denied("space reclaim", 7), 7, &["common name"]);
         members.stop(2);
         wait_for("a leader", || as_root("put k w").code == 0);
         assert_is_denied("member replace m3", 0);

@@ -66,6 +66,11 @@ fn put_writes_only_if_its_conditions_hold() {
         let written = revision(server, "if/a");
         let refused = run(server, "put if/a 2 --if-absent --prev-kv").expect(5);
         assert_eq!(refused.stdout_text(), "if/a\n1\n");
+        // The stored value can be a secret.
+        assert_eq!(run(server, "put if/a 2 --if-absent").expect(5).stdout_text(), "");
+        assert!(
+            run(server, "put if/a 2 --if-absent -o json").expect(5).json()["present"].is_null()
+        );
         assert!(
             refused.stderr_text().contains(&format!("last written by revision {written}")),
             "{refused}"

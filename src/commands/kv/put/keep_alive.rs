@@ -84,7 +84,7 @@ impl Registration<'_> {
         // Standard output belongs to the command, so print the result only if there is no command
         // or the write was refused.
         if args.command.is_empty() || !put.written {
-            show(args, &put, printer)?;
+            show(args, put, printer)?;
             printer.require_written()?;
         }
         let [program, arguments @ ..] = args.command.as_slice() else {

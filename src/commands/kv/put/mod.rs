@@ -38,9 +38,6 @@ Examples:
   etcdtool put flags -- --verbose        # a value that looks like a flag
   etcdtool put services/web-1 10.0.0.5:80 --ttl 10s --keep-alive -- ./web
 
-If a condition does not hold, the stored value is printed, even if it is a secret. Add >/dev/null
-to discard it.
-
 With --keep-alive, the words after -- are a COMMAND. The key exists until COMMAND ends, or without
 one until a signal. The exit code is that of COMMAND. SIGHUP is only passed on to COMMAND.
 If the key disappears, it is written again.
@@ -77,7 +74,7 @@ pub struct PutArgs {
     /// Show the change, without making it
     #[arg(long)]
     pub dry_run: bool,
-    /// Show the previous value
+    /// Show the previous value, or the stored one if a condition does not hold
     #[arg(long)]
     pub prev_kv: bool,
     /// Keep the current value
@@ -209,21 +206,26 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
         Some(ttl) => put_with_ttl(&connection, request, &args.conditions(), fence, ttl).await?,
         None => put_if(&connection, &request, &args.conditions(), fence).await?,
     };
-    show(args, &put, printer)
+    show(args, put, printer)
 }
 
 /// Prints the result. Fails if a condition was not met.
-fn show(args: &PutArgs, put: &PutOutput, printer: &mut Printer) -> Result<Outcome> {
+fn show(args: &PutArgs, mut put: PutOutput, printer: &mut Printer) -> Result<Outcome> {
     if put.written {
-        printer.print(put)?;
+        printer.print(&put)?;
         return Ok(Outcome::DONE);
+    }
+
+    let present = put.present.as_ref().map(|kv| Present::new(kv.0.clone(), &args.conditions()));
+    // The stored value can be a secret, and the output often goes to a job's log.
+    if !args.prev_kv {
+        put.present = None;
     }
     // Print the result only in our own formats, because etcdctl's cannot express a failed
     // condition.
     if matches!(printer.format(), Format::Ours(_)) {
-        printer.print(put)?;
+        printer.print(&put)?;
     }
-    let present = put.present.as_ref().map(|kv| Present::new(kv.0.clone(), &args.conditions()));
     Err(condition::not_met(&bytes_of(&args.key), present.as_ref(), "written"))
 }
 

@@ -25,7 +25,7 @@ pub struct PutOutput {
     lease: Option<String>,
     /// The previous key and value, with `--prev-kv`; null if the key did not exist.
     prev_kv: Option<OwnedKeyValue>,
-    /// The current key and value, if a condition was not met.
+    /// The current key and value, with `--prev-kv`, if a condition was not met.
     pub present: Option<OwnedKeyValue>,
 }
 

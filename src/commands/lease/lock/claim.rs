@@ -79,9 +79,9 @@ impl Claim<'_> {
                 Err(Error::new(Kind::OutcomeUnknown, message).hint(LOST_HINT))
             }
             (ended, Ok(_)) => ended,
-            (Ok(Outcome::DONE), Err(error)) => Err(self.not_released(&error)),
+            (Ok(Outcome::DONE), Err(error)) => Err(self.not_released(Kind::OutcomeUnknown, &error)),
             (ended, Err(error)) => {
-                let message = self.not_released(&error).to_string();
+                let message = self.not_released(error.kind(), &error).to_string();
                 self.cx.reporter().status(&message);
                 ended
             }
@@ -229,7 +229,8 @@ impl Claim<'_> {
             // Ignore a failed revocation on kine, because nothing was written and its leases are
             // only numbers.
             _ if error.is(ServerError::Kine) => error,
-            Err(unrevoked) => self.not_released(&unrevoked).because(&error),
+            // Exit code 8 would tell a script that the command has run.
+            Err(unrevoked) => self.not_released(Kind::Unreachable, &unrevoked).because(&error),
             Ok(_) if error.kind() == Kind::OutcomeUnknown => {
                 let message = format!("cannot acquire the {self}; its lease was revoked");
                 Error::new(Kind::Unreachable, message).because(&error)
@@ -238,11 +239,11 @@ impl Claim<'_> {
         }
     }
 
-    fn not_released(&self, unrevoked: &Error) -> Error {
+    fn not_released(&self, kind: Kind, unrevoked: &Error) -> Error {
         let reason = unrevoked.message();
         let ttl = self.ttl;
         let message = format!("{reason}: the {self} may stay held for {ttl} s");
-        let error = Error::new(Kind::OutcomeUnknown, message).because(unrevoked);
+        let error = Error::new(kind, message).because(unrevoked);
         match unrevoked.hint_message() {
             Some(advice) => error.hint(advice),
             None => error,

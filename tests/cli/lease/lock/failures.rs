@@ -71,7 +71,7 @@ fn lost_response_to_the_grant_revokes_the_lease() {
 /// The member answers neither the grant nor its revocation.
 #[test]
 #[ignore = "slow: many cases"]
-fn lock_exits_with_8_if_its_lease_may_remain() {
+fn lock_that_was_never_held_exits_with_3_even_if_its_lease_may_remain() {
     let cluster = Cluster::start(&newest(), 3, &[]);
     let signal_others = |kind| {
         for &pid in &cluster.pids[1..] {
@@ -83,11 +83,25 @@ fn lock_exits_with_8_if_its_lease_may_remain() {
         // A member that has noticed the loss of its leader would refuse the grant.
         run(&cluster, "put ghost/leader yes --command-timeout 20s").expect(0);
         signal_others(Signal::STOP);
-        let stderr = stderr_of(tool(&cluster, words(&line)), 8);
+        let stderr = stderr_of(tool(&cluster, words(&line)), 3);
         signal_others(Signal::CONT);
         assert!(stderr.contains("ghost/quorum may stay held"), "{stderr}");
         assert!(stderr.contains("lease revoke"), "{stderr}");
     }
+}
+
+#[test]
+#[ignore = "slow, plain: takes several seconds"]
+fn waiting_lock_exits_with_3_if_its_lease_expires_in_an_outage() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    run(&server, "lock outage --detach --ttl 10m").expect(0);
+    let line = "lock outage --ttl 3 --command-timeout 1s";
+    let mut waiting = Running::start(locked(&server, line, "echo never"));
+    waiting.wait_for_stderr("waiting for the lock");
+    signal(server.pids[0], Signal::STOP);
+    let (code, stdout, stderr) = waiting.end();
+    signal(server.pids[0], Signal::CONT);
+    assert_eq!((code, stdout.as_str()), (3, ""), "{stderr}");
 }
 
 #[test]

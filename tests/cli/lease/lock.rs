@@ -4,6 +4,7 @@ mod contended;
 mod detached;
 mod failures;
 mod interrupted;
+mod killed;
 mod lost;
 mod refused_watch;
 mod slow_grant;

@@ -88,10 +88,13 @@ impl Claim<'_> {
         }
     }
 
+    fn requested_ttl(&self) -> i64 {
+        if self.ttl > 0 { self.ttl } else { DEFAULT_TTL }
+    }
+
     pub(super) async fn acquire(&self, session: &mut Session) -> Result<QueueEntry> {
-        let ttl = if self.ttl > 0 { self.ttl } else { DEFAULT_TTL };
         session.connection().require_one_cluster().await?;
-        session.open(ttl).await?;
+        session.open(self.requested_ttl()).await?;
         let session = &*session;
 
         // NotFound can only refer to this claim's own lease or key, so report the lease as lost.
@@ -175,6 +178,10 @@ impl Claim<'_> {
             return signals.until_signal(lost).await;
         }
         let mut job = self.start_command(place)?;
+        // If this process is killed, at least two thirds of the TTL are left, so the command ends
+        // before another client gets the claim.
+        let ttl = Duration::from_secs(self.requested_ttl().unsigned_abs());
+        job.guard(TERMINATION_TIMEOUT.min(ttl / 3));
         tokio::select! {
             code = job.supervise(signals, OnHangup::Stop) => {
                 code.map(Outcome::exit_code).map_err(|error| process_failed(&error))

@@ -135,20 +135,57 @@ impl Guard {
     /// `sh`.
     #[cfg(unix)]
     pub(super) fn of_input(job: &super::Job, input: std::os::fd::OwnedFd) -> Option<Self> {
-        // The processes are found by their variable, and by the process groups that they lead,
-        // which also works without `/proc`. The second round freezes those that have started during
-        // the first one.
-        const SCRIPT: &str = r#"trap '' HUP INT QUIT TERM; read -r line
-for signal in STOP STOP KILL; do
-    for id in $(grep -lsF "$1=1" /proc/[0-9]*/environ | cut -d / -f 3) "$0"; do kill -s $signal -- "-$id"; kill -s $signal "$id"; done
-done"#;
-        let (id, variable) = job.identity()?;
-        let mut command = Command::new("sh");
-        command.args(["-c", SCRIPT, &id.to_string(), variable]);
-        super::child::detach(&mut command);
-        command.stdout(input).stderr(Stdio::null());
-        command.stdin(Stdio::piped()).spawn().ok().map(Self)
+        let mut command = job_guard(job, "")?;
+        command.stdout(input).spawn().ok().map(Self)
     }
+
+    /// Starts a guard that ends the job as [`Job::terminate`](super::Job::terminate) does, if this
+    /// process is killed. `None` on a system without `sh`.
+    #[cfg(unix)]
+    pub(super) fn of_job(job: &super::Job, timeout: Duration) -> Option<Self> {
+        // The steps are listed before the first signal, because later processes are the clean-up.
+        const TERMINATE: &str = r#"steps=$(members | grep -vx "$child")
+sleep "$2" & halfway=$!
+sleep "$3" & end=$!
+kill -s TERM "$child"
+while kill -0 "$halfway" && kill -0 "$child"; do sleep 0.05; done
+kill -s TERM $steps
+while kill -0 "$end" && { kill -0 "$child" || [ -n "$(members)" ]; }; do sleep 0.05; done
+kill -0 "$child" || child="#;
+        let mut command = job_guard(job, TERMINATE)?;
+        command.args([timeout / 2, timeout].map(|time| format!("{:.2}", time.as_secs_f64())));
+        // With a job's variable, an outer etcdtool sees that the guard is ours, and spares it.
+        command.env(family::new_variable(), "1");
+        command.stdout(Stdio::null()).spawn().ok().map(Self)
+    }
+
+    #[cfg(not(unix))]
+    pub(super) fn of_job(_: &super::Job, _: Duration) -> Option<Self> {
+        None
+    }
+}
+
+/// A shell that waits for the end of this process, runs `first`, and kills what is left of the job.
+#[cfg(unix)]
+fn job_guard(job: &super::Job, first: &str) -> Option<Command> {
+    // The processes are found by their variable, and by the process groups that they lead, which
+    // also works without `/proc`. The second round freezes those that have started during the first
+    // one.
+    let script = format!(
+        r#"trap '' HUP INT QUIT TERM; read -r line
+child=$0 variable=$1
+members() {{ grep -lsF "$variable=1" /proc/[0-9]*/environ | cut -d / -f 3; }}
+{first}
+for signal in STOP STOP KILL; do
+    for id in $(members) $child; do kill -s $signal -- "-$id"; kill -s $signal "$id"; done
+done"#
+    );
+    let (id, variable) = job.identity()?;
+    let mut command = Command::new("sh");
+    command.args(["-c", &script, &id.to_string(), variable]);
+    super::child::detach(&mut command);
+    command.stdin(Stdio::piped()).stderr(Stdio::null());
+    Some(command)
 }
 
 impl Drop for Guard {

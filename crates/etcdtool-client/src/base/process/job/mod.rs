@@ -18,6 +18,7 @@ use tokio::process::{Child, ChildStdin, Command};
 use tokio::time::{self, Instant};
 
 use self::interrupt::Interrupt;
+use super::bound::Guard;
 use super::child::{exit_code, signal_of};
 use super::family::{self, Family, Process};
 use super::sentinel::{GROUP_SIGNAL_DELAY, Sentinel, SpareSentinel};
@@ -39,6 +40,7 @@ pub struct Job {
     /// The last time at which the job has probably started processes: its own start, or a reload.
     busy_since: Instant,
     sentinel: Option<Sentinel>,
+    guard: Option<Guard>,
     passed_on: Option<JobSignals>,
     /// Whether a signal may have ended a descendant, so that the child's exit code does not show
     /// that its work is done.
@@ -81,6 +83,7 @@ impl Job {
             reporter: reporter.clone(),
             busy_since: Instant::now(),
             sentinel: None,
+            guard: None,
             passed_on: None,
             is_cut_short: false,
             may_have_missed_signal: false,
@@ -107,6 +110,12 @@ impl Job {
         let job = Self::spawn(command, reporter)?;
         let may_have_missed_signal = sentinel.as_mut().is_some_and(Sentinel::has_signal);
         Ok(Self { sentinel, may_have_missed_signal, ..job })
+    }
+
+    /// Makes the job end as by [`Job::terminate`] if this process is killed before it has dropped
+    /// the job. That needs `sh`.
+    pub fn guard(&mut self, timeout: Duration) {
+        self.guard = Guard::of_job(self, timeout);
     }
 
     pub fn take_stdin(&mut self) -> Option<ChildStdin> {

@@ -31,27 +31,32 @@ pub(super) fn connection(
     confirmed: Option<String>,
     environment: &Environment,
 ) -> Result<ConnectionSettings> {
-    let discovery = values.text(table::DISCOVERY_SRV).map(|domain| Discovery {
-        domain: domain.to_owned(),
-        service_name: values.text(table::DISCOVERY_SRV_NAME).map(str::to_owned),
-        insecure: values.is_on(table::INSECURE_DISCOVERY),
-        dns_server: values.text(table::DNS_SERVER).and_then(|text| values::name_server(text).ok()),
-        is_lenient: values.mode.is_drop_in(),
-    });
-
     let mut tls = tls(values)?;
-    if let Some(discovery) = &discovery
-        && !discovery.insecure
+    let domain = values.text(table::DISCOVERY_SRV);
+    let allows_plain = values.is_on(table::INSECURE_DISCOVERY);
+    if let Some(domain) = domain
+        && !allows_plain
     {
         // Check the certificate against the domain, because forged DNS responses could otherwise
         // point to other servers.
-        let domain = || discovery.domain.trim_end_matches('.').to_owned();
-        tls.server_name.get_or_insert_with(domain);
+        tls.server_name.get_or_insert_with(|| domain.trim_end_matches('.').to_owned());
     }
     let is_secure = !values.is_on(table::INSECURE_TRANSPORT)
         || tls.names_files()
         || tls.skip_verify
         || tls.server_name.is_some();
+
+    // A user who has set up TLS does not expect a DNS record to send the password in plain text.
+    let expects_tls = is_secure
+        && values.mode.is_native()
+        && values.rank(table::INSECURE_DISCOVERY) == Rank::Default;
+    let discovery = domain.map(|domain| Discovery {
+        domain: domain.to_owned(),
+        service_name: values.text(table::DISCOVERY_SRV_NAME).map(str::to_owned),
+        insecure: allows_plain && !expects_tls,
+        dns_server: values.text(table::DNS_SERVER).and_then(|text| values::name_server(text).ok()),
+        is_lenient: values.mode.is_drop_in(),
+    });
 
     let dial_timeout = values.duration(table::DIAL_TIMEOUT);
     let command_timeout = values.duration(table::COMMAND_TIMEOUT);

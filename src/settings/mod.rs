@@ -140,6 +140,12 @@ impl Settings {
             environment,
         )?;
 
+        if connection.discovery.as_ref().is_some_and(|it| !it.insecure)
+            && values.rank(table::INSECURE_DISCOVERY) == Rank::Default
+        {
+            values.set(table::INSECURE_DISCOVERY, "false".to_owned(), Origin::Default);
+        }
+
         let mut identity_files = options.settings.identity_files().to_vec();
         if identity_files.is_empty() {
             identity_files.extend(values.text(table::IDENTITY).map(PathBuf::from));

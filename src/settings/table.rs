@@ -105,7 +105,7 @@ mod rows {
     pub const DISCOVERY_SRV: &Setting = &setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records name the endpoints\nOn Windows, the DNS server must be given, too.");
     pub const DISCOVERY_SRV_NAME: &Setting = &setting("discovery-srv-name", Text("NAME"), "", ALL, "Suffix of the service name in the SRV records\nThe lookup is for _etcd-client-NAME._tcp.DOMAIN.");
     pub const DNS_SERVER: &Setting = &setting("dns-server", Address, "", OURS, "DNS server for the SRV records, instead of the system's");
-    pub const INSECURE_DISCOVERY: &Setting = &setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\n=false also checks that the certificates are for the domain.");
+    pub const INSECURE_DISCOVERY: &Setting = &setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\nWith any TLS setting, they are accepted only if this is given. =false also checks that the certificates are for the domain.");
     pub const ENDPOINT_MAP: &Setting = &setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here.");
     pub const KUBE_CONTEXT: &Setting = &setting("kube-context", Text("NAME"), "", FILE, "Context of kubectl for kube://");
     pub const KUBE_SERVER: &Setting = &setting("kube-server", Text("SERVER"), "", FILE, "API server of kube-context, recorded by `config set`");

@@ -144,7 +144,10 @@ fn insecure_discovery_false_checks_the_domain_in_certificates() {
         format!("get k -d other.test --insecure-discovery=false {ca} --tls-server-name localhost");
     discover(&names, &wanted).run().expect(0);
     discover(&names, &format!("get k -d other.test {ca}")).run().expect(0);
-    discover(&names, &format!("get k -d secure.test {ca}")).run().expect(0);
+    // A TLS setting rules out the plain records, unless the flag allows them.
+    assert_eq!(stderr_of(discover(&names, &format!("get k -d secure.test {ca}")), 0), ignored);
+    discover(&names, &format!("get k -d open.test {ca}")).run().expect(3);
+    discover(&names, &format!("get k -d open.test {ca} --insecure-discovery")).run().expect(0);
     let open = discover(&names, "get k -d open.test --insecure-discovery=false");
     let error = stderr_of(open, 3);
     assert!(error.contains("without TLS") && error.contains("--insecure-discovery"), "{error}");

@@ -118,21 +118,21 @@ fn flags_of_a_cluster_select_no_backups() {
 }
 
 #[test]
-fn config_set_names_the_flags_that_it_does_not_store() {
+fn config_set_refuses_the_flags_that_it_does_not_store() {
     let folder = folder("dropped-config");
-    let config = |line: &str| {
+    let config = |line: &str, code| {
         let program = offline_line(&format!("--config c.toml config {line}")).in_folder(&folder);
-        stderr_of(program.env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1"), 0)
+        stderr_of(program.env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1"), code)
     };
-    assert_eq!(config("set prod user=root -o json"), "");
-    assert_eq!(config("set prod user=root --context prod"), "");
-    assert!(config("set test user=root --context prod").contains("does not get --context"));
+    let error = config("set prod user=root --endpoints a:1 --password hunter", 2);
+    assert!(error.contains("does not get --endpoints and --password"), "{error}");
+    assert!(error.contains("config set prod endpoints=VALUE`"), "{error}");
+    assert!(!error.contains("hunter") && !folder.join("c.toml").exists(), "{error}");
 
-    let warning = config("set prod user=root --endpoints a:1 --password hunter -q");
-    assert!(warning.contains("does not get --endpoints and --password"), "{warning}");
-    assert!(warning.contains("config set prod endpoints=VALUE`"), "{warning}");
-    assert!(!warning.contains("hunter"), "{warning}");
-    assert!(config("import-env dev --user root").contains("config set dev user=VALUE`"));
+    assert_eq!(config("set prod user=root -o json", 0), "");
+    assert_eq!(config("set prod user=root --context prod", 0), "");
+    assert!(config("set test user=root --context prod", 2).contains("does not get --context"));
+    assert!(config("import-env dev --user root", 0).contains("config set dev user=VALUE`"));
 }
 
 #[test]

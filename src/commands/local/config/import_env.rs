@@ -5,7 +5,7 @@ use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
 
 use super::output::ConfigChangeOutput;
-use super::{file, warn_of_unstored_flags};
+use super::{file, unstored_flags};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, ConfigFile, edit};
 use crate::settings::context::Context;
@@ -30,7 +30,11 @@ pub struct ImportEnvArgs {
 pub fn run(args: &ImportEnvArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigChangeOutput>()?;
     config::check_name(&args.name).map_err(Error::usage)?;
-    warn_of_unstored_flags(&args.name, cx);
+    if let Some(unstored) = unstored_flags(&args.name, cx)
+        && let Some(hint) = unstored.hint_message()
+    {
+        cx.reporter().warn_always(&message!("{}: {}", unstored.message(), hint));
+    }
     let found = found(cx)?;
     if found.is_empty() {
         return Err(Error::usage("there is no environment variable to import")

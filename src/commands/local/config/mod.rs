@@ -70,8 +70,8 @@ fn read(cx: &Context) -> Result<ConfigFile> {
     Ok(ConfigFile::read(&path)?.unwrap_or_else(|| ConfigFile::empty(&path)))
 }
 
-/// Warns that the connection flags on the line do not become part of the context `name`.
-fn warn_of_unstored_flags(name: &str, cx: &Context) {
+/// The error for connection flags on the line, which would not become part of the context `name`.
+fn unstored_flags(name: &str, cx: &Context) -> Option<Error> {
     let mut given = cx.settings().given_for_connection();
     // An alias can add `--context` to each command.
     let chosen = cx.settings().explanation(table::CONTEXT).and_then(|it| it.value.as_deref());
@@ -79,21 +79,21 @@ fn warn_of_unstored_flags(name: &str, cx: &Context) {
         given.retain(|it| *it != table::CONTEXT);
     }
     if given.is_empty() {
-        return;
+        return None;
     }
 
     let flags: Vec<_> = given.iter().map(|it| format!("--{}", it.name)).collect();
-    let mut warning =
-        message!("flags are not stored, so the context does not get {}", joined_with_and(&flags));
-    let keys: Vec<_> = given.iter().filter(|it| it.sources.config_file).collect();
-    if !keys.is_empty() {
-        let mut set = Suggestion::on_config("config set").arg(name);
-        for key in keys {
-            set = set.arg(format!("{}=VALUE", key.name));
-        }
-        warning = message!("{}: write settings as KEY=VALUE, as in `{}`", warning, set);
+    let flags = joined_with_and(&flags);
+    let error = Error::usage(format!("flags are not stored, so the context does not get {flags}"));
+    given.retain(|it| it.sources.config_file);
+    if given.is_empty() {
+        return Some(error.hint(format!("remove {flags}")));
     }
-    cx.reporter().warn_always(&warning);
+    let mut set = Suggestion::on_config("config set").arg(name);
+    for key in given {
+        set = set.arg(format!("{}=VALUE", key.name));
+    }
+    Some(error.hint(message!("write settings as KEY=VALUE, as in `{}`", set)))
 }
 
 /// Warns if a variable keeps commands from using the `current` context.

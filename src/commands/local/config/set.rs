@@ -4,7 +4,7 @@ use etcdtool_client::base::golang::boolean;
 use etcdtool_client::{ApiServer, Error, Result, Via, api_server, current_context};
 
 use super::output::ConfigChangeOutput;
-use super::{file, mistakes, read, warn_of_unstored_flags};
+use super::{file, mistakes, read, unstored_flags};
 use crate::output::{FilePath, Printer};
 use crate::settings::config::{self, edit};
 use crate::settings::context::Context;
@@ -40,7 +40,9 @@ pub async fn run(args: &SetArgs, cx: &Context, printer: &mut Printer) -> Result<
     let settings = args.settings.iter().map(|setting| pair(setting)).collect::<Result<Vec<_>>>()?;
     let path = file(cx)?;
     let name = args.name.as_str();
-    warn_of_unstored_flags(name, cx);
+    if let Some(error) = unstored_flags(name, cx) {
+        return Err(error);
+    }
 
     let record = kube_record(name, &settings, cx).await?;
     let mut recorded = Vec::new();

@@ -21,6 +21,7 @@ mod parse;
 mod pasted_dash;
 mod placement;
 pub mod process;
+mod prompting;
 mod respell;
 mod row;
 pub mod run;

@@ -222,10 +222,21 @@ fn run_command(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let ready = get_ready(cli, called_as, context);
-    let outcome = ready.and_then(|()| block_on(cli.command.run(context, printer)));
+    let lacks_login = ready.as_ref().is_err_and(|it| it.kind() != Kind::Unreachable);
+    let outcome = ready.and_then(|()| {
+        block_on(async {
+            if cli.command.prompts_before_change() {
+                context.endless_connection().require_one_cluster_without_login().await?;
+            }
+            cli.command.run(context, printer).await
+        })
+    });
     printer.conclude(outcome).map_err(|error| {
         let has_user = context.settings().connection.identity.is_some();
-        let error = context.settings().blame_variables(error, context.environment());
+        let error = match &context.settings().ignored_variables {
+            Some(note) if lacks_login || error.is_about_tls_or_login() => error.add_hint(note),
+            _ => error,
+        };
         other_members::add_hint(for_failure(cli, error, has_user), &cli.command, context)
     })
 }

@@ -8,6 +8,7 @@ mod failed_member_lookups;
 mod late_write;
 mod root_role;
 mod shrinking;
+mod two_clusters;
 mod unknown_user;
 
 use tempfile::TempDir;

@@ -1,5 +1,5 @@
-//! Checks that all endpoints belong to one cluster before a lock is used. Otherwise each cluster
-//! would have its own holder.
+//! Checks that all endpoints belong to one cluster. Otherwise each cluster would have its own holder
+//! of a lock, and a change would go to whichever cluster responds first.
 
 use std::pin::pin;
 use std::sync::Arc;
@@ -38,22 +38,41 @@ impl Connection {
     ///
     /// Later calls reuse the connection to the endpoint that responded first.
     pub async fn require_one_cluster(&self) -> Result<()> {
-        if self.shared.endpoints.len() < 2 {
-            return Ok(());
-        }
-        let answers = Box::pin(self.probe_endpoints()).await;
-        check_ids(answers.iter().map(|it| (it.endpoint, it.cluster_id)))?;
-        let Some(first) = answers.into_iter().next() else {
-            return Ok(());
-        };
-
-        // Record the cluster as the expected one. If an earlier response has already set one, that
-        // stays.
-        let is_expected = self.shared.cluster.check(first.endpoint, first.cluster_id).is_ok();
-        match first.session {
-            Some(session) if is_expected && !self.is_open() => Box::pin(self.adopt(session)).await,
+        match self.expect_one_cluster().await? {
+            Some(session) if !self.is_open() => Box::pin(self.adopt(session)).await,
             _ => Ok(()),
         }
+    }
+
+    /// Like [`Connection::require_one_cluster`], for a connection that makes no further calls, so
+    /// it does not log in.
+    pub async fn require_one_cluster_without_login(self) -> Result<()> {
+        self.expect_one_cluster().await.map(drop)
+    }
+
+    /// Asks the endpoints for their cluster's ID, without a login. `None` if none of them tells it.
+    /// Fails if they belong to different clusters.
+    pub async fn ask_for_cluster_id(&self) -> Result<Option<u64>> {
+        Ok(self.first_of_one_cluster().await?.map(|first| first.cluster_id))
+    }
+
+    /// Records the cluster that later responses must come from, unless an earlier response has set
+    /// one. Returns the session of the first probe, if that is to the expected cluster.
+    async fn expect_one_cluster(&self) -> Result<Option<Session>> {
+        if self.shared.endpoints.len() < 2 {
+            return Ok(None);
+        }
+        let Some(first) = self.first_of_one_cluster().await? else {
+            return Ok(None);
+        };
+        let is_expected = self.shared.cluster.check(first.endpoint, first.cluster_id).is_ok();
+        Ok(if is_expected { first.session } else { None })
+    }
+
+    async fn first_of_one_cluster(&self) -> Result<Option<Answer<'_>>> {
+        let answers = Box::pin(self.probe_endpoints()).await;
+        check_ids(answers.iter().map(|it| (it.endpoint, it.cluster_id)))?;
+        Ok(answers.into_iter().next())
     }
 
     /// Logs in on a probe's session, and keeps it for the next calls. If that login is slow, all

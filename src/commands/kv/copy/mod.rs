@@ -17,7 +17,7 @@ use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
 
 use self::output::{CopyOutput, Relocation};
 use self::source::{Selection, check_names, select};
-use super::mirror::{connect, is_same_cluster};
+use super::mirror::{connect, is_same_cluster, require_one_destination};
 use super::shared::stoppable::{report_interruption, run_until_signal};
 use super::shared::{OVERWRITE_HINT, expiry, kubernetes};
 use crate::commands::shared::git_bash;
@@ -94,6 +94,7 @@ impl CopyArgs {
                 let settings =
                     settings.named_destination(to, flags, cx.environment(), cx.reporter())?;
                 let destination = connect(settings, cx).await?;
+                require_one_destination(&destination).await?;
                 let is_one = is_same_cluster(&source, &destination, &rewrite).await?;
                 (destination, is_one)
             }

@@ -84,6 +84,10 @@ impl DelArgs {
     }
 
     /// Whether the keys are read first, and then deleted in several transactions.
+    pub fn is_for_one_key(&self) -> bool {
+        self.request().range.is_single()
+    }
+
     fn is_batched(&self) -> bool {
         self.batched || !self.filter.is_empty()
     }

@@ -55,6 +55,14 @@ pub(in crate::commands) async fn connect_with(
     Ok(connection)
 }
 
+/// Fails if the destination's endpoints belong to different clusters.
+pub(in crate::commands) async fn require_one_destination(destination: &Connection) -> Result<()> {
+    let checked = destination.clone().require_one_cluster_without_login().await;
+    checked.map_err(|error| {
+        error.about("at the destination").hint("name the endpoints of one cluster only")
+    })
+}
+
 /// The error for a mirror that would read its own copies.
 pub(crate) fn loop_error() -> Error {
     let message = "the destination is the source cluster: the copies would be mirrored again";

@@ -33,7 +33,7 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
 
-pub(super) use self::destination::{connect, connect_with, is_same_cluster};
+pub(super) use self::destination::{connect, connect_with, is_same_cluster, require_one_destination};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -257,6 +257,7 @@ async fn check(
     let checked = retry_unreachable(source, plan.retry_policy, async || {
         let source = source.with_command_timeout();
         let destination = destination.with_command_timeout();
+        destination::require_one_destination(&destination).await?;
         match is_same_cluster(&source, &destination, &plan.rewrite).await {
             Err(error) if args.once && handshakes.is_lasting(Some(&error)) => Ok(Err(error)),
             Err(error) if is_transient(&error) => {

@@ -56,6 +56,10 @@ enum SpaceCommand {
 }
 
 impl SpaceArgs {
+    pub fn reclaims(&self) -> bool {
+        self.command.is_some()
+    }
+
     pub fn reads_file(&self) -> bool {
         self.from.is_some()
     }

@@ -1,6 +1,5 @@
 //! The parsed command, and how it runs.
 
-use std::ffi::OsString;
 use std::future::ready;
 use std::pin::Pin;
 
@@ -116,18 +115,6 @@ pub enum Command {
 type Running<'a> = Pin<Box<dyn Future<Output = Result<Outcome>> + 'a>>;
 
 impl Command {
-    /// The user's own command that runs under a lock or a lease, or for events. Empty if there is
-    /// none.
-    pub(super) fn child(&self) -> &[OsString] {
-        match self {
-            Self::Lock(args) => &args.command,
-            Self::Elect(args) => &args.exec,
-            Self::Watch(args) => &args.watch.command,
-            Self::Put(args) => &args.command,
-            _ => &[],
-        }
-    }
-
     /// Starts the command. Each command's future is boxed separately, so that the other commands
     /// cost neither stack space nor time.
     pub fn run<'a>(&'a self, cx: &'a Context, printer: &'a mut Printer) -> Running<'a> {

@@ -1,7 +1,7 @@
 //! What the program has to know about each command before it runs. The matches have no wildcard,
 //! so that the compiler requires the answers for a new command.
 
-use self::Target::{Cluster, Files, Local, OptionalCluster, QuorumRead, Variables};
+use self::Target::{Backups, Cluster, Files, Local, OptionalCluster, QuorumRead, Variables};
 use super::Command;
 use crate::commands::auth::AuthCommand;
 use crate::commands::cluster::member::MemberCommand;
@@ -13,6 +13,7 @@ use crate::commands::maintenance::check::CheckCommand;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
 use crate::output::Work::{self, Endless, LongRead, NeedsNoReader};
 use crate::settings::options::SourceOptions;
+use crate::settings::table::{CONFIG, Setting};
 
 /// The description of a command with its arguments.
 #[derive(Clone, Copy, Debug)]
@@ -35,6 +36,8 @@ pub(super) enum Target {
     Variables,
     /// Not the user's cluster, so connection variables and the context are ignored.
     Local,
+    /// Like `Local`, but a cluster that is named is asked for its ID, which selects its backups.
+    Backups,
     /// Like `Local`, for files that are read instead of a cluster. Connection flags are refused.
     Files,
 }
@@ -47,7 +50,16 @@ impl Description {
 
     /// Whether connection variables are ignored.
     pub(super) fn is_local(self) -> bool {
-        matches!(self.target, Local | Files)
+        matches!(self.target, Local | Backups | Files)
+    }
+
+    /// Whether the command takes this flag from the etcdtool in whose command it runs.
+    pub(super) fn inherits(self, setting: &Setting) -> bool {
+        match self.target {
+            Cluster | QuorumRead | OptionalCluster | Backups => true,
+            Variables | Local => setting == CONFIG,
+            Files => false,
+        }
     }
 
     /// Whether the settings of the context apply.
@@ -184,7 +196,8 @@ fn of_backup(command: &BackupCommand) -> (Target, Work) {
     use BackupCommand::{Check, Create, Follow, List, Prune, Restore, Status};
     match command {
         Create(_) | Follow(_) => (Cluster, NeedsNoReader),
-        List(_) | Check(_) | Status(_) | Prune(_) | Restore(_) => (Local, NeedsNoReader),
+        List(_) | Check(_) => (Local, NeedsNoReader),
+        Status(_) | Prune(_) | Restore(_) => (Backups, NeedsNoReader),
     }
 }
 

@@ -168,11 +168,6 @@ fn resolve_and_run(
         .on_terminal(terminals.stderr)
         .structured(style.structured);
     warn_of_line(style, &reporter);
-    if called_as.is_native()
-        && let Some(warning) = settings.warning_for_child(cli.command.child(), &process.environment)
-    {
-        reporter.warn_always(&warning);
-    }
 
     if let Err(error) =
         reach_cluster(&cli.command, called_as, &mut settings, &process.environment, &reporter)
@@ -397,10 +392,10 @@ fn settings(cli: &Cli, called_as: Mode, environment: &Environment) -> Result<Set
         let message = format!("--{name} has no effect: the command only reads files");
         return Err(Error::usage(message));
     }
-    if !called_as.is_drop_in() && !cli.command.describe().uses_context() {
-        return Settings::without_context(&cli.options, environment, called_as);
+    if called_as.is_native() {
+        return native_settings(cli, environment);
     }
-    if !called_as.is_drop_in() || cli.command.describe().needs_cluster() {
+    if cli.command.describe().needs_cluster() {
         return Settings::resolve(&cli.options, environment, called_as);
     }
     // etcdctl validates most settings only when it connects. Until then, the only error is a flag
@@ -414,6 +409,24 @@ fn settings(cli: &Cli, called_as: Mode, environment: &Environment) -> Result<Set
             _ => Settings::resolve(&GlobalOptions::default(), &nothing, called_as),
         }
     })
+}
+
+fn native_settings(cli: &Cli, environment: &Environment) -> Result<Settings> {
+    let description = cli.command.describe();
+    let mut options = cli.options.clone();
+    options.inherit(environment, |setting| description.inherits(setting))?;
+    if !description.uses_context() {
+        return Settings::without_context(&options, environment, Mode::Native);
+    }
+
+    let mut settings = Settings::resolve(&options, environment, Mode::Native)?;
+    match (settings.check_cluster(), &cli.command) {
+        (Ok(()), _) => {}
+        // These commands help to find the mistake. `version` connects, so it must not log in.
+        (Err(_), Command::Config(_) | Command::Version(_)) => settings.connection.identity = None,
+        (Err(error), _) => return Err(error),
+    }
+    Ok(settings)
 }
 
 fn print_warnings(settings: &Settings, reporter: &Reporter) {

@@ -28,6 +28,8 @@ pub(super) struct Chosen {
     /// Whether the context's tunnel was overridden. Its credentials then do not apply either, but
     /// its protection still does.
     pub(super) has_other_tunnel: bool,
+    /// Whether variables replace the context's credentials, although the context outranks them.
+    pub(super) yields_login: bool,
     pub(super) home: Option<PathBuf>,
 }
 
@@ -35,7 +37,7 @@ impl Chosen {
     /// The context's value for a setting, with its origin. Password settings apply only if `user`
     /// is the context's user.
     pub(super) fn find(&self, setting: &Setting, user: Option<&str>) -> Option<(String, Origin)> {
-        if self.withholds_credentials() && CREDENTIALS.contains(&setting)
+        if (self.withholds_credentials() || self.yields_login) && CREDENTIALS.contains(&setting)
             || self.is_elsewhere && setting == VIA
         {
             return None;

@@ -105,6 +105,7 @@ pub(super) fn connection(
         own_flags: None,
         endpoint_map: endpoint_map.and_then(std::result::Result::ok).unwrap_or_default(),
         protected: None,
+        unmatched_confirmation: None,
         is_native: values.mode.is_native(),
         redials: values.mode.is_drop_in(),
         round_trip: Arc::default(),

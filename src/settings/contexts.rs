@@ -8,9 +8,12 @@ use etcdtool_client::base::exit;
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::golang::list;
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::{Discovery, Endpoint, Error, ProtectedContexts, Protection, Result, Via};
+use etcdtool_client::{
+    ConnectionSettings, Discovery, Endpoint, Error, ProtectedContexts, Protection, Result, Via,
+};
 
 use super::chosen::{Chosen, implied_endpoint, own_via};
+use super::cluster_address::ClusterAddress;
 use super::config::{self, ConfigFile, NamedContext};
 use super::domain::Domain;
 use super::merge::{Values, given};
@@ -26,6 +29,7 @@ pub struct Contexts {
     pub file: Option<PathBuf>,
     /// Whether `--config` or `ETCDTOOL_CONFIG` names that file.
     is_file_given: bool,
+    home: Option<PathBuf>,
     /// The context that `--context` or `ETCDTOOL_CONTEXT` names.
     pub named: Option<String>,
     /// The context in use.
@@ -36,6 +40,8 @@ pub struct Contexts {
     protected: Vec<(String, Vec<Endpoint>, Option<Via>)>,
     /// The protected contexts that have `discovery-srv`.
     protected_domains: Vec<(String, Domain)>,
+    /// The address of the context that `--confirm-context` names, if there is such a context.
+    confirmed_address: Option<ClusterAddress>,
 }
 
 impl Contexts {
@@ -98,7 +104,8 @@ impl Contexts {
             }
         };
         contexts.chosen = context.map(|context| context.name.clone());
-        contexts.check_confirmation(options)?;
+        let confirmed = options.confirm_context.as_ref().and_then(|it| file.context(it).ok());
+        contexts.confirmed_address = confirmed.map(address_of);
 
         let is_elsewhere = context.is_some_and(|it| is_elsewhere(it, rank, options, environment));
         if is_elsewhere && name.is_none() && is_playground(options, environment) {
@@ -113,6 +120,7 @@ impl Contexts {
             context: context.clone(),
             file: path,
             rank,
+            yields_login: options.prefers_variables_for_login,
             home: environment.home(),
         });
         Ok((contexts, chosen))
@@ -123,18 +131,21 @@ impl Contexts {
         let config = given(table::CONFIG, options, environment).map(|(path, _)| path.into());
         Self {
             is_file_given: config.is_some(),
+            home: environment.home(),
             file: config.or_else(|| config::default_file(environment)),
             named: options.settings.get(table::CONTEXT).map(str::to_owned),
             ..Self::default()
         }
     }
 
-    /// Whether the default config file is in a directory that this user cannot enter, as with
-    /// another user's `HOME` after `su`. Like git, commands then continue without the file, unless
-    /// they need one of its contexts.
+    /// Whether the default config file is out of reach because `HOME` is another user's, as after
+    /// `su`. Like git, commands then continue without the file, unless they need one of its
+    /// contexts. In the user's own home, they fail, because the file may protect the cluster.
     pub(super) fn is_file_out_of_reach(&self) -> bool {
         match &self.file {
-            Some(file) if !self.is_file_given => config::is_out_of_reach(file),
+            Some(file) if !self.is_file_given && config::is_out_of_reach(file) => {
+                !self.home.as_deref().is_some_and(config::is_own_home)
+            }
             _ => false,
         }
     }
@@ -201,22 +212,17 @@ impl Contexts {
         Some(Arc::new(ProtectedContexts::in_use(protection)))
     }
 
-    /// `--confirm-context` must name the context in use or a protected one.
-    fn check_confirmation(&self, options: &GlobalOptions) -> Result<()> {
-        let Some(confirmed) = &options.confirm_context else {
-            return Ok(());
-        };
-        let is_protected = self.protected.iter().any(|(name, ..)| name == confirmed);
-        if is_protected || self.chosen.as_ref() == Some(confirmed) {
-            return Ok(());
-        }
-        let confirmed = confirmed.escape_debug();
-        let error =
-            Error::usage(format!("--confirm-context {confirmed} does not match a context in use"));
-        Err(match &self.chosen {
-            Some(chosen) => error.hint(format!("the context in use is {chosen}")),
-            None => error.hint("no context is in use"),
-        })
+    /// Whether the connection leads to the cluster of the context that `--confirm-context` names.
+    pub(super) fn is_confirmed_cluster(&self, connection: &ConnectionSettings) -> bool {
+        let address = ClusterAddress::of_connection(connection);
+        self.confirmed_address.as_ref().is_some_and(|it| it.is_same_cluster(&address))
+    }
+}
+
+pub(super) fn address_of(context: &NamedContext) -> ClusterAddress {
+    ClusterAddress {
+        endpoints: own_endpoints(context),
+        ..ClusterAddress::of(|it| context.text(it))
     }
 }
 

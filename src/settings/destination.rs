@@ -34,7 +34,9 @@ impl Settings {
             Err(error) => return Err(error),
         };
         let confirmed = self.confirmed.as_ref();
+        let is_confirmed = self.contexts.is_confirmed_cluster(&settings);
         Ok(ConnectionSettings {
+            unmatched_confirmation: if is_confirmed { None } else { confirmed.cloned() },
             protected: self.contexts.protected(confirmed, None),
             own_flags: Some(self.own_flags(options, &settings, environment)),
             endpoints: settings.endpoints,
@@ -107,8 +109,7 @@ impl Settings {
         let mut options = options(flags, environment);
         options.settings.set(table::CONTEXT, &*context.name);
         options.settings.set(table::CONFIG, file.path.display().to_string());
-        let confirmed = self.confirmed.clone();
-        options.confirm_context = confirmed.filter(|confirmed| *confirmed == context.name);
+        options.confirm_context.clone_from(&self.confirmed);
         let without_cluster = environment.clone().without_cluster();
         let mut settings = Self::resolve(&options, &without_cluster, self.mode)?;
         settings.check_password()?;

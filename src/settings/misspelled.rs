@@ -1,9 +1,14 @@
 //! Finds variables that have no effect because their name is slightly wrong.
 
 use etcdtool_client::base::env::{self, ETCDCTLS, Environment, OURS, Variable};
+use etcdtool_client::base::golang::list;
 use etcdtool_client::base::nearest;
+use etcdtool_client::{ConnectionSettings, Error};
 
-use super::table::settings;
+use super::cluster_address::ClusterAddress;
+use super::merge::given;
+use super::options::GlobalOptions;
+use super::table::{ADDRESS, CLUSTER, ENDPOINTS, settings};
 
 /// Names used by etcdctl 2, etcd and other clients that are too different for fuzzy matching, each
 /// with our name.
@@ -21,30 +26,88 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("TIMEOUT", "COMMAND_TIMEOUT"),
 ];
 
-/// Returns a warning for each unknown variable that resembles a known one. Values are left out,
-/// because they may be secrets.
+/// A variable that is not known, but resembles a known one.
+struct Misspelled<'a> {
+    name: &'a str,
+    value: &'a str,
+    meant: Variable,
+}
+
+impl Misspelled<'_> {
+    fn right_name(&self) -> String {
+        let of_etcdctl = self.meant.of_etcdctl();
+        if self.name.starts_with(ETCDCTLS) && self.meant.has_name(&of_etcdctl) {
+            return of_etcdctl;
+        }
+        self.meant.of_etcdtool()
+    }
+}
+
+/// Returns a warning for each misspelled variable. Values are left out, because they may be secrets.
 pub(super) fn warnings(environment: &Environment) -> Vec<String> {
+    let warning = |it: &Misspelled<'_>| {
+        format!("the variable {} is ignored: did you mean {}?", it.name, it.right_name())
+    };
+    find(environment).iter().map(warning).collect()
+}
+
+/// The error if only a misspelled variable names a cluster, and the command would use another one.
+pub(super) fn address(
+    options: &GlobalOptions,
+    environment: &Environment,
+    in_use: &ConnectionSettings,
+) -> Option<Error> {
+    if CLUSTER.iter().any(|it| given(it, options, environment).is_some()) {
+        return None;
+    }
+    let in_use = ClusterAddress::of_connection(in_use);
+    for variable in find(environment) {
+        let Some(meant) = ADDRESS.into_iter().find(|it| it.variable() == variable.meant) else {
+            continue;
+        };
+        let named = ClusterAddress::of(|it| (it == meant).then(|| variable.value.to_owned()));
+        let is_download = meant == ENDPOINTS && has_path(variable.value);
+        if named.is_empty() || is_download || named.is_same_cluster(&in_use) {
+            continue;
+        }
+        let name = variable.name;
+        let message = format!(
+            "the variable {name} is not known, and the command would use another cluster than the one that it names"
+        );
+        let hint = format!("rename it to {}, or unset it", variable.right_name());
+        return Some(Error::usage(message).hint(hint));
+    }
+    None
+}
+
+/// Whether the list has an HTTP URL with a path, such as that of the program's archive.
+fn has_path(endpoints: &str) -> bool {
+    list::items(endpoints).iter().any(|item| {
+        let rest = item.split_once("://").map_or(item.as_str(), |(_, rest)| rest);
+        !item.starts_with("unix") && rest.trim_end_matches('/').contains('/')
+    })
+}
+
+fn find(environment: &Environment) -> Vec<Misspelled<'_>> {
     let known: Vec<_> = settings()
         .filter(|it| it.sources.has_variable())
         .map(|it| it.variable())
         .chain(env::OF_COMMANDS)
         .collect();
-    let warnings = environment.with_prefix().filter_map(|(name, value)| {
+    let mut found = Vec::new();
+    for (name, value) in environment.with_prefix() {
         if known.iter().any(|it| it.has_name(name)) {
-            return None;
+            continue;
         }
-        let meant = meant(name, &known)?;
-        // Do not warn if the right variable has the same value: a profile may set both, for
+        // Accept it if the right variable has the same value: a profile may set both, for
         // different etcdctl versions.
-        if environment.get(meant).is_some_and(|it| it.value == value) {
-            return None;
+        if let Some(meant) = meant(name, &known)
+            && environment.get(meant).is_none_or(|it| it.value != value)
+        {
+            found.push(Misspelled { name, value, meant });
         }
-        let same_prefix =
-            Some(meant.of_etcdctl()).filter(|it| name.starts_with(ETCDCTLS) && meant.has_name(it));
-        let right = same_prefix.unwrap_or_else(|| meant.of_etcdtool());
-        Some(format!("the variable {name} is ignored: did you mean {right}?"))
-    });
-    warnings.collect()
+    }
+    found
 }
 
 fn meant(name: &str, known: &[Variable]) -> Option<Variable> {

@@ -1,6 +1,7 @@
 //! Resolves settings from flags, environment variables and the config file.
 
 mod chosen;
+mod cluster_address;
 pub mod config;
 mod connection;
 pub mod context;
@@ -9,6 +10,7 @@ mod debug;
 mod destination;
 mod domain;
 mod identity;
+mod inherited;
 mod merge;
 mod misspelled;
 pub mod options;
@@ -54,6 +56,11 @@ pub struct Settings {
     pub warnings: Vec<String>,
     /// The flags that show a secret in the process list, as (secret, flag). Empty for the drop-in.
     pub visible_secrets: Vec<(&'static str, &'static str)>,
+    /// Names the variables that are ignored because they belong to another cluster.
+    pub ignored_variables: Option<String>,
+    /// Why the variables leave it unclear which cluster is meant. That is no error for a command
+    /// that only describes the settings or the program.
+    unclear_cluster: Option<Error>,
     pub contexts: Contexts,
     /// Each setting with its origin.
     pub explained: Vec<Explained>,
@@ -100,7 +107,28 @@ impl Settings {
     /// anything is sent.
     pub fn resolve(options: &GlobalOptions, environment: &Environment, mode: Mode) -> Result<Self> {
         let (contexts, chosen) = Contexts::choose(options, environment, mode)?;
-        Self::merge(options, environment, mode, contexts, chosen.as_ref())
+        let chosen = chosen.as_ref();
+        let foreign =
+            chosen.and_then(|it| other_cluster::foreign_variables(it, options, environment));
+        let mut settings = match foreign {
+            Some(foreign) => {
+                let own = environment.clone().without(&foreign.names);
+                match Self::merge(options, &own, mode, contexts, chosen) {
+                    Ok(settings) => Self { ignored_variables: Some(foreign.note), ..settings },
+                    // A flag can need one of these variables, as `--password-file` needs a user.
+                    Err(error) => return Err(error.add_hint(foreign.note)),
+                }
+            }
+            None => Self::merge(options, environment, mode, contexts, chosen)?,
+        };
+
+        if mode.is_native() {
+            let conflict = chosen.and_then(|it| other_cluster::conflict(it, options, environment));
+            let connection = &settings.connection;
+            settings.unclear_cluster =
+                conflict.or_else(|| misspelled::address(options, environment, connection));
+        }
+        Ok(settings)
     }
 
     /// Like `resolve`, but does not read the config file. For commands that need no cluster.
@@ -178,6 +206,12 @@ impl Settings {
             }
         };
 
+        let is_confirmed_context =
+            chosen.is_some_and(|it| confirmed.as_deref() == Some(it.name()) && !it.is_elsewhere);
+        if !is_confirmed_context && !contexts.is_confirmed_cluster(&connection) {
+            connection.unmatched_confirmation.clone_from(&confirmed);
+        }
+
         let (warnings, visible_secrets) = if mode.is_native() {
             let mut all = misspelled::warnings(environment);
             all.extend(warnings(&values, &connection, chosen));
@@ -201,6 +235,8 @@ impl Settings {
             encryption_config,
             warnings,
             visible_secrets,
+            ignored_variables: None,
+            unclear_cluster: None,
             contexts,
             explained,
             password_error,
@@ -229,7 +265,7 @@ impl Settings {
 
     /// The flags on the line that say where the cluster is, without their dashes.
     pub fn cluster_flags(&self) -> Vec<&'static str> {
-        let mut flags = vec![table::CONTEXT, table::ENDPOINTS, table::DISCOVERY_SRV, table::VIA];
+        let mut flags = table::CLUSTER.to_vec();
         flags.retain(|it| self.given.settings.get(it).is_some_and(|value| !value.is_empty()));
         flags.iter().map(|it| it.name).collect()
     }
@@ -240,6 +276,25 @@ impl Settings {
         given.retain(|it| self.given.settings.get(it).is_some());
         given.retain(|it| !table::is_local(it.name) && *it != table::CONFIG);
         given
+    }
+
+    /// The settings of the cluster that a flag or `ETCDTOOL_CONTEXT` names, for a command that
+    /// otherwise needs no cluster.
+    pub fn of_named_cluster(&self, environment: &Environment) -> Result<Option<Self>> {
+        let environment = environment.clone().with_cluster();
+        let has_variable = self.given.settings.get(table::CONTEXT).is_none()
+            && environment.get(table::CONTEXT.variable()).is_some();
+        if self.cluster_flags().is_empty() && !has_variable {
+            return Ok(None);
+        }
+        let settings = Self::resolve(&self.given, &environment, self.mode)?;
+        settings.check_cluster()?;
+        Ok(Some(settings.without_prompt()))
+    }
+
+    /// Fails if the variables leave it unclear which cluster is meant.
+    pub fn check_cluster(&self) -> Result<()> {
+        self.unclear_cluster.clone().map_or(Ok(()), Err)
     }
 
     /// Fails if the password file of the context cannot be read.

@@ -1,172 +1,90 @@
-//! Notices if flags choose one cluster, while variables or the current context belong to another.
+//! Keeps a login from reaching the wrong cluster if the variables and a named context describe
+//! different ones.
 
-use std::ffi::OsString;
-
+use etcdtool_client::Error;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::error::{DialFailure, Kind, Stage};
-use etcdtool_client::base::golang::list;
 use etcdtool_client::base::joined_with_and;
-use etcdtool_client::{Endpoint, Error};
 
-use super::domain::Domain;
-use super::merge::Values;
+use super::chosen::Chosen;
+use super::cluster_address::ClusterAddress;
+use super::contexts::address_of;
+use super::merge::given;
 use super::options::GlobalOptions;
-use super::table::{
-    self, ADDRESS, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CACERT, CERT, CONFIG, CONTEXT,
-    DISCOVERY_SRV, DISCOVERY_SRV_NAME, ENDPOINTS, INSECURE_TRANSPORT, KEY, PASSWORD, PASSWORD_FILE,
-    Setting, TLS_SERVER_NAME, USER, VIA,
-};
-use super::{Contexts, Origin, Settings};
+use super::table::{self, ADDRESS, CONTEXT, DISCOVERY_SRV, ENDPOINTS};
+use super::{Origin, Rank};
 
-/// Parts of a word with which a command chooses its own cluster.
-const CHOICES: &[&str] = &[
-    "--context",
-    "--endpoints",
-    "--discovery-srv",
-    "--via",
-    "ETCDTOOL_CONTEXT",
-    "ETCDTOOL_ENDPOINTS",
-];
+/// The variables for a login and for TLS that belong to another cluster than the context's.
+pub(super) struct ForeignVariables {
+    pub(super) names: Vec<String>,
+    /// Says that they are ignored, and why.
+    pub(super) note: String,
+}
 
-const TLS: &[&Setting] = &[CACERT, CERT, KEY, TLS_SERVER_NAME, INSECURE_TRANSPORT];
-/// The certificate is here too, because its common name can be the user.
-const LOGIN: &[&Setting] =
-    &[CERT, KEY, USER, PASSWORD, PASSWORD_FILE, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE];
-
-impl Settings {
-    /// The warning for a `command` of the user that may run this program on another cluster,
-    /// because it inherits the variables but not the flags. The words are not parsed, since they
-    /// can be a shell script.
-    pub fn warning_for_child(
-        &self,
-        command: &[OsString],
-        environment: &Environment,
-    ) -> Option<String> {
-        let has = |part: &str| command.iter().any(|word| word.to_string_lossy().contains(part));
-        if !has("etcdtool") || CHOICES.iter().any(|choice| has(choice)) {
-            return None;
-        }
-
-        // An empty flag counts, too, because it turns off a variable or the current context.
-        let mut given = vec![CONTEXT, ENDPOINTS, DISCOVERY_SRV, VIA, CONFIG];
-        given.retain(|it| self.given.settings.get(it).is_some());
-        if given.is_empty() || self.has_same_cluster_without_flags(environment)? {
-            return None;
-        }
-
-        let mut flags = Vec::new();
-        let mut variables = Vec::new();
-        for setting in &given {
-            flags.push(format!("--{}", setting.name));
-            variables.push(setting.variable().of_etcdtool());
-        }
-        let flags = joined_with_and(&flags);
-        let mut warning =
-            format!("the command does not get {flags}, so etcdtool in it may use another cluster");
-        if given.iter().any(|it| self.given.settings.get(it) == Some("")) {
-            // No variable can stand for an empty flag, because an empty variable counts as unset.
-            return Some(format!("{warning}: pass {flags} to that etcdtool, too"));
-        }
-        warning += &format!(": to choose for both, set {} instead", joined_with_and(&variables));
-
-        // As a variable, the context would lose against an address in another variable.
-        if given.contains(&CONTEXT) {
-            for setting in ADDRESS {
-                let variable = setting.variable();
-                let found =
-                    environment.get(variable).filter(|it| it.name == variable.of_etcdtool());
-                if let Some(found) = found
-                    && !given.contains(&setting)
-                {
-                    warning += &format!(", and unset {}", found.name);
-                }
-            }
-        }
-        Some(warning)
+/// Finds the variables to ignore, if a named context overrides the address in a variable, and that
+/// address is another cluster's.
+pub(super) fn foreign_variables(
+    context: &Chosen,
+    options: &GlobalOptions,
+    environment: &Environment,
+) -> Option<ForeignVariables> {
+    let variables = ADDRESS.iter().filter_map(|it| environment.get(it.variable()));
+    let address = variables.map(|it| Origin::Variable(it.name)).max_by_key(Origin::rank)?;
+    let of_context = address_of(&context.context);
+    if context.is_elsewhere || of_context.is_empty() || address.rank() > context.rank {
+        return None;
     }
 
-    /// `None` if the settings are invalid without flags, so that a command would reach no cluster.
-    /// This reads no password file, which may be a pipe that can be read only once.
-    fn has_same_cluster_without_flags(&self, environment: &Environment) -> Option<bool> {
-        let options = GlobalOptions::default();
-        let (_, chosen) = Contexts::choose(&options, environment, self.mode).ok()?;
-        let values = Values::merge(&options, environment, self.mode, chosen.as_ref()).ok()?;
-
-        let via = self.connection.tunnel.as_ref().map(|tunnel| tunnel.via());
-        let domain = self.connection.discovery.as_ref().map(Domain::of_discovery);
-        let other_domain =
-            values.text(DISCOVERY_SRV).map(|it| Domain::new(it, values.text(DISCOVERY_SRV_NAME)));
-        if via != values.via().as_ref() || domain != other_domain {
-            return Some(false);
-        }
-        Some(domain.is_some() || self.has_any_of(values.text_or_default(ENDPOINTS)))
+    let of_variables = ClusterAddress::of(|it| Some(environment.get(it.variable())?.value));
+    let of_flags = ClusterAddress::of(|it| options.settings.get(it).map(str::to_owned));
+    if of_variables.is_same_cluster(&of_context) || of_variables.is_same_cluster(&of_flags) {
+        return None;
     }
 
-    /// Whether the connection has one of the endpoints in this list.
-    fn has_any_of(&self, endpoints: &str) -> bool {
-        let is_own = |given: Endpoint| {
-            self.connection.endpoints.iter().any(|own| own.address() == given.address())
-        };
-        list::items(endpoints).iter().any(|it| Endpoint::parse(it.trim(), false).is_ok_and(is_own))
+    let mut names = Vec::new();
+    for setting in table::settings().filter(|it| table::is_for_login_or_tls(it)) {
+        let set = environment.with_prefix().filter(|(name, _)| setting.variable().has_name(name));
+        names.extend(set.map(|(name, _)| name.to_owned()));
+    }
+    let are = match names.len() {
+        0 => return None,
+        1 => "is",
+        _ => "are",
+    };
+    let ignored = joined_with_and(&names);
+    let address = address.place();
+    let note = format!(
+        "{ignored} {are} ignored, because {address} names another cluster than the context {}: add what it needs to the context, or unset {address}",
+        context.name()
+    );
+    Some(ForeignVariables { names, note })
+}
+
+/// The error if `ETCDTOOL_CONTEXT` and `ETCDTOOL_ENDPOINTS` name different clusters, and no flag
+/// decides. The endpoints would win, and get the context's login.
+pub(super) fn conflict(
+    context: &Chosen,
+    options: &GlobalOptions,
+    environment: &Environment,
+) -> Option<Error> {
+    let (endpoints, origin) = given(ENDPOINTS, options, environment)?;
+    let of_flags = ClusterAddress::of(|it| options.settings.get(it).map(str::to_owned));
+    let is_chosen_by_flag = options.settings.get(DISCOVERY_SRV).is_some()
+        || of_flags.via.is_some_and(|via| via.names_cluster());
+    let are_both_variables =
+        context.rank == Rank::ContextOfVariable && origin.rank() == Rank::Variable;
+    if !are_both_variables || is_chosen_by_flag || context.context.get(ENDPOINTS).is_none() {
+        return None;
     }
 
-    /// If TLS or the login has failed, names the variables for another cluster that were used.
-    pub fn blame_variables(&self, error: Error, environment: &Environment) -> Error {
-        // A cause can also be about the destination of a copy, to which the variables do not apply.
-        let mut causes = error.causes().to_vec();
-        causes.retain(|cause| cause.endpoint.as_ref().is_none_or(|it| self.has_any_of(it)));
-        let settings = if causes.iter().any(|cause| cause.stage == Stage::Tls) {
-            TLS
-        } else if error.kind() == Kind::Refused && causes.len() == error.causes().len() {
-            LOGIN
-        } else {
-            return error;
-        };
-        let Some(hint) = self.foreign_variables(settings, environment) else {
-            return error;
-        };
-
-        let is_mismatch = causes.iter().any(|it| it.dial == Some(DialFailure::TlsMismatch));
-        if is_mismatch && self.connection.endpoints.iter().all(Endpoint::is_tls) {
-            // Replace the usual hint, which blames flags that the line does not have.
-            return error.hint(format!("{hint}, or write http:// before the context's endpoints"));
-        }
-        error.add_hint(hint)
+    let of_variable = ClusterAddress::of(|it| (it == ENDPOINTS).then(|| endpoints.clone()));
+    if of_variable.shares_endpoint(&address_of(&context.context)) {
+        return None;
     }
-
-    /// Like [`Settings::blame_variables`], for a failure that has no error to add a hint to.
-    pub fn note_on_variables(&self, environment: &Environment) -> Option<String> {
-        self.foreign_variables(&[TLS, LOGIN].concat(), environment)
-    }
-
-    /// Names the variables that provide one of these settings for a named context, although their
-    /// own endpoints belong to another cluster. They are used anyway, because one CA or user can
-    /// serve several clusters.
-    fn foreign_variables(
-        &self,
-        settings: &[&Setting],
-        environment: &Environment,
-    ) -> Option<String> {
-        let context = self.contexts.named.as_ref().and(self.contexts.chosen.as_ref())?;
-        let endpoints = environment.get(ENDPOINTS.variable())?;
-        if self.has_any_of(&endpoints.value) {
-            return None;
-        }
-
-        let mut variables = Vec::new();
-        for setting in table::settings().filter(|it| settings.contains(it)) {
-            if let Origin::Variable(name) = &self.explanation(setting)?.origin {
-                variables.push(name);
-            }
-        }
-        let (apply, them) =
-            if variables.len() == 1 { ("applies", "it") } else { ("apply", "them") };
-        let variables = joined_with_and(&variables);
-        (!variables.is_empty()).then(|| {
-            format!(
-                "{} names another cluster, but {variables} also {apply} to the context {context}: unset {them} for this command",
-                endpoints.name
-            )
-        })
-    }
+    let context_variable = CONTEXT.variable().of_etcdtool();
+    let message = format!(
+        "{context_variable} and {} name different clusters: the context {} has none of these endpoints",
+        origin.place(),
+        context.name()
+    );
+    Some(Error::usage(message).hint("unset one of them, or choose with --context or --endpoints"))
 }

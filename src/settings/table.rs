@@ -157,11 +157,11 @@ mod rows {
 /// The settings, grouped by their heading in the help.
 #[rustfmt::skip]
 const SECTIONS: &[(&str, &[&Setting])] = &[
-    ("Connection", &[CONFIG, CONTEXT, ENDPOINTS, VIA, DISCOVERY_SRV, DISCOVERY_SRV_NAME, DNS_SERVER, INSECURE_DISCOVERY,
+    (CONNECTION_HEADING, &[CONFIG, CONTEXT, ENDPOINTS, VIA, DISCOVERY_SRV, DISCOVERY_SRV_NAME, DNS_SERVER, INSECURE_DISCOVERY,
         ENDPOINT_MAP, KUBE_CONTEXT, KUBE_SERVER, FOLLOW_KUBECTL, ETCD_PREFIX, ENCRYPTION_CONFIG]),
-    ("TLS", &[CACERT, CERT, KEY, KEY_PASSPHRASE, KEY_PASSPHRASE_FILE, KEY_PASSPHRASE_COMMAND, KEY_PASSPHRASE_COMMAND_TIMEOUT,
+    (TLS_HEADING, &[CACERT, CERT, KEY, KEY_PASSPHRASE, KEY_PASSPHRASE_FILE, KEY_PASSPHRASE_COMMAND, KEY_PASSPHRASE_COMMAND_TIMEOUT,
         TLS_SERVER_NAME, INSECURE_TRANSPORT, INSECURE_SKIP_TLS_VERIFY]),
-    ("Authentication", &[USER, PASSWORD, PASSWORD_FILE, PASSWORD_STDIN, PASSWORD_COMMAND, PASSWORD_COMMAND_TIMEOUT,
+    (LOGIN_HEADING, &[USER, PASSWORD, PASSWORD_FILE, PASSWORD_STDIN, PASSWORD_COMMAND, PASSWORD_COMMAND_TIMEOUT,
         AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, TOKEN_CACHE, PROTECTED]),
     (BACKUPS_HEADING, &[IDENTITY]),
     ("Timeouts and limits", &[DIAL_TIMEOUT, COMMAND_TIMEOUT, WAIT_FOR_SERVER, RETRIES, KEEPALIVE_TIME, KEEPALIVE_TIMEOUT,
@@ -172,10 +172,16 @@ const SECTIONS: &[(&str, &[&Setting])] = &[
 /// The heading of the output options.
 pub const OUTPUT_HEADING: &str = "Output";
 
+const CONNECTION_HEADING: &str = "Connection";
+const TLS_HEADING: &str = "TLS";
+const LOGIN_HEADING: &str = "Authentication";
 const BACKUPS_HEADING: &str = "Backups";
 
 /// The settings that together say where the cluster is.
 pub const ADDRESS: [&Setting; 3] = [ENDPOINTS, DISCOVERY_SRV, VIA];
+
+/// The settings that choose a cluster.
+pub const CLUSTER: [&Setting; 4] = [CONTEXT, ENDPOINTS, DISCOVERY_SRV, VIA];
 
 /// The files whose first line is a secret.
 pub const SECRET_FILES: [&Setting; 3] = [PASSWORD_FILE, KEY_PASSPHRASE_FILE, AUTH_JWT_TOKEN_FILE];
@@ -190,8 +196,21 @@ pub fn settings() -> impl Iterator<Item = &'static Setting> {
 
 /// Whether the setting also applies to commands without a cluster.
 pub fn is_local(name: &str) -> bool {
-    let mut sections =
-        SECTIONS.iter().filter(|(it, _)| [OUTPUT_HEADING, BACKUPS_HEADING].contains(it));
+    is_under(&[OUTPUT_HEADING, BACKUPS_HEADING], name)
+}
+
+/// Whether the setting is part of the connection that etcdtool in the command of `lock` inherits.
+pub(super) fn is_inherited(setting: &Setting) -> bool {
+    is_under(&[CONNECTION_HEADING, TLS_HEADING, LOGIN_HEADING], setting.name)
+}
+
+/// Whether the setting is part of a login or of TLS, and so is meant for one cluster only.
+pub(super) fn is_for_login_or_tls(setting: &Setting) -> bool {
+    setting != TOKEN_CACHE && is_under(&[TLS_HEADING, LOGIN_HEADING], setting.name)
+}
+
+fn is_under(headings: &[&str], name: &str) -> bool {
+    let mut sections = SECTIONS.iter().filter(|(heading, _)| headings.contains(heading));
     sections.any(|(_, settings)| settings.iter().any(|setting| setting.name == name))
 }
 

@@ -25,7 +25,8 @@ fn misspelled_variable_causes_a_warning_with_the_right_name() {
         ("ETCDCTL_CONTEXT", "ETCDTOOL_CONTEXT"),
     ] {
         let expected = format!("warning: the variable {wrong} is ignored: did you mean {right}?\n");
-        assert_eq!(warnings(&[(wrong, "secret")]), expected);
+        let warnings = warnings(&[(wrong, "secret")]);
+        assert!(warnings.starts_with(&expected) && !warnings.contains("secret"), "{warnings}");
     }
 }
 

@@ -4,6 +4,7 @@ mod cursor;
 mod debounce;
 mod interactive;
 mod lost_events;
+mod output_of_command;
 mod resume;
 mod resync;
 mod timeout;

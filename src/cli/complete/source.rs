@@ -113,7 +113,10 @@ impl UnfinishedLine {
         wanted: Candidates,
         typed: &str,
     ) -> Result<Vec<CompletionCandidate>> {
-        let settings = Settings::resolve(options, &self.environment, self.mode)?;
+        let mut options = options.clone();
+        options.inherit(&self.environment, |_| true)?;
+        let settings = Settings::resolve(&options, &self.environment, self.mode)?;
+        settings.check_cluster()?;
         // This also skips password commands.
         let mut settings = settings.without_prompt();
         let connection = &mut settings.connection;

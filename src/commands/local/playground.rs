@@ -20,6 +20,7 @@ use crate::output::{Output, Printer, Table, Text, table};
 use crate::settings::Settings;
 use crate::settings::context::Context;
 use crate::settings::options::GlobalOptions;
+use crate::settings::table::CONTEXT;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -110,7 +111,8 @@ async fn run_until_signal(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    printer.print(&PlaygroundOutput::from(&*cluster))?;
+    let has_context = cx.environment().for_other_commands(CONTEXT.variable()).is_some();
+    printer.print(&PlaygroundOutput::new(cluster, has_context))?;
     printer.require_written()?;
     loop {
         let next = async { cluster.next_ended().await.map_err(explain) };
@@ -140,6 +142,9 @@ pub struct PlaygroundOutput {
     pub members: Vec<StartedMember>,
     /// Environment variables for etcdtool and etcdctl.
     pub environment: BTreeMap<String, String>,
+    /// Whether `ETCDTOOL_CONTEXT` is set, which would conflict with these variables.
+    #[serde(skip)]
+    has_context: bool,
 }
 
 /// A member of the cluster.
@@ -159,8 +164,8 @@ pub struct StartedMember {
     pub log_file: PathBuf,
 }
 
-impl From<&Cluster> for PlaygroundOutput {
-    fn from(cluster: &Cluster) -> Self {
+impl PlaygroundOutput {
+    fn new(cluster: &Cluster, has_context: bool) -> Self {
         let member = |member: &Member| StartedMember {
             name: member.name.clone(),
             client_url: member.client_url.clone(),
@@ -173,6 +178,7 @@ impl From<&Cluster> for PlaygroundOutput {
             endpoints: cluster.endpoints(),
             members: cluster.members().iter().map(member).collect(),
             environment: cluster.environment().into_iter().collect(),
+            has_context,
         }
     }
 }
@@ -181,6 +187,9 @@ impl Output for PlaygroundOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for StartedMember { name, client_url, pid, .. } in &self.members {
             writeln!(out, "# {name} at {client_url}, process {pid}")?;
+        }
+        if self.has_context {
+            writeln!(out, "unset {}", CONTEXT.variable().of_etcdtool())?;
         }
         for (name, value) in &self.environment {
             writeln!(out, "export {name}={}", shell_word(value))?;

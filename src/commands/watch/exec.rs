@@ -58,7 +58,7 @@ pub(super) async fn run(
     delivery: Delivery,
     mut stop: StopSignal,
     sentinel: &SpareSentinel,
-    reporter: &Reporter,
+    cx: &Context,
 ) -> Result<Option<FailedCommand>> {
     let [program, arguments @ ..] = command else {
         return Ok(None);
@@ -80,7 +80,8 @@ pub(super) async fn run(
                 Delivery::EachEvent | Delivery::Together => Some(lines),
             };
             check_not_stopped(&stop)?;
-            let child = process::command(program, arguments);
+            let child = cx.user_command(program, arguments);
+            let reporter = cx.reporter();
             let ended = run_once(child, watched, event, stdin, &mut stop, sentinel, reporter).await;
             let status = ended.map_err(|error| {
                 let message = format!("cannot run {}", program.to_string_lossy());

@@ -55,7 +55,8 @@ ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY and ETCD_WATCH_VALUE in its environment; t
 quoted. A key or value that is too large for a variable is only on standard input. COMMAND runs for
 one event at a time. With --debounce, it runs once for a burst of events, and at the latest after
 ten times DURATION or 8 MiB of events: standard input has all of them, and the variables describe
-the last one. After a signal, a running COMMAND has 10 seconds to end.
+the last one. After a signal, a running COMMAND has 10 seconds to end. With a COMMAND, the events
+are printed only if -o or -w is given.
 
 When its member fails, a running watch continues at another one without losing or repeating events,
 and waits until one is reachable. At the start it fails if no member is reachable.";

@@ -138,6 +138,19 @@ pub fn is_out_of_reach(path: &Path) -> bool {
     found.is_err_and(|error| error.kind() == io::ErrorKind::PermissionDenied)
 }
 
+/// Whether this user owns the directory, and can enter it.
+#[cfg(unix)]
+pub fn is_own_home(home: &Path) -> bool {
+    use std::os::unix::fs::MetadataExt;
+    // Looking up `.` needs the permission to enter the directory.
+    home.join(".").metadata().is_ok_and(|it| it.uid() == rustix::process::geteuid().as_raw())
+}
+
+#[cfg(not(unix))]
+pub fn is_own_home(_: &Path) -> bool {
+    false
+}
+
 /// Refuses a file that other users can change, because they could redirect this user's password to
 /// their own server. ssh applies the same rules to its config file.
 #[cfg(unix)]

@@ -5,7 +5,7 @@ mod file;
 mod parse;
 
 pub use edit::{bare, edit, quoted};
-pub use file::{ConfigFile, default_file, in_home, is_out_of_reach, set_context};
+pub use file::{ConfigFile, default_file, in_home, is_out_of_reach, is_own_home, set_context};
 pub use parse::{Config, Entry, Mistake, NamedContext, check_name, key, parse};
 
 /// The key with the name of the context that is used by default.

@@ -8,6 +8,7 @@ mod connections;
 mod secrets;
 mod stdin;
 
+use std::ffi::{OsStr, OsString};
 use std::io::{Read, Write};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Mutex, Once, OnceLock};
@@ -15,8 +16,9 @@ use std::sync::{Mutex, Once, OnceLock};
 use etcdtool_backups::Storage;
 use etcdtool_client::Connector;
 use etcdtool_client::base::env::Environment;
-use etcdtool_client::base::{ConnectionFlags, Reporter};
+use etcdtool_client::base::{ConnectionFlags, Reporter, process};
 use etcdtool_keys::past::Access;
+use tokio::process::Command;
 
 use crate::settings::Settings;
 
@@ -84,11 +86,18 @@ impl Context {
         &self.environment
     }
 
-    /// After a failure of TLS or the login, names the variables for another cluster that were used.
+    /// After a failure of TLS or the login, names the variables that were ignored.
     pub fn warn_of_foreign_variables(&self) {
-        if let Some(note) = self.settings().note_on_variables(self.environment()) {
-            self.reporter().warn_always_once(&note);
+        if let Some(note) = &self.settings.ignored_variables {
+            self.reporter().warn_always_once(note);
         }
+    }
+
+    /// Builds the user's own command, in which etcdtool inherits this connection.
+    pub fn user_command(&self, program: &OsStr, arguments: &[OsString]) -> Command {
+        let mut command = process::command(program, arguments);
+        self.settings.pass_on(&mut command, &self.environment);
+        command
     }
 
     pub fn reporter(&self) -> &Reporter {

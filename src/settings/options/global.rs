@@ -46,6 +46,10 @@ pub struct GlobalOptions {
     /// Log connection attempts and retries to stderr; -vv also logs all calls
     #[arg(short, long, global = true, action = ArgAction::Count, help_heading = OUTPUT_HEADING)]
     pub verbose: u8,
+    /// Whether the command of `lock` has set variables for a login, which then replaces the login
+    /// of an inherited context.
+    #[arg(skip)]
+    pub prefers_variables_for_login: bool,
 }
 
 /// The settings given on the command line, by name.

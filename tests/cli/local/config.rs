@@ -1,6 +1,7 @@
 //! The config file and its contexts: precedence, passwords, protected contexts and mistakes.
 
 mod changes;
+mod inherited;
 mod invalid;
 mod passwords;
 mod protected;

@@ -77,6 +77,9 @@ pub const LOCK_KEY: &str = "ETCD_LOCK_KEY";
 /// The revision at which that key was created.
 pub const LOCK_REV: &str = "ETCD_LOCK_REV";
 
+/// Set for the user's command under `lock` and its like: the connection flags for an etcdtool in it.
+pub const INHERITED_FLAGS: &str = "_ETCDTOOL_CONNECTION";
+
 /// Set in a playground: the endpoints of its members.
 pub const PLAYGROUND_ENDPOINTS: &str = "PLAYGROUND_ENDPOINTS";
 
@@ -171,13 +174,21 @@ impl Environment {
         self
     }
 
+    /// Undoes [`Self::without_cluster`].
+    pub fn with_cluster(mut self) -> Self {
+        self.settings.append(&mut self.unused);
+        self
+    }
+
+    /// Ignores the variables with these full names.
+    pub fn without(mut self, names: &[String]) -> Self {
+        self.settings.retain(|(name, _)| !names.contains(name));
+        self
+    }
+
     /// Like [`Self::get`], but also finds the variables that this command ignores.
     pub fn for_other_commands(&self, variable: Variable) -> Option<Found> {
-        let all = Self {
-            settings: [self.unused.as_slice(), &self.settings].concat(),
-            ..Self::new(self.mode, [])
-        };
-        all.get(variable)
+        self.clone().with_cluster().get(variable)
     }
 
     /// Looks up this program's variable first, then etcdctl's. The drop-in reads only etcdctl's.
@@ -226,6 +237,11 @@ impl Environment {
     pub fn of_enclosing_lock(&self, name: &str) -> Option<&str> {
         let (_, value) = find(&self.others, |it| it == name)?;
         Some(value)
+    }
+
+    /// Reads [`INHERITED_FLAGS`], which the drop-in ignores as the original does.
+    pub fn inherited_flags(&self) -> Option<&str> {
+        if self.mode.is_native() { self.plain(INHERITED_FLAGS) } else { None }
     }
 
     pub fn playground_endpoints(&self) -> Option<&str> {

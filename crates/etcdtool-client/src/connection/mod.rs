@@ -205,12 +205,22 @@ impl Connection {
     }
 
     /// Prompts now for a protected context, so that the prompt does not delay writes that are timed
-    /// or have a short deadline.
+    /// or have a short deadline. Fails if `--confirm-context` names another cluster.
     pub async fn confirm(&self, doing: &str) -> Result<()> {
-        match self.protection().await {
-            Some(protection) => protection.confirm(doing, &self.shared.reporter).await,
-            None => Ok(()),
+        if let Some(protection) = self.protection().await {
+            return protection.confirm(doing, &self.shared.reporter).await;
         }
+        let Some(name) = &self.shared.settings.unmatched_confirmation else {
+            return Ok(());
+        };
+        let name = name.escape_debug();
+        let endpoints: Vec<_> =
+            self.shared.settings.endpoints.iter().map(Endpoint::as_str).collect();
+        let message = format!(
+            "--confirm-context names {name}, but the write would go to another cluster: {}",
+            endpoints.join(",")
+        );
+        Err(Error::usage(message).hint(format!("name the cluster of {name}, or remove the flag")))
     }
 
     /// Whether [`Connection::confirm`] would prompt.

@@ -42,6 +42,9 @@ pub struct ConnectionSettings {
     pub token_cache: Option<TokenCache>,
     pub endpoint_map: EndpointMap,
     pub protected: Option<Arc<ProtectedContexts>>,
+    /// The context that `--confirm-context` names, if this is not that context's cluster. A write
+    /// is then refused, unless that context turns out to protect the endpoints.
+    pub unmatched_confirmation: Option<String>,
     /// False in drop-in mode. That mode makes no extra calls to explain a slow or refused call,
     /// prints no warnings, has fixed deadlines, and accepts advertised addresses without TLS.
     pub is_native: bool,

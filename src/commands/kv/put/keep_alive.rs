@@ -8,7 +8,7 @@ use std::io;
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, ServerError};
-use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
+use etcdtool_client::base::process::{Job, OnHangup, Signals};
 use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::concurrency::Session;
 use etcdtool_client::kv::{CompareTarget, PutRequest, missing_in_kine};
@@ -98,7 +98,7 @@ impl Registration<'_> {
             Error::failed(message).local_cause(error.to_string())
         };
         self.cx.lend_terminal();
-        let mut command = process::command(program, arguments);
+        let mut command = self.cx.user_command(program, arguments);
         let mut job = Job::spawn_supervised(&mut command, self.cx.reporter()).map_err(failed)?;
         tokio::select! {
             code = job.supervise(signals, OnHangup::Forward) => code.map(Outcome::exit_code).map_err(failed),

@@ -199,7 +199,7 @@ impl Claim<'_> {
             return Err(Error::usage("no command"));
         };
         self.cx.lend_terminal();
-        let mut command = process::command(program, arguments);
+        let mut command = self.cx.user_command(program, arguments);
         let revision = (self.revision)(place).to_string();
         let variables = [(env::LOCK_KEY, os_string(&place.key)?), (env::LOCK_REV, revision.into())];
         command.envs(variables);

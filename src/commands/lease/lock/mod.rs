@@ -27,9 +27,10 @@ Examples:
   etcdtool lock --renew $token
   etcdtool lock --release $token
 
-COMMAND gets ETCD_LOCK_KEY and ETCD_LOCK_REV in its environment. If the lock is lost, COMMAND is
-terminated and the exit code is 8: another client may hold the lock by then. `put`, `del` and `txn`
-write only while the lock is held with --fence $ETCD_LOCK_KEY.
+COMMAND gets ETCD_LOCK_KEY and ETCD_LOCK_REV in its environment, and etcdtool in it inherits the
+connection. If the lock is lost, COMMAND is terminated and the exit code is 8: another client may
+hold the lock by then. `put`, `del` and `txn` write only while the lock is held with
+--fence $ETCD_LOCK_KEY.
 
 For work in several processes, --detach prints a token and leaves the lock held for its TTL. Exit
 code 4 if --renew or --release finds that the lock is no longer held.";

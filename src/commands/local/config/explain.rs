@@ -20,8 +20,11 @@ pub struct ExplainArgs {}
 pub fn run(_: &ExplainArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ConfigExplainOutput>()?;
     let settings = cx.settings();
-    for warning in &settings.warnings {
+    for warning in settings.warnings.iter().chain(&settings.ignored_variables) {
         cx.reporter().warn(warning);
+    }
+    if let Err(unclear) = settings.check_cluster() {
+        cx.reporter().warn(unclear.message());
     }
     for (secret, flag) in &settings.visible_secrets {
         cx.reporter().warn_of_visible(secret, flag);

@@ -98,7 +98,7 @@ fn unstored_flags(name: &str, cx: &Context) -> Option<Error> {
 
 /// Warns if a variable keeps commands from using the `current` context.
 fn warn_of_overriding_variable(current: &str, cx: &Context) {
-    for setting in [table::CONTEXT, table::ENDPOINTS, table::DISCOVERY_SRV, table::VIA] {
+    for setting in table::CLUSTER {
         let Some(found) = cx.environment().for_other_commands(setting.variable()) else {
             continue;
         };

@@ -40,7 +40,7 @@ impl Watches<'_> {
         // Flush first, so that the command's output appears after the events.
         self.flush()?;
         let delivery = self.delivery();
-        let reporter = self.cx.reporter();
+        let cx = self.cx;
         let Some(watch) = self.watches.get_mut(queue) else {
             return Ok(());
         };
@@ -55,7 +55,7 @@ impl Watches<'_> {
         let sentinel = self.sentinel.clone();
         self.commands.push(Box::pin(async move {
             let outputs: Vec<_> = messages.iter().map(|shown| &shown.output).collect();
-            let failed = exec::run(&command, &outputs, delivery, stop, &sentinel, reporter).await?;
+            let failed = exec::run(&command, &outputs, delivery, stop, &sentinel, cx).await?;
             Ok(Finished { queue, messages, failed })
         }));
         Ok(())

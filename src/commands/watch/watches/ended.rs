@@ -38,11 +38,18 @@ impl Watches<'_> {
             exec::check_not_stopped(&stop)?;
             let time = shows_times.then(Timestamp::now);
             let output = WatchOutput { response, synthetic: gap.is_none(), gap, time };
-            show.next(&output)?;
+            if watch.prints_events {
+                show.next(&output)?;
+            } else if let Some(gap) = &output.gap {
+                let Gap { from_revision, to_revision, .. } = gap;
+                cx.reporter().warn(&format!(
+                    "the events of revisions {from_revision} to {to_revision} are missing, so the command gets the keys that have changed"
+                ));
+            }
             if gap.is_some() {
                 return Ok(None);
             }
-            exec::run(&watch.command, &[&output], delivery, stop, sentinel, cx.reporter()).await
+            exec::run(&watch.command, &[&output], delivery, stop, sentinel, cx).await
         };
         if let Some(failed) = resync.run(tracker, report).await? {
             return Ok(Some(End::Command(failed)));

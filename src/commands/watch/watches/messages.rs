@@ -69,7 +69,7 @@ impl Watches<'_> {
             } else {
                 has_events
             };
-            if is_printed {
+            if is_printed && watch.prints_events {
                 self.show.add(&shown.output)?;
                 self.is_buffered = true;
             }

@@ -34,6 +34,7 @@ use super::burst::Burst;
 use super::exec::FailedCommand;
 use super::output::WatchOutput;
 use crate::output::{Show, reader_gone};
+use crate::settings::Rank;
 use crate::settings::context::Context;
 
 /// Minimum time between two saves of the cursor.
@@ -78,6 +79,8 @@ struct Watch {
     /// The watch whose queue this watch uses, so that their commands run one at a time.
     queue: WatchNumber,
     command: Vec<OsString>,
+    /// False if standard output is left to the command.
+    prints_events: bool,
     is_command_running: bool,
     /// The revision of the first event that the running or failed command was started for.
     unhandled_revision: Option<i64>,
@@ -135,12 +138,18 @@ impl<'a> Watches<'a> {
         requests: impl IntoIterator<Item = WatchRequest>,
         command: &[OsString],
     ) {
+        // A watch with a command usually runs as a service, whose log must not get the values.
+        let settings = self.cx.settings();
+        let prints_events = command.is_empty()
+            || settings.mode.is_drop_in()
+            || settings.output.format_rank == Rank::Flag;
         let queue = self.watches.len();
         for request in requests {
             self.watches.push(Watch {
                 request: request.clone(),
                 queue,
                 command: command.to_vec(),
+                prints_events,
                 is_command_running: false,
                 unhandled_revision: None,
                 waiting: Queue::default(),
@@ -159,7 +168,9 @@ impl<'a> Watches<'a> {
     }
 
     pub(crate) fn end(self) -> Result<()> {
-        self.show.end()
+        let is_left_to_command =
+            self.has_command() && self.watches.iter().all(|watch| !watch.prints_events);
+        if is_left_to_command { Ok(()) } else { self.show.end() }
     }
 
     fn flush(&mut self) -> Result<()> {

@@ -119,6 +119,20 @@ fn home_of_another_user_fails_only_commands_that_need_its_config_file() {
     std::fs::set_permissions(home.path(), PermissionsExt::from_mode(0o700)).unwrap();
 }
 
+/// As after `sudo -E`, which leaves a directory of root in the user's home.
+#[test]
+fn unreadable_directory_in_the_own_home_is_an_error() {
+    let home = tempfile::tempdir().unwrap();
+    let directory = home.path().join(".config");
+    std::fs::create_dir(&directory).unwrap();
+    std::fs::set_permissions(&directory, PermissionsExt::from_mode(0o000)).unwrap();
+    let program = tool(SERVERS.newest(), words("put own-home 1")).env("HOME", home.path());
+    let ran = program.without_privileges().run();
+    std::fs::set_permissions(&directory, PermissionsExt::from_mode(0o700)).unwrap();
+    let ran = ran.expect(2);
+    assert!(ran.stderr_text().contains("cannot read the config file"), "{ran}");
+}
+
 #[test]
 fn missing_file_of_a_context_is_reported_with_its_line() {
     let home = Home::with("files", "current-context = 'a'\n[contexts.a]\ncacert = 'no/ca.pem'\n");

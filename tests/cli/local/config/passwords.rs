@@ -100,7 +100,8 @@ fn context_password_is_only_for_the_endpoints_of_the_context() {
     // The endpoint is in the context, or the context is selected explicitly.
     assert!(ran(get("--endpoints 127.0.0.1:1")));
     assert!(ran(get("--endpoints 127.0.0.1:2 --context a")));
-    assert!(ran(get("").env("ETCDTOOL_ENDPOINTS", "127.0.0.1:2").env("ETCDTOOL_CONTEXT", "a")));
+    let one_more = get("").env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1,127.0.0.1:2");
+    assert!(ran(one_more.env("ETCDTOOL_CONTEXT", "a")));
     // --context replaces the endpoints of the variable.
     let named = stderr_of(get("--context a -v").env("ETCDCTL_ENDPOINTS", "127.0.0.1:2"), 3);
     assert!(named.contains("ran") && !named.contains("127.0.0.1:2"), "{named}");

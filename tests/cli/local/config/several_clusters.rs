@@ -3,10 +3,12 @@
 use std::fs;
 use std::os::unix::fs::FileTypeExt;
 
+use rustix::process::Signal;
+
 use super::{Home, SERVERS};
 use crate::support::{
-    Authority, Cluster, Program, binary, count_keys, folder, newest, offline, offline_line,
-    stderr_of, words,
+    Authority, Cluster, Program, Running, binary, count_keys, folder, newest, offline,
+    offline_line, stderr_of,
 };
 
 /// A home whose current context `prod` is dead, and whose context `dev` is the server.
@@ -59,44 +61,7 @@ fn protected_context_without_an_address_is_reported() {
 }
 
 #[test]
-fn command_that_would_use_another_cluster_is_reported() {
-    let server = SERVERS.newest();
-    let home = home("child", server);
-    let lock = |flags: &str, script: &str| {
-        let line = format!("lock child -q {flags} -- sh -c");
-        home.configure(offline(words(&line).chain([script])))
-    };
-
-    let warning = stderr_of(lock("--context dev", ": etcdtool del a"), 0);
-    assert!(warning.starts_with("warning: the command does not get --context"), "{warning}");
-    assert!(warning.ends_with("set ETCDTOOL_CONTEXT instead\n"), "{warning}");
-    let beside = lock("--context dev", ": etcdtool del a").env("ETCDTOOL_ENDPOINTS", "127.0.0.1:1");
-    assert!(stderr_of(beside, 0).ends_with(", and unset ETCDTOOL_ENDPOINTS\n"));
-    let empty = lock("--context=", ": etcdtool del a").env("ETCDTOOL_CONTEXT", "prod");
-    let warning = stderr_of(empty.env("ETCDCTL_ENDPOINTS", server.endpoint_list()), 0);
-    assert!(warning.ends_with("pass --context to that etcdtool, too\n"), "{warning}");
-    for line in [
-        "elect child v --context dev --exec echo etcdtool",
-        "watch k --context dev --timeout 1s -- echo etcdtool",
-    ] {
-        let stderr = home.run(line).run().stderr_text().to_owned();
-        assert!(stderr.contains("does not get --context"), "{line}: {stderr}");
-    }
-
-    let script = format!("'{}' put child-wrote 1", binary().display());
-    for silent in [
-        lock("", &script).env("ETCDTOOL_CONTEXT", "dev"),
-        lock("--context dev", ": etcdtool del a").env("ETCDCTL_ENDPOINTS", server.endpoint_list()),
-        lock("--context dev", ": etcdtool del a --context prod"),
-        lock("--context dev", ": pg_dump"),
-    ] {
-        assert_eq!(stderr_of(silent, 0), "");
-    }
-    assert_eq!(count_keys(server, "child-wrote"), 1);
-}
-
-#[test]
-fn failure_names_the_variables_of_another_cluster() {
+fn tls_variables_of_another_cluster_are_ignored() {
     let server = SERVERS.newest();
     let home = home("profile", server);
     let authority = Authority::new(&folder("config-profile-ca"), "authority");
@@ -104,26 +69,135 @@ fn failure_names_the_variables_of_another_cluster() {
         let program = home.run(line).env("ETCDCTL_CACERT", authority.file("ca.pem"));
         program.env("ETCDCTL_ENDPOINTS", endpoints)
     };
-    let hint = "ETCDCTL_ENDPOINTS names another cluster, but ETCDCTL_CACERT also applies";
 
-    let error = stderr_of(with_profile("get k --context dev", "127.0.0.1:1"), 3);
-    assert!(error.contains(hint) && !error.contains("TLS flags"), "{error}");
-    for command in ["ping", "endpoint health", "endpoint status", "health", "diagnose"] {
+    assert_eq!(stderr_of(with_profile("get k --context dev", "127.0.0.1:1"), 0), "");
+    with_profile("get k", "127.0.0.1:1").env("ETCDTOOL_CONTEXT", "dev").run().expect(0);
+    // The variables of the same cluster complete the context, and so ask for TLS.
+    let same = server.endpoint_list().replace("127.0.0.1", "localhost");
+    let error = stderr_of(with_profile("get k --context dev", &format!("127.0.0.1:1,{same}")), 3);
+    assert!(!error.contains("another cluster"), "{error}");
+
+    let with_tls = format!("config set dev endpoints={}", same.replace("http:", "https:"));
+    home.run(&with_tls).run().expect(0);
+    let hint = "ETCDCTL_CACERT is ignored, because ETCDCTL_ENDPOINTS names another cluster";
+    for command in ["get k", "ping", "endpoint health", "endpoint status", "health", "diagnose"] {
         let checked = with_profile(&format!("{command} --context dev"), "127.0.0.1:1").run();
         assert!(checked.stderr_text().contains(hint), "{checked}");
     }
-    let same = stderr_of(with_profile("get k --context dev", &server.endpoint_list()), 3);
-    assert!(!same.contains("another cluster"), "{same}");
 }
 
 #[test]
-fn refused_login_names_the_variables_of_another_cluster() {
-    let server = Cluster::start(&newest(), 1, &["--auth"]);
-    let get = home("profile-user", &server).run("get k --context dev");
-    let get = get.env("ETCDCTL_ENDPOINTS", "127.0.0.1:1").env("ETCDCTL_USER", "root:hunter");
-    let error = stderr_of(get, 7);
-    assert!(error.contains("but ETCDCTL_USER also applies to the context dev"), "{error}");
-    assert!(!error.contains("hunter"), "{error}");
+fn login_of_another_cluster_is_not_sent_to_a_context() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let home = home("profile-user", &server);
+    home.run("user add root:hunter --role root --context dev").run().expect(0);
+    home.run("auth enable --context dev").run().expect(0);
+    let get = |flags: &str| home.run(&format!("get k --context dev {flags}"));
+    let with_login = || get("").env("ETCDCTL_USER", "root:hunter");
+
+    with_login().run().expect(0);
+    with_login().env("ETCDCTL_ENDPOINTS", server.endpoint_list()).run().expect(0);
+    for (variable, value) in [
+        ("ETCDCTL_ENDPOINTS", "127.0.0.1:1"),
+        ("ETCDTOOL_ENDPOINTS", "127.0.0.1:1"),
+        ("ETCDCTL_DISCOVERY_SRV", "prod.invalid"),
+    ] {
+        let error = stderr_of(with_login().env(variable, value), 7);
+        let hint = format!("ETCDCTL_USER is ignored, because {variable} names another cluster");
+        assert!(error.contains(&hint) && !error.contains("hunter"), "{error}");
+    }
+
+    let asked = get("--user root").env("ETCDCTL_PASSWORD", "hunter").without_terminal();
+    let asked = asked.env("ETCDCTL_ENDPOINTS", "127.0.0.1:1").run();
+    assert!(asked.stderr_text().contains("ETCDCTL_PASSWORD is ignored"), "{asked}");
+}
+
+#[test]
+fn variables_for_a_context_and_for_other_endpoints_are_refused() {
+    let server = SERVERS.newest();
+    let home = home("conflict", server);
+    let with =
+        |line: &str, context: &str| home.run(line).at(server).env("ETCDTOOL_CONTEXT", context);
+
+    let error = stderr_of(with("put conflict 1", "prod"), 2);
+    let message = "ETCDTOOL_CONTEXT and ETCDTOOL_ENDPOINTS name different clusters";
+    assert!(error.contains(message), "{error}");
+    assert_eq!(count_keys(server, "conflict"), 0);
+    assert!(stderr_of(with("config explain", "prod"), 0).contains(message));
+
+    home.run("config set format output=json").run().expect(0);
+    let endpoints = format!("get k --endpoints {}", server.endpoint_list());
+    for (line, context) in [
+        ("get k", "dev"),
+        ("get k", "format"),
+        ("get k --context dev", "prod"),
+        (&endpoints, "prod"),
+    ] {
+        with(line, context).run().expect(0);
+    }
+}
+
+#[test]
+fn misspelled_variable_for_another_cluster_is_refused() {
+    let server = SERVERS.newest();
+    let home = home("misspelled", server);
+    home.run("config use dev").run().expect(0);
+    let with = |line: &str, name: &str, value: &str| home.run(line).env(name, value);
+
+    for (name, value) in [
+        ("ETCDTOOL_ENDPOINT", "127.0.0.1:1"),
+        ("ETCDCTL_HOST", "http://127.0.0.1:1/"),
+        ("ETCDCTL_VIA", "ssh://bastion.invalid"),
+    ] {
+        let error = stderr_of(with("put misspelled 1", name, value), 2);
+        assert!(error.contains(name) && error.contains("rename it to"), "{error}");
+        with("get k --context dev", name, value).run().expect(0);
+        with("config explain", name, value).run().expect(0);
+    }
+    assert_eq!(count_keys(server, "misspelled"), 0);
+    with("get k", "ETCDTOOL_ENDPOINT", &server.endpoint_list()).run().expect(0);
+    with("get k", "ETCDTOOL_URL", "https://files.invalid/etcdtool.tar.gz").run().expect(0);
+}
+
+#[test]
+fn confirmed_context_must_be_the_cluster_of_the_write() {
+    let (server, other) = (SERVERS.newest(), Cluster::start(&newest(), 1, &[]));
+    let home = home("confirmed", server);
+    let endpoints = other.endpoint_list();
+    home.run(&format!("config set prod endpoints={endpoints} user= protected=true"))
+        .run()
+        .expect(0);
+    home.run(&format!("config set admin endpoints={endpoints}")).run().expect(0);
+    home.run("put confirm/a 1 --context dev").run().expect(0);
+
+    for line in [
+        "put confirm/a 1 --context admin",
+        "copy confirm/a confirm/b --context dev --to prod",
+        "copy confirm/a confirm/c --context dev --to admin",
+        "get confirm/a --context dev",
+    ] {
+        home.run(&format!("{line} --confirm-context prod")).run().expect(0);
+    }
+    let by_address = format!("put confirm/a 2 --endpoints {}", server.endpoint_list());
+    home.run(&format!("{by_address} --confirm-context dev")).run().expect(0);
+
+    let to_address = format!("copy confirm/b confirm/b --to {}", server.endpoint_list());
+    for line in ["put confirm/b 1 --context dev", "copy confirm/b confirm/b --to dev", &to_address]
+    {
+        let error = stderr_of(home.run(&format!("{line} --confirm-context prod")), 2);
+        assert!(error.contains("the write would go to another cluster"), "{line}: {error}");
+    }
+    assert_eq!([server, &other].map(|it| count_keys(it, "confirm/")), [1, 3]);
+}
+
+#[test]
+fn printed_variables_of_a_playground_remove_the_variable_for_a_context() {
+    let etcd = newest().program("etcd");
+    let program = offline(["playground", "--etcd", etcd.to_str().unwrap()]);
+    let mut playground = Running::start(program.env("ETCDTOOL_CONTEXT", "prod"));
+    assert!(playground.line().starts_with("# m1"));
+    assert_eq!(playground.line(), "unset ETCDTOOL_CONTEXT");
+    playground.signal(Signal::TERM);
 }
 
 #[test]

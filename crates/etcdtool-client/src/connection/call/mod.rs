@@ -73,13 +73,12 @@ impl Connection {
     /// the deadline starts again, and a session that was idle meanwhile is replaced.
     async fn confirmed(&self, rpc: Rpc) -> Result<Self, Error> {
         let mut confirmed = self.clone();
-        let Some(protected) = &self.shared.settings.protected else {
-            return Ok(confirmed);
-        };
         if rpc.changes() {
             self.confirm(rpc.doing).await?;
         }
-        if let Some(answered) = protected.found().and_then(Protection::answered) {
+        if let Some(protected) = &self.shared.settings.protected
+            && let Some(answered) = protected.found().and_then(Protection::answered)
+        {
             confirmed.deadline = self.deadline.restarted_at(answered);
             self.drop_sessions(answered);
         }

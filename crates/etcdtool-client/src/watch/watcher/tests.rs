@@ -34,6 +34,7 @@ fn watcher(policy: RetryPolicy, revisions: &[i64]) -> Watcher {
         token_cache: None,
         endpoint_map: Default::default(),
         protected: None,
+        unmatched_confirmation: None,
         is_native: true,
         is_destination: false,
         own_flags: None,

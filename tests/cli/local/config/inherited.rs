@@ -1,0 +1,152 @@
+//! etcdtool in the command of `lock`, `elect`, `watch` and `put --keep-alive`.
+
+use std::fs;
+
+use super::{Home, SERVERS};
+use crate::support::{
+    Cluster, Finished, Program, Servers, binary, count_keys, folder, newest, offline, put, tool_as,
+    words,
+};
+
+static STAGING: Servers = Servers::new();
+
+/// A home whose current context is `prod`, and which also has `staging`.
+fn home(name: &str, prod: &Cluster, staging: &Cluster) -> Home {
+    let (prod, staging) = (prod.endpoint_list(), staging.endpoint_list());
+    let text = format!(
+        "current-context = 'prod'\n[contexts.prod]\nendpoints = ['{prod}']\n[contexts.staging]\nendpoints = ['{staging}']\n"
+    );
+    Home::with(&format!("inherited-{name}"), &text)
+}
+
+/// Runs a script as the command of `line`. In the script, `$0` is the program.
+fn under(home: &Home, line: &str, script: &str) -> Program {
+    let command = ["sh", "-c", script, binary().to_str().unwrap()];
+    home.configure(offline(words(line).chain(command))).in_folder(&home.0)
+}
+
+#[test]
+fn command_writes_to_the_cluster_that_the_flags_name() {
+    let (prod, staging) = (SERVERS.newest(), STAGING.newest());
+    let home = home("same", prod, staging);
+    put(staging, "inherit/event", "1");
+    let endpoints = staging.endpoint_list();
+    let lines = [
+        "lock inherit/lock --context staging --".to_owned(),
+        "lock inherit/lock --config etcdtool/config.toml --context staging --".to_owned(),
+        format!("lock inherit/lock --endpoints {endpoints} --"),
+        "elect inherit/election me --context staging --exec".to_owned(),
+        "put inherit/service up --ttl 10 --keep-alive --context staging --".to_owned(),
+        "watch inherit/event --rev 1 --context staging --".to_owned(),
+    ];
+    for (number, line) in lines.iter().enumerate() {
+        // The exit code ends the watch.
+        let script = format!("cd / && \"$0\" put inherit/same/{number} 1 && exit 42");
+        let program = under(&home, line, &script).env("ETCDCTL_ENDPOINTS", prod.endpoint_list());
+        program.run().expect(42);
+    }
+    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/same/")), [0, 6]);
+}
+
+#[test]
+fn command_that_names_a_cluster_takes_no_flag() {
+    let (prod, staging) = (SERVERS.newest(), STAGING.newest());
+    let home = home("own", prod, staging);
+    let endpoints = prod.endpoint_list();
+    // With this flag, an endpoint without a scheme would need TLS.
+    let line = "lock inherit/own --context staging --insecure-transport=false --";
+    let plain = endpoints.replace("http://", "");
+    let scripts = [
+        "\"$0\" put inherit/own/1 1 --context prod".to_owned(),
+        format!("\"$0\" put inherit/own/2 1 --endpoints {plain}"),
+        "ETCDTOOL_CONTEXT=prod \"$0\" put inherit/own/3 1".to_owned(),
+        format!("ETCDCTL_ENDPOINTS={plain} \"$0\" put inherit/own/4 1"),
+        // The inner lock has no flag, and must not pass the outer one's on.
+        "ETCDTOOL_CONTEXT=prod \"$0\" lock inherit/inner -- env -u ETCDTOOL_CONTEXT \"$0\" put inherit/own/5 1".to_owned(),
+    ];
+    under(&home, line, &scripts.join(" && ")).run().expect(0);
+    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/own/")), [5, 0]);
+}
+
+#[test]
+fn commands_without_a_cluster_and_etcdctl_inherit_no_connection() {
+    let (prod, staging) = (SERVERS.newest(), STAGING.newest());
+    let home = home("local", prod, staging);
+    std::os::unix::fs::symlink(binary(), home.0.join("etcdctl")).unwrap();
+    let script = r#"set -e
+        "$0" snapshot save staging.db
+        "$0" get none --from staging.db
+        "$0" config set other user=me
+        ./etcdctl put inherit/local/1 1"#;
+    let line = format!("lock inherit/local --endpoints {} --", staging.endpoint_list());
+    under(&home, &line, script).env("ETCDCTL_ENDPOINTS", prod.endpoint_list()).run().expect(0);
+
+    let line = format!("lock inherit/local --wait 1m --endpoints {} --", staging.endpoint_list());
+    let command = [binary().to_str().unwrap(), "put", "inherit/local/2", "1"];
+    home.configure(tool_as("etcdctl", words(&line).chain(command))).run().expect(0);
+    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/local/")), [2, 0]);
+}
+
+#[test]
+fn confirmation_is_not_inherited() {
+    let (prod, staging) = (SERVERS.newest(), STAGING.newest());
+    let home = home("protected", prod, staging);
+    home.run("config set staging protected=true").run().expect(0);
+    let line = "lock inherit/protected --context staging --confirm-context staging --";
+    let refused = under(&home, line, "\"$0\" put inherit/confirmed 1").run().expect(2);
+    assert!(refused.stderr_text().contains("the context staging is protected"), "{refused}");
+    under(&home, line, "\"$0\" put inherit/confirmed 1 --confirm-context staging").run().expect(0);
+    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/confirmed")), [0, 1]);
+}
+
+/// The value of a setting in the output of `config explain -o json`.
+fn explained(finished: &Finished, name: &str) -> Option<String> {
+    let document = finished.json();
+    let setting = document["settings"].as_array()?.iter().find(|it| it["setting"] == name)?;
+    Some(setting["value"].as_str()?.to_owned())
+}
+
+#[test]
+fn login_is_inherited_only_without_its_password() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    let home = home("login", &server, &server);
+    home.run("user add root:hunter --role root").run().expect(0);
+    home.run("auth enable").run().expect(0);
+    fs::write(home.0.join("password"), "hunter").unwrap();
+    let explain = |flags: &str, before: &str, own: &str| {
+        let script = format!("! env | grep hunter && {before} \"$0\" config explain -o json {own}");
+        let line = format!("lock inherit/login {flags} --");
+        under(&home, &line, &script).stdin("hunter\n").run().expect(0)
+    };
+
+    let with_file = "--user root --password-file password";
+    let line = format!("lock inherit/login {with_file} --");
+    under(&home, &line, "cd / && \"$0\" put inherit/login 1").run().expect(0);
+    for flags in [
+        "--user root:hunter",
+        "--user root --password hunter",
+        "--user root --password-stdin",
+        "--user root --password-file /dev/stdin",
+    ] {
+        let inner = explain(flags, "", "");
+        assert_eq!(explained(&inner, "user"), None, "{flags}");
+        assert_eq!(explained(&inner, "password-file"), None, "{flags}");
+    }
+
+    let other_file = folder("inherited-other").join("config.toml");
+    fs::write(&other_file, "").unwrap();
+    let other_config = format!("--config {}", other_file.display());
+    home.run("config set staging user=root").run().expect(0);
+    let with_context = "--context staging --password-file password";
+    for (flags, before, own, user) in [
+        (with_file, "", "--user alice", Some("alice")),
+        (with_file, "ETCDTOOL_USER=alice", "", Some("alice")),
+        (with_context, "ETCDTOOL_USER=alice", "", Some("alice")),
+        (with_file, "", "--endpoints 127.0.0.1:1", None),
+        (with_file, "", &other_config, None),
+    ] {
+        let inner = explain(flags, before, own);
+        assert_eq!(explained(&inner, "user").as_deref(), user, "{before} {own}");
+        assert_eq!(explained(&inner, "password-file"), None, "{before} {own}");
+    }
+}

@@ -1,8 +1,7 @@
 //! Refuses a change whose danger is known, unless `--force` is given.
 
-use crate::base::error::Kind;
+use crate::base::error::{Error, Kind, Result};
 use crate::base::{Message, Reporter};
-use crate::{Error, Result};
 
 /// A danger that a command has found in the data before its first change.
 #[derive(Clone, Debug)]

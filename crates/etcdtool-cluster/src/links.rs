@@ -14,8 +14,7 @@ use tokio::time::sleep;
 use crate::metrics::{Sample, label};
 
 /// This metric can only show that a connection is closed, because it stays 1 for a frozen member:
-/// for up to 5 seconds with etcd 3.4 and the newest patch releases, and indefinitely with the
-/// versions between them, which `survey/traffic.rs` lists.
+/// for up to 5 seconds, or indefinitely from etcd 3.5.0 up to 3.5.36, 3.6.17 and 3.7.4.
 pub(crate) const CONNECTED: &str = "etcd_network_active_peers";
 
 /// Longer than the pause between a member's attempts to connect to a peer.

@@ -84,10 +84,8 @@ fn follower_behind_a_port_forward_shows_only_the_leader() {
     // Each warning has the flag for both members.
     let has_both = |line: &&str| line.contains("=HOST:PORT,") && line.ends_with("=HOST:PORT");
     assert_eq!(top.stderr_text().lines().filter(has_both).count(), 2, "{top}");
-    site.members.wait_for_cluster_version();
-    let plan = site.run("member remove m2 --dry-run -o json").expect(0);
-    assert!(plan.json()["notes"].to_string().contains("m3 was not checked"), "{plan}");
     // m3 may be down.
+    site.run("member remove m2 --dry-run").expect(5);
     let replace = format!("member replace m2 --dry-run --peer-urls {}", site.members.peer_urls[1]);
     site.run(&replace).expect(5);
     let replace = format!("member replace m3 --peer-urls {}", site.members.peer_urls[2]);

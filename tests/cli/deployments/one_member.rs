@@ -1,14 +1,10 @@
 //! Clusters in which the user reaches only a follower, as with k0s or a forwarded port.
 
-use etcdtool_client::cluster::has_fix;
-use rustix::process::Signal;
-
 use crate::support::{
-    Action, Finished, Layout, Proxy, Screen, Site, Terminal, Version, every_version, free_url,
-    in_parallel, newest, offline_line, signal, tool_as, versions, wait_for, words,
+    Action, Finished, Layout, Proxy, Screen, Site, Version, free_url, in_parallel, newest,
+    offline_line, tool_as, versions, wait_for, words,
 };
 
-const WAITING: &str = "cannot reach m3 from here: waiting 6s";
 const UNCHECKED: &str = "warning: m3 was not checked";
 
 /// All members advertise the address of m1, which is the only endpoint. m2 leads.
@@ -75,70 +71,24 @@ fn top_names_the_leader_and_the_unchecked_members() {
 }
 
 #[test]
-#[ignore = "slow: waits for two samples"]
-fn voter_that_stays_connected_counts_for_add_and_remove() {
-    in_parallel(&versions(), add_and_remove);
-}
-
-fn add_and_remove(version: &Version) {
-    let site = at_follower(version);
-    // The timeout is shorter than the wait.
-    let url = free_url();
-    let added = site.run(&format!("member add m4 --peer-urls {url} --command-timeout 5s"));
-    let added = added.expect(0);
-    // With four voters, the quorum itself would prove that m3 runs.
-    site.run(&format!("member remove {url}")).expect(0);
-    let removed = site.run("member remove m2 --command-timeout 5s").expect(0);
-    for done in [added, removed] {
-        let stderr = done.stderr_text();
-        assert!(stderr.contains(WAITING) && stderr.contains(UNCHECKED), "{done}");
-    }
-    wait_for("a write without m2", || site.run("put k v").code == 0);
-}
-
-/// The reason and the hint of a refusal, a few seconds after m3 has frozen.
-fn refusal_for_frozen_m3(version: &Version) -> [&'static str; 2] {
-    // From 3.5.0 up to these patches, etcd never closes the connection to a frozen peer.
-    let is_fixed = has_fix(&version.to_string(), &[[3, 5, 37], [3, 6, 18], [3, 7, 5]]);
-    if version.at_least(&[3, 5]) && !is_fixed {
-        ["m3 may be frozen", "on the machine of the leader, m2 "]
-    } else {
-        ["m1 has no connection to it either", "start the members that are down"]
-    }
-}
-
-#[test]
-#[ignore = "slow: waits for two samples"]
-fn frozen_voter_does_not_count_while_its_connection_is_still_active() {
-    in_parallel(&every_version(), |version| {
+#[ignore = "slow: etcd waits 5 s before it changes its members"]
+fn change_that_depends_on_an_unseen_follower_is_refused_except_at_the_leader() {
+    in_parallel(&versions(), |version| {
         let site = at_follower(version);
-        signal(site.members.pid(2), Signal::STOP);
-        in_parallel(&["member remove m2".to_owned(), add_voter()], |line| {
+        for line in ["member remove m2", "member remove m1 --yes", &add_voter()] {
+            site.run(&format!("{line} --dry-run")).expect(5);
             let refused = site.run(line).expect(5);
-            let texts = refusal_for_frozen_m3(version);
-            assert!(texts.iter().all(|text| refused.stderr_text().contains(text)), "{refused}");
-        });
-
-        let plan = run_at(&site, 1, "member remove m2 --dry-run").expect(5);
-        assert!(plan.stdout_text().contains("voter, down: "), "{plan}");
+            let hint = "on the machine of the leader, m2 ";
+            assert!(refused.stderr_text().contains(hint), "{refused}");
+            run_at(&site, 1, &format!("{line} --dry-run")).expect(0);
+        }
+        run_at(&site, 1, "member remove m1").expect(0);
     });
 }
 
 #[test]
-#[ignore = "full: waits for two samples twice"]
-fn voter_that_freezes_during_the_prompt_is_noticed() {
-    let site = at_follower(&newest());
-    let mut terminal = Terminal::start(offline_line(&format!("member remove m2 {}", site.flags)));
-    terminal.wait_for("[y/N] ");
-    signal(site.members.pid(2), Signal::STOP);
-    terminal.type_line("y");
-    terminal.wait_for(refusal_for_frozen_m3(&newest())[1]);
-    assert_eq!(terminal.end().1, 5);
-}
-
-#[test]
 #[ignore = "slow, plain: takes several seconds"]
-fn other_changes_do_not_wait_for_a_second_sample() {
+fn follower_allows_the_changes_that_need_no_unseen_voter() {
     let mut site = at_follower(&newest());
     let update = format!("member update m2 --peer-urls {}", free_url());
     for (line, code) in [
@@ -148,8 +98,7 @@ fn other_changes_do_not_wait_for_a_second_sample() {
     ] {
         assert_eq!(site.run(line).expect(code).stderr_text(), "");
     }
-    let learner = site.run(&format!("{} --learner --dry-run", add_voter())).expect(0);
-    assert!(!learner.stderr_text().contains("frozen"), "{learner}");
+    site.run(&format!("{} --learner --dry-run", add_voter())).expect(0);
 
     let refused = site.run(&update).expect(5);
     assert!(refused.stderr_text().contains("on the machine of the leader, m2 "), "{refused}");
@@ -170,7 +119,6 @@ fn other_changes_do_not_wait_for_a_second_sample() {
     wait_for("the link to close", || site.metric(0, &link) == 0.0);
     let refused = site.run("member remove m2").expect(5);
     assert!(refused.stderr_text().contains("m1 has no connection to it either"), "{refused}");
-    assert!(!refused.stderr_text().contains("waiting"), "{refused}");
 }
 
 #[test]
@@ -189,7 +137,6 @@ fn without_metrics_the_user_has_to_check_the_other_voters() {
         let refused = site.run(line).expect(5);
         let hint = format!("run 'endpoint health' locally on {names}");
         assert!(refused.stderr_text().contains(&hint), "{refused}");
-        assert!(!refused.stderr_text().contains("waiting"), "{refused}");
     }
     run_at(&site, 2, "endpoint health").expect(0);
     site.run("member remove m2 --force --dry-run").expect(0);

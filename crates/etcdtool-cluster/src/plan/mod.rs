@@ -1,6 +1,5 @@
 //! The planned change of a member: its effect on the quorum, and whether it is refused.
 
-mod unreached;
 mod wording;
 
 use etcd_client::proto::PbMember;
@@ -20,10 +19,6 @@ pub struct MembershipPlan {
     pub new_urls: Option<Vec<String>>,
     pub survey: Survey,
     pub assessment: Assessment,
-    /// The IDs of the voters that count as healthy only because a follower stays connected to them.
-    unchecked: Vec<u64>,
-    /// Whether two surveys have failed to show that all peers of that follower run.
-    may_have_frozen_peer: bool,
 }
 
 /// The role with which a member is added.
@@ -159,15 +154,22 @@ impl MembershipPlan {
             assessment.refusal = Some(Refusal::Hidden);
             assessment.warnings.clear();
         }
-        Self {
-            change,
-            member,
-            new_urls,
-            survey,
-            assessment,
-            unchecked: Vec::new(),
-            may_have_frozen_peer: false,
+        Self { change, member, new_urls, survey, assessment }
+    }
+
+    /// Whether the change could lose the quorum, but keeps it if the members in an unknown state
+    /// are healthy.
+    fn depends_on_unknown_members(&self) -> bool {
+        if self.assessment.refusal != Some(Refusal::QuorumLost) {
+            return false;
         }
+
+        let mut peers = self.survey.peers(self.member.id);
+        let unknown = self.survey.members.iter().map(MemberStatus::is_unknown);
+        for (peer, is_unknown) in peers.iter_mut().zip(unknown) {
+            peer.healthy |= is_unknown;
+        }
+        quorum::assess(&peers, self.change, self.survey.needs_all_to_add()).after.holds()
     }
 
     /// Whether etcd refuses the change itself, so that --force does not help.

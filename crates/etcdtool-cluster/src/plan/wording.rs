@@ -1,8 +1,6 @@
 //! The sentences for a planned change of a member: its refusal, its warnings, and the text before a
 //! prompt.
 
-use std::time::Duration;
-
 use etcd_client::proto::PbMember;
 use etcdtool_client::Error;
 use etcdtool_client::base::error::Kind;
@@ -99,35 +97,6 @@ impl MembershipPlan {
         let verb = if names.len() == 1 { "is" } else { "are" };
         let names = printable(names.join(" and ").as_bytes()).into_owned();
         format!("etcd accepts no new member while {names} {verb} down")
-    }
-
-    /// The warning for voters that are known only from a follower's connections.
-    pub fn unchecked_warning(&self) -> Option<String> {
-        if self.may_have_frozen_peer {
-            let names = self.names(MemberStatus::is_unknown).replace(" and ", " or ");
-            return Some(format!(
-                "{names} may be frozen or cut off: one of the follower's peers has gone silent or has asked for votes"
-            ));
-        }
-
-        let names = self.names(|it| self.unchecked.contains(&it.member.id));
-        let (was, it) = match self.unchecked.len() {
-            0 => return None,
-            1 => ("was", "it"),
-            _ => ("were", "them"),
-        };
-        Some(format!(
-            "{names} {was} not checked: the plan counts {it} as healthy only because a follower stays connected to {it}. If a voter cannot reach the leader, this change can stop the cluster: only the leader's machine shows that"
-        ))
-    }
-
-    /// What the command waits for between its two surveys.
-    pub fn describe_wait(&self, time: Duration) -> String {
-        let names = self.names(MemberStatus::is_unknown);
-        let seconds = time.as_secs();
-        format!(
-            "cannot reach {names} from here: waiting {seconds}s to check the follower's connections to its peers"
-        )
     }
 
     /// Lists the `chosen` members, as in `m2, m3 and m4`.
@@ -289,7 +258,7 @@ impl MembershipPlan {
     /// What the user can do if the quorum depends on members in an unknown state.
     fn how_to_check_members(&self) -> String {
         // Without metrics, the leader's machine would show no more than this one.
-        if self.survey.traffic.is_some()
+        if self.survey.connections.is_some()
             && let Some(leader) = self.survey.leader()
         {
             let leader = naming::name(&leader.member);
@@ -374,9 +343,6 @@ impl MembershipPlan {
                 None if self.assessment.refusal == unreachable => {
                     format!("  {name}: {role}, unreachable at its peer URLs")
                 }
-                None if self.unchecked.contains(&member.member.id) => {
-                    format!("  {name}: {role}, connected, but not checked")
-                }
                 None if member.status().is_none() => {
                     format!("  {name}: {role}, up, but not reached from here")
                 }
@@ -399,13 +365,13 @@ impl MembershipPlan {
     /// The evidence that a member is down, if running members are not reached from here either. Its
     /// own error would then look like a wrong address, and tempt the user to use --force.
     fn closed_link(&self, member: &MemberStatus) -> Option<String> {
-        let traffic = self.survey.traffic.as_ref()?;
+        let connections = self.survey.connections.as_ref()?;
         let hides_members = self.survey.members.iter().any(|it| it.presence != Presence::Down);
         let is_unreached = member.answer.as_ref().is_err_and(Error::is_unconnected);
-        if traffic.is_connected_to(member.member.id) || !is_unreached || !hides_members {
+        if connections.peers.contains(&member.member.id) || !is_unreached || !hides_members {
             return None;
         }
-        let witness = self.names(|it| it.member.id == traffic.member);
+        let witness = self.names(|it| it.member.id == connections.member);
         Some(format!("{witness} has no connection to it either"))
     }
 

@@ -3,7 +3,6 @@
 mod member;
 mod places;
 mod presence;
-mod traffic;
 mod twins;
 
 use std::time::Duration;
@@ -14,7 +13,7 @@ use futures_util::future::join_all;
 pub use self::member::{MemberStatus, Presence};
 pub(crate) use self::places::OTHER_CLUSTER;
 pub use self::places::{client_urls, endpoints, endpoints_of_members};
-pub(crate) use self::traffic::Traffic;
+use self::presence::Connections;
 pub(crate) use self::twins::Twins;
 pub use self::twins::describe_copy;
 use etcdtool_client::base::error::Kind;
@@ -53,8 +52,8 @@ pub struct Survey {
     pub behind_proxy: Option<MemberStatus>,
     /// Whether a linearizable read has shown a quorum, although too few voters respond here.
     has_unseen_quorum: bool,
-    /// The peer traffic of the member whose metrics have shown the presence of the others.
-    pub(crate) traffic: Option<Traffic>,
+    /// The connections of the member whose metrics have shown the presence of the others.
+    pub(crate) connections: Option<Connections>,
     /// The endpoints that may lead to any member.
     shared: Vec<Endpoint>,
 }
@@ -205,7 +204,7 @@ impl Survey {
             unanswered: Vec::new(),
             behind_proxy,
             has_unseen_quorum: false,
-            traffic: None,
+            connections: None,
             shared,
         }
     }
@@ -221,7 +220,7 @@ impl Survey {
         let missing = self.members.iter_mut().filter(|it| it.is_missing());
         join_all(missing.map(|it| it.search(cluster, &self.shared, connector, limit))).await;
         let limit = Deadline::after(time_for_step(deadline, connector));
-        (self.has_unseen_quorum, self.traffic) =
+        (self.has_unseen_quorum, self.connections) =
             presence::find(&mut self.members, connector, limit).await;
     }
 

@@ -9,23 +9,32 @@ use etcdtool_client::kv;
 use etcdtool_client::{Connection, Connector, Deadline, Error, Result, Via};
 use tokio::time::sleep;
 
-use super::traffic::{RECEIVED, Traffic};
 use super::{MemberStatus, Presence, client_urls};
 use crate::links::CONNECTED;
 use crate::metrics::Sample;
 use crate::quorum::majority;
 
+/// The bytes of raft messages from each peer.
+const RECEIVED: &str = "etcd_network_peer_received_bytes_total";
 /// etcd's default election timeout. A member that runs answers a heartbeat much sooner.
 const MAX_SILENCE: Duration = Duration::from_secs(1);
 const PAUSE: Duration = Duration::from_millis(120);
 
+/// The peers to which a member is connected. A connection does not show that the peer can vote,
+/// because it stays open if the peer's disk hangs, or if the peer is cut off from the leader.
+#[derive(Clone, Debug)]
+pub(crate) struct Connections {
+    pub(crate) member: u64,
+    pub(crate) peers: Vec<u64>,
+}
+
 /// Sets the presence of the members that are not reached. Returns whether the cluster has a quorum
-/// although too few voters respond, and the traffic of the member whose metrics were used.
+/// although too few voters respond, and the connections of the member whose metrics were used.
 pub(super) async fn find(
     members: &mut [MemberStatus],
     connector: &Connector,
     limit: Deadline,
-) -> (bool, Option<Traffic>) {
+) -> (bool, Option<Connections>) {
     if !members.iter().any(MemberStatus::is_unreached) {
         return (false, None);
     }
@@ -60,10 +69,11 @@ pub(super) async fn find(
     let without_metrics = if has_quorum { Presence::Unknown } else { Presence::Down };
     let explains_quorum =
         |found: &Vec<_>| found.iter().filter(|it| **it != Presence::Down).count() >= unseen;
-    let (found, traffic) = match measured {
+    let (found, connections) = match measured {
         Ok((found, sample)) if !has_quorum || explains_quorum(&found) => {
-            let listed = members.iter().map(|it| it.member.id);
-            (found, Some(Traffic::new(&sample, member.id, leader, listed)))
+            let mut peers: Vec<_> = members.iter().map(|it| it.member.id).collect();
+            peers.retain(|id| sample.value_for_member(CONNECTED, "Remote", *id) > 0.0);
+            (found, Some(Connections { member: member.id, peers }))
         }
         _ => (vec![without_metrics; ids.len()], None),
     };
@@ -108,7 +118,7 @@ pub(super) async fn find(
             );
         }
     }
-    (has_quorum, traffic)
+    (has_quorum, connections)
 }
 
 /// A member that responds and has a leader.

@@ -11,7 +11,6 @@ use etcdtool_cluster::Survey;
 use etcdtool_cluster::corruption::{self, Corruption};
 use etcdtool_cluster::plan::MembershipPlan;
 use etcdtool_cluster::quorum::PlannedChange;
-use tokio::time::sleep;
 
 use super::output::{MemberChange, MemberChangeOutput};
 use super::plan::PlanOutput;
@@ -109,8 +108,8 @@ impl ChangeOptions {
     ) -> Result<Option<Deadline>> {
         let has_taken_time = self.examine(plan, cx).await?;
         let examine_again = async |survey| {
-            let mut plan = plan_again(survey).await?;
-            self.examine(&mut plan, cx).await?;
+            let plan = plan_again(survey).await?;
+            self.examine(&plan, cx).await?;
             Ok(plan)
         };
         let deadline = self.confirm(plan, examine_again, cx, printer).await?;
@@ -122,19 +121,9 @@ impl ChangeOptions {
         Ok(deadline)
     }
 
-    /// Collects the evidence that takes time: the voters' hashes during the alarm CORRUPT, and a
-    /// second survey if the decision depends on voters that are known only by a follower's
-    /// connections. Returns whether either was needed.
-    async fn examine(self, plan: &mut MembershipPlan, cx: &Context) -> Result<bool> {
+    /// Compares the voters' hashes during the alarm CORRUPT. Returns whether that was needed.
+    async fn examine(self, plan: &MembershipPlan, cx: &Context) -> Result<bool> {
         let connector = cx.connector();
-        let wait = if self.force { None } else { plan.time_to_second_survey() };
-        if let Some(time) = wait {
-            cx.reporter().status(&plan.describe_wait(time));
-            sleep(time).await;
-            let later = Box::pin(Survey::before_change(connector, connector.fresh_deadline()));
-            plan.repeat_with(later.await?);
-        }
-
         // New peer URLs copy no data.
         let mut corruption = Corruption::default();
         if !matches!(plan.change, PlannedChange::Update(_)) {
@@ -143,7 +132,7 @@ impl ChangeOptions {
         if let Some(warning) = corruption.replacement_warning(Some(Id(plan.member.id))) {
             cx.reporter().warn_always_once(&warning);
         }
-        Ok(wait.is_some() || corruption.has_alarm())
+        Ok(corruption.has_alarm())
     }
 
     /// Shows the plan, asks for confirmation on a terminal, and then for the name of a protected
@@ -227,10 +216,6 @@ impl ChangeOptions {
             }
         }
 
-        if let Some(warning) = plan.unchecked_warning() {
-            cx.reporter().warn_always(&warning);
-        }
-
         // A run without a prompt needs no such warning, because etcd's refusal follows at once.
         if (self.guard.dry_run || asks)
             && let Some(warning) = plan.admission_warning()
@@ -299,9 +284,6 @@ async fn check_again(
 ) -> Result<()> {
     let survey = Box::pin(Survey::before_change(cx.connector(), cx.connector().fresh_deadline()));
     *plan = Box::pin(plan_again(survey.await?)).await?;
-    if let Some(warning) = plan.unchecked_warning() {
-        cx.reporter().warn_always_once(&warning);
-    }
     if plan.refusal().is_some() {
         cx.reporter().line(&format!("the cluster has changed {when}"));
         for line in plan.summary() {

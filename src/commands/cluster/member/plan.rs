@@ -135,7 +135,7 @@ impl View for PlanOutput<'_> {
             before: plan.assessment.before.into(),
             after: plan.assessment.after.into(),
             refusal: plan.refusal(),
-            notes: plan.warnings().into_iter().chain(plan.unchecked_warning()).collect(),
+            notes: plan.warnings(),
         }
     }
 }

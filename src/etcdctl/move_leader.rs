@@ -4,9 +4,8 @@ use etcdtool_client::Endpoint;
 use etcdtool_client::maintenance;
 
 use super::{Failure, Result};
-use crate::commands::cluster::move_leader::{
-    Leader, MoveLeaderArgs, MoveLeaderOutput, move_leader,
-};
+use crate::commands::cluster::move_leader::{Leader, MoveLeaderArgs, MoveLeaderOutput};
+use crate::commands::cluster::shared::handover::move_leader;
 use crate::output::{Id, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::member_id;

@@ -3,4 +3,5 @@
 pub mod downgrade;
 pub mod member;
 pub mod move_leader;
+pub(crate) mod shared;
 pub mod upgrade;

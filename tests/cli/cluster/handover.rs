@@ -1,14 +1,14 @@
-//! `member remove` and `defrag --move-leader` move the leadership away from a member first.
+//! `member remove`, `defrag` and `space reclaim` move the leadership away from a member first.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use rustix::process::Signal;
 use tokio::net::TcpStream;
 
 use crate::recovery::assert_ends;
 use crate::support::{
-    Cluster, Finished, Members, SlowDisk, Version, drop_in, free_url, grpc_proxy, in_parallel,
-    newest, run, signal, started_calls, tool_as, versions, wait_for, words,
+    Cluster, Finished, Members, SlowDisk, SlowProxy, Version, drop_in, free_url, grpc_proxy,
+    in_parallel, installed, newest, run, signal, started_calls, tool_as, versions, wait_for, words,
 };
 
 const UNKNOWN: u32 = 2;
@@ -71,6 +71,18 @@ impl Three {
         format!("--endpoints {endpoints} --endpoint-map {}={proxy}", self.address(2))
     }
 
+    /// Flags that delay the responses of these members to `method`.
+    fn delaying(&self, places: &[usize], method: &str, delay: Duration) -> String {
+        let mut endpoints = Vec::from_iter((0..3).map(|place| self.address(place).to_owned()));
+        let mut map = Vec::new();
+        for place in places {
+            let proxy = SlowProxy::delaying(self.address(*place), &[method], delay).endpoint();
+            map.push(format!("{}={proxy}", self.address(*place)));
+            endpoints[*place] = proxy;
+        }
+        format!("--endpoints {} --endpoint-map {}", endpoints.join(","), map.join(","))
+    }
+
     fn defragmentations(&self) -> [u64; 3] {
         [0, 1, 2].map(|place| started_calls(&self.0.client_urls[place], "Defragment"))
     }
@@ -94,21 +106,80 @@ fn leader_hands_over_before_it_is_removed() {
     }
 }
 
-/// A follower with a slow disk has no leader for a moment after a handover.
 #[test]
 #[ignore = "slow, timed: the members must keep their leader"]
-fn slow_follower_does_not_prevent_the_removal() {
+fn follower_with_a_slow_disk_does_not_take_over() {
     let three = Three::start(&newest(), &["--unsafe-no-fsync=false"]);
-    // In an idle cluster the choice is always the same, so the preview shows the other follower.
-    let preview = three.run("defrag --cluster --move-leader --dry-run").expect(0);
-    let slow = usize::from(preview.stderr_text().contains("→ m1 ("));
+    // A choice by the length of the log would take the follower with the lower ID.
+    let list = three.run("member list -o json").expect(0).json();
+    let [first, second] = ["m1", "m2"].map(|name| {
+        let member = list["members"].as_array().unwrap().iter().find(|it| it["name"] == name);
+        u64::from_str_radix(member.unwrap()["id"].as_str().unwrap(), 16).unwrap()
+    });
+    let slow = usize::from(second < first);
     let _slow_disk = SlowDisk::of(three.0.pid(slow), "200ms");
-    let statuses = || started_calls(&three.0.client_urls[slow], "Status");
+    let fast = format!("→ m{} (", 2 - slow);
+    for line in ["move-leader", "defrag --cluster --move-leader"] {
+        let moved = three.run(line).expect(0);
+        assert!(moved.stderr_text().contains(&fast), "{moved}");
+        three.run("move-leader m3").expect(0);
+        wait_for("all members", || three.run("endpoint health").code == 0);
+    }
 
+    // The slow follower has no leader for a moment after a handover, so a survey would fail.
+    let statuses = || started_calls(&three.0.client_urls[slow], "Status");
     let before = statuses();
     let removed = three.run("member remove m3").expect(0);
-    assert!(removed.stderr_text().contains(&format!("→ m{} (", 2 - slow)), "{removed}");
+    assert!(removed.stderr_text().contains(&fast), "{removed}");
     assert_eq!(statuses() - before, 1, "a second survey: {removed}");
+}
+
+#[test]
+#[ignore = "slow: etcd waits 5 s before it changes its members"]
+fn only_a_requested_handover_goes_to_a_follower_that_stalls() {
+    let three = Three::start(&newest(), &[]);
+    let flags = three.delaying(&[0, 1], "/Alarm", Duration::from_millis(1500));
+    for line in ["move-leader", "defrag --cluster --move-leader"] {
+        let before = three.handovers();
+        three.run(&format!("{line} {flags}")).expect(0);
+        assert_eq!(three.handovers(), before + 1, "{line}");
+        three.run("move-leader m3").expect(0);
+    }
+
+    let before = three.handovers();
+    three.run(&format!("member remove m3 {flags}")).expect(0);
+    assert_eq!(three.handovers(), before);
+}
+
+#[test]
+#[ignore = "slow: waits for the command timeout"]
+fn handover_ends_after_the_command_timeout() {
+    let three = Three::start(&newest(), &[]);
+    let flags = three.delaying(&[2], "/MoveLeader", Duration::from_secs(3600));
+    let start = Instant::now();
+    let removed = three.run(&format!("member remove m3 {flags}")).expect(0);
+    assert_eq!(warnings(&removed), 1, "{removed}");
+    // An extended timeout would last 50 seconds.
+    assert!(start.elapsed() < Duration::from_secs(30), "{removed}");
+}
+
+#[test]
+#[ignore = "slow: three members"]
+fn denied_command_moves_no_leadership_on_an_old_version() {
+    let three = Three::start(&installed(&[3, 4]), &[]);
+    for line in ["user add root:secret", "user grant-role root root", "user add ann:secret"] {
+        three.run(line).expect(0);
+    }
+    three.run("auth enable").expect(0);
+
+    let before = three.handovers();
+    for line in
+        ["member remove m3", &format!("defrag --move-leader --endpoints {}", three.address(2))]
+    {
+        let denied = three.run(&format!("{line} --user ann:secret"));
+        assert!(denied.code != 0 && denied.stderr_text().contains("denied"), "{denied}");
+        assert_eq!(three.handovers(), before, "{denied}");
+    }
 }
 
 #[test]

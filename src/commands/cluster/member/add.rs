@@ -89,7 +89,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     let role = if args.learner { NewRole::Learner } else { NewRole::Voter };
     let mut plan = MembershipPlan::add(survey, &args.name, &urls, role);
     let plan_again = async |survey| Ok(MembershipPlan::add(survey, &args.name, &urls, role));
-    let confirmed = args.change.examine_and_confirm(&mut plan, plan_again, cx, printer);
+    let confirmed = args.change.check_and_confirm(&mut plan, plan_again, cx, printer);
     let Some(deadline) = confirmed.await? else {
         return Ok(Outcome::DONE);
     };

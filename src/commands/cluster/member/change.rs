@@ -15,7 +15,7 @@ use etcdtool_cluster::quorum::PlannedChange;
 use super::output::{MemberChange, MemberChangeOutput};
 use super::plan::PlanOutput;
 use super::waiting::Waiting;
-use crate::commands::cluster::move_leader::Handover;
+use crate::commands::cluster::shared::handover::{Handover, leads_other_voters};
 use crate::commands::shared::lost_response;
 use crate::output::{Id, Output, Printer};
 use crate::settings::context::Context;
@@ -69,9 +69,10 @@ impl ChangeOptions {
         self.guard.dry_run
     }
 
-    /// Finds the member that `name` stands for, and confirms the change. `plan` gets the deadline
-    /// of its survey. Returns nothing with --dry-run.
-    pub(super) async fn confirm_member(
+    /// Finds the member that `name` stands for, checks and confirms the change, and moves the
+    /// leadership away if the member is to be removed. `plan` gets the deadline of its survey.
+    /// Returns nothing with --dry-run.
+    pub(super) async fn prepare_change(
         self,
         name: &str,
         plan: impl AsyncFn(Survey, PbMember, Deadline) -> MembershipPlan,
@@ -88,9 +89,19 @@ impl ChangeOptions {
             Ok(plan(survey, member, cx.connector().fresh_deadline()).await)
         };
         let mut plan = plan(survey, member, cx.connector().deadline()).await;
-        let deadline = self.examine_and_confirm(&mut plan, plan_again, cx, printer).await?;
+        let confirmed = self.check_and_confirm(&mut plan, &plan_again, cx, printer).await?;
+        let Some(mut deadline) = confirmed else {
+            return Ok(None);
+        };
+
+        let is_removal = matches!(plan.change, PlannedChange::Remove(_));
+        if is_removal && !self.force && leads_other_voters(id, &plan.survey).unwrap_or(false) {
+            Box::pin(self.hand_over(&mut plan, &plan_again, cx)).await?;
+            deadline = cx.connector().fresh_deadline();
+        }
+
         let others = endpoints_without(id, &plan.survey, cx);
-        Ok(deadline.map(|deadline| Confirmed {
+        Ok(Some(Confirmed {
             id,
             name,
             connection: cx.connector().connection_to(others, deadline),
@@ -98,58 +109,19 @@ impl ChangeOptions {
         }))
     }
 
-    /// Like [`Self::confirm`], but also calls [`Self::examine`] for each plan.
-    pub(super) async fn examine_and_confirm(
-        self,
-        plan: &mut MembershipPlan,
-        plan_again: impl AsyncFn(Survey) -> Result<MembershipPlan>,
-        cx: &Context,
-        printer: &mut Printer,
-    ) -> Result<Option<Deadline>> {
-        let has_taken_time = self.examine(plan, cx).await?;
-        let examine_again = async |survey| {
-            let plan = plan_again(survey).await?;
-            self.examine(&plan, cx).await?;
-            Ok(plan)
-        };
-        let deadline = self.confirm(plan, examine_again, cx, printer).await?;
-
-        // The examination can use up the command's deadline, so the change then gets a new one.
-        if has_taken_time {
-            return Ok(deadline.map(|_| cx.connector().fresh_deadline()));
-        }
-        Ok(deadline)
-    }
-
-    /// Compares the voters' hashes during the alarm CORRUPT. Returns whether that was needed.
-    async fn examine(self, plan: &MembershipPlan, cx: &Context) -> Result<bool> {
-        let connector = cx.connector();
-        // New peer URLs copy no data.
-        let mut corruption = Corruption::default();
-        if !matches!(plan.change, PlannedChange::Update(_)) {
-            corruption = Box::pin(corruption::examine(&plan.survey, connector)).await;
-        }
-        if let Some(warning) = corruption.replacement_warning(Some(Id(plan.member.id))) {
-            cx.reporter().warn_always_once(&warning);
-        }
-        Ok(corruption.has_alarm())
-    }
-
-    /// Shows the plan, asks for confirmation on a terminal, and then for the name of a protected
-    /// context. Returns the time limit for the change, or nothing with --dry-run.
+    /// Shows and checks the plan, asks for confirmation on a terminal, and then for the name of a
+    /// protected context. Returns the time limit for the change, or nothing with --dry-run.
     ///
     /// The cluster can change while a prompt is open, so `plan_again` then replaces the plan with
     /// one for a new survey, which must pass as well.
-    ///
-    /// The last step moves the leadership away from a member that is to be removed. Otherwise the
-    /// cluster would accept no write and no renewal of a lease until it has elected a new leader.
-    pub(super) async fn confirm(
+    pub(super) async fn check_and_confirm(
         self,
         plan: &mut MembershipPlan,
         plan_again: impl AsyncFn(Survey) -> Result<MembershipPlan>,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
+        let has_hashed = self.check_data(plan, cx).await?;
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
         self.show_and_check(plan, asks, cx, printer)?;
         if self.guard.dry_run {
@@ -163,18 +135,56 @@ impl ChangeOptions {
         let asks_for_name = connection.needs_confirmation().await;
         connection.confirm(describe(plan.change)).await?;
 
-        let connector = cx.connector();
         let has_asked = asks || asks_for_name;
         if has_asked && !self.force {
-            check_again(plan, &plan_again, "while the prompt was open", cx).await?;
+            self.check_again(plan, &plan_again, "while the prompt was open", cx).await?;
         }
 
-        let Some(handover) = self.handover(plan) else {
-            return Ok(Some(if has_asked {
-                connector.fresh_deadline()
-            } else {
-                connector.deadline()
-            }));
+        // A prompt or the hashes can use up the command's deadline, so the change gets a new one.
+        let connector = cx.connector();
+        Ok(Some(if has_asked || has_hashed {
+            connector.fresh_deadline()
+        } else {
+            connector.deadline()
+        }))
+    }
+
+    /// Compares the voters' hashes during the alarm CORRUPT. Returns whether that was needed.
+    async fn check_data(self, plan: &MembershipPlan, cx: &Context) -> Result<bool> {
+        // New peer URLs copy no data.
+        if matches!(plan.change, PlannedChange::Update(_)) {
+            return Ok(false);
+        }
+        let corruption = Box::pin(corruption::examine(&plan.survey, cx.connector())).await;
+        self.check_hashes(&corruption, Some(plan.member.id), cx)?;
+        Ok(corruption.has_alarm())
+    }
+
+    /// Warns if a new member could copy damaged data from a voter other than `removed`.
+    pub(super) fn check_hashes(
+        self,
+        corruption: &Corruption,
+        removed: Option<u64>,
+        cx: &Context,
+    ) -> Result<()> {
+        let removed = removed.map(Id);
+        if let Some(warning) = corruption.replacement_warning(removed) {
+            cx.reporter().warn_always_once(&warning);
+        }
+        Ok(())
+    }
+
+    /// Moves the leadership away before the leader is removed. Otherwise the cluster would accept
+    /// no write and no renewal of a lease until it has elected a new leader. The removal must also
+    /// work without a handover, so this fails only if the plan is refused afterwards.
+    async fn hand_over(
+        self,
+        plan: &mut MembershipPlan,
+        plan_again: &impl AsyncFn(Survey) -> Result<MembershipPlan>,
+        cx: &Context,
+    ) -> Result<()> {
+        let Some(handover) = Handover::to_fastest(&plan.survey, cx).await else {
+            return Ok(());
         };
         // Do not survey after a handover that has worked: a slow follower briefly has no leader
         // then, so a sound cluster would be refused. A denial is reported by the removal itself.
@@ -183,19 +193,32 @@ impl ChangeOptions {
         {
             // The successor may just have died, and the removal could then lose the quorum.
             cx.reporter().warn(&format!("could not move the leadership: {}", error.reason()));
-            check_again(plan, &plan_again, "during the handover", cx).await?;
+            self.check_again(plan, plan_again, "during the handover", cx).await?;
         }
-        Ok(Some(connector.fresh_deadline()))
+        Ok(())
     }
 
-    /// The handover before the removal of the leader. There is none if the leader or its successor
-    /// cannot be reached from here, because the removal must work without it.
-    fn handover(self, plan: &MembershipPlan) -> Option<Handover<'_>> {
-        if self.force || !matches!(plan.change, PlannedChange::Remove(_)) {
-            return None;
+    /// Replaces the plan of a confirmed change with one for a new survey, and fails if that is
+    /// refused. Prints the new plan only then, with `when` as the time at which the cluster has
+    /// changed.
+    async fn check_again(
+        self,
+        plan: &mut MembershipPlan,
+        plan_again: &impl AsyncFn(Survey) -> Result<MembershipPlan>,
+        when: &str,
+        cx: &Context,
+    ) -> Result<()> {
+        let connector = cx.connector();
+        let survey = Box::pin(Survey::before_change(connector, connector.fresh_deadline()));
+        *plan = Box::pin(plan_again(survey.await?)).await?;
+        self.check_data(plan, cx).await?;
+        if plan.refusal().is_some() {
+            cx.reporter().line(&format!("the cluster has changed {when}"));
+            for line in plan.summary() {
+                cx.reporter().line(&line);
+            }
         }
-        let handover = Handover::away_from(plan.member.id, &plan.survey).ok()?;
-        handover.filter(Handover::has_both_statuses)
+        check_refusal(plan)
     }
 
     /// Prints the plan with its warnings, and fails if the change is refused.
@@ -272,25 +295,6 @@ fn check_refusal(plan: &MembershipPlan) -> Result<()> {
     };
     let message = format!("refused to {}: {refusal}", plan.headline());
     Err(Error::new(Kind::ConditionNotMet, message).hint(plan.advice()))
-}
-
-/// Replaces the plan of a confirmed change with one for a new survey, and fails if that is refused.
-/// Prints the new plan only then, with `when` as the time at which the cluster has changed.
-async fn check_again(
-    plan: &mut MembershipPlan,
-    plan_again: &impl AsyncFn(Survey) -> Result<MembershipPlan>,
-    when: &str,
-    cx: &Context,
-) -> Result<()> {
-    let survey = Box::pin(Survey::before_change(cx.connector(), cx.connector().fresh_deadline()));
-    *plan = Box::pin(plan_again(survey.await?)).await?;
-    if plan.refusal().is_some() {
-        cx.reporter().line(&format!("the cluster has changed {when}"));
-        for line in plan.summary() {
-            cx.reporter().line(&line);
-        }
-    }
-    check_refusal(plan)
 }
 
 /// Finds the member of a confirmed change in a later survey. It uses the ID, because the name can

@@ -94,7 +94,7 @@ pub(super) async fn run_after(
         }
         Ok(MembershipPlan::promote(survey, member, is_awaited))
     };
-    if args.change.confirm(&mut plan, plan_again, cx, printer).await?.is_none() {
+    if args.change.check_and_confirm(&mut plan, plan_again, cx, printer).await?.is_none() {
         return Ok(Outcome::DONE);
     }
 

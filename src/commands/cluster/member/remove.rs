@@ -22,7 +22,7 @@ Examples:
 
 Exit code 5 if the remaining healthy members would have no quorum.
 If the member leads, the leadership first moves to a follower, so that clients need not wait for an
-election. This handover is skipped with --force, or if either member is unreachable.
+election. This handover is skipped with --force, or if no follower responds within a second.
 A removed member stops, and can only join again as a new member with an empty data directory.";
 
 /// Remove a member from the cluster
@@ -38,7 +38,7 @@ pub struct RemoveArgs {
 
 pub(super) async fn run(args: &RemoveArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let plan = async |survey, member, _| MembershipPlan::remove(survey, member);
-    let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
+    let confirmed = args.change.prepare_change(&args.member, plan, cx, printer);
     let Some(confirmed) = confirmed.await? else {
         return Ok(Outcome::DONE);
     };

@@ -42,7 +42,7 @@ pub(super) async fn run(args: &UpdateArgs, cx: &Context, printer: &mut Printer) 
         let unreachable = survey.unreachable_peers(cx.connector(), deadline).await;
         MembershipPlan::update(survey, member, &urls, &unreachable)
     };
-    let confirmed = args.change.confirm_member(&args.member, plan, cx, printer);
+    let confirmed = args.change.prepare_change(&args.member, plan, cx, printer);
     let Some(Confirmed { id, connection, .. }) = confirmed.await? else {
         return Ok(Outcome::DONE);
     };

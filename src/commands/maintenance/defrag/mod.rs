@@ -20,7 +20,7 @@ use futures_util::future::join_all;
 
 use self::output::DefragOutput;
 use self::sequence::{ProgressLine, Sequence, with_cause_and_hint};
-use crate::commands::cluster::move_leader::Handover;
+use crate::commands::cluster::shared::handover::{Handover, leads_other_voters};
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -211,9 +211,10 @@ async fn step_down(
     let survey =
         async || Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await;
     let survey = other_runs.when_idle(survey).await?;
-    let Some(handover) = Handover::away_from(member.id(), &survey)? else {
+    if !leads_other_voters(member.id(), &survey)? {
         return Ok(());
-    };
+    }
+    let handover = Handover::to_any(&survey, cx).await?;
     if is_dry_run {
         cx.reporter().status(&format!("the leadership would move: {}", handover.describe()));
         return Ok(());

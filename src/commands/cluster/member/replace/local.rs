@@ -24,9 +24,7 @@ use etcdtool_cluster::{MemberStatus, Survey, naming, write_check};
 use super::super::change::{REPLACING, endpoints_without};
 use super::super::set_aside::{compare, exists, move_aside, refusal, shown, warn_of_risks};
 use super::local_files::{Local, read_local};
-use super::{
-    CONTINUE, ReplaceArgs, members_except, permission, replace, start, warn_of_corruption,
-};
+use super::{CONTINUE, ReplaceArgs, members_except, permission, replace, start};
 use crate::output::{Id, Printer};
 use crate::settings::context::Context;
 
@@ -71,7 +69,7 @@ pub(super) async fn run(
         return args.promote(new, Some(&local.file.settings), cx, printer).await;
     }
 
-    warn_of_corruption(&corruption, old.as_ref(), cx);
+    args.change.check_hashes(&corruption, old.as_ref().map(|old| old.id), cx)?;
     check_before_changes(args, &replacement, &local, cx).await?;
     Box::pin(prepare_files(args, &replacement, &mut local, survey, cx, printer)).await?;
     if args.change.is_dry_run() {
@@ -188,7 +186,7 @@ async fn prepare_files(
             let connector = cx.connector();
             let survey = Survey::before_change(connector, connector.fresh_deadline()).await?;
             let corruption = Box::pin(corruption::examine(&survey, connector)).await;
-            warn_of_corruption(&corruption, None, cx);
+            args.change.check_hashes(&corruption, None, cx)?;
         }
         aside = plan_moves(args, local, data, cx).await?;
     }
@@ -415,7 +413,7 @@ async fn confirm(
     }
 
     if let Some(mut plan) = plan {
-        args.change.confirm(&mut plan, plan_again, cx, printer).await?;
+        args.change.check_and_confirm(&mut plan, plan_again, cx, printer).await?;
     } else if !guard.dry_run {
         if asks {
             cx.agree("Continue the replacement with these steps?")?;

@@ -23,7 +23,6 @@ use etcdtool_client::base::files::Draft;
 use etcdtool_client::base::{Message, Outcome, Suggestion, message, printable, shell_word};
 use etcdtool_client::kv::read_from_majority;
 use etcdtool_client::{Connection, Endpoint, Error, Result};
-use etcdtool_cluster::corruption::{self, Corruption};
 use etcdtool_cluster::join::Settings;
 use etcdtool_cluster::joining_member::{EnvironmentFile, JoiningMember};
 use etcdtool_cluster::plan::{MembershipPlan, NewRole};
@@ -136,7 +135,7 @@ impl ReplaceArgs {
         }
     }
 
-    /// Repeats the examination and [`Self::plan`] after the prompt.
+    /// Repeats [`Self::plan`] after the prompt.
     async fn plan_again(
         &self,
         survey: Survey,
@@ -148,8 +147,6 @@ impl ReplaceArgs {
         let old = old.map(|old| find_again(old.id, &survey)).transpose()?;
         // Another member at these URLs would make etcd refuse the addition after the removal.
         peer_urls::check_unused(urls, members_except(old.as_ref(), &survey).iter())?;
-        let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
-        warn_of_corruption(&corruption, old.as_ref(), cx);
         Ok(self.plan(survey, old.as_ref(), name, urls))
     }
 
@@ -266,12 +263,10 @@ pub(super) async fn run(
     let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
     permission::check(new.as_ref(), &endpoints, args.change, cx).await?;
     if new.is_none() {
-        let corruption = Box::pin(corruption::examine(&survey, cx.connector())).await;
-        warn_of_corruption(&corruption, old.as_ref(), cx);
         let mut plan = args.plan(survey, old.as_ref(), &joining.name, &urls);
         let plan_again =
             async |survey| args.plan_again(survey, old.as_ref(), &joining.name, &urls, cx).await;
-        if args.change.confirm(&mut plan, plan_again, cx, printer).await?.is_none() {
+        if args.change.check_and_confirm(&mut plan, plan_again, cx, printer).await?.is_none() {
             return Ok(Outcome::DONE);
         }
         // The members can have changed during the prompt, and etcd requires the exact list.
@@ -303,13 +298,6 @@ pub(super) async fn run(
 fn members_except(old: Option<&PbMember>, survey: &Survey) -> Vec<PbMember> {
     let members = survey.members.iter().map(|it| &it.member);
     members.filter(|it| old.is_none_or(|old| old.id != it.id)).cloned().collect()
-}
-
-/// Warns if the new member could copy damaged data from a member other than `old`.
-fn warn_of_corruption(corruption: &Corruption, old: Option<&PbMember>, cx: &Context) {
-    if let Some(warning) = corruption.replacement_warning(old.map(|old| Id(old.id))) {
-        cx.reporter().warn_always_once(&warning);
-    }
 }
 
 /// Returns the member from an earlier run's environment file. Warns and returns `None` if that run

@@ -1,0 +1,3 @@
+//! What several commands for the cluster use.
+
+pub(crate) mod handover;

@@ -33,7 +33,7 @@ struct Job {
 const JOBS: [Job; 3] = [
     Job { line: "member remove M3", flag: "", has_keys: false },
     Job { line: "del data/ --prefix", flag: "--batched", has_keys: true },
-    Job { line: "defrag --cluster", flag: "--move-leader", has_keys: true },
+    Job { line: "defrag --cluster", flag: "", has_keys: true },
 ];
 
 #[derive(Clone, Copy, Debug)]

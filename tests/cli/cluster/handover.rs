@@ -264,7 +264,7 @@ fn no_member_leads_while_it_is_defragmented() {
         let before = three.handovers();
         let preview = three.run("defrag --cluster --move-leader --dry-run").expect(0);
         assert_eq!(preview.stderr_text().matches("the leadership would move: m3 (").count(), 1);
-        three.run("defrag --cluster").expect(0);
+        three.run("defrag --cluster --move-leader=false").expect(0);
         assert_eq!((three.handovers(), three.defragmentations()), (before, [1; 3]));
 
         let done = three.run("defrag --cluster --move-leader").expect(0);
@@ -275,6 +275,51 @@ fn no_member_leads_while_it_is_defragmented() {
         let (earlier, _) = log.rsplit_once("starting defragment").unwrap();
         assert!(earlier.rfind("became follower") > earlier.rfind("became leader"), "{log}");
     }
+}
+
+/// Makes each defragmentation of this member take over a second.
+fn slow_defragmentation(three: &Three, place: usize) -> SlowDisk {
+    SlowDisk::of_calls(three.0.pid(place), "/^rename", "1200ms")
+}
+
+#[test]
+#[ignore = "slow, timed: a defragmentation must take less than a second"]
+fn leader_hands_over_by_default_after_a_slow_follower() {
+    let three = Three::start(&newest(), &[]);
+    let count_handovers = |line: &str| {
+        three.run("move-leader m3").expect(0);
+        let before = three.handovers();
+        three.run(line).expect(0);
+        three.handovers() - before
+    };
+    assert_eq!(count_handovers("defrag --cluster"), 0);
+    assert_eq!(count_handovers("space reclaim --move-leader"), 1);
+    // The checks before a request are slow on a distant cluster, but do not stop the leader.
+    let distant = three.delaying(&[0], "/MemberList", Duration::from_millis(80));
+    assert_eq!(count_handovers(&format!("defrag --cluster {distant}")), 0);
+
+    let _slow_disk = slow_defragmentation(&three, 0);
+    for line in ["defrag --cluster", "space reclaim"] {
+        assert_eq!(count_handovers(line), 1, "{line}");
+        assert_eq!(count_handovers(&format!("{line} --move-leader=false")), 0, "{line}");
+    }
+}
+
+#[test]
+#[ignore = "slow: three members"]
+fn default_handover_does_not_stop_the_defragmentation() {
+    let three = Three::start(&newest(), &[]);
+    let _slow_disk = slow_defragmentation(&three, 0);
+    let before = three.handovers();
+
+    let refusing = three.refusing((UNKNOWN, "broken"), || {});
+    let done = three.run(&format!("defrag --cluster {refusing}")).expect(0);
+    assert_eq!(warnings(&done), 1, "{done}");
+
+    let stalling = three.delaying(&[0, 1], "/Alarm", Duration::from_millis(1500));
+    let done = three.run(&format!("defrag --cluster {stalling}")).expect(0);
+    assert!(done.stderr_text().contains("m3 stays the leader"), "{done}");
+    assert_eq!((three.handovers(), three.defragmentations()), (before, [2; 3]));
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod peer_port;
 mod ping;
 
 use std::convert::identity;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use etcd_client::proto::{PbAlarmMember, PbAlarmResponse, PbDowngradeResponse, PbStatusResponse};
@@ -94,13 +95,15 @@ pub async fn check_process(connection: &Connection) -> Result<()> {
 }
 
 /// Defragments the database of the connected member, which serves no other request meanwhile.
-pub async fn defragment(connection: &Connection) -> Result<()> {
+/// Returns how long the request took, without the check of the member before it.
+pub async fn defragment(connection: &Connection) -> Result<Duration> {
     if connection.member().is_some() {
         Box::pin(connection.require_one_member()).await?;
     }
     let mut maintenance = connection.maintenance().await?;
+    let start = Instant::now();
     maintenance.defragment().await?;
-    Ok(())
+    Ok(start.elapsed())
 }
 
 #[derive(Clone, PartialEq, Message)]

@@ -12,11 +12,12 @@ use etcd_client::GetOptions;
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::cluster::{self, Listing};
-use etcdtool_client::maintenance;
+use etcdtool_client::maintenance::{self, AlarmKind};
 use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
 use tokio::time::{Instant, sleep};
 
 pub use self::other_runs::OtherRuns;
+use crate::alarms::alarms;
 use crate::{Survey, Twins, naming};
 
 const PAUSE: Duration = Duration::from_millis(500);
@@ -27,6 +28,33 @@ const MAX_ABSENCE: Duration = Duration::from_secs(15);
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// A compaction counts as complete after this many consecutive polls in which no page was freed.
 const QUIET_POLLS: u32 = 4;
+
+/// A leader that renews no leases for longer than this can let short ones expire.
+const LONG_DEFRAGMENTATION: Duration = Duration::from_secs(1);
+/// About the number of bytes that etcd copies within [`LONG_DEFRAGMENTATION`].
+const LARGE_DATABASE: i64 = 100_000_000;
+
+/// Whether the member with this status should give up the leadership before it is defragmented.
+/// `slowest` is the longest request of the earlier members in this run, if any was timed.
+pub fn should_hand_over(status: &PbStatusResponse, slowest: Option<Duration>) -> bool {
+    // The successor could be the damaged member, whose data a lagging member would then copy.
+    let is_corrupt = alarms(&status.errors).iter().any(|alarm| alarm.kind == AlarmKind::Corrupt);
+    if status.leader != id(status) || is_corrupt {
+        return false;
+    }
+    match slowest {
+        Some(took) => took > LONG_DEFRAGMENTATION,
+        None => status.db_size_in_use > LARGE_DATABASE,
+    }
+}
+
+/// The result of a member's defragmentation.
+pub struct Defragmented {
+    /// The member's status afterwards.
+    pub status: PbStatusResponse,
+    /// The duration of the request alone; `None` if its response was lost.
+    pub request_time: Option<Duration>,
+}
 
 /// The kind of read that checks a member.
 #[derive(Clone, Copy)]
@@ -211,8 +239,7 @@ impl DefragTarget {
         self.read(connector, Read::Linearizable).await
     }
 
-    /// Defragments the member, without a time limit, and returns its status afterwards. Call
-    /// [`Self::check_health`] first.
+    /// Defragments the member, without a time limit. Call [`Self::check_health`] first.
     ///
     /// # Errors
     /// If the member refuses, or is unhealthy afterwards; with code 8 if the response was lost and
@@ -221,11 +248,11 @@ impl DefragTarget {
         &self,
         other_runs: &OtherRuns<'_>,
         connector: &Connector,
-    ) -> Result<PbStatusResponse> {
+    ) -> Result<Defragmented> {
         let connection = connector.endless_connection_to(self.endpoint.clone());
-        let lost = match maintenance::defragment(&connection).await {
-            Ok(()) => None,
-            Err(error) if error.kind() == Kind::OutcomeUnknown => Some(error),
+        let (request_time, lost) = match maintenance::defragment(&connection).await {
+            Ok(took) => (Some(took), None),
+            Err(error) if error.kind() == Kind::OutcomeUnknown => (None, Some(error)),
             Err(error) => return Err(error),
         };
         if lost.is_some() {
@@ -253,7 +280,7 @@ impl DefragTarget {
             after.db_size < self.status.db_size || unused <= after.db_size / 10;
         match lost {
             Some(error) if !looks_defragmented => Err(error),
-            _ => Ok(after),
+            _ => Ok(Defragmented { status: after, request_time }),
         }
     }
 
@@ -273,7 +300,7 @@ impl DefragTarget {
         other_runs.when_idle(status).await
     }
 
-    async fn current_status(&self, connector: &Connector) -> Result<PbStatusResponse> {
+    pub async fn current_status(&self, connector: &Connector) -> Result<PbStatusResponse> {
         maintenance::status(
             &connector.connection_to([self.endpoint.clone()], connector.fresh_deadline()),
         )
@@ -333,7 +360,33 @@ fn id(status: &PbStatusResponse) -> u64 {
 
 #[cfg(test)]
 mod tests {
+    use etcd_client::proto::PbResponseHeader;
+
     use super::*;
+
+    #[test]
+    fn leader_hands_over_only_if_it_would_be_away_for_long() {
+        let leader = |megabytes: i64| PbStatusResponse {
+            header: Some(PbResponseHeader { member_id: 7, ..PbResponseHeader::default() }),
+            leader: 7,
+            db_size: 2_000_000_000,
+            db_size_in_use: megabytes * 1_000_000,
+            ..PbStatusResponse::default()
+        };
+        for (megabytes, slowest_ms, expected) in
+            [(100, None, false), (101, None, true), (900, Some(1000), false), (1, Some(1001), true)]
+        {
+            let slowest = slowest_ms.map(Duration::from_millis);
+            assert_eq!(should_hand_over(&leader(megabytes), slowest), expected, "{megabytes}");
+        }
+
+        assert!(!should_hand_over(&PbStatusResponse { leader: 8, ..leader(900) }, None));
+        for (alarm, expected) in [("CORRUPT", false), ("NOSPACE", true)] {
+            let errors = vec![format!("memberID:8 alarm:{alarm}")];
+            let status = PbStatusResponse { errors, ..leader(900) };
+            assert_eq!(should_hand_over(&status, None), expected, "{alarm}");
+        }
+    }
 
     #[test]
     fn free_space_is_compared_with_a_part_or_a_size() {

@@ -1,6 +1,7 @@
 //! `defrag`: returns unused space of the databases to the disk.
 
 pub mod data_dir;
+pub(super) mod leadership;
 pub mod output;
 pub(super) mod sequence;
 
@@ -13,14 +14,13 @@ use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::{duration, humanize};
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::Survey;
 use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree, OtherRuns};
 use etcdtool_cluster::health::risks_of_defragmenting;
 use futures_util::future::join_all;
 
+use self::leadership::HandoverOptions;
 use self::output::DefragOutput;
-use self::sequence::{ProgressLine, Sequence, with_cause_and_hint};
-use crate::commands::cluster::shared::handover::{Handover, leads_other_voters};
+use self::sequence::{ProgressLine, Sequence};
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -29,7 +29,7 @@ const EXAMPLES: &str = "\
 Examples:
   etcdtool defrag --cluster --dry-run
   etcdtool defrag --cluster
-  etcdtool defrag --cluster --move-leader
+  etcdtool defrag --cluster --move-leader=false
   etcdtool defrag --cluster --if-free 20%    # for cron jobs
   etcdtool defrag --endpoints 10.0.0.1:2379 --timeout 1m
   etcdtool defrag --data-dir /var/lib/etcd   # of a stopped member
@@ -39,9 +39,10 @@ one at a time, the leader last, and each has to be healthy before and after. The
 limit, because the server continues even without the client: after a lost connection, the command
 waits until the member serves reads again. After a failure no other member is started.
 
-The leader renews all leases, so they can expire while it defragments. --move-leader prevents that
-for the clients of the other members, but a handover can drop the writes that are in flight. A
-member's own clients wait while it defragments, whatever its role, and so do their renewals.";
+The leader renews all leases, so it first hands the leadership over if it would be away for long.
+Prefer --cluster to one run per member, which can move the leadership each time. A new leader
+restarts the TTL of every lease, and a handover can drop the writes that are in flight. A member's
+own clients wait while it defragments, whatever its role, and so do their renewals.";
 
 /// A defragmentation that frees less than this share of the databases has freed little.
 const LITTLE_PERCENT: i64 = 10;
@@ -56,9 +57,8 @@ pub struct DefragArgs {
     /// Only members that can free at least FREE, such as 20% or 1GB
     #[arg(long, value_name = "FREE")]
     if_free: Option<MinFree>,
-    /// Move the leadership away from a member before it is defragmented
-    #[arg(long)]
-    move_leader: bool,
+    #[command(flatten)]
+    handover: HandoverOptions,
     /// Show the order of the members and how much space each could free
     #[arg(long)]
     dry_run: bool,
@@ -135,22 +135,9 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     warn_of_faults(&targets.members, cx);
 
-    let prepare = async |target: &DefragTarget| {
-        if !args.move_leader {
-            return Ok(());
-        }
-        Box::pin(step_down(target, args.dry_run, &other_runs, cx)).await.map_err(|error| {
-            let name = target.label();
-            let message = format!(
-                "{name} was not defragmented, because the leadership could not be moved: {}",
-                error.message()
-            );
-            with_cause_and_hint(Error::new(error.kind(), message), &error)
-        })
-    };
     if args.dry_run {
         for target in targets.members {
-            prepare(&target).await?;
+            args.handover.preview(&target, &other_runs, cx).await?;
             show.next(&DefragOutput::planned(target))?;
         }
         show.end()?;
@@ -178,6 +165,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         keeps_going: args.keep_going,
         timeout: args.timeout,
         progress,
+        handover: args.handover,
         has_changed: false,
     };
     let mut sizes = Sizes::default();
@@ -187,7 +175,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
         show.next(&DefragOutput::done(target, done, took))
     };
-    let result = sequence.run(targets, &other_runs, prepare, report, cx).await;
+    let result = sequence.run(targets, &other_runs, async |_| Ok(()), report, cx).await;
     show.end()?;
     result?;
 
@@ -198,28 +186,6 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
         ));
     }
     Ok(Outcome::DONE)
-}
-
-/// Moves the leadership away from the member if it leads now. Surveys the cluster anew, because the
-/// leader can change while the earlier members defragment.
-async fn step_down(
-    member: &DefragTarget,
-    is_dry_run: bool,
-    other_runs: &OtherRuns<'_>,
-    cx: &Context,
-) -> Result<()> {
-    let survey =
-        async || Survey::before_change(cx.connector(), cx.connector().fresh_deadline()).await;
-    let survey = other_runs.when_idle(survey).await?;
-    if !leads_other_voters(member.id(), &survey)? {
-        return Ok(());
-    }
-    let handover = Handover::to_any(&survey, cx).await?;
-    if is_dry_run {
-        cx.reporter().status(&format!("the leadership would move: {}", handover.describe()));
-        return Ok(());
-    }
-    handover.run(cx).await
 }
 
 /// The total size of the defragmented databases, in bytes.
@@ -295,6 +261,14 @@ fn add(error: Error, (name, other): &(String, Error)) -> Error {
     match other.causes() {
         [] => error.cause(Stage::Connect, Some(name.clone()), other.message()),
         _ => error.because(other),
+    }
+}
+
+fn with_cause_and_hint(error: Error, original: &Error) -> Error {
+    let error = error.because(original);
+    match original.hint_message() {
+        Some(hint) => error.hint(hint),
+        None => error,
     }
 }
 

@@ -8,9 +8,10 @@ use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{counted, go_duration, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::comparison;
-use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, OtherRuns};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, Defragmented, OtherRuns};
 
-use super::{add, space};
+use super::leadership::HandoverOptions;
+use super::{add, space, with_cause_and_hint};
 use crate::output::readable_duration;
 use crate::settings::context::Context;
 
@@ -29,6 +30,7 @@ pub(in crate::commands) struct Sequence {
     /// A member that takes longer counts as a failure.
     pub(super) timeout: Option<Duration>,
     pub(super) progress: ProgressLine,
+    pub(super) handover: HandoverOptions,
     /// Whether the command has changed anything so far.
     pub(super) has_changed: bool,
 }
@@ -39,8 +41,13 @@ impl Sequence {
         keeps_going: false,
         timeout: None,
         progress: ProgressLine::Permanent,
+        handover: HandoverOptions::NEVER,
         has_changed: true,
     };
+
+    pub(in crate::commands) fn with_handover(self, handover: HandoverOptions) -> Self {
+        Self { handover, ..self }
+    }
 
     /// Defragments the members. `prepare` runs before each one, and `report` gets each result with
     /// its duration. The members in `targets.failed` fail the command at the end.
@@ -56,9 +63,14 @@ impl Sequence {
         let count = targets.members.len();
         let mut failures = targets.failed;
         let mut members = targets.members.into_iter().zip(1..);
+        let mut slowest = None;
 
         for (target, number) in members.by_ref() {
-            let prepared = signals.until_signal(prepare(&target)).await;
+            let prepare_and_step_down = async {
+                prepare(&target).await?;
+                Box::pin(self.handover.step_down(&target, slowest, other_runs, cx)).await
+            };
+            let prepared = signals.until_signal(prepare_and_step_down).await;
             prepared.map_err(|error| self.with_exit_code(error))?;
             let name = target.label().to_owned();
             let start = Instant::now();
@@ -68,7 +80,11 @@ impl Sequence {
             let done = defragment_one(&target, place, self.progress, other_runs, &mut signals, cx);
             let done = match done.await {
                 Err(error) if error.is_signal() => return Err(error),
-                done => done,
+                Err(error) => Err(error),
+                Ok(Defragmented { status, request_time }) => {
+                    slowest = slowest.max(request_time);
+                    Ok(status)
+                }
             };
             // Leave out the time of other runs, which would otherwise count against --timeout.
             let took = start.elapsed().saturating_sub(other_runs.waited() - waited_before);
@@ -126,14 +142,6 @@ pub(in crate::commands) fn after_change(error: Error) -> Error {
     with_cause_and_hint(Error::new(Kind::Unhealthy, error.message()), &error)
 }
 
-pub(super) fn with_cause_and_hint(error: Error, original: &Error) -> Error {
-    let error = error.because(original);
-    match original.hint_message() {
-        Some(hint) => error.hint(hint),
-        None => error,
-    }
-}
-
 /// Fails if etcd will refuse to defragment for this user. Call it before dropping any history.
 pub(in crate::commands) async fn require_permission(cx: &Context) -> Result<()> {
     let Some(denial) = comparison::find_root_denial(&cx.connection_after_prompt()).await else {
@@ -143,8 +151,7 @@ pub(in crate::commands) async fn require_permission(cx: &Context) -> Result<()> 
     Err(with_cause_and_hint(Error::new(Kind::Refused, message), &denial))
 }
 
-/// Defragments member `number` of `count`, and returns its new status. A signal ends the command,
-/// but the member carries on.
+/// Defragments member `number` of `count`. A signal ends the command, but the member carries on.
 async fn defragment_one(
     target: &DefragTarget,
     (number, count): (usize, usize),
@@ -152,7 +159,7 @@ async fn defragment_one(
     other_runs: &OtherRuns<'_>,
     signals: &mut Signals,
     cx: &Context,
-) -> Result<PbStatusResponse> {
+) -> Result<Defragmented> {
     let check_health = async || target.check_health(cx.connector()).await;
     signals.until_signal(other_runs.when_idle(check_health)).await?;
 

@@ -17,6 +17,7 @@ use etcdtool_cluster::{Survey, naming};
 use super::output::{ReclaimedMember, SpaceReclaimOutput};
 use super::read_keys;
 use crate::commands::kv::compaction::{compact, has_history_before, revision_to_keep};
+use crate::commands::maintenance::defrag::leadership::HandoverOptions;
 use crate::commands::maintenance::defrag::sequence::{Sequence, after_change, require_permission};
 use crate::commands::maintenance::defrag::{mention_learners, no_answer, warn_of_faults};
 use crate::output::Printer;
@@ -33,8 +34,11 @@ It drops old revisions, defragments the members one at a time, the leader last, 
 NOSPACE alarm once no member is known to use 90% of its quota. Current keys stay. It works while
 the alarm is raised, and can be interrupted and run again.
 
-A member keeps voting while it defragments, but serves no clients. Exit code 6 if the databases
-are still full, or if a member does not respond; the hint then shows how to free the others.";
+A member keeps voting while it defragments, but serves no clients. The leader first hands the
+leadership over if it would be away for long; a new leader restarts the TTL of every lease.
+
+Exit code 6 if the databases are still full, or if a member does not respond; the hint then shows
+how to free the others.";
 
 /// The alarm stays raised if a member is known to use at least this fraction of its quota.
 const MAX_USED: f64 = 0.9;
@@ -49,6 +53,8 @@ pub(super) struct ReclaimArgs {
     /// Don't read all keys to find the most written prefixes
     #[arg(long)]
     skip_keys: bool,
+    #[command(flatten)]
+    handover: HandoverOptions,
     #[command(flatten)]
     metrics: MetricsOptions,
     #[command(flatten)]
@@ -70,6 +76,9 @@ pub(super) async fn run(
 
     let mut reclaim = plan(args, targets, &metrics, cx).await?;
     if args.guard.dry_run {
+        for member in &reclaim.members {
+            args.handover.preview(&member.target, &other_runs, cx).await?;
+        }
         printer.print(&reclaim)?;
         return Ok(Outcome::DONE);
     }
@@ -82,7 +91,7 @@ pub(super) async fn run(
     }
     let connection = cx.connection_after_prompt();
     connection.confirm("reclaiming space").await?;
-    let done = reclaim_and_disarm(&mut reclaim, args.keep, &metrics, &other_runs, cx).await;
+    let done = reclaim_and_disarm(&mut reclaim, args, &metrics, &other_runs, cx).await;
     let Databases { full, has_full_voter, unknown } = done.map_err(|error| {
         let error = after_change(error);
         if matches!(error.kind(), Kind::Unhealthy | Kind::OutcomeUnknown) {
@@ -113,12 +122,12 @@ pub(super) async fn run(
 /// Makes all changes, and returns how full the databases are afterwards.
 async fn reclaim_and_disarm(
     reclaim: &mut SpaceReclaimOutput,
-    keep: i64,
+    args: &ReclaimArgs,
     metrics: &[Endpoint],
     other_runs: &OtherRuns<'_>,
     cx: &Context,
 ) -> Result<Databases> {
-    free_space(reclaim, keep, other_runs, cx).await?;
+    free_space(reclaim, args, other_runs, cx).await?;
     let databases = other_runs.when_idle(async || compare_with_quotas(metrics, cx).await).await?;
     if databases.full.is_empty() {
         reclaim.disarmed = disarm(&cx.connection_after_prompt()).await?;
@@ -130,7 +139,7 @@ async fn reclaim_and_disarm(
 /// running defragmentation.
 async fn free_space(
     reclaim: &mut SpaceReclaimOutput,
-    keep: i64,
+    args: &ReclaimArgs,
     other_runs: &OtherRuns<'_>,
     cx: &Context,
 ) -> Result<()> {
@@ -146,8 +155,8 @@ async fn free_space(
     let members = reclaim.members.iter().map(|it| it.target.clone()).collect();
     let prepare = async |target: &DefragTarget| {
         let check_and_settle = async || {
-            check_members(keep, cx, "not all members respond: the next one is not defragmented")
-                .await?;
+            let message = "not all members respond: the next one is not defragmented";
+            check_members(args.keep, cx, message).await?;
             target.settled_status(cx.connector()).await.map(drop)
         };
         other_runs.when_idle(check_and_settle).await
@@ -160,7 +169,8 @@ async fn free_space(
         Ok(())
     };
     let targets = DefragTargets { members, ..DefragTargets::default() };
-    Sequence::AFTER_CHANGE.run(targets, other_runs, prepare, report, cx).await
+    let sequence = Sequence::AFTER_CHANGE.with_handover(args.handover);
+    sequence.run(targets, other_runs, prepare, report, cx).await
 }
 
 /// Fails if a step after the compaction is certain to be refused.

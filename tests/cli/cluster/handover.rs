@@ -1,5 +1,7 @@
 //! `member remove`, `defrag` and `space reclaim` move the leadership away from a member first.
 
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use rustix::process::Signal;
@@ -13,6 +15,7 @@ use crate::support::{
 
 const UNKNOWN: u32 = 2;
 const PERMISSION_DENIED: u32 = 7;
+const UNAVAILABLE: u32 = 14;
 
 /// Three members, of which m3 leads.
 struct Three(Members);
@@ -346,4 +349,48 @@ fn only_voter_is_defragmented_while_it_leads() {
     assert!(as_etcdctl.stderr_text().contains("unknown flag: --move-leader"), "{as_etcdctl}");
     run(&cluster, "defrag --move-leader --data-dir .").expect(2);
     assert_eq!(started_calls(&cluster.endpoints[0], "Defragment"), 1);
+}
+
+#[test]
+#[ignore = "slow: etcd waits 5 s before it changes its members"]
+fn applied_removal_succeeds_behind_a_balancer_for_each_request() {
+    let three = Three::start(&newest(), &[]);
+    let addresses = [0, 1, 2].map(|place| three.address(place).to_owned());
+    let calls = Arc::new(AtomicUsize::new(0));
+    let removed_at = Arc::new(OnceLock::new());
+    let balancer = grpc_proxy::start(move |call| {
+        let mut place = calls.fetch_add(1, Ordering::SeqCst) % 3;
+        // The removal reaches a member that the program has not chosen, and the next requests go
+        // to the removed member.
+        if call.text().contains("/MemberRemove") {
+            place = 2;
+            removed_at.get_or_init(Instant::now);
+        }
+        let is_lost = place != 2 && removed_at.get().is_some_and(|at| at.elapsed().as_secs() < 3);
+        let address = addresses[place].clone();
+        async move {
+            if is_lost {
+                return call.refuse(UNAVAILABLE, "etcdserver: server stopped");
+            }
+            match TcpStream::connect(address).await {
+                Ok(member) => call.forward(member, Duration::ZERO).await,
+                Err(_) => call.refuse(UNAVAILABLE, "connection refused"),
+            }
+        }
+    });
+
+    // etcd refuses the first removals of a new cluster, which would start the outage too early.
+    let learner = free_url();
+    three
+        .run(&format!(
+            "member add m4 --learner --peer-urls {learner} --endpoints {}",
+            three.address(2)
+        ))
+        .expect(0);
+    three.run(&format!("member remove {learner}")).expect(0);
+
+    let map = [0, 1, 2].map(|place| format!("{}={balancer}", three.address(place))).join(",");
+    three.run(&format!("member remove m3 --endpoints {balancer} --endpoint-map {map}")).expect(0);
+    let listed = three.run(&format!("member list --endpoints {}", three.address(0))).expect(0);
+    assert_eq!(listed.stdout_text().lines().count(), 2, "{listed}");
 }

@@ -335,6 +335,14 @@ pub(super) async fn applied(
     connection: &Connection,
     cx: &Context,
 ) -> Result<PbMemberListResponse> {
-    let read = async |reading: &Connection| lost_response::changed(reading, &is_applied).await;
+    let read = async |reading: &Connection| {
+        if let Ok(found) = lost_response::changed(reading, &is_applied).await {
+            return Ok(found);
+        }
+        // Accept the list of any member, because a balancer still passes requests to a member that
+        // was just removed, which ends the search for a particular one.
+        let any_member = cx.connector().connection_within(Deadline::after(cx.command_timeout()));
+        lost_response::changed(&any_member, &is_applied).await
+    };
     lost_response::recover(cx, connection, answer, read).await
 }

@@ -16,8 +16,8 @@ use crate::commands::maintenance::check::CheckCommand;
 use crate::commands::maintenance::endpoint::EndpointCommand;
 use crate::commands::maintenance::snapshot::SnapshotCommand;
 use crate::etcdctl::{
-    self, auth, check, downgrade, endpoint, kv, lease, lock, make_mirror, member, move_leader,
-    snapshot, txn, watch,
+    self, alarm, auth, check, downgrade, endpoint, kv, lease, lock, make_mirror, member,
+    move_leader, snapshot, txn, watch,
 };
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -41,6 +41,7 @@ pub(super) fn run<'a>(
             EndpointCommand::Status(_) => Box::pin(endpoint::status(args, cx, printer)),
             EndpointCommand::Hashkv(own) => Box::pin(endpoint::hashkv(own, args, cx, printer)),
         },
+        Command::Alarm(command) => Box::pin(alarm::run(command, cx, printer)),
         Command::Defrag(args) => Box::pin(endpoint::defrag(args, cx, printer)),
         Command::Snapshot(SnapshotCommand::Save(args)) => {
             Box::pin(snapshot::save(args, cx, printer))

@@ -1,6 +1,7 @@
 //! Behaviour under the name `etcdctl`: the commands that differ from etcdtool's, and how failures
 //! are reported.
 
+pub mod alarm;
 pub mod auth;
 pub mod check;
 pub mod downgrade;

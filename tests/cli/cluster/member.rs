@@ -2,6 +2,7 @@
 
 mod add;
 mod changes;
+mod corrupt;
 mod join;
 mod promote;
 mod prompt;

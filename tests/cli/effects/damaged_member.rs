@@ -202,8 +202,8 @@ fn damaged_member_can_be_replaced_although_the_alarm_names_another() {
         assert_warns(replace(&incident, "m2", ""), 0, "nothing to replace");
 
         let add = format!("member add m4 --learner --peer-urls {} --dry-run", free_url());
-        assert_warns(incident.run(&add), 0, "stop m1 first");
-        assert_warns(incident.run("member remove m2 --dry-run"), 0, "stop m1 first");
+        assert_warns(incident.run(&add), 5, "stop m1 first");
+        assert_warns(incident.run("member remove m2 --dry-run"), 5, "stop m1 first");
         assert_eq!(incident.run("member remove m1 --dry-run").expect(0).stderr_text(), "");
 
         // The others are m1 and m2, which differ.
@@ -218,8 +218,8 @@ fn damaged_member_can_be_replaced_although_the_alarm_names_another() {
             .at(&[0], &format!("member set-aside {:x} --data-dir m2 --dry-run", incident.ids[1]));
         assert!(!healthy.stderr_text().contains("the damage itself"), "{healthy}");
         assert_warns(replace(&incident, "m2", "--force --quiet"), 0, risk);
-        assert_warns(incident.run("member replace m2 --dry-run --quiet"), 0, risk);
-        assert_warns(incident.run("member remove m2 --dry-run --quiet"), 0, risk);
+        assert_warns(incident.run("member replace m2 --dry-run --quiet"), 5, risk);
+        assert_warns(incident.run("member remove m2 --dry-run --quiet"), 5, risk);
         incident.restart(1);
 
         incident.stop(0);

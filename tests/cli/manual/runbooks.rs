@@ -415,7 +415,7 @@ const DAMAGE_LEADER: &str = r#"
     kill -CONT "$(<m1/pid)"
     until etcdtool alarm list -o json | grep '"m[23]"'; do sleep 0.1; done
     # A check that was running during the change can also name m1.
-    etcdtool alarm disarm --member m1"#;
+    etcdtool alarm disarm --member m1 --force"#;
 
 #[test]
 #[ignore = "slow, timed: the verdicts depend on the speed of the members"]

@@ -1,6 +1,6 @@
 //! Decides from the voters' hashes whose data can be trusted, and explains the result.
 
-use etcdtool_client::base::{Message, Suggestion, message};
+use etcdtool_client::base::{Message, Refusal, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
 use crate::Id;
@@ -8,6 +8,8 @@ use crate::quorum::majority;
 
 /// The member ID of an alarm for which etcd could not identify the damaged member.
 const WHOLE_CLUSTER: Id = Id(0);
+
+const COPY_RISK: &str = "the alarm CORRUPT is raised, and a new member can copy damaged data";
 
 /// A cluster's CORRUPT alarms, and its voters' hashes.
 #[derive(Clone, Debug, Default)]
@@ -126,35 +128,88 @@ impl Corruption {
         Some(text)
     }
 
+    /// What the hashes show against the voters other than `removed`, and the next step. `None` if
+    /// these voters agree, or if too few hashes could be read.
+    fn find_difference(&self, removed: Option<Id>) -> Option<(String, Message)> {
+        let mut doubtful = self.doubtful_voters();
+        doubtful.retain(|voter| Some(voter.id) != removed);
+        if doubtful.is_empty() {
+            return None;
+        }
+        if let Some(result) = self.describe_majority() {
+            return Some((result, message!("stop {} first", names(&doubtful))));
+        }
+
+        let hashes: Vec<_> = doubtful.iter().map(|voter| voter.hash).collect();
+        if hashes.iter().all(|hash| Some(hash) == hashes.first()) {
+            return None;
+        }
+        let result = format!(
+            "the remaining voters ({}) differ from each other, so this change can give the damage a majority",
+            names(&doubtful)
+        );
+        let remedy = message!(
+            "first start all members, and find the damaged one with `{}`",
+            compare_members()
+        );
+        Some((result, remedy))
+    }
+
+    /// Refuses that the member `removed` leaves or another one joins if the hashes show that a
+    /// remaining voter differs. Replacing a healthy member can give the damaged data a majority.
+    pub fn replacement_refusal(&self, removed: Option<Id>) -> Option<Refusal> {
+        let (result, remedy) = self.find_difference(removed)?;
+        Some(Refusal::new(format!("{COPY_RISK}: {result}"), remedy))
+    }
+
     /// The warning before the member `removed` leaves or another one is added, unless the hashes
-    /// show that the others have the right data. Replacing a healthy member can give the damaged
-    /// data a majority.
+    /// show that the others have the right data.
     pub fn replacement_warning(&self, removed: Option<Id>) -> Option<Message> {
         if !self.has_alarm() {
             return None;
         }
-
-        let risk = "the alarm CORRUPT is raised, and a new member can copy damaged data";
-        let mut doubtful = self.doubtful_voters();
-        doubtful.retain(|voter| Some(voter.id) != removed);
-        if let Some(result) = self.describe_majority() {
-            if doubtful.is_empty() {
-                return None;
-            }
-            return Some(message!("{risk}: {result}; stop {} first", names(&doubtful)));
+        if let Some((result, remedy)) = self.find_difference(removed) {
+            return Some(message!("{COPY_RISK}: {result}; {}", remedy));
         }
-
-        let hashes: Vec<_> = doubtful.iter().map(|voter| voter.hash).collect();
-        if hashes.iter().any(|hash| Some(hash) != hashes.first()) {
-            return Some(message!(
-                "{risk}: the remaining voters ({}) differ from each other, so this change can give the damage a majority; first start all members, and find the damaged one with `{}`",
-                names(&doubtful),
-                compare_members()
-            ));
+        if self.majority_hash().is_some() {
+            return None;
         }
         Some(message!(
-            "{risk}: {}; while all members run, `{}` shows which one differs",
+            "{COPY_RISK}: {}; while all members run, `{}` shows which one differs",
             self.caveat(),
+            compare_members()
+        ))
+    }
+
+    /// Refuses to disarm the alarm while a running voter is outvoted.
+    pub fn disarm_refusal(&self) -> Option<Refusal> {
+        let outvoted = self.voters_with(Standing::Outvoted);
+        if outvoted.is_empty() {
+            return None;
+        }
+        let danger = format!(
+            "disarming CORRUPT lets damaged data spread through new writes: {}",
+            self.describe_majority()?
+        );
+        let remedy = message!(
+            "stop and replace {} first: see `{}`",
+            names(&outvoted),
+            Suggestion::local("help troubleshooting")
+        );
+        Some(Refusal::new(danger, remedy))
+    }
+
+    /// The warning before the alarm is disarmed, unless a majority confirms each running voter.
+    pub fn disarm_warning(&self) -> Option<Message> {
+        if self.majority_hash().is_some() && self.doubtful_voters().is_empty() {
+            return None;
+        }
+        let result = match self.find_difference(None) {
+            Some(_) => "the voters do not all have the same data",
+            None => "no majority of the voters has confirmed the data",
+        };
+        Some(message!(
+            "a member may still be damaged after CORRUPT is disarmed, because {result}; `{}` compares the members",
             compare_members()
         ))
     }

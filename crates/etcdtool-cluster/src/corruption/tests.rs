@@ -71,12 +71,48 @@ fn replacement_warns_unless_the_others_have_the_right_data() {
 }
 
 #[test]
+fn replacement_is_refused_only_if_a_remaining_voter_is_shown_to_differ() {
+    for (hashes, replaced, is_refused) in [
+        ("877", "2", true),
+        ("877", "", true),
+        ("8-7", "2", true),
+        ("8-777", "2", true),
+        ("877", "1", false),
+        ("-77", "1", false),
+        ("-77", "", false),
+        ("87", "1", false),
+        ("8--", "2", false),
+        ("---", "2", false),
+    ] {
+        let refusal = cluster(hashes, "2").replacement_refusal(replaced.parse().ok().map(Id));
+        assert_eq!(refusal.is_some(), is_refused, "{hashes} {replaced}");
+    }
+}
+
+#[test]
+fn disarming_is_refused_beside_an_outvoted_voter_and_warns_without_proof() {
+    for (hashes, is_refused, warns) in [
+        ("877", true, true),
+        ("777", false, false),
+        ("-77", false, false),
+        ("8-7", false, true),
+        ("7", false, true),
+        ("", false, true),
+    ] {
+        let corruption = cluster(hashes, "2");
+        assert_eq!(corruption.disarm_refusal().is_some(), is_refused, "{hashes}");
+        assert_eq!(corruption.disarm_warning().is_some(), warns, "{hashes}");
+    }
+}
+
+#[test]
 fn member_that_has_lost_writes_is_named_beside_the_majority() {
     let mut corruption = cluster("8-777", "2");
     corruption.voters[0].hash.as_mut().unwrap().revision = 5;
     let warning = corruption.replacement_warning(Some(Id(2))).unwrap();
     let warning = warning.without_flags();
     assert!(warning.ends_with("m1 is at another revision; stop m1 first"), "{warning}");
+    assert!(corruption.replacement_refusal(Some(Id(2))).is_some());
     assert!(corruption.replacement_warning(Some(Id(1))).is_none());
 }
 
@@ -145,7 +181,13 @@ fn simulation_never_clears_a_damaged_member_or_outvotes_a_healthy_one() {
         let witnesses = nodes.iter().filter(|node| node.is_ready() && !node.is_damaged()).count();
         let is_decidable = witnesses > 1 && witnesses > nodes.len() - witnesses;
 
+        if corruption.disarm_refusal().is_some() {
+            assert!(nodes.iter().any(|node| node.responds && node.is_damaged()));
+        }
         for (id, node) in nodes.iter().enumerate() {
+            if is_decidable && node.responds && node.is_damaged() {
+                assert!(corruption.replacement_refusal(None).is_some());
+            }
             match corruption.standing(Id(id as u64)) {
                 Standing::Cleared => assert!(!node.is_damaged()),
                 Standing::Outvoted => assert!(node.is_damaged()),

@@ -1,4 +1,4 @@
-//! Changes of members: shows the plan, refuses it if the cluster would lose its quorum, asks for
+//! Changes of members: shows the plan, refuses it if it endangers the quorum or the data, asks for
 //! confirmation, and moves the leadership away from a member that is to be removed.
 
 use clap::Args;
@@ -29,7 +29,7 @@ pub(super) const REPLACING: &str = "replacing the member";
 pub(super) struct ChangeOptions {
     #[command(flatten)]
     guard: GuardOptions,
-    /// Make the change even if the cluster could lose its quorum
+    /// Make a refused change, even if the cluster could lose its quorum
     #[arg(long)]
     force: bool,
 }
@@ -160,7 +160,7 @@ impl ChangeOptions {
         Ok(corruption.has_alarm())
     }
 
-    /// Warns if a new member could copy damaged data from a voter other than `removed`.
+    /// Refuses the change if a voter other than `removed` differs, and warns if that is unknown.
     pub(super) fn check_hashes(
         self,
         corruption: &Corruption,
@@ -168,6 +168,9 @@ impl ChangeOptions {
         cx: &Context,
     ) -> Result<()> {
         let removed = removed.map(Id);
+        if let Some(refusal) = corruption.replacement_refusal(removed) {
+            return refusal.unless_forced(self.force, cx.reporter());
+        }
         if let Some(warning) = corruption.replacement_warning(removed) {
             cx.reporter().warn_always_once(&warning);
         }

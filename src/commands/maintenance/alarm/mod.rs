@@ -8,12 +8,13 @@ use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::maintenance::{self, AlarmKind};
+use etcdtool_cluster::corruption::{self, Corruption};
 use etcdtool_cluster::naming;
 
 use self::output::AlarmOutput;
 use super::endpoint;
 use super::shared::members;
-use crate::output::Printer;
+use crate::output::{Id, Printer};
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, OutputChoice};
@@ -49,7 +50,8 @@ Examples:
   etcdtool alarm disarm --member m1       # name, or ID in hex
 
 Free space first with 'compaction' and 'defrag': otherwise a NOSPACE alarm is soon raised again.
-Exit code 0 even if no alarm is raised.";
+Exit code 0 even if no alarm is raised. Exit code 5 if the data of a running voter differs from the
+majority's: CORRUPT then stays raised, and the other alarms are disarmed.";
 
 /// Disarm all alarms, or selected ones
 #[derive(Args, Clone, Debug)]
@@ -61,6 +63,9 @@ pub struct DisarmArgs {
     /// Only alarms of this member (name, or ID in hex)
     #[arg(long, value_name = "MEMBER", add = Candidates::Members)]
     member: Option<String>,
+    /// Disarm CORRUPT even if a running voter has damaged data
+    #[arg(long)]
+    force: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -80,10 +85,26 @@ impl From<AlarmType> for AlarmKind {
     }
 }
 
+/// Whether the voters' hashes are compared before CORRUPT is disarmed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Hashes {
+    Compare,
+    Skip,
+}
+
 impl AlarmCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+        self.run_with(Hashes::Compare, cx, printer).await
+    }
+
+    pub(crate) async fn run_with(
+        &self,
+        hashes: Hashes,
+        cx: &Context,
+        printer: &mut Printer,
+    ) -> Result<Outcome> {
         printer.check::<AlarmOutput>()?;
-        let connection = cx.connection();
+        let mut connection = cx.connection();
         let mut response = maintenance::list_alarms(&connection).await?;
 
         let selects_member = matches!(self, Self::Disarm(args) if args.member.is_some());
@@ -96,8 +117,21 @@ impl AlarmCommand {
             members::known(&connection).await
         };
 
+        let mut checked = Ok(());
         if let Self::Disarm(args) = self {
-            let selected = args.select(response.alarms, &members)?;
+            let mut selected = args.select(response.alarms, &members)?;
+            if hashes == Hashes::Compare && selected.iter().any(is_corrupt) {
+                checked = Box::pin(check_hashes(&selected, args.force, cx)).await;
+                // The hashes can use up the command's deadline.
+                connection = connection.with_command_timeout();
+            }
+            if checked.is_err() {
+                selected.retain(|alarm| !is_corrupt(alarm));
+                if selected.is_empty() {
+                    return checked.map(|()| Outcome::DONE);
+                }
+            }
+
             // Start from an empty response, because etcdctl prints this one without a header.
             response = PbAlarmResponse::default();
             for alarm in selected {
@@ -123,8 +157,25 @@ impl AlarmCommand {
         } else {
             printer.table(output.table_of_disarmed())?;
         }
-        Ok(Outcome::DONE)
+        checked.map(|()| Outcome::DONE)
     }
+}
+
+fn is_corrupt(alarm: &PbAlarmMember) -> bool {
+    AlarmKind::of_number(alarm.alarm) == AlarmKind::Corrupt
+}
+
+/// Refuses to disarm CORRUPT while a running voter is outvoted, and warns if that is unknown.
+async fn check_hashes(alarms: &[PbAlarmMember], is_forced: bool, cx: &Context) -> Result<()> {
+    let named = alarms.iter().filter(|it| is_corrupt(it)).map(|it| Id(it.member_id)).collect();
+    let corruption = Corruption { named, voters: corruption::hash_voters(cx.connector()).await };
+    if let Some(refusal) = corruption.disarm_refusal() {
+        return refusal.unless_forced(is_forced, cx.reporter());
+    }
+    if let Some(warning) = corruption.disarm_warning() {
+        cx.reporter().warn_always(&warning);
+    }
+    Ok(())
 }
 
 /// Warns about members that are still nearly full and will soon raise the alarm again. Members
@@ -178,7 +229,8 @@ mod tests {
 
     #[test]
     fn alarms_of_removed_members_are_found_by_id() {
-        let args = |member: &str| DisarmArgs { kind: None, member: Some(member.to_owned()) };
+        let args =
+            |member: &str| DisarmArgs { kind: None, member: Some(member.to_owned()), force: false };
         let removed = PbAlarmMember { member_id: 0xd4, alarm: 1 };
         let selected = args("d4").select(vec![removed], &[]);
         assert_eq!(selected.map(|alarms| alarms.len()).unwrap(), 1);

@@ -3,7 +3,7 @@
 mod wording;
 
 use etcd_client::proto::PbMember;
-pub use wording::name_conflict;
+pub use wording::name_in_use;
 
 use etcdtool_client::Error;
 
@@ -57,13 +57,12 @@ impl MembershipPlan {
     }
 
     /// Whether a new member has the name of another one. etcd accepts that.
-    pub(crate) fn has_name_in_use(&self) -> bool {
+    fn has_name_in_use(&self) -> bool {
         let name = &self.member.name;
-        let is_added = matches!(self.change, PlannedChange::AddVoter | PlannedChange::AddLearner);
         let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
         // If the URL is also taken, the command is just being repeated, and etcd rejects that
         // itself.
-        is_added && self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok()
+        self.survey.members.iter().any(has_name) && self.check_peer_urls().is_ok()
     }
 
     /// Fails if another member has one of the new peer URLs, which etcd refuses.

@@ -4,7 +4,9 @@
 use etcd_client::proto::PbMember;
 use etcdtool_client::Error;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Message, Suggestion, counted, joined_with_and, message, printable};
+use etcdtool_client::base::{
+    self, Message, Suggestion, counted, joined_with_and, message, printable,
+};
 use etcdtool_client::majority_hint;
 
 use super::MembershipPlan;
@@ -12,25 +14,40 @@ use crate::member_url::is_loopback;
 use crate::quorum::{PlannedChange, Quorum, Refusal, Warning};
 use crate::{MemberStatus, Presence, naming, peer_urls};
 
-/// The warning for a new member with the name of another one.
-pub fn name_conflict(name: &str) -> String {
+const USE_OWN_URL: &str = "--peer-urls needs the address of the new member, usually with port 2380";
+
+/// Describes the problem of a new member with the name of another one.
+pub fn name_in_use(name: &str) -> String {
     let name = printable(name.as_bytes());
-    format!(
-        "another member has the name {name}, so etcd will not start with the printed variables; choose another name, or use 'member replace' for a dead member"
-    )
+    format!("another member has the name {name}, so etcd will not start as the new member")
 }
 
 impl MembershipPlan {
-    pub fn name_conflict(&self) -> Option<String> {
-        self.has_name_in_use().then(|| name_conflict(&self.member.name))
+    /// Refuses to add a member that could never start. etcd accepts it, and as a voter it would
+    /// count as down for good.
+    pub fn addition_refusal(&self) -> Option<base::Refusal> {
+        if !matches!(self.change, PlannedChange::AddVoter | PlannedChange::AddLearner) {
+            return None;
+        }
+        if self.has_name_in_use() {
+            let remedy = message!(
+                "choose another name, or replace a dead member with `{}`",
+                Suggestion::on_cluster("member replace").operand(&self.member.name)
+            );
+            return Some(base::Refusal::new(name_in_use(&self.member.name), remedy));
+        }
+        Some(base::Refusal::new(self.find_client_url()?, USE_OWN_URL))
     }
 
-    /// The warning for a new peer URL at which another member serves clients.
+    /// The warning for an update or a replacement with another member's client URL.
     pub fn client_url_conflict(&self) -> Option<String> {
-        let urls = match self.change {
-            PlannedChange::AddVoter | PlannedChange::AddLearner => &self.member.peer_ur_ls,
-            _ => self.new_urls.as_ref()?,
-        };
+        self.new_urls.as_ref()?;
+        Some(format!("{}: {USE_OWN_URL}", self.find_client_url()?))
+    }
+
+    /// Describes a new peer URL at which another member serves clients.
+    fn find_client_url(&self) -> Option<String> {
+        let urls = self.new_urls.as_ref().unwrap_or(&self.member.peer_ur_ls);
         let others: Vec<_> = self
             .survey
             .members
@@ -41,9 +58,7 @@ impl MembershipPlan {
         let (url, owner) = peer_urls::find_client_url(urls, &others)?;
         let url = printable(url.as_bytes());
         let owner = naming::name(owner);
-        Some(format!(
-            "{url} is a client URL of member {owner}: --peer-urls needs the address of the new member, usually with port 2380"
-        ))
+        Some(format!("{url} is a client URL of member {owner}"))
     }
 
     /// The warning for a new member on another machine, which cannot reach a loopback peer URL.

@@ -11,7 +11,7 @@ use etcdtool_client::base::{Outcome, Suggestion, message, printable, unix_word};
 use etcdtool_client::cluster::{Listing, list_members};
 use etcdtool_client::maintenance::status;
 use etcdtool_client::{Connection, Error, Result, check_one_cluster, headers};
-use etcdtool_cluster::plan::{MembershipPlan, NewRole, name_conflict};
+use etcdtool_cluster::plan::{MembershipPlan, NewRole, name_in_use};
 use etcdtool_cluster::{Survey, naming, peer_urls};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -36,7 +36,8 @@ Examples:
 
 Prints the environment variables for starting the new member; everything else goes to stderr.
 A learner has no vote, so adding it is safe; 'member promote --wait' makes it a voter. A voter
-counts as down until it has started: exit code 5 if the cluster would lose its quorum until then.";
+counts as down until it has started: exit code 5 if the cluster would lose its quorum until then.
+Exit code 5 also if another member has the name, or serves clients at one of the peer URLs.";
 
 /// Add a member to the cluster, before it is started
 #[derive(Args, Clone, Debug)]
@@ -197,7 +198,8 @@ fn show_existing(
     }
     let mut others = existing.members.iter().filter(|it| it.id != member.id);
     if !has_started && others.any(|it| it.name == args.name) {
-        cx.reporter().warn(&name_conflict(&args.name));
+        let problem = name_in_use(&args.name);
+        cx.reporter().warn(&format!("{problem}; choose another name"));
     }
     if member.is_learner && !args.learner {
         cx.reporter()

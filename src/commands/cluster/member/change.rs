@@ -121,6 +121,7 @@ impl ChangeOptions {
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<Option<Deadline>> {
+        self.check_addition(plan, cx)?;
         let has_hashed = self.check_data(plan, cx).await?;
         let asks = !self.guard.dry_run && cx.must_ask(self.guard);
         self.show_and_check(plan, asks, cx, printer)?;
@@ -147,6 +148,13 @@ impl ChangeOptions {
         } else {
             connector.deadline()
         }))
+    }
+
+    fn check_addition(self, plan: &MembershipPlan, cx: &Context) -> Result<()> {
+        match plan.addition_refusal() {
+            Some(refusal) => refusal.unless_forced(self.force, cx.reporter()),
+            None => Ok(()),
+        }
     }
 
     /// Compares the voters' hashes during the alarm CORRUPT. Returns whether that was needed.
@@ -214,6 +222,7 @@ impl ChangeOptions {
         let connector = cx.connector();
         let survey = Box::pin(Survey::before_change(connector, connector.fresh_deadline()));
         *plan = Box::pin(plan_again(survey.await?)).await?;
+        self.check_addition(plan, cx)?;
         self.check_data(plan, cx).await?;
         if plan.refusal().is_some() {
             cx.reporter().line(&format!("the cluster has changed {when}"));
@@ -233,7 +242,7 @@ impl ChangeOptions {
         printer: &mut Printer,
     ) -> Result<()> {
         let refusal = plan.refusal();
-        let warnings = [plan.name_conflict(), plan.client_url_conflict(), plan.loopback_conflict()];
+        let warnings = [plan.client_url_conflict(), plan.loopback_conflict()];
         for warning in warnings.into_iter().flatten() {
             if asks {
                 cx.reporter().warn_always(&warning);

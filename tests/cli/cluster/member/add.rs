@@ -37,18 +37,23 @@ fn new_learner_gets_its_next_step_on_a_terminal() {
 }
 
 #[test]
-fn name_of_another_member_warns_and_asks() {
+fn name_or_client_url_of_another_member_is_refused() {
     let cluster = Cluster::start(&newest(), 1, &[]);
-    let line = format!("member add m1 --learner --peer-urls {}", free_url());
-    let warning = "another member has the name m1";
-    let mut terminal = Terminal::start(tool(&cluster, words(&line)));
-    assert!(terminal.wait_for("[y/N] ").contains(warning));
-    terminal.type_line("n");
-    assert_eq!(terminal.end().1, 5);
-    for flags in ["--dry-run", "-o json"] {
-        let added = run(&cluster, &format!("{line} {flags}")).expect(0);
-        assert!(added.stderr_text().contains(warning), "{added}");
+    let with_name = format!("member add m1 --learner --peer-urls {}", free_url());
+    let with_url = format!("member add m2 --learner --peer-urls {}", cluster.endpoints[0]);
+    for (line, danger) in [
+        (&with_name, "another member has the name m1"),
+        (&with_url, "is a client URL of member m1"),
+    ] {
+        for (flags, code) in [("", 5), ("--yes", 5), ("--dry-run", 5), ("--dry-run --force", 0)] {
+            let done = run(&cluster, &format!("{line} {flags}")).expect(code);
+            assert!(done.stderr_text().contains(danger), "{done}");
+        }
+        assert_eq!(Terminal::start(tool(&cluster, words(line))).end().1, 5);
     }
+    assert_eq!(members(&cluster).len(), 1);
+
+    run(&cluster, &format!("{with_name} --force")).expect(0);
     assert_eq!(members(&cluster).len(), 2);
 }
 
@@ -114,14 +119,6 @@ fn if_absent_works_when_the_new_voter_has_cost_the_quorum() {
     let line = format!("member add m2 --if-absent --force --peer-urls {}", free_url());
     let (first, again) = (run(&cluster, &line).expect(0), run(&cluster, &line).expect(0));
     assert_eq!(again.stdout_text(), first.stdout_text());
-}
-
-#[test]
-fn client_url_of_another_member_warns() {
-    let cluster = Cluster::start(&newest(), 1, &[]);
-    let line = format!("member add m2 --learner --dry-run --peer-urls {}", cluster.endpoints[0]);
-    let shown = run(&cluster, &line).expect(0);
-    assert!(shown.stderr_text().contains("is a client URL of member m1"), "{shown}");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::golang::duration;
-use etcdtool_client::base::{Outcome, Suggestion, message, printable};
+use etcdtool_client::base::{Outcome, Refusal, Suggestion, message, printable};
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::links::is_closed_to_peers;
 use etcdtool_cluster::plan::MembershipPlan;
@@ -26,11 +26,14 @@ Examples:
   etcdtool member promote m4 --wait          # until it has caught up
   etcdtool member promote m4 --wait 2m
 
-Exit code 0 if the member is already a voter, 5 if the learner has not caught up or if the cluster
-could lose its quorum.";
+Exit code 0 if the member is already a voter, 5 if the learner has not caught up, if the other
+members cannot connect to it, or if the cluster could lose its quorum.";
 
 /// How long an etcd 3.4 member may still return the old member list after a change.
 const LAG: Duration = Duration::from_secs(10);
+/// How long `--wait` gives the other members to connect to a running learner. A new host name can
+/// take 30 seconds to resolve, as in Kubernetes.
+const MAX_TIME_TO_CONNECT: Duration = Duration::from_secs(40);
 
 /// Promote a learner to a voting member
 #[derive(Args, Clone, Debug)]
@@ -82,7 +85,7 @@ pub(super) async fn run_after(
 
     if may_be_running(id, &survey) {
         check().await?;
-        warn_if_closed_to_peers(&member, &survey, cx).await;
+        check_links(&member, &survey, args.change, &mut waiting, cx).await?;
     }
 
     let is_awaited = args.is_added && args.change.is_dry_run();
@@ -90,7 +93,7 @@ pub(super) async fn run_after(
     let plan_again = async |survey: Survey| {
         let member = find_again(id, &survey)?;
         if may_be_running(id, &survey) {
-            warn_if_closed_to_peers(&member, &survey, cx).await;
+            check_links(&member, &survey, args.change, &mut Waiting::off(), cx).await?;
         }
         Ok(MembershipPlan::promote(survey, member, is_awaited))
     };
@@ -109,15 +112,32 @@ fn may_be_running(id: u64, survey: &Survey) -> bool {
     learner.is_some_and(|it| it.is_healthy() || it.presence == Presence::Unknown)
 }
 
-async fn warn_if_closed_to_peers(learner: &PbMember, survey: &Survey, cx: &Context) {
-    if is_closed_to_peers(learner.id, &survey.others(learner.id), cx.connector()).await {
-        let warning = format!(
-            "the other members cannot connect to {} at its peer URL {}, so the cluster may tolerate fewer failures: check its --listen-peer-urls, its firewall and its peer certificate",
+/// Refuses the promotion if the other members report that they cannot connect to the learner.
+async fn check_links(
+    learner: &PbMember,
+    survey: &Survey,
+    options: ChangeOptions,
+    waiting: &mut Waiting,
+    cx: &Context,
+) -> Result<()> {
+    let start = Instant::now();
+    let remedy = message!("check its --listen-peer-urls, its firewall and its peer certificate");
+    while is_closed_to_peers(learner.id, &survey.others(learner.id), cx.connector()).await {
+        let may_wait = !options.is_forced() && start.elapsed() < MAX_TIME_TO_CONNECT;
+        let message = "waiting for the other members to connect to the learner";
+        if may_wait && waiting.pause(message, &remedy, cx).await {
+            continue;
+        }
+
+        let danger = format!(
+            "the other members cannot connect to {} at its peer URL {}, so with its vote the cluster may tolerate fewer failures",
             naming::short_name(learner),
             learner.peer_ur_ls.join(",")
         );
-        cx.reporter().warn_always_once(&printable(warning.as_bytes()));
+        let refusal = Refusal::new(printable(danger.as_bytes()), remedy);
+        return refusal.unless_forced(options.is_forced(), cx.reporter());
     }
+    Ok(())
 }
 
 fn already_voter(

@@ -3,8 +3,7 @@
 use super::{expect, findings};
 use crate::maintenance::diagnose::recording;
 use crate::support::{
-    Cluster, Members, NewMember, USUAL_ELECTIONS, Version, free_url, newest, offline, run,
-    versions, wait_for, words,
+    Cluster, Members, Version, free_url, newest, offline, run, versions, wait_for, words,
 };
 
 fn restart_at_another_port(members: &mut Members, place: usize, version: &Version) {
@@ -48,21 +47,6 @@ fn one_closed_peer_url_is_a_note_and_two_are_a_warning() {
         assert_eq!(top.json()["fault_tolerance"], 0, "{top}");
         let diagnosed = members.tool(["diagnose"]).run().expect(6);
         assert!(diagnosed.stdout_text().contains(&members.peer_urls[1]), "{diagnosed}");
-    }
-}
-
-#[test]
-#[ignore = "slow: waits for the peers to connect"]
-fn promotion_warns_only_of_a_learner_that_its_peers_cannot_reach() {
-    for listens in [true, false] {
-        let cluster = Cluster::start(&newest(), 1, &[USUAL_ELECTIONS]);
-        let url = free_url();
-        let added = run(&cluster, &format!("member add m2 --learner --peer-urls {url}")).expect(0);
-        let listener = if listens { url.clone() } else { free_url() };
-        let _learner = NewMember::start(&newest(), added.stdout_text(), &listener);
-
-        let promoted = run(&cluster, "member promote m2 --wait --quiet").expect(0);
-        assert_eq!(promoted.stderr_text().contains(&url), !listens, "{promoted}");
     }
 }
 

@@ -8,6 +8,7 @@ mod promote;
 mod prompt;
 mod remove;
 mod replace;
+mod silent;
 mod update;
 
 use crate::support::{Cluster, Terminal, Transcript, newest, run, tool, versions, words};

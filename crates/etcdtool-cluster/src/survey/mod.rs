@@ -224,6 +224,21 @@ impl Survey {
             presence::find(&mut self.members, connector, limit).await;
     }
 
+    /// Marks member `id` as up if its client port is silent while another member still receives
+    /// its heartbeats, as behind a broken proxy. [`Self::complete`] checks only the members that
+    /// accept no connection.
+    pub async fn check_silent_member(&mut self, id: u64, connector: &Connector) {
+        let is_silent = |it: &MemberStatus| {
+            it.member.id == id && it.is_missing() && !it.is_unreached() && !it.is_defragmenting()
+        };
+        if self.members.iter().any(is_silent)
+            && Box::pin(presence::is_up(id, &self.members, connector)).await
+            && let Some(silent) = self.members.iter_mut().find(|it| it.member.id == id)
+        {
+            silent.presence = Presence::Up;
+        }
+    }
+
     /// Finds endpoints that respond with the same IDs. `answers` is the value passed to
     /// [`Self::new`]. Only given endpoints count, because a member that advertises `localhost` can
     /// have a twin on this machine that no client uses.

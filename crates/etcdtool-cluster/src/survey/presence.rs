@@ -39,21 +39,8 @@ pub(super) async fn find(
         return (false, None);
     }
 
-    let candidates = members.iter().filter_map(|candidate| {
-        let (endpoint, status) = candidate.answer.as_ref().ok()?;
-        (status.leader != 0).then_some((&candidate.member, endpoint, status.leader))
-    });
-    // Prefer the leader, because only it exchanges heartbeats with every member.
-    let best =
-        candidates.min_by_key(|(member, _, leader)| (member.id != *leader, member.is_learner));
-    let Some((member, endpoint, leader)) = best else {
+    let Some(witness) = Witness::choose(members, connector, limit) else {
         return (false, None);
-    };
-    let witness = Witness {
-        connection: connector.connection_to([endpoint.clone()], limit).expecting_denials(),
-        leader,
-        leads: member.id == leader,
-        is_learner: member.is_learner,
     };
 
     let voters = members.iter().filter(|it| !it.member.is_learner);
@@ -73,7 +60,7 @@ pub(super) async fn find(
         Ok((found, sample)) if !has_quorum || explains_quorum(&found) => {
             let mut peers: Vec<_> = members.iter().map(|it| it.member.id).collect();
             peers.retain(|id| sample.value_for_member(CONNECTED, "Remote", *id) > 0.0);
-            (found, Some(Connections { member: member.id, peers }))
+            (found, Some(Connections { member: witness.id, peers }))
         }
         _ => (vec![without_metrics; ids.len()], None),
     };
@@ -121,15 +108,40 @@ pub(super) async fn find(
     (has_quorum, connections)
 }
 
+/// Whether another member receives heartbeats from member `id`. False if that cannot be checked.
+pub(super) async fn is_up(id: u64, members: &[MemberStatus], connector: &Connector) -> bool {
+    let limit = Deadline::after(connector.command_timeout());
+    let Some(witness) = Witness::choose(members, connector, limit) else {
+        return false;
+    };
+    witness.presence_of(&[id], limit).await.is_ok_and(|(found, _)| found == [Presence::Up])
+}
+
 /// A member that responds and has a leader.
 struct Witness {
     connection: Connection,
+    id: u64,
     leader: u64,
-    leads: bool,
     is_learner: bool,
 }
 
 impl Witness {
+    /// Prefers the leader, because only it exchanges heartbeats with every member.
+    fn choose(members: &[MemberStatus], connector: &Connector, limit: Deadline) -> Option<Self> {
+        let candidates = members.iter().filter_map(|candidate| {
+            let (endpoint, status) = candidate.answer.as_ref().ok()?;
+            (status.leader != 0).then_some((&candidate.member, endpoint, status.leader))
+        });
+        let (member, endpoint, leader) = candidates
+            .min_by_key(|(member, _, leader)| (member.id != *leader, member.is_learner))?;
+        Some(Self {
+            connection: connector.connection_to([endpoint.clone()], limit).expecting_denials(),
+            id: member.id,
+            leader,
+            is_learner: member.is_learner,
+        })
+    }
+
     /// Returns the presence of each member, and the first sample of the metrics.
     async fn presence_of(&self, ids: &[u64], limit: Deadline) -> Result<(Vec<Presence>, Sample)> {
         let first = Sample::take(&self.connection).await?;
@@ -138,7 +150,7 @@ impl Witness {
         }
 
         let is_connected = |id| first.value_for_member(CONNECTED, "Remote", id) > 0.0;
-        let sends = |id| self.leads || id == self.leader;
+        let sends = |id| self.id == self.leader || id == self.leader;
 
         let mut silent = ids.to_vec();
         silent.retain(|id| is_connected(*id) && sends(*id));

@@ -168,7 +168,10 @@ async fn prepare_files(
         .collect();
     steps.extend(local.file.describe(&changes));
 
-    let plan = new.is_none().then(|| args.plan(survey, old.as_ref(), name, urls));
+    let plan = match new {
+        Some(_) => None,
+        None => Some(args.plan(survey, old.as_ref(), name, urls, cx).await),
+    };
     let plan_again = async |survey: Survey| {
         if old.is_none() {
             check_no_learner(&members_except(None, &survey))?;

@@ -50,9 +50,9 @@ Examples:
 It removes the member, adds a learner with the same name, waits until that has started and caught
 up, and promotes it. With --data-dir, it also sets the old data aside, after the checks of 'member
 set-aside'. It can be interrupted at any time: the same command continues.
-Exit code 5 if the member still responds, if the cluster would lose its quorum, or if etcd could
-refuse the new member, because of another learner or another voter that is down. With --data-dir,
-also if the new member does not listen at its peer URL: it then stays a learner.";
+Exit code 5 if the member still responds to clients or peers, if the cluster would lose its quorum,
+or if etcd could refuse the new member, because of another learner or another voter that is down.
+Also if the new member cannot be reached at its peer URL: it then stays a learner.";
 
 const CONTINUE: &str = "run the same command again to continue";
 
@@ -122,17 +122,19 @@ impl ReplaceArgs {
 
     /// Plans the membership change. `old` is `None` if an earlier run has removed the member, or if
     /// the name is new.
-    fn plan(
+    async fn plan(
         &self,
-        survey: Survey,
+        mut survey: Survey,
         old: Option<&PbMember>,
         name: &str,
         urls: &[String],
+        cx: &Context,
     ) -> MembershipPlan {
-        match old {
-            Some(old) => MembershipPlan::replace(survey, old.clone(), urls),
-            None => MembershipPlan::add_replacement(survey, name, urls, self.wait.is_some()),
-        }
+        let Some(old) = old else {
+            return MembershipPlan::add_replacement(survey, name, urls, self.wait.is_some());
+        };
+        survey.check_silent_member(old.id, cx.connector()).await;
+        MembershipPlan::replace(survey, old.clone(), urls)
     }
 
     /// Repeats [`Self::plan`] after the prompt.
@@ -147,7 +149,7 @@ impl ReplaceArgs {
         let old = old.map(|old| find_again(old.id, &survey)).transpose()?;
         // Another member at these URLs would make etcd refuse the addition after the removal.
         peer_urls::check_unused(urls, members_except(old.as_ref(), &survey).iter())?;
-        Ok(self.plan(survey, old.as_ref(), name, urls))
+        Ok(self.plan(survey, old.as_ref(), name, urls, cx).await)
     }
 
     /// Waits for the learner, and promotes it. `settings` is set only when the command runs on the
@@ -263,7 +265,7 @@ pub(super) async fn run(
     let endpoints = endpoints_without(old.as_ref().map_or(0, |old| old.id), &survey, cx);
     permission::check(new.as_ref(), &endpoints, args.change, cx).await?;
     if new.is_none() {
-        let mut plan = args.plan(survey, old.as_ref(), &joining.name, &urls);
+        let mut plan = args.plan(survey, old.as_ref(), &joining.name, &urls, cx).await;
         let plan_again =
             async |survey| args.plan_again(survey, old.as_ref(), &joining.name, &urls, cx).await;
         if args.change.check_and_confirm(&mut plan, plan_again, cx, printer).await?.is_none() {

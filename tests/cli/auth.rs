@@ -58,9 +58,9 @@ fn hint_on_a_wrong_password_names_the_endpoint() {
     add_root(&cluster);
     run(&cluster, "auth enable").expect(0);
     let endpoint = &cluster.endpoints[0];
-    for (command, code) in [("status", 7), ("health", 6)] {
+    for command in ["status", "health"] {
         let line = format!("endpoint {command} --endpoints {endpoint}");
-        let refused = as_user(&cluster, "root:wrong", &line).run().expect(code);
+        let refused = as_user(&cluster, "root:wrong", &line).run().expect(7);
         let hint = format!("`etcdtool --endpoints {endpoint} user list`");
         assert!(refused.stderr_text().contains(&hint), "{refused}");
     }

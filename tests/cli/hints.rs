@@ -273,7 +273,7 @@ fn first_attempts_name_the_flag_that_helps() {
     ));
     let error = stderr_of(defrag, 3);
     assert!(!error.contains("--keep-going"), "{error}");
-    let health = anonymous.run().expect(6);
+    let health = anonymous.run().expect(7);
     assert!(health.stdout_text().contains("--user"), "{health}");
 }
 

@@ -44,7 +44,8 @@ Examples:
 
 It checks versions and health, and searches the settings of members on this machine for flags
 that the new version does not have. Then it prints the steps with their commands. Run it again
-after each restarted member. Exit code 5 if the upgrade must not start or continue.";
+after each restarted member. Exit code 5 if the upgrade must not start or continue, 7 if the cluster
+refuses the login.";
 
 /// Check whether the cluster can be upgraded, and print the steps
 #[derive(Args, Clone, Debug)]
@@ -118,9 +119,9 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         // Report what was checked first, so that it does not end up after the verdict's steps.
         shared::checked::report(&subject, cx, printer);
     }
-    let failure = (!checked.allowed).then_some(Kind::ConditionNotMet);
     printer.print(&checked)?;
-    Outcome::unless(failure)
+    let failure = if seen.is_login_refused() { Kind::Refused } else { Kind::ConditionNotMet };
+    Outcome::unless((!checked.allowed).then_some(failure))
 }
 
 fn version_of(process: &LocalMember, members: &[Member]) -> Option<Minor> {

@@ -8,6 +8,7 @@ mod data;
 mod exclude;
 mod limits;
 mod links;
+mod login;
 mod metrics;
 mod probes;
 mod slowness;
@@ -278,14 +279,14 @@ fn wait_reports_a_wrong_password_at_once_and_keeps_waiting() {
 fn wrong_password_is_reported_once() {
     let cluster = Cluster::start(&newest(), 1, &["--auth"]);
     for line in ["health --sample 0", "diagnose"] {
-        let refused = run(&cluster, &format!("{line} --user root:wrong")).expect(6);
+        let refused = run(&cluster, &format!("{line} --user root:wrong")).expect(7);
         let text = refused.stdout_text();
         assert!(text.contains("invalid user ID or password"), "{refused}");
         assert!(text.ends_with(" check the user name and the password\n"), "{refused}");
         assert!(!text.contains("refused"), "{refused}");
         assert!(!refused.stderr_text().contains("invalid user ID"), "{refused}");
     }
-    let metrics = run(&cluster, "health --sample 0 -o metrics --user root:wrong").expect(6);
+    let metrics = run(&cluster, "health --sample 0 -o metrics --user root:wrong").expect(7);
     assert!(metrics.stderr_text().contains("invalid user ID"), "{metrics}");
 }
 

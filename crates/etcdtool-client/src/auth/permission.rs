@@ -20,12 +20,26 @@ use crate::{ConnectionSettings, Error};
 const MAX_LISTED: usize = 4;
 
 impl Connection {
-    /// Adds permission and user to an error, if it is a missing permission. `body` is the framed
-    /// request.
+    /// Adds permission and user to an error, if it is a missing permission. A client certificate
+    /// that etcd has not taken as a user becomes a denial, too. `body` is the framed request.
     pub(crate) async fn explain_denial(&self, error: CallError, body: &[u8]) -> CallError {
         let Failure::Status(status) = &error.failure else {
             return error;
         };
+        let settings = &self.shared.settings;
+        let is_ignored_certificate = error.is(ServerError::NoUser)
+            && settings.identity.is_none()
+            && settings.tls.has_certificate();
+        if is_ignored_certificate {
+            let denied = Denied {
+                status: status.clone(),
+                needs: String::new(),
+                user: None,
+                is_destination: settings.is_destination,
+            };
+            return CallError { failure: Failure::Denied(Box::new(denied)), ..error };
+        }
+
         // Calls that need the root role report an unknown caller as "user not found", so that may
         // be a denial too.
         let is_unknown = !error.rpc.names_user() && error.is(ServerError::UserNotFound);

@@ -30,12 +30,12 @@ pub(crate) fn ask_others() -> Message {
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = match &seen.members {
         Ok(members) => members,
-        Err(problem) => return vec![unlisted(problem)],
+        Err(problem) => return vec![unlisted(problem, seen)],
     };
 
     let mut findings = match &seen.proxy {
-        Some(proxy) => through_proxy(proxy, members).into(),
-        None => vec![quorum(members)],
+        Some(proxy) => through_proxy(proxy, members, seen).into(),
+        None => vec![quorum(members, seen)],
     };
     let listed = members.iter().filter(|it| seen.proxy.is_none() || it.is_up());
     findings.extend(listed.filter_map(problem_of));
@@ -94,7 +94,7 @@ pub(super) fn check_voters(seen: &Observation, expected: usize) -> Option<Findin
 }
 
 /// Returns the finding for a cluster whose members could not be listed.
-fn unlisted(problem: &Problem) -> Finding {
+fn unlisted(problem: &Problem, seen: &Observation) -> Finding {
     let reason = &problem.reason;
     let finding = match problem.kind {
         ProblemKind::NoQuorum => {
@@ -108,7 +108,7 @@ fn unlisted(problem: &Problem) -> Finding {
     };
     // `ping` would only repeat a refusal.
     if problem.kind == ProblemKind::Refused {
-        return with_log_in(finding, problem);
+        return with_log_in(finding, problem, seen);
     }
     finding.command(Suggestion::on_cluster("ping"))
 }
@@ -122,15 +122,15 @@ fn recovery_advice() -> Message {
 }
 
 /// Adds the remedy if the cluster has refused the user.
-fn with_log_in(finding: Finding, problem: &Problem) -> Finding {
+fn with_log_in(finding: Finding, problem: &Problem, seen: &Observation) -> Finding {
     match problem.kind {
-        ProblemKind::Refused => finding.advice(login_advice(&problem.reason).into()),
+        ProblemKind::Refused => finding.advice(login_advice(&problem.reason, seen).into()),
         _ => finding,
     }
 }
 
 /// Returns the quorum and member findings when the gRPC proxy hides all members but one.
-fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
+fn through_proxy(proxy: &str, members: &[Member], seen: &Observation) -> [Finding; 2] {
     let quorum = match members.iter().find_map(|it| it.read_seconds.as_ref().err()) {
         None => Finding::new(Level::Ok, Check::Quorum, "the cluster has a quorum"),
         Some(problem) => {
@@ -139,7 +139,7 @@ fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
                 _ => Level::Critical,
             };
             let message = format!("a read through the proxy has failed: {}", problem.reason);
-            with_log_in(Finding::new(level, Check::Quorum, message), problem)
+            with_log_in(Finding::new(level, Check::Quorum, message), problem, seen)
         }
     };
     let message = format!(
@@ -148,7 +148,7 @@ fn through_proxy(proxy: &str, members: &[Member]) -> [Finding; 2] {
     [quorum, Finding::new(Level::Unknown, Check::Members, message)]
 }
 
-fn quorum(members: &[Member]) -> Finding {
+fn quorum(members: &[Member], seen: &Observation) -> Finding {
     let voters = || members.iter().filter(|member| !member.is_learner);
     let quorum = count_quorum(members);
     let all = quorum.voters;
@@ -164,11 +164,11 @@ fn quorum(members: &[Member]) -> Finding {
         let untried = voters().filter(|it| it.is_untried()).count();
         let elsewhere =
             |presence| voters().filter(|it| it.is_unreached() && it.presence == presence).count();
-        let seen = elsewhere(Presence::Up);
+        let up_elsewhere = elsewhere(Presence::Up);
         let unknown = elsewhere(Presence::Unknown);
-        let respond = match seen {
+        let respond = match up_elsewhere {
             0 => respond,
-            _ => format!("{respond} here, {} up", counted(seen, "other is", "others are")),
+            _ => format!("{respond} here, {} up", counted(up_elsewhere, "other is", "others are")),
         };
 
         let respond = match voters().filter(|it| it.is_up() && !it.is_healthy()).count() {
@@ -197,7 +197,7 @@ fn quorum(members: &[Member]) -> Finding {
     match problems {
         Some(problem) if problem.kind == ProblemKind::Refused => {
             let message = format!("a read was refused: {}", problem.reason);
-            with_log_in(Finding::new(Level::Unknown, Check::Quorum, message), problem)
+            with_log_in(Finding::new(Level::Unknown, Check::Quorum, message), problem, seen)
         }
         Some(problem) if up >= needed => {
             let reason = &problem.reason;

@@ -47,12 +47,13 @@ pub struct Scope {
 
 /// Measures all members concurrently. Fails only if the settings are invalid.
 pub async fn collect(scope: &Scope, connector: &Connector) -> Result<Observation> {
-    let seen = if connector.settings().tls.lacks_host_files() {
+    let mut seen = if connector.settings().tls.lacks_host_files() {
         let reason = "the certificates could not be read from the SSH host".to_owned();
         Observation::new(Err(Problem::failed(reason)), Duration::ZERO)
     } else {
         Box::pin(measure_all(scope, connector)).await?
     };
+    seen.has_client_certificate = connector.settings().tls.settings().cert.is_some();
     Ok(seen.unless_tunnel_is_broken(connector).await)
 }
 

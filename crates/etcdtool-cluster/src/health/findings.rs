@@ -9,16 +9,19 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::check::Check;
-use super::observation::Member;
+use super::observation::{Member, Observation};
 use crate::thresholds::Severity;
 
 /// The remedy for a check that the cluster has refused for this reason.
-pub(crate) fn login_advice(reason: &str) -> &'static str {
+pub(crate) fn login_advice(reason: &str, seen: &Observation) -> &'static str {
     match identify(reason) {
         Some(ServerError::WrongPassword | ServerError::NoPassword) => {
             "check the user name and the password"
         }
         Some(ServerError::PermissionDenied) => "log in as a user with the role root",
+        Some(ServerError::NoUser) if seen.has_client_certificate => {
+            "log in with --user, or run etcd with --client-cert-auth, so that it takes the user from the client certificate"
+        }
         // Any user is usually enough, and advising root would put its password into CI jobs.
         _ => "log in with --user",
     }
@@ -227,8 +230,10 @@ mod tests {
 
     #[test]
     fn root_is_advised_only_after_a_denial() {
-        assert_eq!(login_advice("user name is empty"), "log in with --user");
-        assert!(login_advice("permission denied: 'ci' may not do this").ends_with("role root"));
+        let seen = Observation::new(Ok(Vec::new()), Duration::ZERO);
+        assert_eq!(login_advice("user name is empty", &seen), "log in with --user");
+        let denial = "permission denied: 'ci' may not do this";
+        assert!(login_advice(denial, &seen).ends_with("role root"));
     }
 
     #[test]

@@ -72,6 +72,9 @@ pub struct Observation {
     /// Alarms of members that were removed, or that belong to the cluster of a restored backup.
     #[serde(default)]
     pub stray_alarms: Vec<Alarm>,
+    /// Whether the settings have a client certificate, even if no member has accepted it.
+    #[serde(default)]
+    pub has_client_certificate: bool,
     /// Unix time at which the client certificate expires.
     pub client_certificate_end: Option<i64>,
     /// Unix time from which the client certificate is valid.
@@ -169,6 +172,7 @@ impl Observation {
             is_blocked_by_defragmentation: false,
             is_at_learner: false,
             stray_alarms: Vec::new(),
+            has_client_certificate: false,
             client_certificate_end: None,
             client_certificate_start: None,
             certificates: Vec::new(),
@@ -191,6 +195,19 @@ impl Observation {
             unanswered: survey.describe_unanswered().collect(),
             stray_alarms: strays.collect(),
             ..Self::new(Ok(members), sample)
+        }
+    }
+
+    /// Whether the quorum could not be checked because the cluster has refused the login. Some
+    /// versions list their members without a login, and refuse only the reads.
+    pub fn is_login_refused(&self) -> bool {
+        let is_refusal = |problem: &Problem| problem.kind == ProblemKind::Refused;
+        match &self.members {
+            Err(problem) => is_refusal(problem),
+            Ok(members) => {
+                !has_quorum(members)
+                    && members.iter().any(|it| it.read_seconds.as_ref().is_err_and(is_refusal))
+            }
         }
     }
 

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use clap::Args;
 use etcdtool_client::Result;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_cluster::causes::{Diagnosis, NoteKind};
 use etcdtool_cluster::describe_copy;
@@ -33,7 +34,8 @@ Examples:
   journalctl -u etcd | etcdtool diagnose --data-dir /var/lib/etcd --log -
 
 Prints the causes, the most likely first, each with its evidence and a remedy. It changes nothing.
-Exit code 0 if nothing was found, 6 for a cause or if too little could be checked.";
+Exit code 0 if nothing was found, 6 for a cause or if too little could be checked, and 7 if the
+cluster refuses the login.";
 
 /// The maximum number of repeated log messages that match no rule to print on stderr.
 const MAX_MESSAGES: usize = 10;
@@ -91,6 +93,9 @@ pub async fn run(args: &DiagnoseArgs, cx: &Context, printer: &mut Printer) -> Re
     report_notes(&output, cx);
     if output.failure().is_none() {
         checked::report(&files.with(seen.as_ref()).describe(), cx, printer);
+    }
+    if seen.as_ref().is_some_and(Observation::is_login_refused) {
+        return Outcome::unless(Some(Kind::Refused));
     }
     Outcome::unless(output.failure())
 }

@@ -48,8 +48,8 @@ Examples:
   etcdtool health --live --endpoints 127.0.0.1:2379
 
 The first line is the verdict: healthy, degraded, unhealthy or unknown. A line follows for each
-finding. Exit code 0 if the cluster is healthy, 6 if not. A value that cannot be measured is
-unknown. The verdict is unknown if that applies to the quorum, a whole member, or the --deep check.
+finding. Exit code 0 if the cluster is healthy, 6 if not, 7 if it refuses the login. The verdict
+is unknown if the quorum, a whole member, or the --deep check could not be measured.
 `etcdtool diagnose` finds the cause of a slow cluster.";
 
 /// The pause between two measurements with --wait.
@@ -134,7 +134,7 @@ enum FailOn {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum ExitCodes {
-    /// 0 healthy, 6 anything else
+    /// 0 healthy, 7 a refused login, 6 anything else
     Etcdtool,
     /// 0 healthy, 1 degraded, 2 unhealthy or down, 3 unknown or any error, for monitoring plugins
     Nagios,
@@ -258,7 +258,8 @@ pub async fn run(args: &HealthArgs, cx: &Context, printer: &mut Printer) -> Resu
         // For a plugin, UNKNOWN means that the check itself has failed, which often alerts nobody.
         return Ok(Outcome::exit_code(if seen.is_down { nagios::CRITICAL } else { code }));
     }
-    Outcome::unless((code != nagios::OK).then_some(Kind::Unhealthy))
+    let failure = if seen.is_login_refused() { Kind::Refused } else { Kind::Unhealthy };
+    Outcome::unless((code != nagios::OK).then_some(failure))
 }
 
 async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {

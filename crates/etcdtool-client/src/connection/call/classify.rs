@@ -18,6 +18,8 @@ const UNREACHABLE: &str = "check --endpoints or ETCDTOOL_ENDPOINTS, and that etc
 
 const LOST: &str = "the member has gone down, or the network has closed the connection: try again, or add other members to --endpoints";
 
+const IGNORED_CERTIFICATE: &str = "authentication is on, and etcd takes the user from the common name of a client certificate only if it runs with --client-cert-auth: set that flag on every member, or give --user";
+
 fn show_state_hint() -> Message {
     message!(
         "`{}` shows the state of the members",
@@ -39,6 +41,7 @@ impl From<etcd_client::Error> for Error {
 impl From<CallError> for Error {
     fn from(error: CallError) -> Self {
         let is_cut_off = is_cut_off(&error);
+        let lacks_user = error.is(ServerError::NoUser);
         let CallError { rpc, endpoint, failure, second_cluster } = error;
         let failed = format!("{} failed", rpc.doing);
         let error =
@@ -75,6 +78,9 @@ impl From<CallError> for Error {
                         .etcdctl_message(OUT_OF_TIME)
                         .cause(stage, endpoint, reason)
                         .with_defragmenting(state == Some(MemberState::Defragmenting))
+                }
+                Failure::Denied(denied) if lacks_user => {
+                    refused(rpc, failed, endpoint, &denied.status).hint(IGNORED_CERTIFICATE)
                 }
                 Failure::Denied(denied) => Error::new(Kind::Refused, failed)
                     .with_server_error(refusals::identify(denied.status.message()))

@@ -32,7 +32,7 @@ pub(in crate::causes) fn find(
         Ok(members) => members,
         Err(problem) => {
             let needs = match problem.kind {
-                ProblemKind::Refused => login_advice(&problem.reason),
+                ProblemKind::Refused => login_advice(&problem.reason, seen),
                 _ if seen.is_at_learner => "set --endpoints to a voter",
                 _ => "set --endpoints to a member that runs, or use --log FILE and --data-dir DIR",
             };
@@ -40,7 +40,7 @@ pub(in crate::causes) fn find(
         }
     };
 
-    let mut gaps: Vec<_> = findings.iter().filter_map(unknown).collect();
+    let mut gaps: Vec<_> = findings.iter().filter_map(|it| unknown(it, seen)).collect();
     let lacks_work = members.iter().any(|it| it.metrics.is_ok() && it.work().is_none());
     if seen.proxy.is_none() && lacks_work {
         let needs = "measure again with this version, and a --sample of at least 2s";
@@ -75,14 +75,14 @@ fn optional(subject: impl Into<String>, needs: &str) -> Gap {
 }
 
 /// Returns a gap if the finding is a `health` check that could not run.
-fn unknown(finding: &Finding) -> Option<Gap> {
+fn unknown(finding: &Finding, seen: &Observation) -> Option<Gap> {
     if finding.level != Level::Unknown {
         return None;
     }
     let needs = match finding.check {
         Check::Metrics => "name the values of --listen-metrics-urls with --metrics-url",
         Check::Members => "run the command where it reaches each member",
-        Check::Quorum | Check::Status => login_advice(&finding.message),
+        Check::Quorum | Check::Status => login_advice(&finding.message, seen),
         Check::Leader => LOGS,
         _ => return None,
     };

@@ -29,7 +29,7 @@ Examples:
   etcdtool endpoint health -o json | jq '.endpoints[] | select(.healthy | not)'
 
 An endpoint is healthy if it serves a linearizable read and no alarm is raised. Exit code 6 if
-one is unhealthy. Certificates that expire soon cause a warning only.";
+one is unhealthy, 7 if the login is refused. Certificates that expire soon cause a warning only.";
 
 /// Check the health of endpoints
 #[derive(Args, Clone, Debug)]
@@ -68,7 +68,9 @@ pub(super) async fn run(
     }
     let errors = health.endpoints.iter().map(|one| one.problem.as_ref().and_then(Problem::error));
     endpoint::warn_of_variables(errors.clone().flatten(), cx);
-    Err(endpoint::verdict(Kind::Unhealthy, errors))
+    let is_refused = errors.clone().flatten().any(|error| error.kind() == Kind::Refused)
+        && !health.endpoints.iter().any(|one| one.healthy);
+    Err(endpoint::verdict(if is_refused { Kind::Refused } else { Kind::Unhealthy }, errors))
 }
 
 pub(crate) async fn check(connection: Connection) -> EndpointHealth {

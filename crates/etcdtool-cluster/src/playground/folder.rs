@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use etcdtool_client::Error;
 use etcdtool_client::base::files::{create_private_folder, private};
+use etcdtool_client::base::process::TemporaryFolder;
 use serde::{Deserialize, Serialize};
-use tempfile::TempDir;
 
 use super::ports::{self, Ports};
 use super::spec::Spec;
@@ -29,7 +29,7 @@ struct Record {
 #[derive(Debug)]
 pub(super) struct Folder {
     root: PathBuf,
-    temporary: Option<TempDir>,
+    temporary: Option<TemporaryFolder>,
     lock: Option<File>,
     /// Whether to keep the contents. False until a new cluster has started, so that a failed first
     /// start empties the folder.
@@ -41,9 +41,7 @@ impl Folder {
     /// ones.
     pub(super) fn open(spec: &Spec) -> Result<(Self, Vec<Ports>)> {
         let Some(root) = &spec.data_dir else {
-            let temporary = tempfile::Builder::new()
-                .prefix("etcdtool-playground-")
-                .tempdir()
+            let temporary = TemporaryFolder::create(&std::env::temp_dir(), "etcdtool-playground-")
                 .context("cannot create a temporary directory")?;
             let folder = Self {
                 root: std::path::absolute(temporary.path())?,

@@ -1,12 +1,13 @@
 //! Exit codes and cleanup of a playground, however it ends.
 
 use std::io::{BufRead, BufReader};
+use std::path::Path;
 use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process};
 
 use super::folder::{Running, TempFolder, until};
-use crate::support::{newest, repeats, versions};
+use crate::support::{Cluster, newest, offline, repeats, run, versions, write_script};
 
 const SIGNALS: [(Signal, i32); 2] = [(Signal::INT, 130), (Signal::TERM, 143)];
 
@@ -64,7 +65,7 @@ fn playground_passes_signals_to_its_command() {
 }
 
 #[test]
-fn killed_playground_leaves_no_member() {
+fn killed_playground_leaves_nothing() {
     let folder = TempFolder::new();
     let mut running = Running::start(folder.playground(&newest(), &["--size=3"]));
     let mut line = String::new();
@@ -72,9 +73,8 @@ fn killed_playground_leaves_no_member() {
     assert_eq!(folder.processes().len(), 3);
     running.send(Signal::KILL);
     assert_eq!(running.code(), 137);
-    // The kernel ends the members, but no process is left to remove the folder.
     until("the members are gone", || folder.processes().is_empty());
-    assert_eq!(folder.files().len(), 1);
+    until("the folder is gone", || folder.files().is_empty());
 }
 
 #[test]
@@ -88,4 +88,26 @@ fn playground_ends_after_the_death_of_its_last_member() {
     kill_process(pid, Signal::KILL).unwrap();
     assert_eq!(running.code(), 1);
     folder.expect_nothing_left("the death of all members");
+}
+
+#[test]
+fn killed_boot_check_leaves_no_database() {
+    let (folder, files) = (TempFolder::new(), tempfile::tempdir().unwrap());
+    let path = |name: &str| files.path().join(name).display().to_string();
+    let (snapshot, etcd, started) = (path("saved.db"), path("etcd"), path("started"));
+    run(&Cluster::start(&newest(), 1, &[]), &format!("snapshot save {snapshot}")).expect(0);
+    // This etcd never gets ready, so the copy of the database still exists at the kill.
+    let script = format!(
+        "#!/bin/sh\n[ \"$1\" != --version ] || exec '{}' --version\n: >'{started}'; exec sleep 600\n",
+        newest().program("etcd").display()
+    );
+    write_script(Path::new(&etcd), &script);
+
+    let check = offline(["snapshot", "check", &snapshot, "--boot", "--etcd", &etcd]);
+    let mut running = Running::start(check.env("TMPDIR", folder.path()));
+    until("etcd has started", || Path::new(&started).exists());
+    assert!(!folder.files().is_empty());
+    running.send(Signal::KILL);
+    assert_eq!(running.code(), 137);
+    until("the folders are gone", || folder.files().is_empty());
 }

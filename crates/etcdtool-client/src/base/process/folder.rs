@@ -7,6 +7,7 @@ use tempfile::TempDir;
 
 /// A folder that only its owner can read. It is removed when it is dropped, and on Unix also when
 /// the process is killed.
+#[derive(Debug)]
 pub struct TemporaryFolder {
     folder: TempDir,
     /// The cleanup process, which is killed after `folder` is dropped. `None` on a system without
@@ -32,6 +33,11 @@ impl TemporaryFolder {
     pub fn path(&self) -> &Path {
         self.folder.path()
     }
+
+    /// Removes the folder. Unlike dropping it, this reports a failure.
+    pub fn close(self) -> io::Result<()> {
+        self.folder.close()
+    }
 }
 
 /// Starts a process that removes the folder when its standard input closes, that is, when this
@@ -45,8 +51,10 @@ fn start_remover(folder: &Path) -> io::Result<tokio::process::Child> {
 
     use super::child;
 
-    const SCRIPT: &str = r#"trap '' HUP INT TERM; read -r line; rm -rf -- "$0""#;
-    let mut command = child::command("sh".as_ref(), &["-c".into(), SCRIPT.into(), folder.into()]);
+    const SCRIPT: &str = r#"trap '' HUP INT TERM; read -r line; rm -rf -- "$FOLDER""#;
+    let mut command = child::command("sh".as_ref(), &["-c".into(), SCRIPT.into()]);
+    // Keep the path out of the arguments, so that `pkill -9 -f etcdtool` spares the remover.
+    command.env("FOLDER", folder);
     // Use a separate process group, so that terminal signals do not kill the remover.
     child::separate_group(&mut command);
     command.stdout(Stdio::null()).stderr(Stdio::null());

@@ -41,7 +41,8 @@ pub(crate) async fn boot(
         .and_then(|it| it.parse().ok());
     check_version(etcd, needed).await?;
 
-    let folder = tempfile::tempdir().context("cannot create a temporary directory for etcd")?;
+    let folder = process::TemporaryFolder::create(&std::env::temp_dir(), "etcdtool-boot-")
+        .context("cannot create a temporary directory for etcd")?;
     let copy = folder.path().join("data");
     let source = Arc::clone(file);
     let data_dir = copy.clone();

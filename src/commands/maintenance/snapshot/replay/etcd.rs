@@ -4,11 +4,11 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use etcd_files::{Backend, LogContent, MappedFile, Replay};
+use etcdtool_client::base::process::TemporaryFolder;
 use etcdtool_client::base::{Reporter, Unit, go_duration};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::playground::{Cluster, Spec};
 use etcdtool_keys::past::wal::WriteAheadLog;
-use tempfile::TempDir;
 use tokio::time::{Instant, sleep};
 
 use crate::commands::local::playground;
@@ -34,7 +34,7 @@ pub struct Replayed {
     pub(super) revision: i64,
     pub(super) index: u64,
     // This must be the last field, so that `file` is closed first: Windows can't remove open files.
-    _folder: TempDir,
+    _folder: TemporaryFolder,
 }
 
 impl Replayer<'_> {
@@ -51,7 +51,8 @@ impl Etcd<'_> {
         database: &MappedFile,
         until: u64,
     ) -> Result<Replayed> {
-        let folder = tempfile::tempdir().map_err(failed)?;
+        let folder =
+            TemporaryFolder::create(&std::env::temp_dir(), "etcdtool-replay-").map_err(failed)?;
         let data_dir = folder.path().join("data");
         let replay = Replay::prepare(database, log, until, &data_dir).map_err(failed)?;
 

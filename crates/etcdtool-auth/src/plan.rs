@@ -10,7 +10,9 @@ use etcdtool_client::{Error, Result};
 use crate::change::{Change, Password};
 use crate::order::{Order, Sorted};
 use crate::scope::likely_mistake;
-use crate::{Access, Definitions, Keys, ROOT, TEMPORARY, keeping_role, pending_role};
+use crate::{
+    Access, Definitions, Keys, PasswordSource, ROOT, TEMPORARY, keeping_role, pending_role,
+};
 
 #[derive(Debug, Default)]
 pub struct Options {
@@ -48,6 +50,8 @@ pub struct AuthPlan {
     /// In the order in which they must be made.
     pub changes: Vec<Change>,
     pub warnings: Vec<Warning>,
+    /// Whether root is created without a password, and no other administrator could log in instead.
+    pub needs_root_certificate: bool,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -97,6 +101,11 @@ impl Planner<'_> {
     /// Lists the grants before the revocations, sorts them with [`Order`], and appends the
     /// remaining password changes.
     fn plan(&self, mut passwords: BTreeMap<String, Password>) -> AuthPlan {
+        let needs_root_certificate = self.wanted.users.contains_key(ROOT)
+            && !self.current.users.contains_key(ROOT)
+            && !passwords.contains_key(ROOT)
+            && !self.has_other_administrator();
+
         let mut changes = Vec::new();
         let mut warnings = Vec::new();
         self.grant_permissions(&mut changes, &mut warnings);
@@ -114,7 +123,17 @@ impl Planner<'_> {
             warnings.push(Warning::MixedPermissions);
         }
         self.set_passwords(passwords, &mut changes);
-        AuthPlan { changes, warnings }
+        AuthPlan { changes, warnings, needs_root_certificate }
+    }
+
+    /// Whether a user other than root keeps the root role, or gets it and may have a password. etcd
+    /// does not show whether an existing user has one.
+    fn has_other_administrator(&self) -> bool {
+        let users = self.current.users.keys().chain(self.wanted.users.keys());
+        users.filter(|user| *user != ROOT && self.will_have(user, ROOT)).any(|user| {
+            let source = self.wanted.users.get(user).and_then(|it| it.password.as_ref());
+            self.current.has_role(user, ROOT) || !matches!(source, Some(PasswordSource::NoPassword))
+        })
     }
 
     /// Deletes the temporary roles that an interrupted run has left, except `pending_roles` and

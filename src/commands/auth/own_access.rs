@@ -1,8 +1,8 @@
-//! Who runs the command, and whether a change takes the root role from that caller.
+//! Who runs the command, and whether a change locks that caller out.
 
 use etcdtool_auth::ROOT;
 use etcdtool_auth::plan::Caller;
-use etcdtool_client::base::printable;
+use etcdtool_client::base::{Refusal, printable};
 use etcdtool_client::{Identity, Result, auth};
 
 use crate::settings::context::Context;
@@ -13,6 +13,20 @@ pub(super) fn caller(cx: &Context) -> Caller {
         Some(Identity::Token(_)) => Caller::Token,
         _ => auth::user_name(settings).map_or(Caller::Anonymous, Caller::User),
     }
+}
+
+/// Refuses to create root as the only administrator and without a password, unless the connection
+/// shows that client certificates are in use. `remedy` says how to give root a password.
+pub(super) fn require_root_certificate(remedy: &str, is_forced: bool, cx: &Context) -> Result<()> {
+    if auth::presents_certificate(cx.connector().settings()) {
+        cx.reporter().warn(
+            "root can log in only with a client certificate for the name root, and only if etcd runs with --client-cert-auth",
+        );
+        return Ok(());
+    }
+    let danger = "root would have no password, and this connection has no client certificate, so 'auth enable' would lock everybody out";
+    let remedy = format!("{remedy}, or connect with root's --cert and --key");
+    Refusal::new(danger, remedy).unless_forced(is_forced, cx.reporter())
 }
 
 /// Warns before `user` is deleted or loses the root role, if the caller may be that administrator.

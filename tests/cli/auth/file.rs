@@ -165,7 +165,7 @@ users:
         setup.apply(file, "").expect(0);
         // etcd allows these roles and permissions, which have no effect.
         for line in [
-            "user add root --no-password",
+            "user add root --no-password --force",
             "user grant-role 1e3 root",
             "role add root",
             "role grant-permission root read k",

@@ -215,3 +215,26 @@ fn user_that_another_client_added_first_is_not_left_pending() {
     let cleanup = change.cleanup_if_user_exists();
     assert!(matches!(cleanup, Some(Request::DeleteRole(role)) if role == added));
 }
+
+#[test]
+fn new_root_without_a_password_needs_a_certificate_unless_another_administrator_remains() {
+    let has_admin = "users: {admin: {roles: [root]}}";
+    for (current, others, options, expected) in [
+        ("users: {}", "", Options::default(), true),
+        ("users: {root: }", "", Options::default(), false),
+        (has_admin, "", Options::default(), false),
+        (has_admin, "", pruning(), true),
+        (has_admin, "admin: {roles: []}", Options::default(), true),
+        ("users: {}", "a: {roles: [root], password_env: A}", with_passwords(&["a"]), false),
+        ("users: {}", "a: {password_env: A}", with_passwords(&["a"]), true),
+        ("users: {}", "a: {roles: [root], no_password: true}", Options::default(), true),
+    ] {
+        let wanted = format!("users: {{root: {{no_password: true}}, {others}}}");
+        let plan = plan(&parse(current), &parse(&wanted), options).unwrap();
+        assert_eq!(plan.needs_root_certificate, expected, "{current} to {wanted}");
+    }
+
+    let wanted = parse("users: {root: {password_env: A}}");
+    let plan = plan(&Definitions::default(), &wanted, with_passwords(&["root"])).unwrap();
+    assert!(!plan.needs_root_certificate);
+}

@@ -8,17 +8,22 @@ use etcd_client::proto::PbResponseHeader;
 use prost::Message;
 use secrecy::{ExposeSecret, SecretString};
 
-use crate::Result;
 use crate::base::error::ServerError;
 use crate::connection::Connection;
 pub use crate::connection::call::denied::user_name;
-use crate::rpc;
+use crate::{ConnectionSettings, Result, rpc};
 
 impl Connection {
     /// etcd-client's Auth client: manages users and roles, and turns authentication on and off.
     pub async fn auth(&self) -> Result<etcd_client::AuthClient> {
         Ok(self.client().await?.auth_client())
     }
+}
+
+/// Whether a member has asked for the client certificate, and has received it. Call it after a
+/// request.
+pub fn presents_certificate(settings: &ConnectionSettings) -> bool {
+    settings.tls.has_sent_certificate()
 }
 
 #[derive(Clone, PartialEq, Message)]

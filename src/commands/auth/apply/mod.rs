@@ -20,7 +20,7 @@ use self::output::AuthApplyOutput;
 use self::passwords::Passwords;
 use self::send::make_change;
 use super::definitions::read_definitions;
-use super::own_access::caller;
+use super::own_access::{caller, require_root_certificate};
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -68,6 +68,9 @@ pub struct ApplyArgs {
     /// Also set the passwords of existing users from FILE
     #[arg(long)]
     update_passwords: bool,
+    /// Create root without a password even if nobody could log in
+    #[arg(long)]
+    force: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -83,7 +86,11 @@ impl ApplyArgs {
 pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<AuthApplyOutput>()?;
     let wanted = read(args, cx)?;
-    let AuthPlan { changes, warnings } = plan_for_cluster(&wanted, args, cx).await?;
+    let AuthPlan { changes, warnings, needs_root_certificate } =
+        plan_for_cluster(&wanted, args, cx).await?;
+    if needs_root_certificate {
+        require_root_certificate("give root a password_file or password_env", args.force, cx)?;
+    }
     for warning in warnings {
         cx.reporter().warn(&warning.to_string());
     }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use etcdtool_auth::change::Password;
 use etcdtool_auth::passwords::{PasswordStep, password_step};
-use etcdtool_auth::{Definitions, PasswordSource, ROOT};
+use etcdtool_auth::{Definitions, PasswordSource};
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Suggestion, message, printable, prompt};
 use etcdtool_client::cluster::version_numbers;
@@ -53,7 +53,6 @@ impl Passwords<'_> {
         for (name, user) in &wanted.users {
             let shown = printable(name.as_bytes());
             let location = format!("line {}, user {shown}", user.line);
-            let is_new = !current.users.contains_key(name);
             let step = password_step(name, user, current, self.updates);
             let source = match step {
                 PasswordStep::Set(source) | PasswordStep::Update(source) => source,
@@ -72,12 +71,6 @@ impl Passwords<'_> {
             };
 
             let password = self.read(source).map_err(|error| error.about(&location))?;
-            if is_new && name == ROOT && password.is_none() {
-                reporter.warn_always(
-                    "the user root gets no password: without a client certificate for the name root, 'auth enable' locks everybody out",
-                );
-            }
-
             if matches!(step, PasswordStep::Update(_)) {
                 let check = self.check(name, password.as_ref()).await;
                 match check.map_err(|error| error.about(&location))? {

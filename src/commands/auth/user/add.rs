@@ -10,8 +10,9 @@ use secrecy::{ExposeSecret, SecretString};
 use super::account::{AccessOptions, Account};
 use super::new_password::{NewPasswordOptions, check_not_empty};
 use super::output::UserDetailOutput;
+use crate::commands::auth::own_access::require_root_certificate;
 use crate::commands::auth::role::output::RoleView;
-use crate::commands::auth::{ROOT, connect};
+use crate::commands::auth::{ROOT, connect, holders, if_found};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, secret};
@@ -40,6 +41,9 @@ pub struct AddArgs {
     access: AccessOptions,
     #[command(flatten)]
     guard: GuardOptions,
+    /// Add root without a password even if nobody could log in
+    #[arg(long)]
+    force: bool,
     #[command(flatten)]
     pub(crate) source: NewPasswordOptions,
     /// Password; visible in the process list
@@ -67,13 +71,29 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
     let name = args.name()?;
     let password = args.password(cx)?;
     cx.identify()?;
+    check_root(args, cx).await?;
     printer.run(add(name, password, cx)).await
+}
+
+/// Refuses a root without a password, unless another user has the role root.
+async fn check_root(args: &AddArgs, cx: &Context) -> Result<()> {
+    if !args.no_password || args.name()? != ROOT {
+        return Ok(());
+    }
+    let mut auth = connect(cx).await?;
+    // An existing root is not replaced, so the command ends with etcd's own error.
+    let has_root = if_found(auth.user_get(ROOT).await)?.is_some();
+    if has_root || !holders(ROOT, &mut auth).await?.users.is_empty() {
+        return Ok(());
+    }
+    require_root_certificate("replace --no-password with --new-password-file FILE", args.force, cx)
 }
 
 async fn plan(args: &AddArgs, cx: &Context) -> Result<Account> {
     let name = args.name()?;
     let permissions = args.access.permissions(name, cx)?;
     cx.identify()?;
+    check_root(args, cx).await?;
     Account::plan(name, permissions, &args.access.role, &mut connect(cx).await?).await
 }
 
@@ -152,11 +172,6 @@ impl AddArgs {
     fn password(&self, cx: &Context) -> Result<Option<SecretString>> {
         let warn = |flag| cx.reporter().warn_of_visible("password", flag);
         if self.no_password {
-            if self.name()? == ROOT {
-                cx.reporter().warn_always(
-                    "this user can log in only with a client certificate for the name root: without one, 'auth enable' locks everybody out",
-                );
-            }
             return Ok(None);
         }
         if let Some(password) = self.given_password() {

@@ -64,7 +64,7 @@ fn passwords_and_refusals() {
     let admin = "users: {admin: {roles: [root], password_env: PASSWORD}}";
     setup.write("admin.yaml", admin);
     setup.write("shop.yaml", SHOP);
-    setup.write("no-password.yaml", "users: {root: {no_password: true}}");
+    setup.write("no-password.yaml", "users: {root: {no_password: true}, admin: }");
     setup.write("no-source.yaml", "users: {bob: }");
     setup.write("no-role.yaml", "users: {bob: {roles: [shop]}}");
     let mut transcript = Transcript::default();

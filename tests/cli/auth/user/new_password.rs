@@ -1,7 +1,9 @@
 //! The sources of a new password.
 
 use super::SERVERS;
-use crate::support::{Member, Program, Terminal, file, run, tool, versions, words};
+use crate::support::{
+    Cluster, Member, Program, Terminal, file, newest, run, tool, tool_as, versions, words,
+};
 
 #[test]
 fn new_password_is_read_from_its_source() {
@@ -130,7 +132,7 @@ fn ignored_password_is_reported() {
             let line = format!("user passwd {name} --new-password-stdin {flags}");
             member.tool(words(line.trim_end())).stdin("new\n").run()
         };
-        for user in ["root --no-password", "app --no-password", "admin:old"] {
+        for user in ["admin:old", "root --no-password", "app --no-password"] {
             let line = format!("user add {user} --role root");
             member.tool(words(&line)).run().expect(0);
         }
@@ -146,4 +148,36 @@ fn ignored_password_is_reported() {
         let own = passwd("admin", "--user admin:old").expect(0);
         assert!(!own.stderr_text().contains("checked"), "{own}");
     }
+}
+
+#[test]
+fn root_without_a_password_is_refused_if_nobody_could_log_in() {
+    let member = Member::start(&newest(), &[]);
+    let run = |line: &str| {
+        member.tool(words(line)).stdin("users: {root: {roles: [root], no_password: true}}").run()
+    };
+    for line in
+        ["user add root --no-password", "user add root --no-password --role root", "auth apply -"]
+    {
+        for flag in ["--yes", "--dry-run"] {
+            let refused = run(&format!("{line} {flag}")).expect(5);
+            assert!(refused.stderr_text().contains("add --force"), "{refused}");
+        }
+        assert_eq!(run("user list -o plain").expect(0).stdout_text(), "");
+
+        let forced = run(&format!("{line} --force")).expect(0);
+        assert!(forced.stderr_text().contains("lock everybody out"), "{forced}");
+        run("user delete root --yes").expect(0);
+    }
+
+    let drop_in = tool_as("etcdctl", words("user add root --no-password"));
+    drop_in.env("ETCDCTL_ENDPOINTS", &member.url).run().expect(0);
+}
+
+#[test]
+fn root_needs_no_password_if_the_connection_has_a_certificate() {
+    let cluster = Cluster::start(&newest(), 1, &["--tls"]);
+    let apply = tool(&cluster, words("auth apply - --dry-run"));
+    apply.stdin("users: {root: {no_password: true}}").run().expect(0);
+    tool(&cluster, words("user add root --no-password")).run().expect(0);
 }

@@ -69,7 +69,7 @@ fn import_detects_a_changed_export() {
 /// Adds a user `half` with read and write permission for `may/`, and read permission for `no/`.
 fn add_user_half(server: &Cluster) {
     for line in [
-        "user add root --no-password",
+        "user add root --no-password --force",
         "role add root",
         "user grant-role root root",
         "role add half",

@@ -8,6 +8,7 @@ use etcdtool_client::base::error::{Cause, Kind, ServerError, Stage};
 use etcdtool_client::maintenance;
 use etcdtool_client::{Certificate, Connection, Connector, Endpoint, Error, MemberId, Result};
 use etcdtool_client::{Deadline, kv};
+use futures_util::FutureExt;
 use futures_util::future::join_all;
 
 use super::expiry::{self, end_of, is_automatic, start_of};
@@ -20,7 +21,7 @@ use super::observation::{
 use super::outage::is_outage;
 use super::scrape::Scrape;
 use super::timing::{Latency, Probes, Timing};
-use super::unreached;
+use super::{unreached, write};
 use crate::comparison::{self, Hashes, Verdict};
 use crate::corruption;
 use crate::naming::{self, Names};
@@ -41,6 +42,8 @@ pub struct Scope {
     /// metrics of members that accept connections but do not respond, and the voters' hashes during
     /// the alarm CORRUPT.
     pub causes: bool,
+    /// Whether to check that the cluster can write, which adds an entry to the raft log.
+    pub checks_write: bool,
     /// Whether the caller measures again until the cluster is healthy.
     pub is_repeated: bool,
 }
@@ -113,11 +116,24 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
     }
 
     let targets: Vec<_> = survey.visible().iter().map(HealthTarget).collect();
+    let connections: Vec<_> = targets.iter().map(|it| it.connection(connector)).collect();
+    let voters =
+        if scope.checks_write { voters_to_ask(&targets, &connections) } else { Vec::new() };
+    let write = Box::pin(async {
+        let start = Instant::now();
+        (write::attempt(voters).await, start.elapsed())
+    });
+    let write = write.shared();
     let scrape =
         Scrape { addresses: &scope.metrics, pause: scope.sample, includes_silent: scope.causes };
-    let (measured, metrics) = tokio::join!(
-        join_all(targets.iter().map(|it| it.measure(scope, connector))),
-        scrape.of_each(survey.visible(), connector),
+    let measurements = targets
+        .iter()
+        .zip(&connections)
+        .map(|(target, connection)| target.measure(connection.as_ref(), scope, connector));
+    let (measured, metrics, (writes, write_time)) = tokio::join!(
+        join_all(measurements),
+        scrape.of_each(survey.visible(), write.clone(), connector),
+        write,
     );
 
     let skips_verification = connector.settings().tls.settings().skip_verify;
@@ -139,7 +155,9 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
 
     let has_lagging_voter = has_quorum(&members)
         && members.iter().any(|it| !it.is_learner && it.is_up() && it.read_seconds.is_err());
-    let mut seen = Observation::of(&survey, members, scope.sample);
+    let sample = if scope.sample.is_zero() { scope.sample } else { scope.sample.max(write_time) };
+    let mut seen = Observation::of(&survey, members, sample);
+    seen.writes = writes;
     seen.backups = backups;
     let own = measured.iter().filter_map(|it| it.client_certificate.as_ref());
     let own = own.min_by_key(|certificate| end_of(certificate));
@@ -171,6 +189,24 @@ async fn measure_all(scope: &Scope, connector: &Connector) -> Result<Observation
         seen.undecided = undecided(&survey, connector);
     }
     Ok(seen)
+}
+
+/// The names and connections of the voters that have a leader. The leader comes first, because each
+/// write needs it anyway.
+fn voters_to_ask<'a>(
+    targets: &[HealthTarget<'_>],
+    connections: &'a [Option<Connection>],
+) -> Vec<(String, &'a Connection)> {
+    let mut voters = Vec::new();
+    for (target, connection) in targets.iter().zip(connections) {
+        if let Some(connection) = connection
+            && target.is_working_voter()
+        {
+            let index = if target.leads() { 0 } else { voters.len() };
+            voters.insert(index, (naming::short_name(&target.0.member), connection));
+        }
+    }
+    voters
 }
 
 /// Describes each endpoint that cannot be connected to. It asks for the metrics, which need no
@@ -238,7 +274,25 @@ impl HealthTarget<'_> {
         read.await.map_err(|error: Error| Problem::from(&error))
     }
 
-    async fn measure(&self, scope: &Scope, connector: &Connector) -> Measured {
+    fn connection(&self, connector: &Connector) -> Option<Connection> {
+        let endpoint = self.reached().ok()?;
+        Some(connector.connection_to([endpoint.clone()], connector.fresh_deadline()))
+    }
+
+    fn leads(&self) -> bool {
+        self.0.status().is_some_and(|it| it.leader == self.0.member.id)
+    }
+
+    fn is_working_voter(&self) -> bool {
+        !self.0.member.is_learner && self.0.is_healthy()
+    }
+
+    async fn measure(
+        &self,
+        connection: Option<&Connection>,
+        scope: &Scope,
+        connector: &Connector,
+    ) -> Measured {
         let mut measured = Measured {
             read_seconds: self.reached().map(|_| 0.0),
             timing: Timing::default(),
@@ -246,22 +300,18 @@ impl HealthTarget<'_> {
             client_certificate: None,
             certificates: Vec::new(),
         };
-        let Ok(endpoint) = self.reached() else {
+        let Some(connection) = connection else {
             return measured;
         };
 
-        let connection = connector.connection_to([endpoint.clone()], connector.fresh_deadline());
-        let leads = self.0.status().is_some_and(|it| it.leader == self.0.member.id);
+        let leads = self.leads();
         // Use a fixed timeout, because a read normally waits for as long as its member catches up.
         // Only `health` waits for a busy leader, whose read can be the only proof of a quorum.
         let bounded = connection.with_fixed_timeout(connection.command_timeout());
-        let probes = Probes {
-            reads: !self.0.member.is_learner && self.0.is_healthy(),
-            writes: scope.causes && leads,
-        };
+        let probes = Probes { reads: self.is_working_voter(), writes: scope.causes && leads };
         (measured.read_seconds, measured.timing, measured.certificates) = tokio::join!(
-            self.time_of_read(if scope.causes || !leads { &bounded } else { &connection }),
-            Timing::measure(&connection, scope.sample, probes),
+            self.time_of_read(if scope.causes || !leads { &bounded } else { connection }),
+            Timing::measure(connection, scope.sample, probes),
             expiry::of_peer(&self.0.member, connector),
         );
 

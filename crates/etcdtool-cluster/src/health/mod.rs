@@ -30,6 +30,7 @@ mod unmeasured;
 mod unreached;
 mod versions;
 mod work;
+mod write;
 
 pub(crate) use availability::{UNCOUNTED, ask_others};
 pub use bundle::{load, save};
@@ -66,6 +67,7 @@ fn judge_with(seen: &Observation, limits: &Limits) -> Vec<Finding> {
     }
     let mut findings = [
         availability::check(seen),
+        write::check(seen),
         peers::check(seen),
         space::check(seen, limits.space),
         replication::check(seen),

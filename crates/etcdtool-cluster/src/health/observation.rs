@@ -83,6 +83,9 @@ pub struct Observation {
     /// The CA certificates and the members' peer certificates.
     #[serde(default)]
     pub certificates: Vec<CertificateEnd>,
+    /// The attempts to write, in their order; empty if none was made.
+    #[serde(default)]
+    pub writes: Vec<WriteAttempt>,
     /// Whether all members have the same data; `None` if that was not requested.
     pub data: Option<Data>,
     /// The voters with their hashes; empty unless they were requested during the alarm CORRUPT.
@@ -136,6 +139,15 @@ pub struct Member {
     pub distance_seconds: f64,
 }
 
+/// One request for the alarms, which passes through raft and the disks, but changes no key.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct WriteAttempt {
+    /// The name of the voter that was asked.
+    pub member: String,
+    /// Why the voter has not confirmed the request; `None` if it has responded.
+    pub failure: Option<String>,
+}
+
 /// The time at which a certificate expires.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CertificateEnd {
@@ -176,6 +188,7 @@ impl Observation {
             client_certificate_end: None,
             client_certificate_start: None,
             certificates: Vec::new(),
+            writes: Vec::new(),
             data: None,
             hashes: Vec::new(),
             backups: None,

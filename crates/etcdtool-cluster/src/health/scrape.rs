@@ -26,10 +26,12 @@ pub(super) struct Scrape<'a> {
 }
 
 impl Scrape<'_> {
-    /// The metrics of each member, in the same order.
+    /// The metrics of each member, in the same order. The sample lasts at least until `write` has
+    /// ended, because the metrics count a sync only once it is complete.
     pub(super) async fn of_each(
         &self,
         members: &[MemberStatus],
+        write: impl Future + Clone,
         connector: &Connector,
     ) -> Vec<Reading<Metrics>> {
         let addresses: Vec<_> = if self.addresses.is_empty() {
@@ -37,7 +39,8 @@ impl Scrape<'_> {
         } else {
             self.addresses.iter().map(|it| (it.clone(), None)).collect()
         };
-        let reads = addresses.iter().map(|(at, timeout)| self.read(at, *timeout, connector));
+        let reads =
+            addresses.iter().map(|(at, timeout)| self.read(at, *timeout, write.clone(), connector));
         let results = join_all(reads).await;
 
         let of_member = |member: &MemberStatus| {
@@ -95,6 +98,7 @@ impl Scrape<'_> {
         &self,
         address: &Endpoint,
         timeout: Option<Duration>,
+        write: impl Future,
         connector: &Connector,
     ) -> Result<(u64, Metrics)> {
         let sample = async || {
@@ -108,6 +112,7 @@ impl Scrape<'_> {
         if !self.pause.is_zero() {
             first = Some(sample().await?);
             tokio::time::sleep(self.pause).await;
+            write.await;
         }
         let last = sample().await?;
         let id = last

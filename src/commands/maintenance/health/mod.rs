@@ -271,6 +271,7 @@ async fn observe(args: &HealthArgs, cx: &Context) -> Result<Observation> {
         data: args.deep,
         backups: backups.transpose()?,
         causes: args.save.is_some(),
+        checks_write: true,
         is_repeated: !args.wait_timeout().is_zero(),
     };
 

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use super::findings;
 use crate::support::{
-    Finished, Members, Proxy, SlowDisk, both, installed, newest, offline_line, require_etcd_flag,
-    wait_for, words,
+    Finished, Members, Proxy, SlowDisk, SlowProxy, both, installed, newest, offline_line,
+    require_etcd_flag, wait_for, words,
 };
 
 fn has(health: &Finished, check: &str, level: &str, start: &str) -> bool {
@@ -93,6 +93,45 @@ fn slow_disk_of_the_leader_is_a_warning() {
     let (health, ()) = both(|| members.tool(words("health -o json")).run(), writes);
     assert!(!has(&health, "network", "warn", "m1 needs about "), "{health}");
     assert!(has(&health, "disk", "warn", "m1 leads, but needs "), "{health}");
+}
+
+#[test]
+#[ignore = "slow: waits for two timeouts"]
+fn idle_cluster_whose_disks_hang_is_unhealthy() {
+    let members = syncing();
+    let _disks = [0, 1, 2].map(|place| SlowDisk::of(members.pid(place), "600s"));
+    let line = "health --exclude versions,disk,requests,reads --fail-on critical -o json";
+    let health = members.tool(words(line)).run().expect(6);
+    assert!(has(&health, "quorum", "critical", ""), "{health}");
+}
+
+#[test]
+#[ignore = "slow: waits for a timeout"]
+fn unconfirmed_write_is_a_warning_only_if_another_voter_confirms_one() {
+    for (size, verdict) in [(1, "unhealthy"), (3, "degraded")] {
+        let members = Members::start(&newest(), size, &[]);
+        wait_for("the leader", || members.tool(words("move-leader m1")).run().code == 0);
+        let proxy =
+            SlowProxy::delaying(&members.client_urls[0], &["Alarm"], Duration::from_secs(600));
+        let url = format!("http://{}", proxy.endpoint());
+        let map = format!("{}={url}", members.client_urls[0]);
+        let line = format!(
+            "health --sample 0 --exclude versions -o json --endpoints {url} --endpoint-map {map}"
+        );
+        let health = offline_line(&line).run().expect(6);
+        assert_eq!(health.json()["verdict"], verdict, "{health}");
+        assert!(health.stdout_text().contains(" write"), "{health}");
+    }
+}
+
+#[test]
+#[ignore = "slow: waits for a slow sync"]
+fn sync_that_outlasts_the_sample_is_critical() {
+    let members = syncing();
+    let _disks = [0, 1, 2].map(|place| SlowDisk::of(members.pid(place), "1500ms"));
+    let line = "health --sample 200ms --command-timeout 30s -o json";
+    let health = members.tool(words(line)).run().expect(6);
+    assert!(has(&health, "disk", "critical", ""), "{health}");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Commands that run every minute leave nothing in a sound cluster's log output or raft log.
+//! Commands that run every minute leave nothing in a sound cluster's log output, and only the
+//! entries that they need in its raft log.
 
 use std::fs;
 
@@ -33,6 +34,8 @@ fn monitoring_leaves_no_trace() {
             let mut allowed = after.logins - before.logins;
             if line.starts_with("diagnose") || line.starts_with("endpoint health") {
                 allowed += after.alarm_lists - before.alarm_lists;
+            } else if line.starts_with("health --sample") {
+                allowed += 1.0;
             }
             let added = after.entries - before.entries;
             assert!(added <= allowed, "{line} has added {added} entries, not {allowed}");

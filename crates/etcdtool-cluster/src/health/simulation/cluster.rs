@@ -4,6 +4,7 @@ use std::time::{Duration, Instant};
 
 use crate::activity::{Activity, WAL_FSYNC};
 use crate::failed_calls::REQUESTS;
+use crate::health::observation::WriteAttempt;
 use crate::health::timing::Latency;
 use crate::health::{Check, Finding, Member, Metrics, Observation, Problem, Status, judge};
 use crate::metrics::Sample;
@@ -20,6 +21,8 @@ pub(super) const QUOTA: u64 = 2_000_000_000;
 pub(super) struct Machine {
     pub(super) is_learner: bool,
     pub(super) is_dead: bool,
+    /// Whether no sync ever ends. The member still serves reads, because the cluster is idle.
+    pub(super) has_hung_disk: bool,
     /// The duration of each sync during the sample.
     pub(super) syncs: Vec<f64>,
     /// To a majority for the leader, and to the leader for a follower.
@@ -47,6 +50,7 @@ impl Cluster {
         let machine = Machine {
             is_learner: false,
             is_dead: false,
+            has_hung_disk: false,
             syncs: vec![0.002; 20],
             round_trip: 0.001,
             has_probed: false,
@@ -79,7 +83,31 @@ impl Cluster {
         if self.0.iter().any(|machine| !machine.is_dead) {
             members = Ok((0..self.0.len()).map(|place| self.member(place)).collect());
         }
-        judge(&Observation { taken: NOW, ..Observation::new(members, SAMPLE) })
+        judge(&Observation {
+            taken: NOW,
+            writes: self.writes(),
+            ..Observation::new(members, SAMPLE)
+        })
+    }
+
+    /// The attempts at the first two living voters. A write needs the disks of a majority, and the
+    /// disk of the member that was asked.
+    fn writes(&self) -> Vec<WriteAttempt> {
+        let voters = self.0.iter().filter(|machine| !machine.is_learner);
+        let living = voters.clone().filter(|machine| !machine.is_dead);
+        let syncing = living.clone().filter(|machine| !machine.has_hung_disk);
+        let can_commit = syncing.count() >= majority(voters.count());
+
+        let mut attempts = Vec::new();
+        for (number, machine) in (1..=2).zip(living) {
+            let fails = !can_commit || machine.has_hung_disk;
+            let failure = fails.then(|| "no response".to_owned());
+            attempts.push(WriteAttempt { member: format!("voter {number}"), failure });
+            if !fails {
+                break;
+            }
+        }
+        attempts
     }
 
     /// The findings of one check, the worst first.

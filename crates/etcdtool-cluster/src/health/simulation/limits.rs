@@ -1,7 +1,7 @@
-//! Both sides of the limits for syncs and for changes of the leader.
+//! Both sides of the limits for syncs, writes, revisions and changes of the leader.
 
 use super::cluster::Cluster;
-use crate::health::{Check, Finding, Level};
+use crate::health::{Check, Finding, Level, Verdict, verdict};
 
 const FAST: &[u32] = &[2, 2, 2];
 
@@ -121,5 +121,22 @@ fn changes_of_the_leader_count_for_15_minutes_after_a_start() {
         cluster.0[0].leader_changes = 4;
         cluster.0[0].uptime = uptime;
         assert_eq!(worst(&cluster, Check::Leader).level, expected);
+    }
+}
+
+#[test]
+fn hung_disks_are_critical_unless_the_second_voter_confirms_a_write() {
+    for (voters, hung, expected) in [
+        (1, &[][..], Verdict::Healthy),
+        (1, &[0], Verdict::Unhealthy),
+        (3, &[2], Verdict::Healthy),
+        (3, &[0], Verdict::Degraded),
+        (3, &[1, 2], Verdict::Unhealthy),
+    ] {
+        let mut cluster = Cluster::sound(voters);
+        for index in hung {
+            cluster.0[*index].has_hung_disk = true;
+        }
+        assert_eq!(verdict(&cluster.findings()), expected, "{hung:?} of {voters}");
     }
 }

@@ -208,3 +208,18 @@ fn more_dead_members() {
     };
     assert_never_better(Check::Quorum, new_case, no_exception);
 }
+
+#[test]
+fn more_hung_disks() {
+    let new_case = |rng: &mut Rng| {
+        let mut cluster = sound_cluster(rng);
+        let hung_share = rng.f64();
+        for machine in &mut cluster.0 {
+            machine.has_hung_disk = rng.f64() < hung_share;
+        }
+        let mut case = Case::new(cluster, rng);
+        case.after.0[case.place].has_hung_disk = true;
+        case
+    };
+    assert_never_better(Check::Quorum, new_case, no_exception);
+}

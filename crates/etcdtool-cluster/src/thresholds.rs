@@ -46,6 +46,8 @@ pub const RECOMMENDED_WAL_FSYNC: f64 = 0.01;
 pub(crate) const WAL_FSYNC_MEAN: Threshold = threshold(0.02, f64::INFINITY);
 /// The time that most syncs exceed, in seconds.
 pub(crate) const WAL_FSYNC_FLOOR: Threshold = threshold(0.25, f64::INFINITY);
+/// Replaces `WAL_FSYNC_FLOOR` for the leader, because every write waits for its disk.
+pub(crate) const LEADER_WAL_FSYNC_FLOOR: Threshold = threshold(0.064, f64::INFINITY);
 /// 99th percentile, in seconds.
 pub const BACKEND_COMMIT: Threshold = threshold(0.25, f64::INFINITY);
 /// 99th percentile, in seconds.

@@ -10,7 +10,9 @@ use super::check::Check;
 use super::findings::{Finding, Level, readable};
 use super::observation::{Member, Observation};
 use super::replication;
-use crate::thresholds::{DELAY, Severity, Threshold, WAL_FSYNC_FLOOR, WAL_FSYNC_MEAN};
+use crate::thresholds::{
+    DELAY, LEADER_WAL_FSYNC_FLOOR, Severity, Threshold, WAL_FSYNC_FLOOR, WAL_FSYNC_MEAN,
+};
 
 /// A member is an outlier if it is this many times slower than every other. This is a ratio because
 /// all members are slow if they share a busy machine.
@@ -36,7 +38,8 @@ pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
         findings.extend(compared.disk());
         findings.extend(compared.network(round_trip));
     }
-    findings.extend(members.iter().filter(|it| it.is_learner).filter_map(very_slow_disk));
+    let learners = members.iter().filter(|it| it.is_learner);
+    findings.extend(learners.filter_map(|it| very_slow_disk(it, WAL_FSYNC_FLOOR)));
     findings
 }
 
@@ -109,10 +112,11 @@ impl Compared<'_> {
     }
 
     fn disk(&self) -> Option<Finding> {
+        let limit = if self.leads() { LEADER_WAL_FSYNC_FLOOR } else { WAL_FSYNC_FLOOR };
         // Prefer the comparison's warning, because it names a faster member to move the leader to.
         match self.compare_disk() {
             Some(finding) if finding.level == Level::Warn => Some(finding),
-            note => very_slow_disk(self.member).or(note),
+            note => very_slow_disk(self.member, limit).or(note),
         }
     }
 
@@ -183,10 +187,10 @@ impl Compared<'_> {
     }
 }
 
-/// Warns if most syncs are so slow that neither the member's role nor the other disks matter.
-fn very_slow_disk(member: &Member) -> Option<Finding> {
+/// Warns if most syncs are so slow that the other members' disks do not matter.
+fn very_slow_disk(member: &Member, limit: Threshold) -> Option<Finding> {
     let floor = member.metrics.as_ref().ok()?.activity.wal_fsync_floor?;
-    if WAL_FSYNC_FLOOR.severity(floor) == Severity::Normal {
+    if limit.severity(floor) == Severity::Normal {
         return None;
     }
     let message = format!("needs more than {} for most syncs of its log", readable(floor));

@@ -96,6 +96,16 @@ fn slow_disk_of_the_leader_is_a_warning() {
 }
 
 #[test]
+#[ignore = "slow, timed: verdict on the speed"]
+fn leader_is_a_warning_although_all_disks_are_equally_slow() {
+    let members = syncing();
+    let _disks = [0, 1, 2].map(|place| SlowDisk::of(members.pid(place), "80ms"));
+    let writes = || (0..24).for_each(|_| drop(members.tool(["put", "k", "v"]).run()));
+    let (health, ()) = both(|| members.tool(words("health -o json")).run(), writes);
+    assert!(has(&health, "disk", "warn", "m1 needs more than "), "{health}");
+}
+
+#[test]
 #[ignore = "slow: waits for two timeouts"]
 fn idle_cluster_whose_disks_hang_is_unhealthy() {
     let members = syncing();

@@ -38,8 +38,8 @@ fn few_syncs_of_the_leader_are_slow_if_at_least_two_and_more_than_half_are() {
 
 #[test]
 fn leader_is_a_warning_only_if_it_takes_four_times_as_long_as_the_others() {
-    for (others, expected) in [(24, Level::Warn), (26, Level::Note)] {
-        let cluster = with_syncs([&[100, 100], FAST, &[others, others]]);
+    for (others, expected) in [(14, Level::Warn), (16, Level::Note)] {
+        let cluster = with_syncs([&[60, 60], FAST, &[others, others]]);
         assert_eq!(worst(&cluster, Check::Disk).level, expected, "{others}");
     }
     let very_slow = worst(&with_syncs([&[450, 450], FAST, FAST]), Check::Disk);
@@ -47,7 +47,7 @@ fn leader_is_a_warning_only_if_it_takes_four_times_as_long_as_the_others() {
 }
 
 #[test]
-fn any_member_is_a_warning_if_most_syncs_take_a_quarter_of_a_second() {
+fn follower_is_a_warning_if_most_syncs_take_a_quarter_of_a_second() {
     let mostly_slow = [[300; 6].as_slice(), &[2; 5]].concat();
     let half_slow = [[300; 5], [2; 5]].concat();
     for (syncs, is_warning) in [
@@ -60,12 +60,25 @@ fn any_member_is_a_warning_if_most_syncs_take_a_quarter_of_a_second() {
         let follower = with_syncs([FAST, FAST, syncs]);
         let mut learner = follower.clone();
         learner.0[2].is_learner = true;
-        for cluster in [follower, learner, with_syncs([syncs; 3])] {
+        for cluster in [follower, learner] {
             assert_eq!(
                 worst(&cluster, Check::Disk).level == Level::Warn,
                 is_warning,
                 "{cluster:?}"
             );
+        }
+    }
+}
+
+#[test]
+fn leader_is_a_warning_if_most_syncs_take_over_64_ms_whatever_the_others_need() {
+    for (syncs, is_warning) in
+        [(&[65, 65][..], true), (&[2, 100, 100], true), (&[63, 63], false), (&[100], false)]
+    {
+        let mut single = with_syncs([syncs; 3]);
+        single.0.truncate(1);
+        for cluster in [with_syncs([syncs; 3]), single] {
+            assert_eq!(worst(&cluster, Check::Disk).level == Level::Warn, is_warning, "{syncs:?}");
         }
     }
 }

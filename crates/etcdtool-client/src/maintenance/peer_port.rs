@@ -36,6 +36,8 @@ enum Probe {
     Silent,
     Responds {
         uses_tls: bool,
+        /// False if the connection was closed without a byte, as a tunnel or a proxy can do.
+        has_sent_data: bool,
     },
 }
 
@@ -67,7 +69,7 @@ impl Connection {
         match self.with_open_tunnel().await.probe().await {
             Probe::Closed => false,
             Probe::Silent => true,
-            Probe::Responds { uses_tls } => uses_tls == endpoint.is_tls(),
+            Probe::Responds { uses_tls, .. } => uses_tls == endpoint.is_tls(),
         }
     }
 
@@ -75,6 +77,12 @@ impl Connection {
     /// accepts for a frozen process.
     pub async fn is_running(&self) -> bool {
         matches!(self.probe().await, Probe::Responds { .. })
+    }
+
+    /// Whether the first endpoint answers a TLS handshake with something other than TLS.
+    pub async fn answers_without_tls(&self) -> bool {
+        let probe = self.with_open_tunnel().await.probe().await;
+        matches!(probe, Probe::Responds { uses_tls: false, has_sent_data: true })
     }
 
     /// Sends the start of a TLS handshake to the first endpoint.
@@ -151,7 +159,7 @@ async fn probe_socket(
     if !has_responded && trace.forwarding_error().await.is_some() {
         return Probe::Closed;
     }
-    Probe::Responds { uses_tls }
+    Probe::Responds { uses_tls, has_sent_data: has_responded }
 }
 
 #[cfg(test)]
@@ -180,6 +188,6 @@ mod tests {
     #[tokio::test]
     async fn response_counts_although_kubectl_reports_an_error() {
         let probe = probe_through_kubectl(b"HTTP/1.1 400 Bad Request", "connection reset").await;
-        assert!(matches!(probe, Probe::Responds { uses_tls: false }));
+        assert!(matches!(probe, Probe::Responds { uses_tls: false, .. }));
     }
 }

@@ -33,6 +33,7 @@ pub(super) fn of_authorities(authorities: &[Certificate]) -> impl Iterator<Item 
             end: Ok(end_of(certificate)?),
             start: start_of(certificate),
             flaws: Vec::new(),
+            lacks_tls: false,
         })
     })
 }
@@ -50,6 +51,10 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
     let connection = connector.connection_to([url.clone()], deadline);
     let unchecked = |reason: &str| Err(Problem::failed(format!("{url}: {reason}")));
     let presented = connection.presented_certificates().await;
+    // Start a new deadline, because the first handshake can have used up most of its time.
+    let connection = connection.with_fixed_timeout(connection.command_timeout());
+    let lacks_tls = presented.as_ref().is_ok_and(Vec::is_empty)
+        && Box::pin(connection.answers_without_tls()).await;
     let (end, authorities) = match presented.as_ref().map(|chain| chain.split_first()) {
         // With --peer-auto-tls, the members do not verify each other's certificates.
         Ok(Some((own, _))) if is_automatic(own) => return Vec::new(),
@@ -57,12 +62,14 @@ pub(super) async fn of_peer(member: &PbMember, connector: &Connector) -> Vec<Cer
             Some(end) => (Ok(end), authorities),
             None => (unchecked("it cannot be read"), authorities),
         },
+        Ok(None) if lacks_tls => (unchecked("it answers without TLS"), [].as_slice()),
         Ok(None) => (unchecked("no certificate is presented"), [].as_slice()),
         Err(error) => (unchecked(&error.reason()), [].as_slice()),
     };
     let own = presented.as_ref().ok().and_then(|chain| chain.first());
     let flaws = own.map_or(Vec::new(), |own| flaws(own, member));
-    let mut ends = vec![CertificateEnd { name, end, start: own.and_then(start_of), flaws }];
+    let mut ends =
+        vec![CertificateEnd { name, end, start: own.and_then(start_of), flaws, lacks_tls }];
     ends.extend(of_authorities(authorities));
     ends
 }

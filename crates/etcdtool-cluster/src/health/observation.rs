@@ -162,6 +162,9 @@ pub struct CertificateEnd {
     /// Why the other members may refuse a peer certificate.
     #[serde(default)]
     pub flaws: Vec<String>,
+    /// Whether there is no peer certificate because the https URL answers without TLS.
+    #[serde(default)]
+    pub lacks_tls: bool,
 }
 
 impl Observation {

@@ -51,6 +51,23 @@ fn one_closed_peer_url_is_a_note_and_two_are_a_warning() {
 }
 
 #[test]
+#[ignore = "slow, timed: the peer port has a second to respond"]
+fn https_peer_url_is_a_warning_if_it_answers_without_tls_but_not_if_it_only_closes() {
+    let members = Members::start(&newest(), 1, &[]);
+    let health_with = |url: &str| {
+        members.tool(["member", "update", "m1", "--peer-urls", url, "--force"]).run().expect(0);
+        members.tool(words("health --sample 0 --exclude versions -o json")).run()
+    };
+    let plain = health_with(&members.peer_urls[0].replace("http:", "https:")).expect(6);
+    expect(&plain, "certificates", "warn", "answers without TLS");
+
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("https://{}", listener.local_addr().unwrap());
+    std::thread::spawn(move || listener.incoming().for_each(drop));
+    expect(&health_with(&url).expect(0), "certificates", "unknown", "was not checked");
+}
+
+#[test]
 fn voter_without_a_leader_is_no_reserve() {
     let report = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/incidents/link-cut.json");
     let health = offline(["health", "-o", "json", "--from", report]).run().expect(6);

@@ -342,6 +342,7 @@ impl HealthTarget<'_> {
             raft_term: status.raft_term,
             raft_index: status.raft_index,
             raft_applied_index: applied_index(status, leader),
+            revision: status.header.map(|header| header.revision),
             db_size: unsigned(status.db_size),
             db_size_in_use: unsigned(status.db_size_in_use),
             db_size_quota: unsigned(status.db_size_quota),

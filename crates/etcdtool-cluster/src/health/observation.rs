@@ -319,6 +319,9 @@ pub struct Status {
     pub raft_term: u64,
     pub raft_index: u64,
     pub raft_applied_index: u64,
+    /// `None` in the reports of earlier releases.
+    #[serde(default)]
+    pub revision: Option<i64>,
     /// Size of the database file in bytes.
     pub db_size: u64,
     pub db_size_in_use: u64,

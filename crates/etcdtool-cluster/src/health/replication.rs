@@ -7,9 +7,14 @@ use super::findings::{Finding, Level, notable};
 use super::observation::{Data, Member, Observation, Status};
 use crate::thresholds::RAFT_LAG;
 
+/// How much more two revisions may differ than the applied indexes do. A member reads the two
+/// values at different moments, so they need not match exactly.
+const MAX_UNEXPLAINED_REVISIONS: u64 = 1_000_000;
+
 pub(super) fn check(seen: &Observation) -> Vec<Finding> {
     let members = seen.members.as_deref().unwrap_or_default();
     let mut findings = lags(members);
+    findings.extend(different_revisions(members));
     findings.extend(seen.data.as_ref().map(|it| data(it, members)));
     findings
 }
@@ -41,6 +46,34 @@ fn lags(members: &[Member]) -> Vec<Finding> {
         Some((lag as f64, finding.command(Suggestion::on_cluster("endpoint status --cluster"))))
     };
     notable(members.iter().filter_map(lag))
+}
+
+/// Finds two members whose revisions differ by more than their logs can explain. An entry raises
+/// the revision by at most one, so only a restore can cause that.
+fn different_revisions(members: &[Member]) -> Option<Finding> {
+    let mut positions = Vec::new();
+    for member in members {
+        if let Ok(Status { revision: Some(revision), raft_applied_index, .. }) = member.status {
+            positions.push((member.shown_name(), revision, raft_applied_index));
+        }
+    }
+
+    for (name, revision, index) in &positions {
+        for (other, other_revision, other_index) in &positions {
+            let explained = index.abs_diff(*other_index).saturating_add(MAX_UNEXPLAINED_REVISIONS);
+            if revision.abs_diff(*other_revision) > explained {
+                let message = format!(
+                    "{name} is at revision {revision}, but {other} at {other_revision}, so they were restored differently"
+                );
+                let advice =
+                    "restore all members from one snapshot, with the same program and flags";
+                return Some(
+                    Finding::new(Level::Critical, Check::Data, message).advice(advice.into()),
+                );
+            }
+        }
+    }
+    None
 }
 
 fn data(data: &Data, members: &[Member]) -> Finding {

@@ -1,7 +1,7 @@
-//! `health --deep`.
+//! The check `data`: revisions, and the hashes of `--deep`.
 
 use super::expect;
-use crate::support::{Members, newest, wait_for};
+use crate::support::{Members, Program, newest, newest_since, wait_for, words};
 
 /// Replaces a text in a file by another one of the same length. The pages of the database have no
 /// checksums.
@@ -34,4 +34,32 @@ fn members_with_different_data_are_critical() {
     wait_for("the member", || members.tool(["endpoint", "health"]).run().code == 0);
     let different = deep(&members).expect(6);
     expect(&different, "data", "critical", "the members have different data");
+}
+
+#[test]
+#[ignore = "slow: restores and restarts three members"]
+fn members_that_were_restored_to_different_revisions_are_critical() {
+    let version = newest_since(&[3, 6]);
+    let old = Members::start(&version, 1, &[]);
+    let snapshot = old.folder().join("saved.db").display().to_string();
+    old.tool(["snapshot", "save", &snapshot]).run().expect(0);
+
+    let mut members = Members::planned(3);
+    let names = (1..).zip(&members.peer_urls).map(|(number, url)| format!("m{number}={url}"));
+    let cluster = Vec::from_iter(names).join(",");
+    for (place, flags) in
+        ["", "", " --bump-revision 1000000000 --mark-compacted"].iter().enumerate()
+    {
+        let name = format!("m{}", place + 1);
+        let line = format!(
+            "snapshot restore {snapshot} --name {name} --data-dir {} --initial-cluster {cluster} --initial-advertise-peer-urls {}{flags}",
+            members.folder().join(&name).display(),
+            members.peer_urls[place]
+        );
+        Program::new(version.program("etcdutl"), words(&line)).run().expect(0);
+        members.start_one(place, &version, &[]);
+    }
+    wait_for("the members", || members.tool(["endpoint", "health"]).run().code == 0);
+    let health = members.tool(words("health --sample 0 -o json")).run().expect(6);
+    expect(&health, "data", "critical", "they were restored differently");
 }

@@ -153,3 +153,26 @@ fn hung_disks_are_critical_unless_the_second_voter_confirms_a_write() {
         assert_eq!(verdict(&cluster.findings()), expected, "{hung:?} of {voters}");
     }
 }
+
+#[test]
+fn revisions_may_differ_by_a_million_more_than_the_applied_indexes() {
+    for (entries, revisions, is_critical) in [
+        (0, 1_000_000, false),
+        (0, 1_000_001, true),
+        (5_000_000, 5_000_000, false),
+        (5_000_000, 0, false),
+        (5_000_000, 6_000_001, true),
+    ] {
+        for index in 0..3 {
+            let mut cluster = Cluster::sound(3);
+            cluster.0[index].applied_index += entries;
+            cluster.0[index].revision += revisions;
+            let found = cluster.findings_of(Check::Data);
+            assert_eq!(
+                found.iter().any(|it| it.level == Level::Critical),
+                is_critical,
+                "{cluster:?}"
+            );
+        }
+    }
+}

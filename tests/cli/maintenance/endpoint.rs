@@ -6,7 +6,8 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::{
-    Cluster, Finished, Servers, free_url, newest, normalize, run, signal, stdout_of, tool, wait_for,
+    Cluster, Finished, Members, Servers, free_url, newest, normalize, offline_line, run, signal,
+    stdout_of, tool, wait_for,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -173,4 +174,23 @@ fn hint_on_unreachable_advertised_addresses_works() {
         let mapped = hint.replace("HOST:PORT", reachable);
         run(&server, &format!("{line} {mapped}")).expect(0);
     }
+}
+
+#[test]
+fn voter_that_never_started_is_unhealthy_but_a_learner_is_skipped() {
+    let mut members = Members::planned(3);
+    for place in 0..2 {
+        members.start_one(place, &newest(), &[]);
+    }
+    let line = format!("endpoint health --endpoints {}", members.client_urls[..2].join(","));
+    wait_for("the quorum", || offline_line(&line).run().code == 0);
+    let health = offline_line(&format!("{line} --cluster -o json")).run().expect(6).json();
+    let rows = health["endpoints"].as_array().unwrap();
+    let failed = Vec::from_iter(rows.iter().filter(|row| row["ok"] == false));
+    assert_eq!((rows.len(), failed.len()), (3, 1), "{health}");
+    assert_eq!(failed[0]["endpoint"], members.peer_urls[2]);
+
+    let cluster = Cluster::start(&newest(), 1, &[]);
+    run(&cluster, &format!("member add m2 --learner --peer-urls {}", free_url())).expect(0);
+    run(&cluster, "endpoint health --cluster").expect(0);
 }

@@ -52,23 +52,33 @@ impl EndpointArgs {
 /// The endpoints to query: with `all`, every member's client URLs, each tied to that member;
 /// otherwise --endpoints.
 pub(super) async fn endpoints(all: bool, cx: &Context) -> Result<Vec<Endpoint>> {
+    let (endpoints, unstarted) = endpoints_and_unstarted(all, cx).await?;
+    warn(unstarted.iter().map(left_out), cx);
+    Ok(endpoints)
+}
+
+/// Like [`endpoints`], but returns the members that have never started instead of warning of them.
+async fn endpoints_and_unstarted(
+    all: bool,
+    cx: &Context,
+) -> Result<(Vec<Endpoint>, Vec<PbMember>)> {
     if !all {
-        return Ok(cx.settings().connection.endpoints.clone());
+        return Ok((cx.settings().connection.endpoints.clone(), Vec::new()));
     }
     // A serializable read works without a majority.
     let listed = cluster::list_members(&cx.connection(), Listing::Local).await?;
     if kv::is_of_kine(&listed) {
         // kine reports a made-up address, so keep the given endpoints.
-        return Ok(cx.settings().connection.endpoints.clone());
+        return Ok((cx.settings().connection.endpoints.clone(), Vec::new()));
     }
-    let silent = listed.members.iter().filter(|it| it.client_ur_ls.is_empty());
-    warn(silent.map(left_out), cx);
     if cluster::is_of_proxy(&listed) {
         let warning =
             "the endpoint is etcd's gRPC proxy, which lists itself instead of the members";
         cx.reporter().warn(warning);
     }
-    etcdtool_cluster::endpoints_of_members(&listed, cx.connector()).await
+    let endpoints = etcdtool_cluster::endpoints_of_members(&listed, cx.connector()).await?;
+    let unstarted = listed.members.into_iter().filter(|it| it.client_ur_ls.is_empty());
+    Ok((endpoints, unstarted.collect()))
 }
 
 /// The warning about a member without client URLs.

@@ -5,12 +5,12 @@ pub mod output;
 use std::time::{Duration, Instant};
 
 use clap::Args;
-use etcd_client::proto::PbAlarmResponse;
+use etcd_client::proto::{PbAlarmResponse, PbMember};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::maintenance;
 use etcdtool_client::maintenance::AlarmKind;
-use etcdtool_client::{Connection, Result};
+use etcdtool_client::{Connection, Error, Result};
 use etcdtool_cluster::naming::Names;
 use futures_util::future::try_join;
 
@@ -42,7 +42,10 @@ pub(super) async fn run(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     printer.check::<EndpointHealthOutput>()?;
-    let endpoints = args.endpoints(cx).await?;
+    let (endpoints, unstarted) = endpoint::endpoints_and_unstarted(args.cluster, cx).await?;
+    // A voter counts for the quorum even before its first start, but a learner does not.
+    let (learners, voters): (Vec<_>, Vec<_>) = unstarted.iter().partition(|it| it.is_learner);
+    endpoint::warn(learners.into_iter().map(endpoint::left_out), cx);
     let (answers, names) = if printer.is_plain::<EndpointHealthOutput>() {
         // These formats show no member names, so skip the lookup.
         (cx.connector().ask_each(&endpoints, check).await, Names::default())
@@ -53,7 +56,7 @@ pub(super) async fn run(
     let answers = answers.into_iter().enumerate().map(|(index, (endpoint, health))| {
         EndpointHealth { name: names.get(index).map(str::to_owned), endpoint, ..health }
     });
-    let health: EndpointHealthOutput = answers.collect();
+    let health: EndpointHealthOutput = answers.chain(voters.into_iter().map(not_started)).collect();
     endpoint::warn(health.endpoints.iter().flat_map(|one| one.warnings.clone()), cx);
     printer.print(&health)?;
 
@@ -71,6 +74,21 @@ pub(super) async fn run(
     let is_refused = errors.clone().flatten().any(|error| error.kind() == Kind::Refused)
         && !health.endpoints.iter().any(|one| one.healthy);
     Err(endpoint::verdict(if is_refused { Kind::Refused } else { Kind::Unhealthy }, errors))
+}
+
+/// The row of a voter that has never started. It has no client URL yet, so its peer URLs name it.
+fn not_started(voter: &PbMember) -> EndpointHealth {
+    let problem = Problem::Call(Error::failed("the voter with this peer URL has not started"));
+    EndpointHealth {
+        endpoint: voter.peer_ur_ls.join(","),
+        name: (!voter.name.is_empty()).then(|| voter.name.clone()),
+        ok: false,
+        error: Some(problem.reason()),
+        healthy: false,
+        took: Duration::ZERO,
+        problem: Some(problem),
+        warnings: Vec::new(),
+    }
 }
 
 pub(crate) async fn check(connection: Connection) -> EndpointHealth {

@@ -91,8 +91,11 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
         let members = seen.members.as_deref().unwrap_or_default();
         let urls = members.iter().map(|it| (it.shown_name(), &it.client_urls[..]));
         let local = local_members(&Vec::from_iter(urls), cx.connector());
-        if sources.is_empty() {
+        if args.flags_from.is_empty() {
             findings.extend(unknown_flags(&seen, &local));
+        } else if sources.is_empty() {
+            let message = "no file of --flags-from has a setting of etcd: add the file with its flags or variables";
+            findings.push(Finding::new(Level::Critical, Check::Flags, message));
         }
         for file in &sources {
             findings.extend(incompatible_flags(file, upgrade.from, upgrade.to));

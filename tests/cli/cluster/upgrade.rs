@@ -304,15 +304,19 @@ fn removed_flags_are_found_in_files() {
         expect_refusal(check(&text), &reason);
     }
     expect_refusal(check("args: [--name=m1"), "cannot be searched");
-    for (text, warning) in [
-        ("", "has no etcd settings"),
-        ("ExecStart=etcd --name m1 {{ flags }}", "is a template"),
-        ("envFrom:\n- configMapRef: {name: etcd}", "from the ConfigMap etcd"),
-        ("EnvironmentFile=/etc/default/etcd", "from /etc/default/etcd"),
+    for (text, code, warning) in [
+        ("", 5, "has no etcd settings"),
+        ("ExecStart=etcd --name m1 {{ flags }}", 0, "is a template"),
+        ("envFrom:\n- configMapRef: {name: etcd}", 5, "from the ConfigMap etcd"),
+        ("EnvironmentFile=/etc/default/etcd", 5, "from /etc/default/etcd"),
     ] {
-        let warned = check(text).expect(0);
+        let warned = check(text).expect(code);
         assert!(warned.stderr_text().contains(warning), "{warned}");
     }
+    let unit = file("bare.service", "EnvironmentFile=/etc/default/etcd");
+    let variables = file("etcd.env", "ETCD_NAME=m1");
+    let files = format!("--flags-from {} --flags-from {}", unit.display(), variables.display());
+    run(&cluster, &format!("upgrade check {files}")).expect(0);
     let variable = "Environment=ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=true";
     let ignored = check(variable).expect(0);
     assert!(ignored.stdout_text().contains("which etcd 3.7 ignores"), "{ignored}");

@@ -33,16 +33,11 @@ impl Site {
     }
 
     fn start_with_tls(incident: &str) -> Self {
-        Self::start_with_certificates("tls", incident)
-    }
-
-    /// The members use the certificates from their start only if `directory` is `tls`.
-    fn start_with_certificates(directory: &str, incident: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
         let names =
             Vec::from_iter((1..=5).flat_map(|n| [format!("10.0.0.{n}"), format!("127.0.0.{n}")]));
         let names = Vec::from_iter(names.iter().map(String::as_str));
-        let authority = Authority::new(&folder.path().join(directory), "site");
+        let authority = Authority::new(&folder.path().join("tls"), "site");
         authority.sign("member", &certificate(&names, ""));
         Self::start_in(folder, incident)
     }
@@ -349,18 +344,26 @@ const CHECK_WRITER: &str = r#". ./client.env; before=$(wc -l <confirmed)
 #[test]
 #[ignore = "slow, timed: the verdicts depend on the speed of the members"]
 fn tls_is_turned_on_and_off_while_a_client_writes() {
-    let [peers, _, close] = steps("security", "Turn TLS on in a running cluster");
-    let site = Site::start_with_certificates(
-        "issued",
-        "start_cluster; cp -r issued /var/lib/tls; cp issued/ca.pem /var/lib/tls/trusted.pem
-        chmod -R a+rX /var/lib/tls",
+    let [authority, install, peers, clients, close] =
+        steps("security", "Turn TLS on in a running cluster");
+    let [of_members, of_client, _, _, _] = steps("security", "Renew the certificates");
+    // etcd looks for a peer's source address in its certificate. The machines share one network, so
+    // they connect from 127.0.0.1, which every certificate has.
+    let site = Site::start(
+        "start_cluster
+        for n in 1 2 3; do ip route replace local 10.0.0.$n dev lo table local src 127.0.0.1; done",
     );
     site.run(START_WRITER);
+    for step in [authority, of_members, of_client] {
+        site.run(&scripts(&step)[0]);
+    }
     let on_each_member = |script: &str| {
         for n in 1..=3 {
             let script = script.replace("10.0.0.1:", &format!("10.0.0.{n}:"));
-            let script = script.replace(" m1 ", &format!(" m{n} "));
-            let script = script.replace("/etc/etcd/tls", "/var/lib/tls");
+            let script = script.replace(" m1", &format!(" m{n}"));
+            // Below /etc, each machine has only its own /etc/default, and etcd's user has no name.
+            let script = script.replace("/etc/etcd/tls", "/etc/default/tls");
+            let script = script.replace("-o etcd", "-o ${SERVICE_USER:-0}");
             site.run(&on(&format!("m{n}"), &format!(". ./client.env; {script}")));
             site.run(CHECK_WRITER);
         }
@@ -378,20 +381,18 @@ fn tls_is_turned_on_and_off_while_a_client_writes() {
         )
     };
     let update = &scripts(&peers)[0];
-    let (_, restart) = update.split_once("&&").unwrap();
+    let restart = &scripts(&close)[0];
     let peer_urls = |scheme: &str| {
         site.run(&format!(
             ". ./client.env; etcdtool member list | grep -c '{scheme}://[0-9.]*:2380'"
         ))
     };
 
+    on_each_member(&scripts(&install)[0]);
     on_each_member(&format!("{} && {update}", add(&peers)));
-    site.run(
-        "echo export ETCDTOOL_ENDPOINTS=$(echo https://10.0.0.{1,2,3}:2382 | tr ' ' ,) \
-            ETCDTOOL_{CACERT=issued/ca,CERT=issued/member,KEY=issued/member-key}.pem >new.env
-        mv new.env client.env",
-    );
+    site.run(&format!("echo '{}' >new.env; mv new.env client.env", scripts(&clients)[0]));
     site.run(CHECK_WRITER);
+    site.run(". ./client.env; ! etcdtool endpoint health --cluster");
     on_each_member(&format!("{} && {restart}", add(&close)));
     assert_eq!(peer_urls("https").trim(), "3");
     site.run("! etcdtool get shop/currency");

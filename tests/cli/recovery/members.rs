@@ -67,13 +67,13 @@ impl Scene {
         history.json()["changes"][0]["index"].as_u64().unwrap()
     }
 
-    /// Replaces the only member by a restore with the same IDs.
-    fn restore(&mut self, arguments: &str) {
+    /// Replaces the only member by a restore of `old.db` with the same IDs.
+    fn restore(&mut self, bump: i64) {
         self.members.stop(0);
         self.shell("rm -r m1");
         let url = &self.members.peer_urls[0];
         self.in_folder(offline(words(&format!(
-            "snapshot restore {arguments} --data-dir m1 --name m1 --initial-cluster m1={url} --initial-advertise-peer-urls {url}"
+            "snapshot restore old.db --bump-revision {bump} --data-dir m1 --name m1 --initial-cluster m1={url} --initial-advertise-peer-urls {url}"
         ))))
         .expect(0);
         self.members.start_one(0, &self.version, &[]);
@@ -210,11 +210,11 @@ fn entries_that_a_received_snapshot_has_ended_are_not_used() {
 #[test]
 #[ignore = "slow: many cases"]
 fn a_restored_cluster_continues_only_its_own_backups() {
-    for bump in ["", "--bump-revision 1000"] {
+    for bump in [0, 1000] {
         let mut scene = Scene::start(&newest(), 1, &[]);
         scene.put("old", 8);
         scene.run("snapshot save old.db");
-        scene.restore(&format!("old.db {bump}"));
+        scene.restore(bump);
         scene.run("del missing; snapshot save unchanged.db");
         scene.put("new", 12);
         scene.run("snapshot save own.db; put last value; compaction --latest");
@@ -224,7 +224,7 @@ fn a_restored_cluster_continues_only_its_own_backups() {
             assert_ends(replayed, 5, &["does not continue the snapshot"]);
         }
         assert!(!scene.members.folder().join("new.db").exists());
-        let revision = if bump.is_empty() { 22 } else { 1022 };
+        let revision = 22 + bump;
         scene.assert_verified("own.db new.db --wal m1", revision);
         scene.assert_verified("unchanged.db new.db --wal m1", revision);
         let unproven = scene.replay("own.db new.db --wal m1/member/wal");
@@ -237,9 +237,9 @@ fn a_restored_cluster_continues_only_its_own_backups() {
 fn the_backup_of_another_restore_is_not_proven() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("put other 0; snapshot save old.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put app/db rehearsal; snapshot save rehearsal.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put app/db production; snapshot save own.db; put other 1; del app/db; put other 2");
     scene.run("compaction --latest --physical; put other 3; snapshot save flushed.db");
     let flags = "new.db --wal m1 --until-rev 4";
@@ -253,13 +253,13 @@ fn the_backup_of_another_restore_is_not_proven() {
 fn one_equal_value_does_not_prove_a_backup() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("put app/db old; snapshot save old.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run(
         "put app/db a; put app/db b; put app/ready 1; put app/ready 1; snapshot save version.db",
     );
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put app/db a; put app/ready 1; put app/ready 1; put app/ready 1; snapshot save revision.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put app/ready 0; put app/ready 0; put app/ready 1; put app/ready 1");
     scene.run("put other 1; del app/ --prefix --yes; put other 2; compaction --latest --physical");
     scene.run("put other 3; snapshot save flushed.db");
@@ -278,9 +278,9 @@ fn one_equal_value_does_not_prove_a_backup() {
 fn a_backup_with_a_write_that_the_log_lacks_is_not_proven() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("put app/db old; snapshot save old.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put app/db a; put app/db b; put app/ready 1; snapshot save other.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put lock 1; del lock; put app/ready 1; put other 1; del app/ --prefix --yes");
     scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
     let texts = ["no evidence that it continues the snapshot"];
@@ -296,9 +296,9 @@ fn a_backup_with_a_write_that_the_log_lacks_is_not_proven() {
 fn a_backup_with_a_deletion_that_the_log_lacks_is_not_proven() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("put app/db old; put app/ready 0; snapshot save old.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("del app/db; put app/ready 1; snapshot save other.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put app/ready 0; put app/ready 1; put app/x 1; del app/ --prefix --yes");
     scene.run("put other 2; compaction --latest --physical; put other 3; snapshot save flushed.db");
     let texts = ["no evidence that it continues the snapshot"];
@@ -310,7 +310,7 @@ fn a_backup_with_a_deletion_that_the_log_lacks_is_not_proven() {
 fn revisions_that_clients_expect_after_a_restore_decide_nothing() {
     let mut scene = Scene::start(&newest(), 1, &[]);
     scene.run("put k old; put mode a; snapshot save old.db");
-    scene.restore("old.db");
+    scene.restore(0);
     scene.run("put first 1; put k true");
     let stale = "mod(\"k\") = \"9\"\n\nput k refused\n\n\n";
     scene.members.tool(["txn"]).stdin(stale).run();

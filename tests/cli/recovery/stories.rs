@@ -93,7 +93,7 @@ fn last_nights_backup_and_the_log_bring_back_the_cluster() {
     carry_out(&members, undelete);
     assert_eq!(run(&members, "get '' --prefix"), format!("{at_1402}later\nvalue\n"));
     members.stop(0);
-    let restore = "etcdtool snapshot restore 1402.db --data-dir m1 --bump-revision 1000000000";
+    let restore = "etcdtool snapshot restore 1402.db --data-dir m1";
     shell(&members, &format!("mv m1 m1.old && {restore}"));
     members.start_one(0, &newest(), &[]);
     assert_eq!(run(&members, "get '' --prefix"), at_1402);

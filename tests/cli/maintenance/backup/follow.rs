@@ -202,8 +202,10 @@ fn first_format_is_restored() {
     let location =
         concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/maintenance/backup/follow/format-1");
     let run = |line: &str| offline_line(line).in_folder(&folder.path("")).run().expect(0);
-    let plan =
-        run(&format!("backup restore {location} --members m=http://localhost:2380 -o json")).json();
+    let plan = run(&format!(
+        "backup restore {location} --members m=http://localhost:2380 --bump-revision 0 -o json"
+    ))
+    .json();
     let command = plan["members"][0]["restore_command"].as_array().unwrap();
     let command = Vec::from_iter(command[1..].iter().map(|it| it.as_str().unwrap())).join(" ");
     assert_eq!(run(&command).stderr_text().matches("warning").count(), 0);
@@ -212,7 +214,8 @@ fn first_format_is_restored() {
     // The hash of the original cluster.
     assert_eq!(backend.hash_kv(6).unwrap(), 2_141_043_369);
     assert_eq!(Vec::from_iter(backend.leases().map(|it| it.unwrap().ttl)), [600]);
-    let at = format!("backup restore {location} --at 2026-12-26T20:28:48Z -o json");
+    let at =
+        format!("backup restore {location} --at 2026-12-26T20:28:48Z --bump-revision 0 -o json");
     assert_eq!(run(&at).json()["revision"], json!(4));
 
     let compacted = backend.compacted().unwrap();

@@ -121,9 +121,7 @@ fn healthy_directories_pass() {
         etcd.signal(Signal::TERM);
         assert_eq!(data.check(0)["missing_entries"], 0);
         let restored = data.snapshot("restore", "--skip-hash-check").expect(0);
-        let stderr = restored.stderr_text();
-        let is_note = stderr.starts_with("note: the revision is not raised");
-        assert!(is_note && stderr.lines().count() == 1, "{restored}");
+        assert_eq!(restored.stderr_text(), "");
 
         let etcd = data.start();
         data.put(50..55);

@@ -432,7 +432,7 @@ fn member_from_an_older_backup_has_different_data() {
     let cluster = format!("m1={},m2={}", free_url(), free_url());
     let members = [("m1", &files[0]), ("m2", &files[1])].map(|(name, file)| {
         let flags = format!(
-            "--name {name} --data-dir {} --initial-cluster {cluster} --initial-cluster-token own -o json",
+            "--name {name} --data-dir {} --initial-cluster {cluster} --initial-cluster-token own --bump-revision 0 -o json",
             folder.path(name).display()
         );
         let restored = restore(file, &flags).run().expect(0).json();
@@ -462,7 +462,10 @@ fn members_on_each_machine_makes_one_cluster_or_warns_first() {
         assert_eq!(first.stderr_text(), "");
         let second = etcdtool_client::base::time::now();
         wait_for("another second", || etcdtool_client::base::time::now() > second);
-        assert_eq!(first.json(), plan(flags).json());
+        let (first, second) = (first.json(), plan(flags).json());
+        for field in ["revision", "cluster_id", "members"] {
+            assert_eq!(first[field], second[field], "{field}");
+        }
     };
     save(&cluster, &file, "").run().expect(0);
     is_repeatable("");
@@ -476,11 +479,38 @@ fn members_on_each_machine_makes_one_cluster_or_warns_first() {
     assert!(first.stderr_text().contains("only once"), "{first}");
     let first = first.json();
     assert!(first["notes"][0].as_str().unwrap().contains("only once"));
-    let second = plan("").json();
-    assert_eq!(
-        first["revision"] == second["revision"],
-        first["cluster_id"] == second["cluster_id"]
-    );
+    for flags in ["", "--initial-cluster-token own"] {
+        let (first, second) = (plan(flags).json(), plan(flags).json());
+        assert_ne!(first["revision"], second["revision"]);
+        assert_ne!(first["cluster_id"], second["cluster_id"], "{flags}");
+    }
+}
+
+#[test]
+fn revision_is_raised_by_default() {
+    let folder = Folder::new();
+    let (cluster, file) = (Cluster::start(&newest(), 1, &[]), folder.path("backup.db"));
+    run(&cluster, "put k v").expect(0);
+    save(&cluster, &file, "").run().expect(0);
+    let restored = |flags: &str| {
+        let restore = restore(&file, &format!("{flags} -o json")).in_folder(&folder.path(""));
+        restore.run().expect(0).json()
+    };
+
+    let both = "a=http://127.0.0.1:1,b=http://127.0.0.1:2";
+    let plan = restored(&format!("--members {both} --initial-cluster-token own"));
+    assert!(plan["revision"] == 1_000_000_002 && plan["token"] == "own", "{plan}");
+    assert_eq!(restored(&format!("--name a --initial-cluster {both}"))["revision"], 1_000_000_002);
+    assert_eq!(restored("--data-dir unchanged --bump-revision 0")["revision"], 2);
+
+    let alone = restored(&format!("--initial-advertise-peer-urls {}", free_url()));
+    assert!(alone["revision"].as_u64() > Some(2_000_000_000_000), "{alone}");
+    let member = Member::start(&newest(), &alone["members"][0]);
+    let at = |line: &str| offline(words(line).chain(["--endpoints", &member.url])).run();
+    at("get k --wait-for-server 1m").expect(0);
+    // A client that had seen revision 10 before the restore must read all keys again.
+    let resumed = at("watch k --rev 11").expect(1);
+    assert!(resumed.stderr_text().contains("compacted"), "{resumed}");
 }
 
 #[test]

@@ -25,7 +25,7 @@ pub(super) struct Backup {
     /// How many of the last revisions have no record, because old etcd versions compact away a
     /// deletion at the latest revision.
     pub(super) compacted_revisions: u64,
-    /// Whether the backup contains Kubernetes data. If so, the revision is raised by default.
+    /// Whether the backup contains Kubernetes data.
     pub(super) is_kubernetes: bool,
     pub(super) members: Vec<Member>,
     /// The copy of the database that was started during the check.

@@ -26,8 +26,6 @@ const PER_MILLISECOND: u64 = 10;
 const YEAR_2020: Duration = Duration::from_secs(1_577_836_800);
 
 impl Bump {
-    pub(super) const NONE: Self = Self::of(0);
-
     /// A bump by an explicit amount.
     pub(super) const fn of(revisions: u64) -> Self {
         Self { revisions, kind: BumpKind::Given }

@@ -53,9 +53,8 @@ but use `etcdtool member replace`.";
 /// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With
 /// --skip-hash-check it can also be the `db` file or the data directory of a stopped member.
 ///
-/// If the snapshot contains Kubernetes objects, its revision is raised and marked as compacted;
-/// otherwise controllers would keep using data from after the snapshot. Each later restore gets a
-/// higher revision. --bump-revision 0 turns this off.
+/// The revision is raised and marked as compacted, because clients would otherwise miss writes and
+/// keep using data from after the snapshot. --bump-revision 0 turns this off.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct RestoreArgs {

@@ -12,7 +12,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::InPlace;
 use etcdtool_cluster::new_members;
 
-use super::bump::{Bump, BumpKind};
+use super::bump::Bump;
 use super::output::SnapshotRestoreOutput;
 use super::write::check_empty;
 use crate::output::Printer;
@@ -54,11 +54,11 @@ pub struct RestoreOptions {
     /// Accept a file with a wrong checksum or without one
     #[arg(long)]
     pub(super) skip_hash_check: bool,
-    /// Raise the revision by N and mark it as compacted
+    /// Raise the revision by N and mark it as compacted; 0 turns this off
     ///
-    /// By default, only a snapshot with Kubernetes objects is raised, to 10,000 times the seconds
-    /// since 2020. If its revision is already higher, or --initial-cluster has several members, it
-    /// is raised by 1,000,000,000 instead.
+    /// By default, a cluster of several members is raised by 1,000,000,000. A cluster of one
+    /// member, or one with --members and Kubernetes objects, is raised to 10,000 times the seconds
+    /// since 2020, or by 1,000,000,000 if its revision is already higher.
     #[arg(long, value_name = "N")]
     pub(super) bump_revision: Option<u64>,
     /// Accepted as in etcdutl: a raised revision is always marked
@@ -126,17 +126,12 @@ impl RestoreOptions {
     }
 
     /// The cluster token, which determines the new cluster's ID. `hash` is the backup's hash.
-    pub(super) fn token(&self, hash: u32, bump: Bump, reporter: &Reporter) -> String {
+    pub(super) fn token(&self, hash: u32, reporter: &Reporter) -> String {
         // Derive the token from the backup, so that it is the same on every machine but differs
         // from the old cluster's.
         let own = format!("{TOKEN_START}{hash:08x}");
         let Some(token) = &self.initial_cluster_token else {
-            // Include a time-based bump in the token, so that members with different revisions
-            // can't form one cluster.
-            return match (&self.members, bump.kind) {
-                (Some(_), BumpKind::Rising) => format!("{own}-{:08x}", bump.revisions),
-                _ => own,
-            };
+            return own;
         };
         match suffix_of_plan(token) {
             // The token was generated for another backup, so replace it; otherwise members with
@@ -236,10 +231,6 @@ impl RestoreOptions {
         member: &Member,
         bump: Bump,
     ) -> Vec<String> {
-        let revisions = match self.bump_revision {
-            None if bump.revisions > 0 => Some(bump.revisions),
-            given => given,
-        };
         let urls: Vec<_> = cluster
             .members()
             .iter()
@@ -252,7 +243,8 @@ impl RestoreOptions {
             ("wal-dir", self.wal_dir.as_deref().map(path)),
             ("initial-cluster", Some(urls.join(","))),
             ("initial-cluster-token", Some(token.to_owned())),
-            ("bump-revision", revisions.map(|it| it.to_string())),
+            // Also name the default, because an earlier release on another machine has none.
+            ("bump-revision", Some(bump.revisions.to_string())),
         ];
 
         let mut command = vec!["etcdtool".to_owned()];

@@ -15,8 +15,6 @@ use super::options::RestoreOptions;
 use super::output::RestoredMember;
 use super::write::{explain, unwritten};
 
-const NOT_RAISED: &str = "note: the revision is not raised, so running watches can silently miss writes after this restore: restart all clients, or add --bump-revision 1000000000";
-
 pub(super) struct Target {
     pub(super) cluster: NewCluster,
     pub(super) token: String,
@@ -34,22 +32,24 @@ impl Target {
         file: &Path,
         reporter: &Reporter,
     ) -> Result<Self> {
+        // Separate runs must agree on the revision of several members, so the clock is used for
+        // them only if one run describes them all. Kubernetes needs it to outrun earlier restores.
+        let is_one_run = args.members.is_some() && backup.is_kubernetes;
         let bump = match args.bump_revision {
             Some(revisions) => Bump::of(revisions),
-            None if !backup.is_kubernetes => Bump::NONE,
-            // The other members are restored at another time, so the bump must not depend on the
-            // clock.
-            None if args.members.is_none() && members.len() > 1 => Bump::fixed(),
-            None => Bump::rising(backup.summary.revision),
+            None if members.len() == 1 || is_one_run => Bump::rising(backup.summary.revision),
+            None => Bump::fixed(),
         };
-        let token = args.token(backup.summary.hash, bump, reporter);
+        let mut token = args.token(backup.summary.hash, reporter);
+        // Put the clock's bump into the token, so that members with different revisions cannot form
+        // one cluster.
+        if is_one_run && bump.kind == BumpKind::Rising {
+            token += &format!("-{:08x}", bump.revisions);
+        }
         let cluster = NewCluster::new(members, &token);
         let cluster = cluster.ok_or_else(|| Error::usage("a peer URL is listed twice"))?;
         if bump.kind == BumpKind::Rising && cluster.members().len() > 1 {
             reporter.warn_always(RUN_ONCE);
-        }
-        if bump.revisions == 0 {
-            reporter.status(NOT_RAISED);
         }
         let revision = backup.summary.revision.checked_add_unsigned(bump.revisions);
         let revision = revision.ok_or_else(|| explain(RestoreError::RevisionTooHigh, file))?;

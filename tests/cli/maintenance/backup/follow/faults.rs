@@ -190,7 +190,7 @@ fn changes_in_a_bucket_are_found_after_their_sign_has_expired() {
     follower.signal(Signal::KILL);
     assert!(minio.names("expired").contains(&"changes.json".to_owned()));
     minio.remove("expired/changes.json");
-    let restored = run(&format!("backup restore {location} -o json")).expect(0);
+    let restored = run(&format!("backup restore {location} --bump-revision 0 -o json")).expect(0);
     assert_eq!(restored.json()["revision"], revision);
 }
 

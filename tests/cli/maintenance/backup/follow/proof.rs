@@ -215,7 +215,7 @@ fn restore_has_the_hash_of_the_original_or_names_the_gap() {
         let mut new = Members::planned(1);
         let (data, peer) = (new.folder().join("m1"), &new.peer_urls[0]);
         let restored = read(&format!(
-            "backup restore {LOCATION} {flag} --name m1 --initial-cluster m1={peer} --data-dir {} -o json",
+            "backup restore {LOCATION} {flag} --name m1 --initial-cluster m1={peer} --bump-revision 0 --data-dir {} -o json",
             data.display()
         ));
         let is_in_period = periods.iter().any(|it| {

@@ -24,12 +24,10 @@ fn restore_notes_a_history_that_can_exceed_the_quota() {
         assert!(noted.contains(text), "{noted}");
     }
 
-    // The history is kept, and the suggested command leads to a cluster that accepts writes.
+    // The suggested command leads to a cluster that accepts writes.
     let data_dir = format!("--data-dir={}", it.folder.path("r").display());
     let restored = Member::start(&newest(), &[&data_dir, "--quota-backend-bytes=8000000"]);
     let run = |line: &str| restored.tool(words(line)).run();
-    let old = run(&format!("get k --rev {small} --print-value-only"));
-    assert_eq!(old.stdout_text(), "1\n");
     assert_ne!(run("put k new").code, 0);
     run("space reclaim --yes").expect(0);
     run("put k new").expect(0);

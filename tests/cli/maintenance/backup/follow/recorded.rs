@@ -25,6 +25,7 @@ fn stored_changes_are_judged_restored_and_pruned() {
                 (r"[0-9hms]+ (ago|behind)", "[age] $1"),
                 (r#"("(age|lag)_seconds":) ?\d+"#, "$1 [age]"),
                 (r"--data-dir \S+/", "--data-dir "),
+                (r"(revision|raised by) \d{13,}", "$1 [from the clock]"),
                 (r"checked at \S+", "checked at [time]"),
                 (r"# Note: the files belong to root.*\n", ""),
             ];

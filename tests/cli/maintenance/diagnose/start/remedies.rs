@@ -47,7 +47,7 @@ impl Incident {
         for (place, name) in ["m1", "m2"].into_iter().enumerate() {
             self.members.stop(place);
             self.run(&format!(
-                "rm -r {name}; etcdtool snapshot restore backup.db --data-dir {name} --name {name} --initial-cluster {list} --initial-cluster-token etcd-cluster"
+                "rm -r {name}; etcdtool snapshot restore backup.db --data-dir {name} --name {name} --initial-cluster {list} --initial-cluster-token etcd-cluster --bump-revision 0"
             ));
         }
         (0..M3).for_each(|place| self.start_one(place, &[]));

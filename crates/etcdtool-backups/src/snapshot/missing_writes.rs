@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use etcd_files::{MappedFile, Mismatch, Unapplied};
-use etcdtool_client::base::{Message, Suggestion, counted, message};
+use etcdtool_client::base::{Message, Refusal, Suggestion, counted, message};
 
 use super::log_check::{lack, reason_of};
 
@@ -12,6 +12,8 @@ use super::log_check::{lack, reason_of};
 pub struct MissingWrites {
     /// Number of log entries that the database lacks; `None` if the log can't be read.
     pub entries: Option<u64>,
+    /// Stops a restore; `None` unless the log is known to have further writes.
+    pub refusal: Option<Refusal>,
     /// Empty if the database has all writes of the member.
     pub(super) warnings: Vec<Message>,
 }
@@ -44,14 +46,16 @@ impl MissingWrites {
                 Suggestion::local("snapshot replay")
             ));
         }
-        Some(Self { entries: None, warnings: vec![warning] })
+        Some(Self { entries: None, refusal: None, warnings: vec![warning] })
     }
 
     fn of(unapplied: &Unapplied, member: &Path) -> Self {
         let log = &unapplied.log;
         let mut warnings = Vec::new();
+        let mut refusal = None;
         if unapplied.entries > 0 {
             warnings.push(unapplied_warning(unapplied, member));
+            refusal = (!unapplied.may_be_applied).then(|| refusal_of(unapplied, member));
         }
         if let Some(damage) = log.damage.as_ref().or(log.early_end.as_ref()) {
             warnings.push(doubt(&damage.to_string()));
@@ -60,7 +64,7 @@ impl MissingWrites {
         } else if log.last_index < unapplied.applied_index {
             warnings.push(doubt(&Mismatch::LogBehind(log.last_index).to_string()));
         }
-        Self { entries: log.damage.is_none().then_some(unapplied.entries), warnings }
+        Self { entries: log.damage.is_none().then_some(unapplied.entries), refusal, warnings }
     }
 
     /// Whether the database has all writes of the member.
@@ -71,6 +75,35 @@ impl MissingWrites {
 
 fn doubt(reason: &str) -> Message {
     format!("the latest writes can be missing: {reason}").into()
+}
+
+fn refusal_of(unapplied: &Unapplied, member: &Path) -> Refusal {
+    let danger = format!("{}, so a restore would drop the latest writes", lack(unapplied.entries));
+    if unapplied.log.start_index > unapplied.applied_index {
+        return Refusal::new(
+            danger,
+            "the log no longer has all of them: use another member or a backup",
+        );
+    }
+    let remedy = match member.parent() {
+        Some(data_dir) if member.ends_with("member") => {
+            let recover = Suggestion::local("member recover").bytes(as_argument(data_dir));
+            message!("`{}` creates a cluster that has them", recover)
+        }
+        _ => message!(
+            "copy this directory to DIR/member; `{}` then creates a cluster that has them",
+            Suggestion::local("member recover").arg("DIR")
+        ),
+    };
+    Refusal::new(danger, remedy)
+}
+
+/// The path for a printed command, where `./` keeps it from being empty or looking like a flag.
+fn as_argument(path: &Path) -> Vec<u8> {
+    match path.as_os_str().as_encoded_bytes() {
+        bytes @ ([] | [b'-', ..]) => [b"./", bytes].concat(),
+        bytes => bytes.to_vec(),
+    }
 }
 
 fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
@@ -91,12 +124,7 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
         format!("{lack}, so the latest writes are missing from the result")
     };
 
-    // `./` keeps the path from being empty, or from looking like a flag.
-    let member = match member.as_os_str().as_encoded_bytes() {
-        [] | [b'-', ..] => Path::new(".").join(member),
-        _ => member.to_owned(),
-    };
-    let member = member.as_os_str().as_encoded_bytes();
+    let member = &as_argument(member);
     // Name the last entry, because etcd records a commit only with the next entry, and the default
     // would drop the last write.
     let last_index = unapplied.log.last_index;

@@ -146,7 +146,7 @@ fn each_command_reports_each_kind_of_damage() {
             let _ = fs::remove_dir_all(scene.path("restored"));
             let mut line = command.replace("FILE", file);
             if command.contains("restore") && scene.path(file).is_dir() {
-                line.push_str(" --skip-hash-check");
+                line.push_str(" --skip-hash-check --force");
             }
             scene.run(&line)
         };

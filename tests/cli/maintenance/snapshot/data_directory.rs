@@ -108,6 +108,29 @@ fn replace(file: &Path, old: &[u8], new: &[u8]) {
 }
 
 #[test]
+fn restore_refuses_to_drop_the_writes_that_only_the_log_has() {
+    let data = Data::new(&newest());
+    data.start().signal(Signal::TERM);
+    let early = data.copy();
+    let etcd = data.start();
+    data.put(0..2);
+    etcd.signal(Signal::TERM);
+    data.snapshot("restore", "--skip-hash-check --data-dir complete").expect(0);
+
+    // As after a crash, the database is older than the log.
+    fs::copy(early.path("member/snap/db"), data.path("member/snap/db")).unwrap();
+    for flags in ["--data-dir new", "--members a=http://127.0.0.1:1"] {
+        let refused = data.snapshot("restore", &format!("--skip-hash-check {flags}")).expect(5);
+        assert!(refused.stderr_text().contains("`etcdtool member recover data`"), "{refused}");
+        assert!(!data.folder.path("new").exists());
+    }
+    let plan = data.snapshot("restore", "--skip-hash-check --force --members a=http://127.0.0.1:1");
+    assert!(plan.stdout_text().contains(" --skip-hash-check --force\n"), "{plan}");
+    let forced = data.snapshot("restore", "--skip-hash-check --force --data-dir new").expect(0);
+    assert_eq!(forced.stderr_text().matches("lacks 2 entries").count(), 1, "{forced}");
+}
+
+#[test]
 #[ignore = "slow: many cases"]
 fn healthy_directories_pass() {
     for version in every_version() {
@@ -170,7 +193,7 @@ fn log_and_database_are_compared() {
         let salvaged = behind.snapshot("salvage", "keys.jsonl -o json").expect(0);
         assert_eq!(salvaged.json()["missing_entries"], 5);
         assert_eq!(salvaged.json()["lost_changes"], Value::Null);
-        let restored = behind.snapshot("restore", "--skip-hash-check -q").expect(0);
+        let restored = behind.snapshot("restore", "--skip-hash-check --force -q").expect(0);
         for finished in [salvaged, restored] {
             assert!(finished.stderr_text().contains("lacks 5 entries"), "{finished}");
         }

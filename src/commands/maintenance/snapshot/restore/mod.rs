@@ -51,7 +51,8 @@ but use `etcdtool member replace`.";
 /// Create a new cluster's data directories from a snapshot
 ///
 /// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With
-/// --skip-hash-check it can also be the `db` file or the data directory of a stopped member.
+/// --skip-hash-check it can also be the `db` file or the data directory of a stopped member. Exit
+/// code 5 if that member's write-ahead log has further writes, which `member recover` keeps.
 ///
 /// The revision is raised and marked as compacted, because clients would otherwise miss writes and
 /// keep using data from after the snapshot. --bump-revision 0 turns this off.
@@ -112,6 +113,13 @@ pub(in crate::commands) async fn restore(
     };
     let args = &args.with_defaults_of(in_place.as_ref().and_then(|it| it.member.as_ref()));
     let members = args.members()?;
+
+    // With --force, reading the database prints the warning, so do not print it twice.
+    if !args.force
+        && let Some(refusal) = source.missing_writes().and_then(|it| it.refusal.clone())
+    {
+        refusal.unless_forced(false, reporter)?;
+    }
 
     let file = source.path().to_owned();
     let skip_hash_check = args.skip_hash_check || built_by.is_some();

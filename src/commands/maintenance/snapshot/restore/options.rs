@@ -64,6 +64,9 @@ pub struct RestoreOptions {
     /// Accepted as in etcdutl: a raised revision is always marked
     #[arg(long, requires = "bump_revision")]
     mark_compacted: bool,
+    /// Restore even if newer data is known to be left out
+    #[arg(long)]
+    pub(in crate::commands) force: bool,
 }
 
 pub(super) const DEFAULT_NAME: &str = "default";
@@ -263,6 +266,9 @@ impl RestoreOptions {
         }
         if self.skip_hash_check {
             command.push("--skip-hash-check".to_owned());
+        }
+        if self.force {
+            command.push("--force".to_owned());
         }
         command
     }

@@ -14,6 +14,9 @@ pub struct V2Data {
     pub in_snapshot: bool,
     /// The write-ahead log has v2 requests from users after that snapshot.
     pub in_log: bool,
+    /// One of these requests writes a key. Reads are in the log too, such as those that etcd 3.4
+    /// sends for its own `/health`.
+    pub has_logged_keys: bool,
     /// The log has any v2 request after that snapshot. etcd 3.5 sends some itself, which stop etcd
     /// 3.7.0 to 3.7.3 from starting.
     pub has_requests: bool,
@@ -29,15 +32,18 @@ impl V2Data {
         let (snapshot, in_snapshot) = newest.unwrap_or((RaftSnapshot::default(), Ok(false)));
         let path = directory.join(snapshot.file_name());
         let mut in_log = false;
+        let mut has_logged_keys = false;
         let mut has_requests = false;
         log.entries_after(snapshot.index, |entry| {
             let sender = Sender::of_v2_request(entry.request);
             in_log |= sender == Some(Sender::User);
+            has_logged_keys |= sender == Some(Sender::User) && writes_key(entry.request);
             has_requests |= sender.is_some();
         })?;
         Ok(Self {
             in_snapshot: in_snapshot.map_err(|damage| FileError::new(&path, damage.into()))?,
             in_log,
+            has_logged_keys,
             has_requests,
         })
     }
@@ -108,6 +114,11 @@ impl Sender {
         let is_etcds = method == b"PUT" && (path == "/0/version" || is_member_path(&path));
         Some(if is_etcds { Self::Etcd } else { Self::User })
     }
+}
+
+/// Whether the message is a v2 request that creates or changes a key.
+fn writes_key(message: &[u8]) -> bool {
+    v2_request(message).is_some_and(|request| matches!(bytes(request, 2), b"PUT" | b"POST"))
 }
 
 /// Whether the path is `/0/members/ID/attributes`.

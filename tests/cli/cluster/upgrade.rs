@@ -117,7 +117,7 @@ fn upgrade_to_an_older_version_is_refused() {
 }
 
 /// Sends a request to the v2 API of a member.
-fn request_v2(url: &str, method: &str, key: &str, form: &str) {
+pub(super) fn request_v2(url: &str, method: &str, key: &str, form: &str) {
     let address = url.strip_prefix("http://").unwrap();
     let mut stream = TcpStream::connect(address).unwrap();
     let length = form.len();

@@ -6,9 +6,10 @@ use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 use rustix::process::Signal;
 
 use super::{FLAGS, Site};
+use crate::cluster::upgrade::request_v2;
 use crate::recovery::assert_ends;
 use crate::support::{
-    Members, block_on, entries, free_url, newest, offline, signal, skip, versions, words,
+    Members, block_on, entries, free_url, installed, newest, offline, signal, skip, versions, words,
 };
 
 #[test]
@@ -195,4 +196,30 @@ fn printed_commands_keep_the_owner_and_accept_a_lost_log() {
     let printed = site.sh("etcdtool member recover m1 --in-place").expect(0);
     site.carry_out(&printed, 3);
     assert!(site.data_dir(1).join("member.old").exists());
+}
+
+#[test]
+#[ignore = "full: older etcd"]
+fn keys_of_the_v2_api_are_dropped_only_by_force() {
+    let version = installed(&[3, 4]);
+    let mut members = Members::start(&version, 1, &["--enable-v2"]);
+    let recover = |members: &Members, flags: &str| {
+        let etcd = version.program("etcd");
+        let line = format!("member recover m1 --etcd {} {flags}", etcd.display());
+        offline(words(&line)).in_folder(members.folder()).run()
+    };
+    // Like etcd's own health check, this leaves a read in the write-ahead log.
+    request_v2(&members.client_urls[0], "GET", "?quorum=true", "");
+    members.stop(0);
+    recover(&members, "--data-dir without").expect(0);
+
+    members.start_one(0, &version, &["--enable-v2"]);
+    members.tool(words("put k v --wait-for-server 1m")).run().expect(0);
+    request_v2(&members.client_urls[0], "PUT", "network", "value=x");
+    members.stop(0);
+    for flags in ["--dry-run", "--data-dir new --yes"] {
+        assert_ends(recover(&members, flags), 5, &["v2 API", "--force-new-cluster"]);
+    }
+    assert!(!members.folder().join("new").exists());
+    assert_ends(recover(&members, "--data-dir new --force"), 0, &["v2 API"]);
 }

@@ -12,7 +12,7 @@ use etcd_files::{NewCluster, V2Data};
 use etcdtool_backups::snapshot::log_check::{LogCheck, LogVerdict};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::SavedFile;
-use etcdtool_client::base::{Outcome, Reporter, Suggestion, message, printable};
+use etcdtool_client::base::{Outcome, Refusal, Reporter, Suggestion, message, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::in_place::{InPlace, unfinished_restore_note};
 use etcdtool_cluster::peer_urls;
@@ -40,8 +40,8 @@ Stop etcd on all machines first. The output has the commands that start the
 member and add the others again.
 
 Exit code 5 if etcd runs on the directory, if another member responds, if the
-endpoints show a quorum, or if another survivor has more writes or another
-timeline; 6 if a file is damaged.";
+endpoints show a quorum, if another survivor has more writes or another
+timeline, or if the member has keys of the v2 API; 6 if a file is damaged.";
 
 const UNIDENTIFIED: &str = "the write-ahead log does not show which member this is";
 
@@ -91,7 +91,7 @@ pub struct RecoverArgs {
     /// URL as the error shows it.
     #[arg(long, value_name = "URLS", value_delimiter = ',')]
     ignore_endpoints: Vec<String>,
-    /// Replace the data even if this is the cluster's only member
+    /// Go ahead even if this is the only member, or if v2 API keys are dropped
     #[arg(long)]
     force: bool,
     #[command(flatten)]
@@ -159,6 +159,7 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
     files.select(args.name.as_deref(), &urls.unwrap_or_default());
     let mut output = compare([vec![files.survivor.clone()], others].concat(), reporter)?;
     check_old_cluster(args, &files, cx).await?;
+    check_v2_keys(old, args.force, reporter)?;
 
     if is_dry_run && !files.is_identified() {
         reporter.warn_always(&format!("{UNIDENTIFIED}: pass the member's old name with --name"));
@@ -182,7 +183,6 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
         check_needs_recovery(&files.survivor, old, reporter)?;
     }
 
-    warn_of_v2_keys(old, reporter);
     if let Some(doubt) = in_place.as_ref().and_then(|it| it.doubt.as_ref()) {
         reporter.warn_always(doubt);
     }
@@ -278,10 +278,14 @@ fn read_other(path: &Path, reporter: &Reporter) -> Result<Vec<Survivor>> {
     })
 }
 
-fn warn_of_v2_keys(old: Directories<'_>, reporter: &Reporter) {
-    if V2Data::find(old.data_dir, old.wal_dir).is_ok_and(|it| it.in_snapshot || it.in_log) {
-        reporter.warn_always("the member has v2 API data that will not be carried over to the new cluster; to keep it, use etcd's own --force-new-cluster");
+fn check_v2_keys(old: Directories<'_>, is_forced: bool, reporter: &Reporter) -> Result<()> {
+    let found = V2Data::find(old.data_dir, old.wal_dir);
+    if !found.is_ok_and(|it| it.in_snapshot || it.has_logged_keys) {
+        return Ok(());
     }
+    let danger = "the member has data of the v2 API, which a recovery drops";
+    Refusal::new(danger, "to keep it, start etcd with its own --force-new-cluster")
+        .unless_forced(is_forced, reporter)
 }
 
 fn check_best(survivors: &[Survivor]) -> Result<()> {
@@ -393,5 +397,5 @@ async fn confirm(args: &RecoverArgs, files: &SurvivorFiles, cx: &Context) -> Res
     cx.agree(&format!(
         "Is etcd stopped on all other machines, and should the cluster continue from {survivor} alone?"
     ))?;
-    if args.force { Ok(()) } else { check_old_cluster(args, files, cx).await }
+    check_old_cluster(args, files, cx).await
 }

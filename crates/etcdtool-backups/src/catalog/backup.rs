@@ -167,7 +167,7 @@ impl Backup {
     }
 
     /// Why it cannot be restored from here.
-    pub(super) fn unusable_reason(&self) -> Option<&str> {
+    pub(crate) fn unusable_reason(&self) -> Option<&str> {
         match &self.problem {
             Some(problem) => Some(problem),
             None if self.is_piped => Some("it was piped to a command"),

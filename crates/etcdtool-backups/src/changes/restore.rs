@@ -1,6 +1,10 @@
 //! What `backup restore` uses for a target: a snapshot alone, or one with changes.
 
-use etcdtool_client::Result;
+use std::collections::BTreeMap;
+
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::{Refusal, Suggestion, message};
+use etcdtool_client::{Error, Result};
 
 use super::Changes;
 use super::route::{Route, RouteTarget};
@@ -21,6 +25,8 @@ pub struct RestorePlan {
     pub route: Option<Route>,
     /// Warnings, mostly about newer data that the plan leaves out.
     pub warnings: Vec<String>,
+    /// Set if the user must choose between timelines.
+    pub refusal: Option<Refusal>,
 }
 
 impl<'a> ChosenBackup<'a> {
@@ -42,16 +48,41 @@ impl<'a> ChosenBackup<'a> {
         }))
     }
 
+    /// The backup with this name. Fails unless it can be restored, because another one would have
+    /// other data than the user expects.
+    pub fn named(catalog: &'a Catalog, name: BackupName) -> Result<Self> {
+        let location = catalog.location();
+        let hint = message!(
+            "`{}` lists the backups; --at {} selects the last saved state up to that time",
+            Suggestion::local("backup list").operand(location.to_string()),
+            name.timestamp()
+        );
+        let Some(backup) = catalog.backups().iter().find(|backup| backup.name == name) else {
+            let message = format!("{location} has no backup {name}");
+            return Err(Error::new(Kind::NotFound, message).hint(hint));
+        };
+        if let Some(error) = &backup.failure {
+            return Err(error.clone());
+        }
+        if let Some(reason) = backup.unusable_reason() {
+            let kind = if backup.is_piped { Kind::NotFound } else { Kind::Unhealthy };
+            return Err(Error::new(kind, format!("{name} cannot be restored: {reason}")).hint(hint));
+        }
+
+        // Only hints need the earlier backups, so ignore a failure to choose among them.
+        let earlier = Self::of(catalog, Some(name.time.as_second() - 1)).ok().flatten();
+        let previous = earlier.map(|it| it.backup.name);
+        Ok(Self { catalog, backup, previous, before_restore: None })
+    }
+
     /// Plans the restore of `target`. `changes` must belong to the backup's cluster. Fails if the
     /// target is in a gap.
     pub fn plan(&self, changes: &Changes, target: RouteTarget) -> Result<RestorePlan> {
         let name = self.backup.name;
-        let route = changes.route(target)?;
+        let route = if target.backup == Some(name) { None } else { changes.route(target)? };
 
+        let mut refusal = None;
         let mut warnings = self.catalog.skipped(name, target.at);
-        if let Some(named) = target.backup {
-            warnings.extend(self.catalog.unusable(named));
-        }
         warnings.extend(self.catalog.archived_cluster(name.cluster));
         match target {
             RouteTarget { file: Some(_), .. } => {}
@@ -68,6 +99,7 @@ impl<'a> ChosenBackup<'a> {
             RouteTarget { at: Some(_), .. } => warnings.extend(self.earlier_restores(changes)),
             // The target is the latest state.
             RouteTarget { at: None, .. } => {
+                refusal = self.refusal(changes, route.as_ref());
                 warnings.extend(changes.loss());
                 warnings.extend(self.earlier_restores(changes));
                 if route.is_none() {
@@ -84,7 +116,52 @@ impl<'a> ChosenBackup<'a> {
                 base.name.timestamp()
             ));
         }
-        Ok(RestorePlan { route, warnings })
+        Ok(RestorePlan { route, warnings, refusal })
+    }
+
+    /// Refuses the latest state if an earlier timeline had reached a higher revision, as after a
+    /// member has started empty. A restore raises the revision, so it does not look like that.
+    fn refusal(&self, changes: &Changes, route: Option<&Route>) -> Option<Refusal> {
+        let name = self.backup.name;
+        let revision = route.map(|route| route.end.last).or(self.backup.revision)?;
+
+        // Of each earlier timeline, the last backup that can be restored, and the last that cannot.
+        let mut ends = BTreeMap::new();
+        for backup in self.catalog.backups() {
+            if backup.name.cluster == name.cluster
+                && backup.timeline < self.backup.timeline
+                && (backup.shows_timeline() || backup.has_revision_with_problem())
+            {
+                ends.insert((backup.timeline, backup.unusable_reason().is_none()), backup);
+            }
+        }
+
+        let mut ahead = Vec::new();
+        for backup in ends.into_values() {
+            let file = changes.last_file_after(backup.name);
+            let reached = file.map(|file| file.last).or(backup.revision).unwrap_or_default();
+            if reached > revision {
+                ahead.push((backup, file, reached));
+            }
+        }
+        let (earlier, file, reached) = ahead
+            .into_iter()
+            .max_by_key(|(backup, _, reached)| (backup.unusable_reason().is_none(), *reached))?;
+
+        let earlier_choice = match (file, earlier.unusable_reason()) {
+            (Some(file), _) => format!("--last-file {:016x} restores revision {reached}", file.id),
+            (None, None) => format!("--at {} restores revision {reached}", earlier.name),
+            (None, Some(reason)) => format!("{} cannot be restored: {reason}", earlier.name),
+        };
+        let newest_flag = match route {
+            Some(route) => format!("--last-file {:016x}", route.end.id),
+            None => format!("--at {name}"),
+        };
+        let danger = format!(
+            "the newest backup reaches revision {revision}, but an earlier timeline had reached {reached}: the cluster may have started empty"
+        );
+        let remedy = format!("{earlier_choice}; {newest_flag} restores revision {revision}");
+        Some(Refusal::new(danger, remedy))
     }
 
     /// Warnings about restores of the cluster that precede the chosen backup.

@@ -27,8 +27,9 @@ Examples:
     --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
 
 Options and output are the same as for 'snapshot restore'. Exit code 4 if there
-is no good backup, and 6 if the chosen one turns out to be damaged. An
-encrypted backup needs --identity FILE.
+is no good backup, 5 if an earlier timeline has a higher revision than the
+newest backup, and 6 if the chosen one is damaged. An encrypted backup needs
+--identity FILE.
 
 With the changes of 'backup follow', it restores the latest saved state, or the
 state at --at or --rev. Exit code 4 if that is in a gap.";
@@ -106,7 +107,10 @@ pub(super) async fn run(
     let listing = ChangeListing::of(&catalog)?;
     let all = catalog.with_restores_in(&listing);
     let catalog = all.clone().of_cluster(cluster);
-    let chosen = ChosenBackup::of(&catalog, args.at())?.ok_or_else(|| nothing_to_restore(args))?;
+    let chosen = match named {
+        Some(name) => ChosenBackup::named(&catalog, name)?,
+        None => ChosenBackup::of(&catalog, args.at())?.ok_or_else(|| nothing_to_restore(args))?,
+    };
     let backup = chosen.backup;
     let name = chosen.backup.name;
     let reporter = cx.reporter();
@@ -120,6 +124,9 @@ pub(super) async fn run(
     };
     let plan = chosen.plan(&Changes::new(&listing, catalog.backups(), name.cluster), target)?;
 
+    if let Some(refusal) = plan.refusal {
+        refusal.unless_forced(args.options.force, reporter)?;
+    }
     for warning in &plan.warnings {
         reporter.warn_always(warning);
     }

@@ -85,3 +85,43 @@ fn check_takes_one_snapshot() {
     std::fs::rename(folder.path(&file), folder.path("backup.db")).unwrap();
     crate::schema::check("snapshot-check", &check("backup.db"));
 }
+
+#[test]
+fn backup_of_an_emptied_cluster_is_restored_only_by_choice() {
+    let folder = backups();
+    let set = |name: &str, timeline: u32, revision: i64| {
+        let path = folder.path(&format!("{name}.json"));
+        let mut record: Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
+        (record["history"], record["revision"]) = (timeline.into(), revision.into());
+        std::fs::write(&path, record.to_string()).unwrap();
+    };
+    // The cluster has started empty twice.
+    set(NAMES[0], 0, 150);
+    set(NAMES[1], 1, 1);
+    set(NAMES[2], 2, 2);
+    for flags in ["", "--yes", "--members a=http://a:1"] {
+        let refused = restore(&folder, flags).expect(5);
+        for name in [NAMES[0], NAMES[2]] {
+            assert!(refused.stderr_text().contains(&format!("--at {name} ")), "{refused}");
+        }
+    }
+    for name in [NAMES[0], NAMES[2]] {
+        assert_restores(&folder, &format!("--at {name}"), name);
+    }
+    let warning = assert_restores(&folder, "--force", NAMES[2]);
+    assert!(warning.contains("had reached 150"), "{warning}");
+
+    set(NAMES[2], 2, 1_000_000_150);
+    assert_restores(&folder, "", NAMES[2]);
+}
+
+#[test]
+fn name_never_selects_another_backup() {
+    let folder = backups();
+    std::fs::write(folder.path(&format!("{}.db", NAMES[2])), "cut").unwrap();
+    for flags in ["", "--force"] {
+        restore(&folder, &format!("--at {} {flags}", NAMES[2])).expect(6);
+    }
+    restore(&folder, "--at etcd-20200104T000000Z-a").expect(4);
+    assert_restores(&folder, &format!("--at {}", NAMES[1]), NAMES[1]);
+}

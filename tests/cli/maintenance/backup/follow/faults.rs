@@ -86,7 +86,7 @@ fn changes_of_a_replaced_cluster_do_not_continue_the_old_ones() {
     wait_for("a snapshot", || it.newest_snapshot() > before);
     it.write("put k newest");
     it.next_second();
-    assert_eq!(it.restored("k", ""), "newest");
+    assert_eq!(it.restored("k", "--force"), "newest");
     assert_ends(it.run("backup restore b --rev 2"), 2, &["--last-file "]);
 
     let before = it.files()[0].cluster;
@@ -208,7 +208,7 @@ fn upload_without_its_json_file_shows_that_the_cluster_has_started_empty() {
     // Retention keeps the last backup of each timeline.
     assert_eq!(assert_ends(created, 0, &["started empty"]).json()["backup"]["history"], 1);
     let restored = minio.serve(it.tool(&format!("backup restore {location}")));
-    assert_ends(restored.run(), 0, &["started empty"]);
+    assert_ends(restored.run(), 5, &["started empty", "the JSON file is missing"]);
 }
 
 #[test]
@@ -225,9 +225,9 @@ fn archived_json_file_does_not_hide_that_the_cluster_has_started_empty() {
         is_archived.then(|| crate::support::Reply::error(403, "InvalidObjectState"))
     });
     it.member.restart_empty();
-    for line in [create, format!("backup restore {location}")] {
+    for (line, code) in [(create, 0), (format!("backup restore {location}"), 5)] {
         let finished = minio.serve_through(&relay, it.tool(&line)).run();
-        assert_ends(finished, 0, &["started empty"]);
+        assert_ends(finished, code, &["started empty"]);
     }
 }
 
@@ -273,7 +273,7 @@ fn changes_after_a_damaged_snapshot_stay_when_the_cluster_starts_empty() {
         wait_for("the next second", || time::now() >= second);
         assert_ends(it.run("backup create b --keep-last 5"), 0, &["started empty"]);
         assert!(it.files().iter().any(|file| file.after < revision && revision <= file.last));
-        assert_ends(it.run("backup restore b"), 0, &["started empty"]);
+        assert_ends(it.run("backup restore b --force"), 0, &["started empty"]);
     }
 }
 

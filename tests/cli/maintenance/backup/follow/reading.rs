@@ -205,6 +205,6 @@ fn nearest_state_is_used_in_an_outage_and_before_a_restore() {
     let last = format!("--last-file {:016x}", it.files().last().unwrap().id);
     it.member.restart_empty();
     it.run("backup create b").expect(0);
-    assert_ends(it.run("backup restore b"), 0, &["started empty", &last]);
+    assert_ends(it.run("backup restore b"), 5, &["started empty", &last]);
     assert_eq!(it.restored("k", &last), "last");
 }

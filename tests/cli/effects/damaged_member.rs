@@ -145,13 +145,18 @@ fn snapshots_and_backups_come_from_the_majority() {
         assert_eq!(incident.balance_in("a.db"), "GOODVALUE");
         assert_warns(incident.at(&[0, 1], "backup create backups --quiet"), 0, M1_DIFFERS);
         assert_eq!(incident.balance_in("backups"), "GOODVALUE");
-        assert_warns(incident.at(&[0], "snapshot save b.db --quiet"), 0, "may have wrong values");
+        assert_warns(incident.at(&[0], "snapshot save b.db"), 0, "from the member list");
+        assert_eq!(incident.balance_in("b.db"), "GOODVALUE");
+        assert_warns(incident.at(&[0], "backup create backups"), 0, "from the member list");
 
         // Without m3, no majority agrees, so the alarm decides.
         incident.stop(2);
-        assert_warns(incident.at(&[0, 1], "snapshot save c.db --quiet"), 0, CAVEAT);
+        assert_warns(incident.at(&[0, 1], "snapshot save c.db --quiet"), 6, CAVEAT);
         assert_eq!(incident.balance_in("c.db"), "EVILVALUE");
-        assert_warns(incident.at(&[1], "snapshot save d.db --quiet"), 0, "raised for this member");
+        assert_warns(incident.at(&[1], "snapshot save d.db --quiet"), 6, "raised for this member");
+        assert_eq!(incident.balance_in("d.db"), "GOODVALUE");
+        assert_warns(incident.at(&[0], "backup create backups"), 6, CAVEAT);
+        assert_eq!(incident.balance_in("backups"), "GOODVALUE");
     });
 }
 
@@ -184,10 +189,11 @@ fn hash_that_hangs_stops_no_snapshot_and_no_backup() {
     let proxy = |url: &String| SlowProxy::delaying(url, &["/HashKV"], Duration::from_secs(3600));
     let proxies = Vec::from_iter(incident.members.client_urls.iter().map(proxy));
     let endpoints = Vec::from_iter(proxies.iter().map(SlowProxy::endpoint)).join(",");
-    for (line, saved) in [("snapshot save a.db", "a.db"), ("backup create backups", "backups")] {
-        assert_warns(incident.run(&format!("{line} --endpoints {endpoints}")), 0, CAVEAT);
-        assert_eq!(incident.balance_in(saved), "GOODVALUE");
+    for line in ["snapshot save a.db", "backup create backups"] {
+        assert_warns(incident.run(&format!("{line} --endpoints {endpoints}")), 6, CAVEAT);
     }
+    assert_eq!(incident.balance_in("a.db"), "GOODVALUE");
+    assert_eq!(fs::read_dir(incident.members.folder().join("backups")).unwrap().count(), 2);
 }
 
 #[test]

@@ -12,6 +12,7 @@ mod pipe;
 mod profiles;
 mod restore;
 mod slow_receiver;
+mod source;
 mod transfers;
 
 use std::fs::Permissions;

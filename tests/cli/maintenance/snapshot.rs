@@ -199,7 +199,7 @@ fn snapshot_is_taken_from_a_follower() {
     // It also works without a quorum, when the snapshot may be all that is left of the cluster.
     signal(cluster.pids[1], Signal::KILL);
     let last = format!("--endpoints {}", cluster.endpoints[2]);
-    let alone = || save(&cluster, &folder.path("backup.db"), &last).run().expect(0);
+    let alone = || save(&cluster, &folder.path("backup.db"), &last).run().expect(6);
     wait_for("the loss to be seen", || alone().stderr_text().contains("has no leader"));
     let unreachable =
         save(&cluster, &folder.path("backup.db"), "--endpoints 127.0.0.1:1,127.0.0.1:2");

@@ -22,6 +22,7 @@ use crate::store::is_archived;
 /// The age after which an unfinished file or backup counts as abandoned by its job.
 pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
 pub(super) const NO_RECORD: &str = "the JSON file is missing";
+pub(super) const UNCONFIRMED: &str = "no majority confirmed its data during the alarm CORRUPT";
 
 /// A backup that is not good, but is provably ours and has a known timeline, so that retention can
 /// remove it. The more useful kinds come first.
@@ -43,6 +44,9 @@ pub struct Backup {
     /// Whether the backup was taken during the alarm CORRUPT, and may have wrong values. `None` if
     /// its JSON file does not say.
     pub has_corrupt_alarm: Option<bool>,
+    /// Whether no majority confirmed its data during that alarm. That is its `problem`, unless it
+    /// has another one.
+    pub is_unconfirmed: bool,
     pub form: Form,
     /// Whether it has a JSON file that can be read.
     pub has_record: bool,
@@ -89,6 +93,19 @@ impl Backup {
         has_alarm.then(|| format!("{} was taken during the alarm CORRUPT", self.name))
     }
 
+    /// Whether the only problem is that no majority confirmed its data.
+    pub fn is_only_unconfirmed(&self) -> bool {
+        self.problem.as_deref() == Some(UNCONFIRMED)
+    }
+
+    /// A copy that counts as good even if no majority confirmed its data. Retention and the
+    /// numbering of timelines need that, because such backups would otherwise pile up.
+    #[must_use]
+    pub(super) fn as_confirmed(&self) -> Self {
+        let problem = if self.is_only_unconfirmed() { None } else { self.problem.clone() };
+        Self { problem, is_unconfirmed: false, ..self.clone() }
+    }
+
     /// The name of its snapshot.
     pub fn file(&self) -> String {
         self.name.snapshot(self.form)
@@ -123,7 +140,8 @@ impl Backup {
     /// damage. A download of another size, such as a maintenance page, then counts as a store error
     /// and not as damage.
     pub fn snapshot(&self, location: &Location, storage: &Storage) -> Snapshot {
-        let size = if self.problem == self.damage { self.size } else { None };
+        let has_its_size = self.problem == self.damage || self.is_only_unconfirmed();
+        let size = if has_its_size { self.size } else { None };
         Snapshot::new(&location.address_of(&self.file()), storage).with_size(size)
     }
 
@@ -260,12 +278,16 @@ impl Backup {
         if problem.is_none() && is_in_future {
             problem = Some("its time is in the future".to_owned());
         }
+        if problem.is_none() && record.unconfirmed {
+            problem = Some(UNCONFIRMED.to_owned());
+        }
 
         Self {
             name,
             remnant,
             is_piped: record.piped,
             has_corrupt_alarm: record.corrupt_alarm,
+            is_unconfirmed: record.unconfirmed,
             form: record.form(),
             has_record: true,
             failure,

@@ -102,7 +102,7 @@ impl Catalog {
         let names = names(location, &files).into_iter().rev();
         let mut backups = Vec::new();
         for name in names.filter(|name| name.cluster == cluster) {
-            let backup = Backup::read(location, name, &files);
+            let backup = Backup::read(location, name, &files).as_confirmed();
             let is_last = backup.problem.is_none() || backup.outage().is_some();
             backups.push(backup);
             if is_last {

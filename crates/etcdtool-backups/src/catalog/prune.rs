@@ -34,7 +34,7 @@ impl RetentionPolicy {
         verified: &BTreeSet<BackupName>,
         listing: &ChangeListing,
     ) -> PruneStep {
-        let mut backups = backups.to_vec();
+        let mut backups: Vec<_> = backups.iter().map(Backup::as_confirmed).collect();
         listing.number_timelines(&mut backups);
         // Verification also checks the pages of unchecked backups from earlier releases, which can
         // make more backups removable. So also plan as if all were checked.
@@ -65,14 +65,14 @@ impl RetentionPolicy {
         catalog: &Catalog,
         listing: &ChangeListing,
     ) -> Result<PrunePlan> {
+        let mut backups: Vec<_> = catalog.backups().iter().map(Backup::as_confirmed).collect();
         // Remove nothing if the store has lost or replaced the new backup. A newer backup is
         // accepted instead, because its job's retention may have removed ours.
-        if catalog.newest().is_none_or(|newest| newest.name < new) {
+        if !backups.iter().any(|backup| backup.problem.is_none() && backup.name >= new) {
             let message = "no old backup was removed, because the new one cannot be read back";
             let list = Suggestion::local("backup list").operand(catalog.location().to_string());
             return Err(Error::failed(message).hint(message!("run `{}` to see the problem", list)));
         }
-        let mut backups = catalog.backups().to_vec();
         listing.number_timelines(&mut backups);
         let mut plan = self.with_changes(self.apply(backups), listing);
         // Always keep the new backup, because it is not the newest by name if the clock was set

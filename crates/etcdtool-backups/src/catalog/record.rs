@@ -72,6 +72,10 @@ pub struct BackupRecord {
     /// release before 1.4.0 has written the file.
     #[serde(default)]
     pub corrupt_alarm: Option<bool>,
+    /// True if the alarm CORRUPT was raised and no majority of the voters confirmed the data, so
+    /// that the backup is restored only by its name; absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unconfirmed: bool,
 }
 
 /// A compressed or encrypted snapshot.
@@ -173,6 +177,7 @@ impl BackupRecord {
             checked: Some(time::date_and_time(time::now())),
             damage: None,
             corrupt_alarm: None,
+            unconfirmed: false,
         }
     }
 

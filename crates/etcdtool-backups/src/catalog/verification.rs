@@ -6,7 +6,7 @@ use etcdtool_client::base::error::Subject;
 use etcdtool_client::base::{Reporter, time};
 use etcdtool_client::{Error, Result};
 
-use super::backup::Backup;
+use super::backup::{Backup, UNCONFIRMED};
 use super::location::Location;
 use crate::Storage;
 use crate::snapshot::error::damaged;
@@ -93,6 +93,9 @@ impl Backup {
                 }
                 let damage = self.damage.take();
                 self.problem.take_if(|problem| Some(&*problem) == damage.as_ref());
+                if self.is_unconfirmed {
+                    self.problem.get_or_insert_with(|| UNCONFIRMED.to_owned());
+                }
                 self.checked = Some(time::now());
             }
             Verdict::Unchanged => {}

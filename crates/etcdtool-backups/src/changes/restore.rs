@@ -64,7 +64,9 @@ impl<'a> ChosenBackup<'a> {
         if let Some(error) = &backup.failure {
             return Err(error.clone());
         }
-        if let Some(reason) = backup.unusable_reason() {
+        if let Some(reason) = backup.unusable_reason()
+            && (backup.is_piped || !backup.is_only_unconfirmed())
+        {
             let kind = if backup.is_piped { Kind::NotFound } else { Kind::Unhealthy };
             return Err(Error::new(kind, format!("{name} cannot be restored: {reason}")).hint(hint));
         }
@@ -83,6 +85,9 @@ impl<'a> ChosenBackup<'a> {
 
         let mut refusal = None;
         let mut warnings = self.catalog.skipped(name, target.at);
+        if let Some(problem) = &self.backup.problem {
+            warnings.push(format!("{name} has a problem: {problem}"));
+        }
         warnings.extend(self.catalog.archived_cluster(name.cluster));
         match target {
             RouteTarget { file: Some(_), .. } => {}

@@ -131,6 +131,13 @@ async fn check_location(
 
     let mut is_good = true;
     for backup in backups.iter().filter(|it| !it.may_be_good()) {
+        let is_newer_and_good = |it: &Backup| {
+            it.name.cluster == backup.name.cluster && it.name > backup.name && it.problem.is_none()
+        };
+        // An unconfirmed backup is intact, so it fails the check only until a good one follows it.
+        if backup.is_only_unconfirmed() && backups.iter().any(is_newer_and_good) {
+            continue;
+        }
         if let Some(problem) = &backup.problem
             && backup.is_leftover(&backups)
         {

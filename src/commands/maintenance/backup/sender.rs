@@ -25,7 +25,9 @@ impl Source {
             revision,
             fetched,
         );
-        record.corrupt_alarm = Some(self.has_corrupt_alarm || has_corrupt_alarm);
+        let has_corrupt_alarm = has_corrupt_alarm || self.has_corrupt_alarm();
+        record.corrupt_alarm = Some(has_corrupt_alarm);
+        record.unconfirmed = has_corrupt_alarm && !self.is_cleared();
         record
     }
 

@@ -150,8 +150,12 @@ fn backup_records_the_alarm_even_if_the_members_agree() {
 
 #[test]
 fn each_reader_of_a_backup_warns_once_of_its_corrupt_alarm() {
-    let cluster = Cluster::start(&newest(), 1, &[]);
+    // Two members confirm each other's data, once both have applied the write.
+    let cluster = Cluster::start(&newest(), 2, &[]);
     run(&cluster, "put k v").expect(0);
+    for endpoint in &cluster.endpoints {
+        run(&cluster, &format!("get k --endpoints {endpoint}")).expect(0);
+    }
 
     for (alarm, warnings) in [(AlarmType::Nospace, 0), (AlarmType::Corrupt, 1)] {
         let folder = tempfile::tempdir().unwrap();
@@ -189,9 +193,12 @@ fn check_records_an_alarm_that_an_earlier_release_has_left_out() {
     let run = |line| tool(&cluster, words(line)).in_folder(folder.path()).run().expect(0);
     let sound = run("backup create . -o json").json();
     raise(&cluster, AlarmType::Corrupt);
-    let mut suspect = run("backup create . -o json").json();
+    let create = tool(&cluster, words("backup create . -o json")).in_folder(folder.path());
+    let mut suspect = create.run().expect(6).json();
 
-    suspect["backup"].as_object_mut().unwrap().remove("corrupt_alarm").unwrap();
+    for field in ["corrupt_alarm", "unconfirmed"] {
+        suspect["backup"].as_object_mut().unwrap().remove(field).unwrap();
+    }
     let record = folder.path().join(format!("{}.json", suspect["name"].as_str().unwrap()));
     std::fs::write(record, suspect["backup"].to_string()).unwrap();
 
@@ -214,7 +221,7 @@ fn backup_records_an_alarm_that_only_its_snapshot_has() {
     for flags in ["", "--compress"] {
         let folder = tempfile::tempdir().unwrap();
         let line = format!("backup create . -o json --endpoints {} {flags}", proxy.endpoint());
-        let created = tool(&cluster, words(&line)).in_folder(folder.path()).run().expect(0);
+        let created = tool(&cluster, words(&line)).in_folder(folder.path()).run().expect(6);
         assert_eq!(created.json()["backup"]["corrupt_alarm"], true, "{created}");
         assert_eq!(
             created.stderr_text().matches("alarm CORRUPT is raised").count(),

@@ -9,11 +9,13 @@ use clap::Args;
 use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{BackupName, Catalog, Location};
 use etcdtool_backups::changes::ChangeListing;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::files::create_private_folder;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Reporter, shell_word};
 use etcdtool_client::{Error, Result};
 
+use self::save::Saved;
 pub(super) use self::save::save_backup;
 use super::in_thread;
 use super::output::BackupCreateOutput;
@@ -34,7 +36,8 @@ Examples:
 The snapshot comes from a healthy member, preferably a follower. It appears in LOCATION once it is
 complete and checked, with a JSON file. Then the --keep options remove old backups of the same
 cluster, without a confirmation prompt: 'backup prune --dry-run' shows their effect. Exit code 6
-if the member's database is damaged.
+if the member's database is damaged, or if the backup was saved but may be old or wrong, as with
+'snapshot save'.
 
 With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapshot is not complete,
 the command and its children are killed, so that an upload is not completed.
@@ -74,9 +77,9 @@ pub(super) async fn run(args: &CreateArgs, cx: &Context, printer: &mut Printer) 
         offer_directory(address, cx)?;
     }
     // On a signal, `create` is dropped, which removes unfinished files and ends the command.
-    let created = Signals::for_command()?.until_signal(create(args, cx)).await?;
+    let (created, failure) = Signals::for_command()?.until_signal(create(args, cx)).await?;
     printer.print(&created)?;
-    Ok(Outcome::DONE)
+    Outcome::unless(failure)
 }
 
 /// Offers to create a missing directory, but only interactively, because in a script the cause is
@@ -115,8 +118,8 @@ impl CreateArgs {
     }
 }
 
-async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
-    let (location, name, record) = save_backup(args, cx).await?;
+async fn create(args: &CreateArgs, cx: &Context) -> Result<(BackupCreateOutput, Option<Kind>)> {
+    let (location, Saved { name, record, failure }) = save_backup(args, cx).await?;
     let removed = match &location {
         Some(location) if args.keep.policy().is_empty() => {
             warn_if_unlisted(location, name, cx).await;
@@ -126,7 +129,7 @@ async fn create(args: &CreateArgs, cx: &Context) -> Result<BackupCreateOutput> {
         None => Ok(Vec::new()),
     };
     let removed = removed.map_err(|error| error.about("the backup is complete"))?;
-    Ok(BackupCreateOutput::new(name, location.as_ref(), record, &removed))
+    Ok((BackupCreateOutput::new(name, location.as_ref(), record, &removed), failure))
 }
 
 /// Warns if the store's listing lacks the new backup, as happens on MinIO when the location is also

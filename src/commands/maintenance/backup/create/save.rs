@@ -24,17 +24,25 @@ use crate::settings::context::Context;
 /// How many times to retry a backup when another machine has uploaded one with the same name.
 const MAX_CONFLICTS: usize = 10;
 
+/// A stored backup.
+pub(in crate::commands::maintenance::backup) struct Saved {
+    pub name: BackupName,
+    pub record: BackupRecord,
+    /// Set if its data may be old or wrong.
+    pub failure: Option<Kind>,
+}
+
 pub(in crate::commands::maintenance::backup) async fn save_backup(
     args: &CreateArgs,
     cx: &Context,
-) -> Result<(Option<Location>, BackupName, BackupRecord)> {
+) -> Result<(Option<Location>, Saved)> {
     let encoding = match args.pipe {
         Some(_) => Encoding::default(),
         None => args.encoding.encoding(cx.environment())?,
     };
     let location = args.location.as_ref().map(|it| open(it, cx)).transpose()?;
     let mut conflicts = 0;
-    let (name, record) = loop {
+    let saved = loop {
         match Box::pin(back_up(args, location.as_ref(), &encoding, cx)).await {
             Err(error) if error.kind() == Kind::ConditionNotMet && conflicts < MAX_CONFLICTS => {
                 conflicts += 1;
@@ -45,7 +53,7 @@ pub(in crate::commands::maintenance::backup) async fn save_backup(
             made => break made?,
         }
     };
-    Ok((location, name, record))
+    Ok((location, saved))
 }
 
 /// Stores the snapshot, and then its JSON file.
@@ -54,7 +62,7 @@ async fn back_up(
     location: Option<&Location>,
     encoding: &Encoding,
     cx: &Context,
-) -> Result<(BackupName, BackupRecord)> {
+) -> Result<Saved> {
     let mut source = Source::choose(cx).await?;
     if source.status.leader == 0 {
         let connection = cx.endless_connection().with_command_timeout();
@@ -130,7 +138,7 @@ async fn back_up(
     if record.corrupt_alarm == Some(true) {
         source.warn_of_alarm_in_snapshot(cx);
     }
-    source.warn_if_old(cx);
+    source.warn_of_doubts(cx);
     if let Some(position) = &position {
         record.set_position(position);
         // The snapshot can still be stale, because a proxy may send each request to a different
@@ -173,7 +181,8 @@ async fn back_up(
     if previous.is_none() && (location.is_some() || cx.reporter().is_human_readable()) {
         mention_kubernetes(&source.endpoint, cx).await;
     }
-    Ok((name, record))
+    let failure = if record.unconfirmed { Some(Kind::Unhealthy) } else { source.failure() };
+    Ok(Saved { name, record, failure })
 }
 
 /// Names the snapshot of a backup that is not confirmed. It warns when it is dropped, so that

@@ -82,7 +82,7 @@ async fn save_snapshot(
     let mut failures = Failures::new(Work::Snapshot, SNAPSHOT_PAUSE, follower);
     let (name, revision) = loop {
         match Box::pin(create::save_backup(args, follower.cx)).await {
-            Ok((_, name, record)) => break (name, record.revision),
+            Ok((_, saved)) => break (saved.name, saved.record.revision),
             Err(error) => failures.pause_after(error).await?,
         }
     };

@@ -29,6 +29,7 @@ Examples:
 
 Exit code 6 if a cluster has no good backup that is recent enough. A good backup was complete and
 checked, and has not changed since then. With backups of several clusters, each needs one.
+It also fails if no majority confirmed the newest backup during the alarm CORRUPT.
 
 After 'backup follow', it shows the periods in which any second can be restored. Exit code 6 also
 if the last one has ended more than --max-lag ago, or if newer changes cannot be restored. Without

@@ -48,7 +48,7 @@ pub struct BackupStatusOutput {
 pub struct NewestBackup {
     /// Cluster ID in hex.
     cluster_id: Id,
-    /// Whether there is a good backup that is recent enough.
+    /// Whether there is a good backup that is recent enough, and no unconfirmed one after it.
     ok: bool,
     /// Age in seconds; null without a good backup.
     age_seconds: Option<u64>,
@@ -81,9 +81,14 @@ impl NewestBackup {
         let problems: Vec<_> = backups.iter().filter_map(|it| it.problem.as_ref()).collect();
         let backup = backups.iter().copied().find(|it| it.problem.is_none());
         let age = backup.as_ref().map(|backup| backup.name.age());
-        let ok = age.is_some_and(|age| age <= max_age);
+        let mut newer = backups.iter().take_while(|it| it.problem.is_some());
+        let unconfirmed = newer.find(|it| it.is_only_unconfirmed());
+        let ok = unconfirmed.is_none() && age.is_some_and(|age| age <= max_age);
 
         let verdict = match (&backup, age) {
+            _ if unconfirmed.is_some() => {
+                "the last backup may have wrong values: no majority confirmed its data".to_owned()
+            }
             (Some(backup), Some(age)) => {
                 let revision = backup.revision.unwrap_or_default();
                 let ago = go_duration(Duration::from_secs(age.as_secs()));

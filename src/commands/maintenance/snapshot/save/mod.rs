@@ -39,11 +39,15 @@ Examples:
 
 The checksum that etcd sends is verified. FILE appears only once it is complete, and only its
 owner may read it. On a terminal, it asks before it replaces a file. With -, the data is already written when the checksum arrives: exit code 1 if
-it is damaged. There is no time limit except --command-timeout.";
+it is damaged. There is no time limit except --command-timeout.
+
+Exit code 6 if the snapshot was saved, but may be old or wrong: no member has confirmed that it is
+up to date, or no majority has confirmed its data during the alarm CORRUPT.";
 
 /// Save a snapshot of the database to a file
 ///
-/// With several endpoints, it uses a healthy member that has caught up, preferably a follower.
+/// With several endpoints, it uses a healthy member that has caught up, preferably a follower. If
+/// the endpoints lead to none, it tries the member list.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct SaveArgs {
@@ -74,8 +78,8 @@ pub(crate) async fn run_save(
     }
     // On a signal, `save` is dropped and removes the unfinished file.
     let saved = save(args, object.as_ref(), &encoding, cx, printer);
-    Signals::for_command()?.until_signal(saved).await?;
-    Ok(Outcome::DONE)
+    let source = Signals::for_command()?.until_signal(saved).await?;
+    Outcome::unless(source.failure())
 }
 
 fn check_object_name(url: &str, encoding: &Encoding) -> Result<()> {
@@ -96,13 +100,14 @@ fn has_wrong_suffix(name: &str, encoding: &Encoding) -> bool {
     name.ends_with(".age") && !encoding.form().is_encrypted
 }
 
+/// Saves the snapshot, and returns the member that has sent it.
 async fn save(
     args: &SaveArgs,
     object: Option<&Bucket>,
     encoding: &Encoding,
     cx: &Context,
     printer: &mut Printer,
-) -> Result<()> {
+) -> Result<Source> {
     let file = args.file.as_written();
     if args.file == Address::Stdin || is_stdout(file) {
         return write_to_stdout(encoding, cx, printer).await;
@@ -134,16 +139,17 @@ async fn save(
     };
     destination.finish().await?;
 
-    source.warn_if_old(cx);
+    source.warn_of_doubts(cx);
     report(&endpoint, &status, &fetched, cx);
     if cx.reporter().is_human_readable() && status.leader != 0 {
         mention_kubernetes(&endpoint, cx).await;
     }
-    let source = Some((endpoint, status));
-    printer.print(&SnapshotSaveOutput::new(file, source, fetched, start.elapsed()))
+    let sender = Some((endpoint, status));
+    printer.print(&SnapshotSaveOutput::new(file, sender, fetched, start.elapsed()))?;
+    Ok(source)
 }
 
-async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printer) -> Result<()> {
+async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printer) -> Result<Source> {
     let plain = [OutputChoice::Auto, OutputChoice::Plain].map(Format::Ours);
     if !plain.contains(&printer.requested_format()) {
         return Err(Error::usage(
@@ -162,9 +168,9 @@ async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printe
         Form::PLAIN => copy(&endpoint, cx, write).await?,
         _ => encode(&endpoint, (encoding, Check::Checksum), cx, write).await?.fetched,
     };
-    source.warn_if_old(cx);
+    source.warn_of_doubts(cx);
     report(&endpoint, &status, &fetched, cx);
-    Ok(())
+    Ok(source)
 }
 
 /// Passes each chunk of a snapshot to `write`, with the checksum at the end.

@@ -18,10 +18,9 @@ pub struct StorageSettings {
     identity_files: Vec<PathBuf>,
     /// The private keys, cached because an identity file may be a pipe.
     identities: OnceLock<Result<Option<Identities>>>,
-    /// Set after the first warning of each kind, so that it is not repeated for every address that
-    /// a command opens.
+    /// Set after the first warning, so that it is not repeated for every address that a command
+    /// opens.
     checked_settings: OnceLock<()>,
-    mistyped_address: OnceLock<()>,
 }
 
 impl StorageSettings {
@@ -55,7 +54,7 @@ impl Storage {
     /// request.
     pub fn bucket(&self, address: &Address) -> Result<Option<Bucket>> {
         let Address::Object(url) = address else {
-            self.warn_if_mistyped(address);
+            self.check_not_mistyped(address)?;
             return Ok(None);
         };
         let missing =
@@ -69,18 +68,17 @@ impl Storage {
         Bucket::new(url, &stores.reporting_to(&self.reporter)).map(Some)
     }
 
-    /// Warns if a local path looks like a mistyped object URL, because the backups would then stay
+    /// Fails if a local path looks like a mistyped object URL, because the backups would then stay
     /// on the machine whose loss they should survive. The path is not printed, since it may contain
     /// credentials.
-    pub fn warn_if_mistyped(&self, address: &Address) {
+    pub fn check_not_mistyped(&self, address: &Address) -> Result<()> {
         if let Some(url) = address.intended_url()
             && self.settings.stores.is_some()
-            && self.settings.mistyped_address.set(()).is_ok()
         {
-            self.reporter.warn_always(&format!(
-                "this is a local path: write {url} for an object store, or begin a local path with ./"
-            ));
+            return Err(Error::usage("the path looks like a mistyped URL of an object store")
+                .hint(format!("write {url}, or begin a local path with ./")));
         }
+        Ok(())
     }
 
     /// Warns if the credentials for the address expire, for a long-running command.

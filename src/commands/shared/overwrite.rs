@@ -54,7 +54,7 @@ impl OverwriteOptions {
                 return Err(exists(file));
             }
             check_replaceable(file, content, source, cx)?;
-            cx.storage().warn_if_mistyped(&Address::new(file));
+            cx.storage().check_not_mistyped(&Address::new(file))?;
             if let Some(old) = describe_file(file) {
                 replaced.push(format!("{}: {old}", file.display()));
             }

@@ -432,10 +432,13 @@ fn status_has_metrics_and_the_time_of_the_last_check() {
 fn wrong_names_and_commands_lead_to_the_right_ones() {
     let folder = Folder::new();
     for (line, code, text) in [
-        ("snapshot save plain.db.age", 0, "the snapshot is not encrypted"),
+        ("snapshot save plain.db.age --yes", 5, "add --encrypt-to"),
+        ("snapshot status plain.db.age", 2, "no such file"),
+        ("snapshot save plain.db.age --force", 0, "has no encryption"),
         ("export s3://backups/keys.jsonl", 2, "writes only files"),
-        ("snapshot save s3:b --quiet", 0, "s3://BUCKET/PATH"),
-        ("export az:keys.jsonl", 0, "az://CONTAINER/PATH"),
+        ("snapshot save s3:b", 2, "s3://BUCKET/PATH"),
+        ("snapshot save ./s3:b", 0, "checksum verified"),
+        ("export az:keys.jsonl", 2, "az://CONTAINER/PATH"),
         ("backup create s3:/c", 2, "s3://BUCKET/PATH"),
         ("backup list etcd-20260801T100000Z-1", 2, "take DIRECTORY/NAME"),
         ("snapshot restore plain.db.age --members a=http://a:1", 0, "not restored yet"),

@@ -3,6 +3,7 @@
 
 mod backup;
 mod choice;
+mod encryption;
 mod known_times;
 mod last_writes;
 mod location;

@@ -93,7 +93,7 @@ fn take_objects(store: &Store) {
     let url = "STORE/single/etcd.db.age";
     put(server, "object/key", "confidential");
     run("snapshot save STORE/single/").expect(2);
-    run(&format!("snapshot save {url}")).expect(2);
+    run(&format!("snapshot save {url}")).expect(5);
     run(&format!("get object/key --from {url}")).expect(2);
     let save = format!("snapshot save {url} {} --no-overwrite -o json", key.encrypt());
     check("snapshot-save", &run(&save).expect(0).json());

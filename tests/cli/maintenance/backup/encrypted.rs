@@ -61,10 +61,36 @@ fn encrypted_backup_is_listed_checked_read_and_pruned() {
     assert!(get.run().expect(0).stdout_text().contains("confidential"));
     assert!(temporary.names().is_empty());
 
-    let plain = create(server, &folder, "--keep-last 1").run().expect(0);
-    assert!(plain.stderr_text().contains("this backup is not encrypted"), "{plain}");
+    let plain = create(server, &folder, "--keep-last 1 --force").run().expect(0);
+    assert_eq!(plain.stderr_text().matches("has no encryption").count(), 1, "{plain}");
     assert_eq!(folder.names().len(), 2);
     assert_eq!(listed(&folder)[0]["encrypted"], false);
+}
+
+#[test]
+fn plain_text_is_refused_after_encrypted_backups() {
+    let (server, folder, key) = (SERVERS.newest(), Folder::new(), Key::new());
+    let saves = |flags: &str| drop(create(server, &folder, flags).run().expect(0));
+    let assert_refused = || {
+        let before = folder.names();
+        for line in ["backup create .", "backup follow ."] {
+            let program = crate::support::tool(server, words(line)).in_folder(&folder.path(""));
+            assert!(stderr_of(program, 5).contains("add --encrypt-to"));
+            assert_eq!(folder.names(), before);
+        }
+    };
+    saves(&key.encrypt());
+    assert_refused();
+    saves("--pipe cksum");
+    assert_refused();
+    saves("--force");
+
+    // One encrypted backup does not stop a plain job, but two do.
+    saves(&key.encrypt());
+    saves("");
+    saves(&key.encrypt());
+    saves(&key.encrypt());
+    assert_refused();
 }
 
 /// Also without a private key.

@@ -201,7 +201,7 @@ fn damaged_member_displaces_nothing(scene: &Scene) {
     }
     let (url, before) = (scene.store.url(&place), scene.store.names(&place));
     for flags in ["--keep-last 1", "--keep-last 1 --compress", "--pipe wc"] {
-        let create = scene.member.tool(&format!("backup create {url} {flags}"));
+        let create = scene.member.tool(&format!("backup create {url} --force {flags}"));
         let refused = scene.store.serve(create).run().expect(6);
         assert!(refused.stderr_text().contains("the database of "), "{refused}");
         assert_eq!(scene.store.names(&place), before);

@@ -62,6 +62,9 @@ pub struct CreateArgs {
     encoding: EncodingOptions,
     #[command(flatten)]
     keep: KeepOptions,
+    /// Save without encryption even if the last backups are encrypted
+    #[arg(long)]
+    force: bool,
 
     /// Whether to fail and retry rather than save a snapshot that may be missing confirmed writes.
     #[arg(skip)]
@@ -113,6 +116,8 @@ impl CreateArgs {
             pipe: None,
             encoding: encoding.clone(),
             keep: keep.clone(),
+            // The follower checks the encryption itself, before it stores its first changes.
+            force: true,
             must_be_current: true,
         }
     }
@@ -189,7 +194,7 @@ pub(super) fn open(address: &Address, cx: &Context) -> Result<Location> {
     let path = address.as_written();
     let location = Location::new(address, &cx.storage())?;
     let abandoned = location.remove_abandoned().map_err(|error| {
-        if path.exists() || address.intended_url().is_some() {
+        if path.exists() {
             return error;
         }
         let directory = path.to_string_lossy();

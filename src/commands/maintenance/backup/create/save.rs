@@ -43,7 +43,19 @@ pub(in crate::commands::maintenance::backup) async fn save_backup(
     let location = args.location.as_ref().map(|it| open(it, cx)).transpose()?;
     let mut conflicts = 0;
     let saved = loop {
-        match Box::pin(back_up(args, location.as_ref(), &encoding, cx)).await {
+        let source = Box::pin(choose_source(cx)).await?;
+        if let Some(location) = &location
+            && args.pipe.is_none()
+            && !encoding.form().is_encrypted
+        {
+            let cluster = source.status.header.unwrap_or_default().cluster_id;
+            if let Some(refusal) =
+                in_thread(location, move |it| it.refusal_of_plain_text(cluster)).await?
+            {
+                refusal.unless_forced(args.force, cx.reporter())?;
+            }
+        }
+        match Box::pin(back_up(args, source, location.as_ref(), &encoding, cx)).await {
             Err(error) if error.kind() == Kind::ConditionNotMet && conflicts < MAX_CONFLICTS => {
                 conflicts += 1;
                 // Wait before retrying: the store may not list the other backup yet, and then the
@@ -56,14 +68,9 @@ pub(in crate::commands::maintenance::backup) async fn save_backup(
     Ok((location, saved))
 }
 
-/// Stores the snapshot, and then its JSON file.
-async fn back_up(
-    args: &CreateArgs,
-    location: Option<&Location>,
-    encoding: &Encoding,
-    cx: &Context,
-) -> Result<Saved> {
-    let mut source = Source::choose(cx).await?;
+/// Chooses the member to take the snapshot from. Fails unless it has a leader.
+async fn choose_source(cx: &Context) -> Result<Source> {
+    let source = Source::choose(cx).await?;
     if source.status.leader == 0 {
         let connection = cx.endless_connection().with_command_timeout();
         if maintenance::status(&connection).await.is_ok() && connection.is_kine().await {
@@ -76,7 +83,17 @@ async fn back_up(
                 Suggestion::on_cluster("snapshot save")
             )));
     }
+    Ok(source)
+}
 
+/// Stores the snapshot, and then its JSON file.
+async fn back_up(
+    args: &CreateArgs,
+    mut source: Source,
+    location: Option<&Location>,
+    encoding: &Encoding,
+    cx: &Context,
+) -> Result<Saved> {
     let cluster = source.status.header.unwrap_or_default().cluster_id;
     let reserved = ReservedName::new(location, cluster).await?;
     let name = reserved.name;
@@ -160,8 +177,7 @@ async fn back_up(
         && let Some(previous) = previous
         && previous.form.is_encrypted
     {
-        let warning = format!("this backup is not encrypted, unlike {}", previous.name);
-        cx.reporter().warn_always(&warning);
+        cx.reporter().warn_always_once(&previous.name.plain_text_warning());
     }
 
     if let Some(location) = location {

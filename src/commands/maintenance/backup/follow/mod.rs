@@ -79,6 +79,9 @@ pub struct FollowArgs {
     encoding: EncodingOptions,
     #[command(flatten)]
     keep: KeepOptions,
+    /// Save without encryption even if the last backups are encrypted
+    #[arg(long)]
+    force: bool,
 }
 
 fn interval(text: &str) -> std::result::Result<Duration, String> {

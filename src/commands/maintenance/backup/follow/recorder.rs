@@ -3,6 +3,7 @@
 use std::convert::Infallible;
 use std::time::Duration;
 
+use etcdtool_backups::catalog::Location;
 use etcdtool_backups::changes::follow::{
     Action, Event, FollowOptions, FollowState, Now, PROBE_INTERVAL, TimedPosition, WatchedRevision,
 };
@@ -23,6 +24,7 @@ use super::metrics::Work;
 use super::outbox::Outbox;
 use super::session::{Received, Session, may_lack_deletions};
 use super::{FIRST_PAUSE, Failures, Follower, PAUSE};
+use crate::commands::maintenance::backup::in_thread;
 
 /// How often to look up the TTLs of new leases. The interval is short, because a lease may soon be
 /// revoked.
@@ -43,6 +45,9 @@ pub(super) struct Recorder<'a> {
     has_many_leases: bool,
     /// Whether the final position has been requested after a signal.
     has_last_position: bool,
+    is_encrypted: bool,
+    /// Whether saving plain text was refused, which no retry can change.
+    is_refused: bool,
     started: Instant,
 }
 
@@ -53,6 +58,7 @@ impl<'a> Recorder<'a> {
         encoding: Encoding,
         results: UnboundedReceiver<Event>,
     ) -> Self {
+        let is_encrypted = encoding.form().is_encrypted;
         let options = FollowOptions {
             snapshot_interval: follower.args.snapshot_interval,
             check_interval: follower.args.interval * CHECK_INTERVALS,
@@ -64,6 +70,8 @@ impl<'a> Recorder<'a> {
             results,
             has_many_leases: false,
             has_last_position: false,
+            is_encrypted,
+            is_refused: false,
             state: FollowState::new(options),
             started: Instant::now(),
         }
@@ -79,6 +87,7 @@ impl<'a> Recorder<'a> {
             match ended {
                 _ if self.has_last_position => return Ok(()),
                 Ok(()) => sleep(FIRST_PAUSE).await,
+                Err(error) if self.is_refused => return Err(error),
                 Err(error) => failures.pause_after(error).await?,
             }
             // Wait for room before starting the next watch, because an unread watch puts load on
@@ -238,6 +247,7 @@ impl<'a> Recorder<'a> {
         refuse_namespace(cluster, self.follower.cx.command_timeout()).await?;
         if self.state.needs_listing(asked.position.cluster) {
             let location = self.follower.location()?;
+            self.check_encryption(&location, asked.position.cluster).await?;
             let listing =
                 Follower::in_folder(&location, |folder| ChangeListing::read(folder, true));
             let changes = Changes::new(&listing.await?, &[], asked.position.cluster);
@@ -254,6 +264,19 @@ impl<'a> Recorder<'a> {
         self.handle(Event::Started(asked, start))?;
         reporter.status(&format!("following after revision {}", self.state.revision()));
         Ok(Some(session))
+    }
+
+    async fn check_encryption(&mut self, location: &Location, cluster: u64) -> Result<()> {
+        if self.is_encrypted {
+            return Ok(());
+        }
+        let refusal = in_thread(location, move |it| it.refusal_of_plain_text(cluster)).await?;
+        let Some(refusal) = refusal else {
+            return Ok(());
+        };
+        let checked = refusal.unless_forced(self.follower.args.force, self.follower.cx.reporter());
+        self.is_refused = checked.is_err();
+        checked
     }
 
     /// Passes watched revisions to the state machine. Returns false if a compaction has overtaken

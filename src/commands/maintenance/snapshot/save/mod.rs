@@ -19,7 +19,7 @@ use etcdtool_backups::store::Bucket;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::files::{Encoding, Form, OutputTarget, is_stdout};
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::base::{Outcome, Suggestion, go_duration, message, readable_size};
+use etcdtool_client::base::{Outcome, Refusal, Suggestion, go_duration, message, readable_size};
 use etcdtool_client::{Connection, Deadline, Endpoint, Error, Result};
 use etcdtool_keys::kubernetes::is_of_kubernetes;
 
@@ -58,6 +58,9 @@ pub struct SaveArgs {
     overwrite: OverwriteOptions,
     #[command(flatten)]
     encoding: EncodingOptions,
+    /// Save without encryption even if FILE ends with .age
+    #[arg(long)]
+    force: bool,
 }
 
 pub(crate) async fn run_save(
@@ -67,14 +70,17 @@ pub(crate) async fn run_save(
 ) -> Result<Outcome> {
     let encoding = args.encoding.encoding(cx.environment())?;
     let object = cx.storage().bucket(&args.file)?;
+    let name = args.file.to_string();
+    if name.ends_with(".age") && !encoding.form().is_encrypted {
+        let danger = "the name ends with .age, but the snapshot has no encryption";
+        Refusal::new(danger, "add --encrypt-to, or use another name")
+            .unless_forced(args.force, cx.reporter())?;
+    }
     if let Some(object) = &object {
-        check_object_name(&args.file.to_string(), &encoding)?;
+        check_object_name(&name)?;
         args.overwrite.confirm_object(object, cx)?;
     } else {
         args.overwrite.confirm(args.file.file(), Content::Snapshot, None, cx)?;
-        if has_wrong_suffix(&args.file.to_string(), &encoding) {
-            cx.reporter().warn_always("the name ends with .age, but the snapshot is not encrypted: that needs --encrypt-to");
-        }
     }
     // On a signal, `save` is dropped and removes the unfinished file.
     let saved = save(args, object.as_ref(), &encoding, cx, printer);
@@ -82,22 +88,14 @@ pub(crate) async fn run_save(
     Outcome::unless(source.failure())
 }
 
-fn check_object_name(url: &str, encoding: &Encoding) -> Result<()> {
+fn check_object_name(url: &str) -> Result<()> {
     if url.ends_with('/') {
         return Err(Error::usage(format!("{url} is not an object name")).hint(message!(
             "add a name; `{}` chooses one",
             Suggestion::on_cluster("backup create")
         )));
     }
-    if has_wrong_suffix(url, encoding) {
-        let message = "the name ends with .age, but the snapshot would not be encrypted";
-        return Err(Error::usage(message).hint("add --encrypt-to, or use another name"));
-    }
     Ok(())
-}
-
-fn has_wrong_suffix(name: &str, encoding: &Encoding) -> bool {
-    name.ends_with(".age") && !encoding.form().is_encrypted
 }
 
 /// Saves the snapshot, and returns the member that has sent it.
@@ -149,7 +147,11 @@ async fn save(
     Ok(source)
 }
 
-async fn write_to_stdout(encoding: &Encoding, cx: &Context, printer: &mut Printer) -> Result<Source> {
+async fn write_to_stdout(
+    encoding: &Encoding,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Source> {
     let plain = [OutputChoice::Auto, OutputChoice::Plain].map(Format::Ours);
     if !plain.contains(&printer.requested_format()) {
         return Err(Error::usage(

@@ -81,7 +81,7 @@ fn name_of_an_encrypted_file_does_not_depend_on_values() {
     assert_eq!(std::collections::BTreeSet::from_iter(marks).len(), 1);
 
     // A new process continues by the name, also without encryption.
-    for flags in [key.encrypt(), String::new(), key.encrypt()] {
+    for flags in [key.encrypt(), "--force".to_owned(), key.encrypt()] {
         follower.signal(Signal::KILL);
         follower = it.follow(&flags);
     }

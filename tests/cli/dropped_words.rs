@@ -5,8 +5,8 @@ use std::fs;
 use std::io::Write;
 
 use crate::support::{
-    Cluster, Running, Servers, count_keys, drop_in, folder, lines, newest, newest_since,
-    offline_etcdctl, offline_line, put, run, stderr_of, stdout_of, tool, tool_as, words,
+    Running, Servers, count_keys, drop_in, folder, lines, newest_since, offline_etcdctl,
+    offline_line, put, run, stderr_of, stdout_of, tool, tool_as, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -92,29 +92,6 @@ fn word_that_only_begins_like_the_help_flag_fails_as_in_the_original() {
     }
     tool_as("etcdctl", words("snapshot status -hex")).run().expect(1);
     tool_as("etcdutl", words("snapshot status -hex")).run().expect(1);
-}
-
-#[test]
-fn flags_of_a_cluster_select_no_backups() {
-    let folder = folder("dropped-backups");
-    let (one, other) = (SERVERS.newest(), Cluster::start(&newest(), 1, &[]));
-    let stderr = |line: &str| stderr_of(tool(one, words(line)).in_folder(&folder), 0);
-    let is_reported = |line: &str| stderr(line).contains("cannot select backups");
-
-    stderr("backup create .");
-    assert!(!is_reported("backup list . --context staging"));
-    assert!(!is_reported("backup restore . --data-dir plain"));
-    assert!(is_reported("backup restore . --data-dir named --context staging -q"));
-
-    let created = tool(&other, words("backup create . -o json")).in_folder(&folder).run().expect(0);
-    let name = created.json()["backup"]["cluster_id"].as_str().map(str::to_owned);
-    let id = name.unwrap_or_else(|| panic!("{created}"));
-    for command in ["list .", "status .", "check .", "prune . --keep-last 1"] {
-        let warned = stderr(&format!("backup {command} --endpoints 127.0.0.1:1 -q"));
-        assert!(warned.starts_with("warning: --endpoints cannot select backups"), "{warned}");
-        assert!(!is_reported(&format!("backup {command}")));
-        assert!(!is_reported(&format!("backup {command} --context staging --cluster-id {id}")));
-    }
 }
 
 #[test]

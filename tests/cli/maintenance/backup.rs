@@ -8,6 +8,7 @@ mod encrypted;
 mod faults;
 pub(crate) mod follow;
 mod laws;
+mod named_cluster;
 mod pipe;
 mod profiles;
 mod restore;

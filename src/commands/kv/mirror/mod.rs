@@ -33,7 +33,9 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
 
-pub(super) use self::destination::{connect, connect_with, is_same_cluster, require_one_destination};
+pub(super) use self::destination::{
+    connect, connect_with, is_same_cluster, require_one_destination,
+};
 
 const EXAMPLES: &str = "\
 Examples:

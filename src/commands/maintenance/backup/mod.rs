@@ -4,6 +4,7 @@ mod check;
 mod create;
 mod follow;
 mod list;
+mod named_cluster;
 pub mod output;
 mod pipe;
 mod prune;
@@ -54,6 +55,9 @@ pub struct SelectionArgs {
     /// Use only backups of this cluster (ID in hex)
     #[arg(long = "cluster-id", alias = "cluster", value_name = "ID", value_parser = cluster_id)]
     cluster: Option<u64>,
+    /// Whether a cluster was named by `--context` or its like, and has been asked for its ID.
+    #[arg(skip)]
+    is_of_named_cluster: bool,
 }
 
 impl SelectionArgs {
@@ -65,20 +69,20 @@ impl SelectionArgs {
         if let Some(first) = clusters.next()
             && clusters.any(|cluster| cluster != first)
         {
-            self.warn_of_cluster_flags("the backups of all clusters in the location are used", cx);
+            self.warn_of_cluster_flags(cx);
         }
         Ok(catalog.of_cluster(self.cluster))
     }
 
     /// Warns that flags such as `--context` select no backups, unless `--cluster-id` does.
-    fn warn_of_cluster_flags(&self, consequence: &str, cx: &Context) {
+    fn warn_of_cluster_flags(&self, cx: &Context) {
         let flags = cx.settings().cluster_flags();
-        if self.cluster.is_some() || flags.is_empty() {
+        if self.cluster.is_some() || self.is_of_named_cluster || flags.is_empty() {
             return;
         }
         let flags: Vec<_> = flags.iter().map(|name| format!("--{name}")).collect();
         cx.reporter().warn_always_once(&format!(
-            "{} cannot select backups, so {consequence}: to select a cluster, pass --cluster-id",
+            "{} cannot select backups, so those of all clusters are used: to select a cluster, pass --cluster-id",
             joined_with_and(&flags)
         ));
     }
@@ -114,6 +118,7 @@ impl SelectionArgs {
             mention_foreign(&catalog, cx);
             mention_locations_below(&catalog, cx);
         }
+        self.warn_of_other_clusters(&catalog, cx);
         Ok(catalog)
     }
 }
@@ -181,8 +186,8 @@ impl BackupCommand {
             Self::Follow(args) => Box::pin(follow::run(args, cx)).await,
             Self::List(args) => list::run(args, cx, printer),
             Self::Check(args) => check::run(args, cx, printer).await,
-            Self::Status(args) => status::run(args, cx, printer),
-            Self::Prune(args) => prune::run(args, cx, printer),
+            Self::Status(args) => status::run(args, cx, printer).await,
+            Self::Prune(args) => prune::run(args, cx, printer).await,
             Self::Restore(args) => restore::run(args, cx, printer).await,
         }
     }

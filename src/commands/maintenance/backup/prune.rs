@@ -93,7 +93,7 @@ impl KeepOptions {
     }
 }
 
-pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+pub(super) async fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupPruneOutput>()?;
     let policy = args.keep.policy();
     if policy.is_empty() {
@@ -103,7 +103,7 @@ pub(super) fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -> Resu
         );
     }
 
-    let catalog = args.selection.catalog(cx)?;
+    let catalog = args.selection.of_named_cluster(cx).await?.catalog(cx)?;
     let plan = verified_plan(args, &policy, &catalog, cx)?;
     let reporter = cx.reporter();
     if let Some(warning) = plan.warning(catalog.location()) {

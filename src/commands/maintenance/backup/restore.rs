@@ -94,7 +94,8 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    args.selection.warn_of_cluster_flags("the restored data may be from another cluster", cx);
+    let selection = args.selection.of_named_cluster(cx).await?;
+    let args = &RestoreArgs { selection, ..args.clone() };
     let has_target = args.at.is_some() || args.rev.is_some() || args.last_file.is_some();
     if !has_target && let Some(snapshot) = args.selection.named_snapshot(cx) {
         return restore(&snapshot, None, &args.options, cx, printer).await;

@@ -49,9 +49,9 @@ pub struct StatusArgs {
     max_lag: Option<Duration>,
 }
 
-pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+pub(super) async fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<BackupStatusOutput>()?;
-    report(args, cx, printer).inspect_err(|error| {
+    report(args, cx, printer).await.inspect_err(|error| {
         // Print the metrics even after an error, because an empty file would not trigger an alert.
         if !error.is_silent() && printer.format() == Format::Ours(OutputChoice::Metrics) {
             let _ = printer.print(&BackupStatusOutput::new(args.max_age, Vec::new()));
@@ -59,13 +59,14 @@ pub(super) fn run(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Res
     })
 }
 
-fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let catalog = args.selection.catalog(cx)?;
+async fn report(args: &StatusArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    let selection = args.selection.of_named_cluster(cx).await?;
+    let catalog = selection.catalog(cx)?;
     let mut backups = catalog.backups().to_vec();
     // `NewestBackup::new` expects the newest backup first.
     backups.reverse();
     let clusters: BTreeSet<_> =
-        backups.iter().map(|backup| backup.name.cluster).chain(args.selection.cluster).collect();
+        backups.iter().map(|backup| backup.name.cluster).chain(selection.cluster).collect();
     let listing = ChangeListing::of(&catalog)?;
     let newest = |cluster| {
         let own: Vec<_> = backups.iter().filter(|it| it.name.cluster == cluster).collect();

@@ -15,18 +15,21 @@ impl SelectionArgs {
         if self.cluster.is_some() {
             return Ok(self.clone());
         }
-        let named = cx.settings().of_named_cluster(cx.environment());
-        let named = named.map_err(|error| error.add_hint("--cluster-id needs no connection"))?;
-        let Some(mut settings) = named else {
+        let is_named = cx.settings().names_cluster(cx.environment());
+        if !is_named.map_err(|error| error.add_hint("--cluster-id needs no context"))? {
             return Ok(self.clone());
-        };
-
-        let mut cluster = None;
-        if settings.connection.discover(cx.reporter()).await.is_ok() {
-            let connection = Connection::silent(&settings.connection, cx.reporter());
-            cluster = connection.ask_for_cluster_id().await?;
         }
-        if cluster.is_none() && self.named_snapshot(cx).is_none() {
+
+        // A machine that restores a lost cluster may lack its certificates, which counts as no
+        // response.
+        let mut cluster = None;
+        match connect(cx).await {
+            Ok(connection) => cluster = connection.ask_for_cluster_id().await?,
+            Err(error) => {
+                cx.reporter().warn_of_failed_check("the backups are the named cluster's", &error)
+            }
+        }
+        if cluster.is_none() {
             self.require_one_cluster(cx)?;
         }
         Ok(Self { cluster, is_of_named_cluster: true, ..self.clone() })
@@ -39,7 +42,7 @@ impl SelectionArgs {
             return Ok(());
         }
         let message = format!(
-            "the named cluster did not tell its ID, and {} has backups of the clusters {}",
+            "the named cluster did not return its ID, and {} has backups of the clusters {}",
             self.location,
             cluster_ids(&catalog)
         );
@@ -60,6 +63,12 @@ impl SelectionArgs {
             ));
         }
     }
+}
+
+async fn connect(cx: &Context) -> Result<Connection> {
+    let mut settings = cx.settings().of_named_cluster(cx.environment())?.connection;
+    settings.discover(cx.reporter()).await?;
+    Ok(Connection::silent(&settings, cx.reporter()))
 }
 
 fn cluster_ids(catalog: &Catalog) -> String {

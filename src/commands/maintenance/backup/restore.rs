@@ -94,16 +94,21 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
-    let selection = args.selection.of_named_cluster(cx).await?;
-    let args = &RestoreArgs { selection, ..args.clone() };
     let has_target = args.at.is_some() || args.rev.is_some() || args.last_file.is_some();
     if !has_target && let Some(snapshot) = args.selection.named_snapshot(cx) {
         return restore(&snapshot, None, &args.options, cx, printer).await;
     }
 
+    // The name of a backup has its cluster's ID, so no cluster needs to be asked.
+    let named = args.at.as_ref().and_then(BackupName::of_time);
+    let mut args = args.clone();
+    if named.is_none() {
+        args.selection = args.selection.of_named_cluster(cx).await?;
+    }
+    let args = &args;
+
     args.confirm_time(cx)?;
     let catalog = args.selection.all_until(args.at(), cx)?;
-    let named = args.at.as_ref().and_then(BackupName::of_time);
     let cluster = catalog.selected_cluster(args.selection.cluster, named)?;
     let listing = ChangeListing::of(&catalog)?;
     let all = catalog.with_restores_in(&listing);
@@ -132,8 +137,11 @@ pub(super) async fn run(
         reporter.warn_always(warning);
     }
     let read = plan.route.as_ref().map_or(name, |route| route.base.name);
-    for line in all.describe_timelines(&listing, Some(read), Selection::Restore) {
-        reporter.status(&line);
+    // An unconfirmed backup is in no timeline, so the description would claim an unknown one.
+    if !backup.is_only_unconfirmed() {
+        for line in all.describe_timelines(&listing, Some(read), Selection::Restore) {
+            reporter.status(&line);
+        }
     }
     if let Some(route) = plan.route {
         return restore_changes(args, &route, cx, printer).await;
@@ -191,6 +199,9 @@ async fn restore_changes(
 fn nothing_to_restore(args: &RestoreArgs) -> Error {
     let location = args.selection.location.to_string();
     let mut message = format!("{location} has no good backup");
+    if let Some(cluster) = args.selection.cluster {
+        message += &format!(" of the cluster {cluster:x}");
+    }
     if let Some(at) = args.at() {
         message += &format!(" from before {}", time::date_and_time(at));
     }

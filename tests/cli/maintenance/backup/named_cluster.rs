@@ -33,7 +33,7 @@ fn named_cluster_selects_its_own_backups() {
     let site = Site(folder("backup-named"));
     std::fs::create_dir(site.0.join("b")).unwrap();
     let prod = Cluster::start(&newest(), 1, &[]);
-    // The ID is told without a login.
+    // Reading the ID needs no login.
     let staging = Cluster::start(&newest(), 1, &["--auth"]);
     put(&prod, "origin", "prod");
     for (name, endpoints) in [
@@ -49,6 +49,15 @@ fn named_cluster_selects_its_own_backups() {
     site.run("backup status b --context dead").run().expect(0);
     let other = stderr_of(site.run("backup restore b --data-dir other --context staging"), 4);
     assert!(other.contains(&format!("the backups are of {prod_id}")), "{other}");
+
+    let listed = site.run("backup list b -o json").run().expect(0).json();
+    let name = listed["backups"][0]["name"].as_str().unwrap();
+    for backup in [format!("b/{name}.db --data-dir file"), format!("b --at {name} --data-dir name")]
+    {
+        site.run(&format!("backup restore {backup} --context staging")).run().expect(0);
+    }
+    site.run("config set dead cacert=/nonexistent/ca.pem").run().expect(0);
+    site.run("backup restore b --data-dir lost --context dead").run().expect(0);
 
     let staging_id = site.back_up(&staging);
     site.back_up(&staging);

@@ -125,7 +125,8 @@ impl<'a> ChosenBackup<'a> {
     }
 
     /// Refuses the latest state if an earlier timeline had reached a higher revision, as after a
-    /// member has started empty. A restore raises the revision, so it does not look like that.
+    /// member has started empty. A restore that was repeated or rolled back can look the same, so
+    /// only the user can choose.
     fn refusal(&self, changes: &Changes, route: Option<&Route>) -> Option<Refusal> {
         let name = self.backup.name;
         let revision = route.map(|route| route.end.last).or(self.backup.revision)?;
@@ -163,9 +164,11 @@ impl<'a> ChosenBackup<'a> {
             None => format!("--at {name}"),
         };
         let danger = format!(
-            "the newest backup reaches revision {revision}, but an earlier timeline had reached {reached}: the cluster may have started empty"
+            "the newest backup reaches revision {revision}, but an earlier timeline had reached {reached}: the cluster has started empty, or a restore was repeated or rolled back"
         );
-        let remedy = format!("{earlier_choice}; {newest_flag} restores revision {revision}");
+        let remedy = format!(
+            "if the cluster has lost its data, {earlier_choice}; otherwise {newest_flag} restores revision {revision}"
+        );
         Some(Refusal::new(danger, remedy))
     }
 

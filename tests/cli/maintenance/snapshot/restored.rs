@@ -209,8 +209,7 @@ fn plan_has_a_command_that_restores_each_member() {
     let alone = restore(&file, &alone).run().expect(0);
     let text = alone.stdout_text();
     assert!(text.contains("the revision is raised by 1000000000 "), "{alone}");
-    let note = "if this cluster has been restored before, use --bump-revision 2";
-    assert!(text.contains(note), "{alone}");
+    assert!(!text.contains("use --bump-revision"), "{alone}");
     let plain = restore(&file, "--members a=http://127.0.0.1:1 --bump-revision 0");
     let plain = plain.run().expect(0);
     assert!(!plain.stdout_text().contains("the revision is raised"), "{plain}");

@@ -137,7 +137,8 @@ pub(super) fn notes(
             "the revision is raised by {}{compared} and marked as compacted, {reason}; --bump-revision 0 turns this off",
             bump.revisions
         ).into());
-        if bump.kind == BumpKind::Fixed {
+        // Name a number only in a plan for all members, because each machine would name another.
+        if bump.kind == BumpKind::Fixed && restored.len() > 1 {
             notes.push(format!(
                 "if this cluster has been restored before, use --bump-revision {} for all members",
                 Bump::rising(backup.summary.revision).revisions

@@ -64,7 +64,7 @@ pub struct RestoreOptions {
     /// Accepted as in etcdutl: a raised revision is always marked
     #[arg(long, requires = "bump_revision")]
     mark_compacted: bool,
-    /// Restore even if newer data is known to be left out
+    /// Restore even if a log or an earlier timeline has further writes
     #[arg(long)]
     pub(in crate::commands) force: bool,
 }

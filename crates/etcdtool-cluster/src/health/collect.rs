@@ -315,6 +315,13 @@ impl HealthTarget<'_> {
             expiry::of_peer(&self.0.member, connector),
         );
 
+        // A follower whose disk hangs still serves reads until the next write, which can be our
+        // own. So read again if a later read of the sample has stalled.
+        if !leads && measured.read_seconds.is_ok() && measured.timing.latency.has_stalled {
+            let again = connection.with_fixed_timeout(connection.command_timeout());
+            measured.read_seconds = self.time_of_read(&again).await;
+        }
+
         if let Some((server, own)) = connection.certificates().await {
             measured.server_certificate = Some(server);
             measured.client_certificate = own;

@@ -53,6 +53,8 @@ fn start_remover(folder: &Path) -> io::Result<tokio::process::Child> {
 
     const SCRIPT: &str = r#"trap '' HUP INT TERM; read -r line; rm -rf -- "$FOLDER""#;
     let mut command = child::command("sh".as_ref(), &["-c".into(), SCRIPT.into()]);
+    // The shell needs none of our other variables, which can contain passwords.
+    command.env_clear().envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
     // Keep the path out of the arguments, so that `pkill -9 -f etcdtool` spares the remover.
     command.env("FOLDER", folder);
     // Use a separate process group, so that terminal signals do not kill the remover.

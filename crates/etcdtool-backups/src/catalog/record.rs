@@ -73,8 +73,8 @@ pub struct BackupRecord {
     #[serde(default)]
     pub corrupt_alarm: Option<bool>,
     /// True if the alarm CORRUPT was raised and no majority of the voters confirmed the data, so
-    /// that the backup is restored only by its name; absent otherwise.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    /// that the backup is restored only by its name.
+    #[serde(default)]
     pub unconfirmed: bool,
 }
 

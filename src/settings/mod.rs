@@ -260,6 +260,12 @@ impl Settings {
         self
     }
 
+    /// Whether a watch with a command prints no events. It usually runs as a service, whose log
+    /// must not get the values, so only a flag for the format asks for them.
+    pub fn leaves_stdout_to_command(&self) -> bool {
+        self.mode.is_native() && self.output.format_rank < Rank::Flag
+    }
+
     /// The setting's value and origin, as `config explain` shows them.
     pub fn explanation(&self, setting: &Setting) -> Option<&Explained> {
         self.explained.iter().find(|it| it.setting == setting.name)

@@ -99,7 +99,7 @@ fn watch_follows_several_prefixes_and_runs_one_command_at_a_time() {
         let lock = scratch().join(format!("watch-{}", server.version));
         let lock = lock.display();
         let script = format!("mkdir {lock} && cat && sleep 0.1 && rmdir {lock}");
-        let line = format!("watch {ranges} --rev {first} --");
+        let line = format!("watch {ranges} --rev {first} -o plain --");
         let program = tool(server, words(&line).chain(["sh", "-c", &script]));
         let mut running = Running::start(program);
         let printed = lines(&mut running, 12);

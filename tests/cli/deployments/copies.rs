@@ -53,14 +53,15 @@ fn copies_without_metrics_are_found_by_their_data_and_revisions() {
     let both = format!("--endpoints {},{}", one.client_urls[0], two.client_urls[0]);
     run(&one, "put k one").expect(0);
     run(&two, "put k two").expect(0);
-    let open = run(&one, &format!("health --sample 0 {both}")).expect(0);
     let is_note = |line: &str| line.starts_with("note: ") && line.ends_with(" health --deep`");
-    assert!(open.stdout_text().lines().any(is_note), "{open}");
     let upgrade = run(&one, &format!("upgrade check --to {} {both}", newest())).expect(0);
     assert!(upgrade.stdout_text().lines().any(is_note), "{upgrade}");
     let planned = run(&one, &format!("defrag --dry-run {both}")).expect(0);
     let skipped = format!("skipping {}: ", two.client_urls[0]);
     assert!(planned.stderr_text().contains(&skipped), "{planned}");
+    // `health` comes last, because its write adds an entry to the log of one copy only.
+    let open = run(&one, &format!("health --sample 0 {both}")).expect(0);
+    assert!(open.stdout_text().lines().any(is_note), "{open}");
     let deep = run(&one, &format!("health --sample 0 --deep {both}")).expect(6);
     assert!(deep.stdout_text().contains("different data"), "{deep}");
     for _ in 0..3 {

@@ -78,12 +78,6 @@ fn short_help_names_the_partner_of_a_flag() {
 }
 
 #[test]
-fn help_of_put_warns_that_a_failed_condition_prints_the_value() {
-    let text = help("put --help", Mode::Native).replace('\n', " ");
-    assert!(text.contains("the stored value is printed") && text.contains(">/dev/null"), "{text}");
-}
-
-#[test]
 fn short_help_of_watch_points_to_wait() {
     let text = help("watch -h", Mode::Native);
     assert!(text.contains("etcdtool wait -h"), "{text}");

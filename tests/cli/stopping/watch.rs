@@ -56,7 +56,7 @@ fn cursor_stays_if_a_step_was_ended_and_its_script_succeeds() {
 fn watch_whose_output_is_blocked_still_ends_after_a_signal() {
     let server = SERVERS.newest();
     tool(server, ["put", "blocked"]).stdin(vec![b'v'; 1 << 20]).run().expect(0);
-    let mut running = Running::start(tool(server, words("watch blocked --rev 1 -- true")));
+    let mut running = Running::start(tool(server, words("watch blocked --rev 1 -o plain -- true")));
     assert_eq!(running.line(), "PUT");
     running.send(Signal::TERM);
     let pid = Pid::from_raw(running.pid()).unwrap();

@@ -143,6 +143,7 @@ fn cursor_moves_after_a_successful_command() {
             &first.to_string(),
             "--cursor",
             cursor.to_str().unwrap(),
+            "--output=plain",
             "--",
             "sh",
             "-c",

@@ -73,7 +73,7 @@ fn progress_command_reports_every_watch() {
 fn commands_of_different_watches_run_concurrently() {
     let server = SERVERS.newest();
     let first = put(server, "side/slow", "1");
-    let (mut running, mut stdin) = start(server, "watch -i");
+    let (mut running, mut stdin) = start(server, "watch -i -o plain");
     // This command ends only when the other watch's command has run.
     let gate = tempfile::tempdir().unwrap().keep();
     let open = gate.join("open").display().to_string();

@@ -107,7 +107,7 @@ fn hint_after_giving_up_skips_no_event_that_the_command_has_not_handled() {
         ("--debounce 1h -- false", first),
         ("--debounce 1h -- true", first + 1),
     ] {
-        let line = format!("watch k --rev {first} --give-up-after 1s {command}");
+        let line = format!("watch k --rev {first} --give-up-after 1s -o plain {command}");
         let mut running = Running::start(tool(&cluster, words(&line)));
         expect(&mut running, &["PUT", "k", "v"]);
         watches.push((running, next));

@@ -184,6 +184,7 @@ fn resync_marks_synthetic_events_in_every_format() {
         "--resync",
         "--cursor",
         stopped.cursor().to_str().unwrap(),
+        "--output=plain",
         "--",
         "sh",
         "-c",

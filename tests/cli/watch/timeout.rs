@@ -55,7 +55,7 @@ fn command_runs_for_each_event_that_was_shown() {
     put(server, "handled/b", "2");
     let folder = tempfile::tempdir().unwrap();
     let watch = |flags: &str, script| {
-        let line = format!("watch handled/ --prefix --rev {first} --timeout 1s {flags}");
+        let line = format!("watch handled/ --prefix --rev {first} --timeout 1s -o plain {flags}");
         let line = words(&line).chain(["--", "sh", "-c", script]);
         tool(server, line).in_folder(folder.path()).run()
     };
@@ -185,7 +185,7 @@ fn oldest_event_of_a_second_prefix_is_not_starved() {
     let folder = tempfile::tempdir().unwrap();
     let first = put(&server, "b/oldest", "v");
     write_revisions(&server, "a/busy", 200);
-    let line = format!("watch a/ b/ --prefix --rev {first} --cursor at.json -- sleep 0.1");
+    let line = format!("watch a/ b/ --prefix --rev {first} --cursor at.json -o plain -- sleep 0.1");
     let mut watch = Running::start(tool(&server, words(&line)).in_folder(folder.path()));
     // Events of a/ can arrive first. Each has three lines, and the command for all of them would
     // take 20 seconds.

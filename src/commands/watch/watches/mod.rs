@@ -34,7 +34,6 @@ use super::burst::Burst;
 use super::exec::FailedCommand;
 use super::output::WatchOutput;
 use crate::output::{Show, reader_gone};
-use crate::settings::Rank;
 use crate::settings::context::Context;
 
 /// Minimum time between two saves of the cursor.
@@ -138,11 +137,7 @@ impl<'a> Watches<'a> {
         requests: impl IntoIterator<Item = WatchRequest>,
         command: &[OsString],
     ) {
-        // A watch with a command usually runs as a service, whose log must not get the values.
-        let settings = self.cx.settings();
-        let prints_events = command.is_empty()
-            || settings.mode.is_drop_in()
-            || settings.output.format_rank == Rank::Flag;
+        let prints_events = command.is_empty() || !self.cx.settings().leaves_stdout_to_command();
         let queue = self.watches.len();
         for request in requests {
             self.watches.push(Watch {

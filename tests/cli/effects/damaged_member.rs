@@ -234,7 +234,7 @@ fn damaged_member_can_be_replaced_although_the_alarm_names_another() {
         assert_warns(incident.set_aside(0, ""), 5, "can be the damage itself");
         for forced in [incident.set_aside(0, "--force"), replace(&incident, "m1", "--force")] {
             let forced = forced.expect(0);
-            assert!(!forced.stderr_text().contains("can copy damaged data"), "{forced}");
+            assert!(!forced.stderr_text().contains("can spread damaged data"), "{forced}");
         }
     });
 }

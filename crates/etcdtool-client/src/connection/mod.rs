@@ -217,10 +217,13 @@ impl Connection {
         let endpoints: Vec<_> =
             self.shared.settings.endpoints.iter().map(Endpoint::as_str).collect();
         let message = format!(
-            "--confirm-context names {name}, but the write would go to another cluster: {}",
+            "--confirm-context names {name}, but the write would go to {}, which that context does not have",
             endpoints.join(",")
         );
-        Err(Error::usage(message).hint(format!("name the cluster of {name}, or remove the flag")))
+        let hint = format!(
+            "if that is the cluster of {name}, add the endpoint to the context; otherwise remove the flag"
+        );
+        Err(Error::usage(message).hint(hint))
     }
 
     /// Whether [`Connection::confirm`] would prompt.

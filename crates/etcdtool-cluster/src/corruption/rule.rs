@@ -9,7 +9,8 @@ use crate::quorum::majority;
 /// The member ID of an alarm for which etcd could not identify the damaged member.
 const WHOLE_CLUSTER: Id = Id(0);
 
-const COPY_RISK: &str = "the alarm CORRUPT is raised, and a new member can copy damaged data";
+const COPY_RISK: &str =
+    "the alarm CORRUPT is raised, and changing the members can spread damaged data";
 
 /// A cluster's CORRUPT alarms, and its voters' hashes.
 #[derive(Clone, Debug, Default)]

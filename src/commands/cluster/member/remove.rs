@@ -22,7 +22,8 @@ Examples:
 
 Exit code 5 if the remaining healthy members would have no quorum.
 If the member leads, the leadership first moves to a follower, so that clients need not wait for an
-election. This handover is skipped with --force, or if no follower responds within a second.
+election. This handover is skipped with --force, if the leader is unreachable, or if no follower
+responds within a second.
 A removed member stops, and can only join again as a new member with an empty data directory.";
 
 /// Remove a member from the cluster

@@ -185,7 +185,7 @@ fn confirmed_context_must_be_the_cluster_of_the_write() {
     for line in ["put confirm/b 1 --context dev", "copy confirm/b confirm/b --to dev", &to_address]
     {
         let error = stderr_of(home.run(&format!("{line} --confirm-context prod")), 2);
-        assert!(error.contains("the write would go to another cluster"), "{line}: {error}");
+        assert!(error.contains("which that context does not have"), "{line}: {error}");
     }
     assert_eq!([server, &other].map(|it| count_keys(it, "confirm/")), [1, 3]);
 }

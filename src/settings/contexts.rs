@@ -120,7 +120,7 @@ impl Contexts {
             context: context.clone(),
             file: path,
             rank,
-            yields_login: options.inherited_login.has_own_variables(),
+            yields_login: options.prefers_variables_for_login,
             home: environment.home(),
         });
         Ok((contexts, chosen))

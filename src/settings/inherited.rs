@@ -19,8 +19,8 @@ use super::table::{
 };
 use super::{Contexts, Settings};
 
-/// The settings that say who logs in, apart from the common name of a certificate.
-const USERS: &[&Setting] = &[USER, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE];
+/// The settings that say who logs in. The common name of a certificate can be the user.
+const WHO: &[&Setting] = &[USER, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CERT];
 const PASSWORDS: &[&Setting] = &[PASSWORD, PASSWORD_FILE, PASSWORD_STDIN];
 
 /// The content of the private variable. It has no secret.
@@ -33,41 +33,6 @@ struct Inheritance {
     variables: BTreeMap<String, String>,
     /// The config file of the outer etcdtool.
     config: Option<String>,
-    /// Whether the outer etcdtool has logged in with flags that it does not pass on.
-    has_private_login: bool,
-}
-
-/// Which variables for a login apply to an inherited connection.
-#[derive(Clone, Debug, Default)]
-pub struct InheritedLogin {
-    /// The settings whose variable the outer command has set.
-    changed: Vec<&'static Setting>,
-    /// Whether flags have replaced both the cluster and the login of the other variables, so that
-    /// those are not meant for this cluster.
-    is_replaced: bool,
-}
-
-impl InheritedLogin {
-    pub(super) fn has_changed(&self, setting: &Setting) -> bool {
-        self.changed.contains(&setting)
-    }
-
-    /// Whether the outer command has set variables that name a user or a token.
-    pub(super) fn has_own_variables(&self) -> bool {
-        USERS.iter().any(|it| self.has_changed(it))
-    }
-
-    /// The environment without the logins that the outer etcdtool has not sent to this cluster.
-    pub(super) fn restrict(&self, environment: &Environment) -> Option<Environment> {
-        if !self.is_replaced {
-            return None;
-        }
-        let mut names = Vec::new();
-        for setting in [USERS, PASSWORDS].concat().into_iter().filter(|it| !self.has_changed(it)) {
-            names.extend([setting.variable().of_etcdtool(), setting.variable().of_etcdctl()]);
-        }
-        Some(environment.clone().without(&names))
-    }
 }
 
 impl Settings {
@@ -90,11 +55,7 @@ impl Settings {
 
         let config = self.contexts.file.as_deref().map(absolute_path);
         let has_flags = !flags.is_empty();
-        let has_private_login = self.given.inherited_login.is_replaced
-            || USERS
-                .iter()
-                .any(|it| self.given.settings.get(it).is_some() && !flags.contains_key(it.name));
-        match serde_json::to_string(&Inheritance { flags, variables, config, has_private_login }) {
+        match serde_json::to_string(&Inheritance { flags, variables, config }) {
             Ok(text) if has_flags => command.env(INHERITED_FLAGS, text),
             // An outer etcdtool may have set the variable for another cluster than this one.
             _ => command.env_remove(INHERITED_FLAGS),
@@ -152,9 +113,9 @@ impl GlobalOptions {
         }
 
         let is_own = |setting: &&Setting| self.has_own(setting, &outer, environment);
-        let has_own_user = USERS.iter().any(is_own);
+        let has_own_login = WHO.iter().any(is_own);
         let mut replaced = Vec::new();
-        if has_own_user || is_own(&CERT) {
+        if has_own_login {
             replaced.extend([USER, PASSWORD_FILE, AUTH_JWT_TOKEN_FILE]);
         }
         if PASSWORDS.iter().any(is_own) {
@@ -171,6 +132,7 @@ impl GlobalOptions {
                 self.settings.set(setting, value);
             }
         }
+
         // With another `HOME`, the name of the context could stand for another cluster.
         if outer.flags.contains_key(CONTEXT.name)
             && is_used(CONTEXT)
@@ -181,32 +143,29 @@ impl GlobalOptions {
             self.settings.set(CONFIG, file);
         }
 
-        let changed = table::settings().filter(|it| outer.is_newly_set(it, environment)).collect();
-        let is_replaced = outer.has_private_login && outer.names_cluster() && !has_own_user;
-        self.inherited_login = InheritedLogin { changed, is_replaced };
+        self.prefers_variables_for_login = [USER, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE]
+            .iter()
+            .any(|it| outer.is_newly_set(it, environment));
         Ok(())
     }
 
     fn names_own_cluster(&self, outer: &Inheritance, environment: &Environment) -> bool {
-        let config = self.config_file(environment);
-        // Scripts name the null device in order to have no context, which names no cluster.
-        let has_own_config = self.has_own(CONFIG, outer, environment)
-            && config != outer.config
-            && (config.as_deref() != Some("/dev/null") || !outer.names_cluster());
-        if has_own_config || CLUSTER.iter().any(|it| self.has_own(it, outer, environment)) {
+        if CLUSTER.iter().any(|it| self.has_own(it, outer, environment)) {
             return true;
         }
-        if outer.names_cluster() {
+        if CLUSTER.iter().any(|it| outer.flags.contains_key(it.name)) {
             return false;
         }
 
         // Variables or the current context chose the outer cluster. So removing such a variable
-        // leads to another cluster, too, and so does another `HOME`.
+        // leads to another cluster, too, and so does another config file.
+        let has_inherited_config =
+            outer.flags.contains_key(CONFIG.name) && self.settings.get(CONFIG).is_none();
+        let config = self.config_file(environment);
         let is_removed = |setting: &&Setting| {
             outer.variables.contains_key(setting.name) && variable(setting, environment).is_none()
         };
-        let has_other_home = !outer.flags.contains_key(CONFIG.name) && config != outer.config;
-        CLUSTER.iter().any(is_removed) || has_other_home
+        CLUSTER.iter().any(is_removed) || !has_inherited_config && config != outer.config
     }
 
     fn config_file(&self, environment: &Environment) -> Option<String> {
@@ -220,10 +179,6 @@ impl GlobalOptions {
 }
 
 impl Inheritance {
-    fn names_cluster(&self) -> bool {
-        CLUSTER.iter().any(|it| self.flags.contains_key(it.name))
-    }
-
     fn is_newly_set(&self, setting: &Setting, environment: &Environment) -> bool {
         variable(setting, environment)
             .is_some_and(|it| self.variables.get(setting.name) != Some(&it))

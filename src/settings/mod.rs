@@ -106,8 +106,6 @@ impl Settings {
     /// Merges flags, variables and the context. Every mistake in them is found here, before
     /// anything is sent.
     pub fn resolve(options: &GlobalOptions, environment: &Environment, mode: Mode) -> Result<Self> {
-        let restricted = options.inherited_login.restrict(environment);
-        let environment = restricted.as_ref().unwrap_or(environment);
         let (contexts, chosen) = Contexts::choose(options, environment, mode)?;
         let chosen = chosen.as_ref();
         let foreign =

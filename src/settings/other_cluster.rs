@@ -42,9 +42,6 @@ pub(super) fn foreign_variables(
 
     let mut names = Vec::new();
     for setting in table::settings().filter(|it| table::is_for_login_or_tls(it)) {
-        if options.inherited_login.has_changed(setting) {
-            continue;
-        }
         let set = environment.with_prefix().filter(|(name, _)| setting.variable().has_name(name));
         names.extend(set.map(|(name, _)| name.to_owned()));
     }

@@ -9,7 +9,6 @@ use clap::{ArgAction, ArgMatches, Args, Command, FromArgMatches};
 use etcdtool_client::base::{ConnectionFlags, FlagRole};
 
 use super::Candidates;
-use crate::settings::inherited::InheritedLogin;
 use crate::settings::table::{self, Kind, OUTPUT_HEADING, Setting};
 
 /// The flags that suggested commands repeat. `--user` is not among them, because the next command
@@ -47,8 +46,10 @@ pub struct GlobalOptions {
     /// Log connection attempts and retries to stderr; -vv also logs all calls
     #[arg(short, long, global = true, action = ArgAction::Count, help_heading = OUTPUT_HEADING)]
     pub verbose: u8,
+    /// Whether the command of `lock` has set variables for a login, which then replaces the login
+    /// of an inherited context.
     #[arg(skip)]
-    pub inherited_login: InheritedLogin,
+    pub prefers_variables_for_login: bool,
 }
 
 /// The settings given on the command line, by name.

@@ -56,19 +56,17 @@ fn command_that_names_a_cluster_takes_no_flag() {
     let endpoints = prod.endpoint_list();
     // With this flag, an endpoint without a scheme would need TLS.
     let line = "lock inherit/own --context staging --insecure-transport=false --";
-    fs::copy(home.file(), home.0.join("other.toml")).unwrap();
     let plain = endpoints.replace("http://", "");
     let scripts = [
         "\"$0\" put inherit/own/1 1 --context prod".to_owned(),
         format!("\"$0\" put inherit/own/2 1 --endpoints {plain}"),
         "ETCDTOOL_CONTEXT=prod \"$0\" put inherit/own/3 1".to_owned(),
         format!("ETCDCTL_ENDPOINTS={plain} \"$0\" put inherit/own/4 1"),
-        "\"$0\" put inherit/own/6 1 --config other.toml".to_owned(),
         // The inner lock has no flag, and must not pass the outer one's on.
         "ETCDTOOL_CONTEXT=prod \"$0\" lock inherit/inner -- env -u ETCDTOOL_CONTEXT \"$0\" put inherit/own/5 1".to_owned(),
     ];
     under(&home, line, &scripts.join(" && ")).run().expect(0);
-    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/own/")), [6, 0]);
+    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/own/")), [5, 0]);
 }
 
 #[test]
@@ -135,11 +133,6 @@ fn login_is_inherited_only_without_its_password() {
         assert_eq!(explained(&inner, "user"), None, "{flags}");
         assert_eq!(explained(&inner, "password-file"), None, "{flags}");
     }
-
-    // The lock has not sent the login of these variables to its cluster.
-    let line = "lock inherit/login --context staging --user root:hunter --";
-    let beside = under(&home, line, "\"$0\" config explain -o json");
-    assert_eq!(explained(&beside.env("ETCDCTL_USER", "other:x").run().expect(0), "user"), None);
 
     let other_file = folder("inherited-other").join("config.toml");
     fs::write(&other_file, "").unwrap();

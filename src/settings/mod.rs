@@ -284,24 +284,18 @@ impl Settings {
         given
     }
 
-    /// Whether a flag or `ETCDTOOL_CONTEXT` names a cluster, for a command that otherwise needs
-    /// none. Fails if there is no such context.
-    pub fn names_cluster(&self, environment: &Environment) -> Result<bool> {
+    /// The settings of the cluster that a flag or `ETCDTOOL_CONTEXT` names, for a command that
+    /// otherwise needs no cluster.
+    pub fn of_named_cluster(&self, environment: &Environment) -> Result<Option<Self>> {
         let environment = environment.clone().with_cluster();
         let has_variable = self.given.settings.get(table::CONTEXT).is_none()
             && environment.get(table::CONTEXT.variable()).is_some();
         if self.cluster_flags().is_empty() && !has_variable {
-            return Ok(false);
+            return Ok(None);
         }
-        Contexts::choose(&self.given, &environment, self.mode)?;
-        Ok(true)
-    }
-
-    /// The settings of the cluster that [`Settings::names_cluster`] has found.
-    pub fn of_named_cluster(&self, environment: &Environment) -> Result<Self> {
-        let settings = Self::resolve(&self.given, &environment.clone().with_cluster(), self.mode)?;
+        let settings = Self::resolve(&self.given, &environment, self.mode)?;
         settings.check_cluster()?;
-        Ok(settings.without_prompt())
+        Ok(Some(settings.without_prompt()))
     }
 
     /// Fails if the variables leave it unclear which cluster is meant.

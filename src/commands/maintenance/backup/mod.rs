@@ -55,7 +55,7 @@ pub struct SelectionArgs {
     /// Use only backups of this cluster (ID in hex)
     ///
     /// Without it, `prune`, `restore` and `status` ask the cluster that --context, ETCDTOOL_CONTEXT
-    /// or --endpoints names for its ID.
+    /// or --endpoints names for its ID, unless a backup is named.
     #[arg(long = "cluster-id", alias = "cluster", value_name = "ID", value_parser = cluster_id)]
     cluster: Option<u64>,
     /// Whether a cluster was named by `--context` or its like, and has been asked for its ID.

@@ -15,19 +15,17 @@ impl SelectionArgs {
         if self.cluster.is_some() {
             return Ok(self.clone());
         }
-        let is_named = cx.settings().names_cluster(cx.environment());
-        if !is_named.map_err(|error| error.add_hint("--cluster-id needs no context"))? {
+        let named = cx.settings().of_named_cluster(cx.environment());
+        let named =
+            named.map_err(|error| error.add_hint("or select the backups with --cluster-id"))?;
+        let Some(mut settings) = named else {
             return Ok(self.clone());
-        }
+        };
 
-        // A machine that restores a lost cluster may lack its certificates, which counts as no
-        // response.
         let mut cluster = None;
-        match connect(cx).await {
-            Ok(connection) => cluster = connection.ask_for_cluster_id().await?,
-            Err(error) => {
-                cx.reporter().warn_of_failed_check("the backups are the named cluster's", &error)
-            }
+        if settings.connection.discover(cx.reporter()).await.is_ok() {
+            let connection = Connection::silent(&settings.connection, cx.reporter());
+            cluster = connection.ask_for_cluster_id().await?;
         }
         if cluster.is_none() {
             self.require_one_cluster(cx)?;
@@ -63,12 +61,6 @@ impl SelectionArgs {
             ));
         }
     }
-}
-
-async fn connect(cx: &Context) -> Result<Connection> {
-    let mut settings = cx.settings().of_named_cluster(cx.environment())?.connection;
-    settings.discover(cx.reporter()).await?;
-    Ok(Connection::silent(&settings, cx.reporter()))
 }
 
 fn cluster_ids(catalog: &Catalog) -> String {

@@ -120,7 +120,7 @@ async fn if_long(
     let Some(handover) = Handover::to_fastest(&survey, cx).await else {
         let name = member.label();
         cx.reporter().status(&format!(
-            "{name} stays the leader, because no follower could be reached and responded within a second: leases can expire; --move-leader hands over anyway"
+            "{name} stays the leader, because no follower responded within a second, or none is reachable: leases can expire; --move-leader hands over anyway"
         ));
         return Ok(());
     };

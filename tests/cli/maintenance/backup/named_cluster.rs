@@ -56,8 +56,8 @@ fn named_cluster_selects_its_own_backups() {
     {
         site.run(&format!("backup restore {backup} --context staging")).run().expect(0);
     }
-    site.run("config set dead cacert=/nonexistent/ca.pem").run().expect(0);
-    site.run("backup restore b --data-dir lost --context dead").run().expect(0);
+    let unclear = site.run("backup prune b --keep-last 1").at(&prod);
+    unclear.env("ETCDTOOL_CONTEXT", "staging").run().expect(2);
 
     let staging_id = site.back_up(&staging);
     site.back_up(&staging);

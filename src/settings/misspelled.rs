@@ -43,7 +43,7 @@ impl Misspelled<'_> {
     }
 }
 
-/// Returns a warning for each misspelled variable. Values are left out, because they may be secrets.
+/// Returns a warning for each misspelled variable. It has no value, which may be a secret.
 pub(super) fn warnings(environment: &Environment) -> Vec<String> {
     let warning = |it: &Misspelled<'_>| {
         format!("the variable {} is ignored: did you mean {}?", it.name, it.right_name())

@@ -77,7 +77,7 @@ pub const LOCK_KEY: &str = "ETCD_LOCK_KEY";
 /// The revision at which that key was created.
 pub const LOCK_REV: &str = "ETCD_LOCK_REV";
 
-/// Set for the user's command under `lock` and its like: the connection flags for an etcdtool in it.
+/// Set for the command of `lock` and its like: the connection flags for an etcdtool in it.
 pub const INHERITED_FLAGS: &str = "_ETCDTOOL_CONNECTION";
 
 /// Set in a playground: the endpoints of its members.

@@ -1,5 +1,5 @@
-//! Checks that all endpoints belong to one cluster. Otherwise each cluster would have its own holder
-//! of a lock, and a change would go to whichever cluster responds first.
+//! Checks that all endpoints belong to one cluster. Otherwise each cluster would have its own
+//! holder of a lock, and a change would go to whichever cluster responds first.
 
 use std::pin::pin;
 use std::sync::Arc;

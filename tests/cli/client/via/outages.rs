@@ -154,11 +154,10 @@ fn recovery_takes_only_a_refused_peer_port_for_a_stopped_member() {
 
 #[test]
 #[ignore = "slow: sshd"]
-fn replacement_only_warns_of_a_refused_peer_port() {
+fn replacement_leaves_the_verdict_on_a_refused_peer_port_to_the_peers() {
     let mut site = Site::start(3);
     site.members.stop(2);
     wait_for("a write", || site.inside("put k v").run().code == 0);
-    // Without a tunnel, this address would make the command keep the member as a learner.
     let other = "http://127.0.0.1:2390";
     let settings = format!("ETCD_NAME=m3\nETCD_LISTEN_PEER_URLS={other}\n");
     fs::write(site.members.folder().join("own"), settings).unwrap();
@@ -169,7 +168,8 @@ fn replacement_only_warns_of_a_refused_peer_port() {
     site.start_member(2, &["--initial-cluster-state=existing", &listen]);
 
     let (code, _, stderr) = replace.end();
-    assert!(code == 0 && stderr.contains("cannot reach the new member"), "{stderr}");
+    assert!(stderr.contains("warning: this machine cannot reach the new member"), "{stderr}");
+    assert!(code == 5 && stderr.contains("the other members cannot connect to m3"), "{stderr}");
 }
 
 #[test]

@@ -165,6 +165,17 @@ fn compaction_beyond_the_read_ahead_blames_the_output() {
     assert!(stderr.contains("write the output to a file"), "{stderr}");
 }
 
+/// Whether the process has no pending signal, and none of its threads can run.
+fn is_idle(pid: u32) -> bool {
+    let mut threads = std::fs::read_dir(format!("/proc/{pid}/task")).unwrap().flatten();
+    threads.all(|thread| {
+        let status = std::fs::read_to_string(thread.path().join("status")).unwrap_or_default();
+        let is_pending = |line: &str| line.starts_with("ShdPnd:") && line.contains(['1', '2', '4']);
+        let is_running = status.contains("State:\tR") || status.contains("State:\tD");
+        !is_running && !status.lines().any(is_pending)
+    })
+}
+
 #[test]
 #[ignore = "slow: waits until the output has stalled"]
 fn signal_during_a_stall_ends_the_command_before_its_buffered_output() {
@@ -178,6 +189,8 @@ fn signal_during_a_stall_ends_the_command_before_its_buffered_output() {
         wait_for("the buffers to fill", || forwarded.load(Ordering::SeqCst) > 10_000_000);
 
         signal(child.0.id() as i32, Signal::TERM);
+        // On a busy machine, the output could otherwise flow before any thread has seen the signal.
+        wait_for("the signal to be handled", || is_idle(child.0.id()));
         let printed = io::copy(child.0.stdout.as_mut().unwrap(), &mut io::sink()).unwrap();
         assert!(printed < 2_000_000, "{line}: {printed}");
         assert!(!child.0.wait().unwrap().success(), "{line}");

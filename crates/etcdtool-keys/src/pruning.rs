@@ -1,7 +1,9 @@
 //! The checks of every command that deletes the keys which its source lacks: `import --prune`,
 //! `mirror --prune` and `revert`. Each command decides between a refusal and a warning.
 
-use etcdtool_client::base::printable;
+use etcdtool_client::base::{Message, Refusal, printable};
+
+use crate::CountedKeys;
 
 /// The keys that a pruning can delete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +44,146 @@ pub(crate) fn empties_target(source_keys: u64, target_keys: Option<u64>) -> bool
     source_keys == 0 && target_keys != Some(0)
 }
 
+/// Finds a wrong prefix by the keys that a pruning would delete. Add the keys of the source and the
+/// keys to delete in any order, both under their names in the target, and then call
+/// [`Self::mistake`].
+#[derive(Clone, Debug, Default)]
+pub struct PrefixCheck {
+    source_prefix: Vec<u8>,
+    target_prefix: Vec<u8>,
+    source: KeysByPosition,
+    deleted: KeysByPosition,
+}
+
+/// Keys with a prefix such as `app`.
+#[derive(Clone, Debug, Default)]
+struct KeysByPosition {
+    all: CountedKeys,
+    /// Keys such as `app/a`.
+    below: CountedKeys,
+    /// Keys such as `apple`. The key `app` is neither below nor beside the prefix.
+    beside: CountedKeys,
+}
+
+impl KeysByPosition {
+    fn add(&mut self, key: &[u8], prefix: &[u8]) {
+        self.all.add(key);
+        match key.get(prefix.len()) {
+            Some(b'/') => self.below.add(key),
+            Some(_) => self.beside.add(key),
+            None => {}
+        }
+    }
+}
+
+/// A prefix that makes a pruning delete keys which its source does not cover.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PrefixMistake {
+    pub danger: String,
+    /// The corrected prefix of the source.
+    pub source_prefix: Vec<u8>,
+    /// The corrected prefix of the target.
+    pub target_prefix: Vec<u8>,
+}
+
+impl PrefixMistake {
+    /// `remedy` names the corrected prefixes with the flags of the command.
+    pub fn refusal(self, remedy: impl Into<Message>) -> Refusal {
+        Refusal::new(self.danger, remedy)
+    }
+}
+
+impl PrefixCheck {
+    pub fn new(source_prefix: &[u8], target_prefix: &[u8]) -> Self {
+        Self {
+            source_prefix: source_prefix.to_vec(),
+            target_prefix: target_prefix.to_vec(),
+            ..Self::default()
+        }
+    }
+
+    /// Adds a key of the source, under its name in the target.
+    pub fn add_source_key(&mut self, key: &[u8]) {
+        self.source.add(key, &self.target_prefix);
+    }
+
+    /// Adds a key of the target that the pruning would delete.
+    pub fn add_deleted_key(&mut self, key: &[u8]) {
+        self.deleted.add(key, &self.target_prefix);
+    }
+
+    /// The mistake in the prefixes, if there is one. There is none if no key would be deleted.
+    pub fn mistake(&self) -> Option<PrefixMistake> {
+        if self.deleted.all.count == 0 {
+            return None;
+        }
+        if Reach::of(&self.source_prefix, &self.target_prefix) == Reach::BeyondSource {
+            return Some(self.whole_store());
+        }
+        let danger = self.neighbours().or_else(|| self.slash_on_one_side())?;
+        Some(PrefixMistake {
+            danger,
+            source_prefix: with_slash(&self.source_prefix),
+            target_prefix: with_slash(&self.target_prefix),
+        })
+    }
+
+    fn whole_store(&self) -> PrefixMistake {
+        let danger = format!(
+            "the destination has no prefix, so --prune deletes every key in its store that does not come from '{}': {}",
+            printable(&self.source_prefix),
+            self.deleted.all
+        );
+        let prefix = self.source_prefix.clone();
+        PrefixMistake { danger, source_prefix: prefix.clone(), target_prefix: prefix }
+    }
+
+    /// Whether the source has keys such as `app/a` and none such as `apple`, which the pruning
+    /// would delete.
+    fn deletes_beside_source(&self) -> bool {
+        self.source.below.count > 0
+            && self.source.beside.count == 0
+            && self.deleted.beside.count > 0
+    }
+
+    /// Detects a prefix such as `app` that also prunes `apple/`.
+    fn neighbours(&self) -> Option<String> {
+        if !lacks_slash(&self.target_prefix) || !self.deletes_beside_source() {
+            return None;
+        }
+        let (target, keys) = (printable(&self.target_prefix), &self.deleted.beside);
+        Some(format!(
+            "--prune deletes {keys} outside of '{target}/': the slash at the end of '{target}' is probably missing"
+        ))
+    }
+
+    /// Detects prefixes that turn `app/a` into `copy//a` or `copya`, so that `copy/a` is pruned.
+    fn slash_on_one_side(&self) -> Option<String> {
+        let (source, target) = (printable(&self.source_prefix), printable(&self.target_prefix));
+        let keys = &self.deleted.all;
+        if lacks_slash(&self.source_prefix) {
+            return (target.ends_with('/') && self.deletes_beside_source()).then(|| format!(
+                "'{source}/NAME' becomes '{target}/NAME', and --prune deletes {keys}: the slash at the end of '{source}' is probably missing"
+            ));
+        }
+
+        // A prefix such as `copy-` has a separator of its own, so it needs no slash.
+        let is_word = self.target_prefix.last().is_some_and(|last| !last.is_ascii_punctuation());
+        let deletes_folder = self.deleted.below.count > 0 && self.source.below.count == 0;
+        (is_word && (source.ends_with('/') || deletes_folder)).then(|| format!(
+            "'{source}NAME' becomes '{target}NAME', and --prune deletes {keys}: the slash at the end of '{target}' is probably missing"
+        ))
+    }
+}
+
+fn lacks_slash(prefix: &[u8]) -> bool {
+    prefix.last().is_some_and(|last| *last != b'/')
+}
+
+fn with_slash(prefix: &[u8]) -> Vec<u8> {
+    if lacks_slash(prefix) { [prefix, b"/"].concat() } else { prefix.to_vec() }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -51,6 +193,48 @@ mod tests {
         assert!(reach_warning(b"app/", b"").unwrap().contains("'app/'"));
         for (source, target) in [("", ""), ("", "copy/"), ("app/", "copy/")] {
             assert_eq!(reach_warning(source.as_bytes(), target.as_bytes()), None);
+        }
+    }
+
+    fn mistake(prefixes: [&str; 2], source: &str, deleted: &str) -> Option<PrefixMistake> {
+        let mut check = PrefixCheck::new(prefixes[0].as_bytes(), prefixes[1].as_bytes());
+        source.split_whitespace().for_each(|key| check.add_source_key(key.as_bytes()));
+        deleted.split_whitespace().for_each(|key| check.add_deleted_key(key.as_bytes()));
+        check.mistake()
+    }
+
+    #[test]
+    fn wrong_prefix_is_named_and_corrected() {
+        #[rustfmt::skip]
+        let cases = [
+            (["app", "app"], "app app/a", "app/b apple/a", "('apple/a') outside of 'app/'", ["app/", "app/"]),
+            (["app", "copy/"], "copy//a", "copy/a", "becomes 'copy//NAME'", ["app/", "copy/"]),
+            (["app/", "copy"], "copya", "copyright", "becomes 'copyNAME'", ["app/", "copy/"]),
+            (["", "copy"], "copya", "copy/a", "becomes 'copyNAME'", ["", "copy/"]),
+            (["app/", ""], "a", "users/a", "every key in its store", ["app/", "app/"]),
+        ];
+        for (prefixes, source, deleted, danger, corrected) in cases {
+            let found = mistake(prefixes, source, deleted).expect(danger);
+            assert!(found.danger.contains(danger), "{found:?}");
+            assert_eq!([found.source_prefix, found.target_prefix], corrected.map(Vec::from));
+            assert_eq!(mistake(prefixes, source, ""), None);
+        }
+    }
+
+    #[test]
+    fn prefix_that_deletes_only_what_its_source_covers_is_no_mistake() {
+        for (prefixes, source, deleted) in [
+            (["", ""], "/a", "b"),
+            (["app/", "copy/"], "copy/a", "copy/b"),
+            (["app", "app"], "app/a", "app app/b"),
+            (["app", "app"], "app/a apple/a", "apple/b"),
+            (["job", "job"], "job1", "job2"),
+            (["job", "jobs/"], "jobs/1", "jobs/2"),
+            (["app/", "copy-"], "copy-a", "copy-b"),
+            (["", "backup"], "backup/registry/a", "backup/registry/b"),
+            (["", "backup/"], "backup//registry/a", "backup/b"),
+        ] {
+            assert_eq!(mistake(prefixes, source, deleted), None, "{prefixes:?}");
         }
     }
 

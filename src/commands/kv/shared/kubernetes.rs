@@ -1,7 +1,7 @@
 //! Protects Kubernetes objects, because one unreadable object keeps the API server from listing any
 //! object of that kind.
 
-use etcdtool_client::base::{counted, printable};
+use etcdtool_client::base::{Refusal, counted, printable};
 use etcdtool_client::kv::PutRequest;
 use etcdtool_client::{Connection, Result};
 use etcdtool_keys::kubernetes::BrokenObjects;
@@ -18,6 +18,20 @@ pub(crate) fn warn(broken: &BrokenObjects, cx: &Context) {
     cx.reporter().warn_always(&format!(
         "{objects} replaced by other data, first '{first}': `kubectl get` fails for all objects of the same kind"
     ));
+}
+
+/// Refuses to replace objects by other data, unless `--force` is given.
+pub(crate) fn refuse(broken: &BrokenObjects, is_forced: bool, cx: &Context) -> Result<()> {
+    if broken.count() == 0 {
+        return Ok(());
+    }
+    let objects = counted(broken.count(), "Kubernetes object", "Kubernetes objects");
+    let first = printable(broken.first_key());
+    let danger = format!(
+        "this replaces {objects} with other data, first '{first}', so `kubectl get` would fail for all objects of the same kind"
+    );
+    let remedy = "change objects with kubectl, or write to another key";
+    Refusal::new(danger, remedy).unless_forced(is_forced, cx.reporter())
 }
 
 /// Returns the connection for these writes. If they would replace Kubernetes objects with other

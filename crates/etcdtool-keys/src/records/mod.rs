@@ -115,6 +115,11 @@ trait Reader: Send {
     /// error affects just one record.
     fn next(&mut self) -> Result<Option<Record>, RecordError>;
 
+    /// The key prefix of each list whose items are keys. Valid after the last record.
+    fn list_folders(&self) -> &[Vec<u8>] {
+        &[]
+    }
+
     /// The warning about the file's content, if there is one. Valid after the last record.
     fn warning(&self) -> Option<FileWarning> {
         None
@@ -196,6 +201,11 @@ impl<'r> Records<'r> {
             warnings.push(FileWarning::Base64(self.format));
         }
         warnings
+    }
+
+    /// The key prefix of each list in a tree, such as `app/hosts/`. Valid after the last record.
+    pub fn list_folders(&self) -> &[Vec<u8>] {
+        self.reader.list_folders()
     }
 
     pub fn format(&self) -> RecordFormat {

@@ -43,6 +43,8 @@ pub(super) struct Tree {
     hasher: RandomState,
     /// The paths of the nested maps and lists that are empty.
     empty_paths: FirstFew,
+    /// The paths of the lists that are not inside another list, each with a slash at its end.
+    list_folders: Vec<Vec<u8>>,
 }
 
 /// An open map or list.
@@ -72,6 +74,7 @@ impl Tree {
             lines: HashMap::new(),
             hasher: RandomState::default(),
             empty_paths: FirstFew::default(),
+            list_folders: Vec::new(),
         })
     }
 
@@ -115,6 +118,10 @@ impl Tree {
             }
             _ if self.levels.len() == MAX_DEPTH => invalid("maps and lists are nested too deeply"),
             event => {
+                if event == Event::List && self.levels.iter().all(|level| level.item.is_none()) {
+                    let slash: &[u8] = if self.levels.is_empty() { &[] } else { &[SEPARATOR] };
+                    self.list_folders.push([&self.path, slash].concat());
+                }
                 self.levels.push(Level {
                     length: self.path.len(),
                     item: (event == Event::List).then_some(0),
@@ -148,6 +155,10 @@ impl Tree {
 }
 
 impl Reader for Tree {
+    fn list_folders(&self) -> &[Vec<u8>] {
+        &self.list_folders
+    }
+
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
         while let Some((event, line)) = self.document.next()? {
             let Some(value) = self.value(event, line)? else {

@@ -71,7 +71,6 @@ pub(super) fn connection(
     let proxy = environment.https_proxy().map(|proxy| {
         let except = environment.no_proxy();
         Proxy::new(&proxy.value, except.as_ref().map_or("", |it| &it.value))
-            .with_fallback(values.mode.is_native())
     });
 
     let dial_timeout = if dial_timeout.is_zero() { A_YEAR } else { dial_timeout };

@@ -65,7 +65,7 @@ impl Storage {
         {
             self.reporter.warn(&warning);
         }
-        Bucket::new(url, &stores.reporting_to(&self.reporter)).map(Some)
+        Bucket::new(url, stores).map(Some)
     }
 
     /// Fails if a local path looks like a mistyped object URL, because the backups would then stay

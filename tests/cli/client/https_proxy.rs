@@ -156,28 +156,19 @@ fn silent_proxy_gets_a_hint_on_the_timeout() {
 }
 
 #[test]
-fn domain_of_a_subdomain_entry_is_reached_directly_only_if_the_proxy_fails() {
+fn failed_proxy_is_not_bypassed_for_the_domain_of_a_subdomain_entry() {
     let server = SERVERS.newest();
     let port = server.endpoints[0].rsplit(':').next().unwrap();
     // The rules of the proxy take `127.1` for a name, which the system resolves to loopback.
-    let get = |name, proxy: &str, entry, timeout| {
+    let get = |entry, timeout| {
         let timeouts = format!("--dial-timeout {timeout} --command-timeout {timeout}");
-        let line = format!("get k --endpoints 127.1:{port} {timeouts}");
-        tool_as(name, words(&line)).env("HTTPS_PROXY", proxy).env("NO_PROXY", entry).run()
+        let get = offline_line(&format!("get k --endpoints 127.1:{port} {timeouts}"));
+        get.env("HTTPS_PROXY", "127.0.0.1:1").env("NO_PROXY", entry).run()
     };
 
-    let silent = TcpListener::bind("127.0.0.1:0").unwrap();
-    let silent = silent.local_addr().unwrap().to_string();
-    for (proxy, entry) in [("127.0.0.1:1", ".127.1"), (&silent, "*.127.1")] {
-        let direct = get("etcdtool", proxy, entry, "6s").expect(0);
-        assert_eq!(direct.stderr_text().matches(&format!("'{entry}'")).count(), 1, "{direct}");
-    }
-    get("etcdtool", "127.0.0.1:1", ".other", "1s").expect(3);
-    get("etcdctl", "127.0.0.1:1", ".127.1", "1s").expect(1);
-
-    let working = HttpProxy::to(server);
-    assert_eq!(get("etcdtool", &working.address, ".127.1", "1m").expect(0).stderr_text(), "");
-    assert_eq!(working.take_requests().len(), 1);
+    let failed = get(".127.1", "1s").expect(3);
+    assert!(failed.stderr_text().contains("NO_PROXY=HOST"), "{failed}");
+    get("127.1", "1m").expect(0);
 }
 
 #[test]

@@ -4,7 +4,6 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use etcdtool_client::Error;
-use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::{Proxy, SocketError, Tls, open_http_socket, root_cause};
 use http::header::{HOST, USER_AGENT};
@@ -50,7 +49,6 @@ pub(super) struct Connections {
     pub(super) dialect: &'static Dialect,
     pub(super) tls: Tls,
     pub(super) proxy: Option<Proxy>,
-    pub(super) reporter: Reporter,
     /// The timeout for connecting, and for inactivity afterwards.
     pub(super) timeout: Duration,
     /// The open connections with their origins.
@@ -102,9 +100,7 @@ impl Connections {
     }
 
     async fn dial(&self, uri: &Uri, origin: &str) -> Result<Sender, Failure> {
-        let socket =
-            open_http_socket(uri, &self.tls, self.proxy.as_ref(), self.timeout, &self.reporter)
-                .await;
+        let socket = open_http_socket(uri, &self.tls, self.proxy.as_ref(), self.timeout).await;
         let socket = socket.map_err(|error| self.not_connected(origin, error))?;
         let mut builder = http1::Builder::new();
         // Use vectored writes, because otherwise each connection copies a whole part into its

@@ -6,7 +6,6 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use etcdtool_client::base::Reporter;
 use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::golang::{boolean, duration};
 use etcdtool_client::{Error, Proxy, Result, Tls, TlsSettings};
@@ -27,7 +26,6 @@ pub struct StoreSettings {
     variables: BTreeMap<String, (String, SecretString)>,
     pub(super) home: Option<PathBuf>,
     proxy: Option<Proxy>,
-    reporter: Reporter,
 }
 
 /// Whether the text can be the name of a bucket, a region or an account, which become parts of
@@ -39,21 +37,11 @@ pub(super) fn is_name(text: &str) -> bool {
 
 impl StoreSettings {
     pub fn new(environment: &Environment, proxy: Option<Proxy>) -> Self {
-        let mut settings = Self {
-            variables: BTreeMap::new(),
-            home: environment.home(),
-            proxy,
-            reporter: Reporter::silent(),
-        };
+        let mut settings = Self { variables: BTreeMap::new(), home: environment.home(), proxy };
         for (name, value) in environment.of_object_stores() {
             settings.set(name, value, name);
         }
         settings
-    }
-
-    /// These settings, with a reporter for warnings about the connection.
-    pub(crate) fn reporting_to(&self, reporter: &Reporter) -> Self {
-        Self { reporter: reporter.clone(), ..self.clone() }
     }
 
     /// Gives a variable the value of a source, such as a line of a profile. An empty value unsets
@@ -82,7 +70,6 @@ impl StoreSettings {
                 ..TlsSettings::default()
             }),
             proxy: self.proxy.clone(),
-            reporter: self.reporter.clone(),
             timeout: nanoseconds.map_or(DEFAULT_TIMEOUT, Duration::from_nanos),
             pool: Mutex::default(),
         };

@@ -177,8 +177,7 @@ impl Dialer {
         if endpoint.is_plain_by_advertisement() && self.settings.requires_tls() {
             return Err(plain_address(endpoint));
         }
-        let socket =
-            socket::connect_to_member(endpoint, &self.settings, limit, trace, &self.reporter).await;
+        let socket = socket::connect_to_member(endpoint, &self.settings, limit, trace).await;
         socket.map_err(|error| {
             if endpoint.is_advertised() && self.settings.tunnel.is_none() {
                 error.hint(&advertised_hint(endpoint))

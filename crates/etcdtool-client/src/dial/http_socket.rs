@@ -6,7 +6,6 @@ use std::time::Duration;
 use http::Uri;
 use tokio_rustls::TlsConnector;
 
-use crate::base::Reporter;
 use crate::base::error::Stage;
 use crate::dial::error::root_cause;
 use crate::dial::silence::SilenceLimit;
@@ -34,7 +33,6 @@ pub async fn open_http_socket(
     tls: &Tls,
     proxy: Option<&Proxy>,
     timeout: Duration,
-    reporter: &Reporter,
 ) -> Result<Box<dyn Stream>, SocketError> {
     let is_tls = url.scheme_str() == Some("https");
     let port = url.port_u16().unwrap_or(if is_tls { 443 } else { 80 });
@@ -43,7 +41,7 @@ pub async fn open_http_socket(
     let limit = Deadline::after(timeout);
     let mut trace = Trace::default();
     let proxy = if is_tls { proxy } else { None };
-    let socket = socket::connect(&endpoint, proxy, limit, &mut trace, reporter).await;
+    let socket = socket::connect(&endpoint, proxy, limit, &mut trace).await;
     let socket = socket.map_err(|error| SocketError::Unreachable(error.stage, error.message))?;
     let socket = Box::new(SilenceLimit::new(socket, timeout));
     if !is_tls {

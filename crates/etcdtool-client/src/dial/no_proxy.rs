@@ -15,20 +15,6 @@ pub(super) fn is_exempt(list: &str, host: &str, port: u16) -> bool {
     list.to_lowercase().split(',').any(|entry| matches(entry.trim(), &host, port))
 }
 
-/// The entry `.HOST` or `*.HOST` of the list, which exempts only the host's subdomains.
-pub(super) fn entry_for_subdomains<'a>(list: &'a str, host: &str, port: u16) -> Option<&'a str> {
-    if ip_address(host).is_some() {
-        return None;
-    }
-
-    list.split(',').map(str::trim).find(|entry| {
-        let (name, entry_port) = split_port(entry);
-        let domain = name.strip_prefix("*.").or(name.strip_prefix('.'));
-        domain.is_some_and(|it| it.eq_ignore_ascii_case(host))
-            && (entry_port.is_empty() || entry_port == port.to_string())
-    })
-}
-
 fn matches(entry: &str, host: &str, port: u16) -> bool {
     if entry == "*" {
         return true;
@@ -76,16 +62,6 @@ fn ip_address(host: &str) -> Option<IpAddr> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_the_domain_itself_has_an_entry_for_its_subdomains() {
-        let list = "a.test, .B.test,*.c.test:2379,.d.test:80,.192.0.2.1";
-        assert_eq!(entry_for_subdomains(list, "b.test", 2379), Some(".B.test"));
-        assert_eq!(entry_for_subdomains(list, "c.test", 2379), Some("*.c.test:2379"));
-        for host in ["a.test", "ab.test", "test", "d.test", "192.0.2.1"] {
-            assert_eq!(entry_for_subdomains(list, host, 2379), None, "{host}");
-        }
-    }
 
     #[test]
     fn entries_follow_the_rules_of_go() {

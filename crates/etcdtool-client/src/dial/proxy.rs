@@ -12,7 +12,7 @@ use hyper_util::rt::TokioIo;
 use percent_encoding::percent_decode_str;
 use url::{Position, Url};
 
-use super::no_proxy::{entry_for_subdomains, is_exempt};
+use super::no_proxy::is_exempt;
 use super::stream::Stream;
 use crate::base::error::{DialFailure, Stage};
 use crate::dial::error::{DialError, root_cause};
@@ -30,7 +30,6 @@ pub struct Proxy {
     /// `None` if the variable is invalid, which is an error only for endpoints that need the proxy.
     route: Option<Route>,
     except: String,
-    has_fallback: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -44,22 +43,7 @@ pub(crate) struct Route {
 impl Proxy {
     /// `proxy` may begin with `http://`; `except` lists names, domains, addresses and networks.
     pub fn new(proxy: &str, except: &str) -> Self {
-        Self { route: Route::parse(proxy), except: except.to_owned(), has_fallback: false }
-    }
-
-    /// Allows a direct connection to `example.org` if the proxy fails and `NO_PROXY` has
-    /// `.example.org`. Many programs exempt that host too, but etcdctl does not.
-    #[must_use]
-    pub fn with_fallback(self, has_fallback: bool) -> Self {
-        Self { has_fallback, ..self }
-    }
-
-    /// The entry of `NO_PROXY` that allows a direct connection to this host if the proxy fails.
-    pub(crate) fn fallback_entry(&self, host: &str, port: u16) -> Option<&str> {
-        if !self.has_fallback || is_exempt(&self.except, host, port) {
-            return None;
-        }
-        entry_for_subdomains(&self.except, host, port)
+        Self { route: Route::parse(proxy), except: except.to_owned() }
     }
 
     /// The address without user and password; `None` if the proxy is invalid.

@@ -1,7 +1,6 @@
 //! Connects to an address: host name lookup, proxy, TCP or Unix socket.
 
 use std::net::{Ipv6Addr, SocketAddr};
-use std::pin::pin;
 
 use super::addresses::connect_to_any;
 use super::proxy::{Proxy, Route};
@@ -10,7 +9,7 @@ use super::stream::Stream;
 use super::trace::{ConnectionStep, Trace};
 use crate::ConnectionSettings;
 use crate::base::error::{DialFailure, Stage};
-use crate::base::{Reporter, no_response_within};
+use crate::base::no_response_within;
 use crate::connection::deadline::Deadline;
 use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
@@ -48,70 +47,15 @@ pub(crate) async fn connect_to_member(
     settings: &ConnectionSettings,
     limit: Deadline,
     trace: &mut Trace,
-    reporter: &Reporter,
 ) -> Result<Box<dyn Stream>, DialError> {
     match &settings.tunnel {
         Some(tunnel) => Box::pin(tunnel.connect(endpoint, limit, trace)).await,
-        None => connect(endpoint, settings.proxy.as_ref(), limit, trace, reporter).await,
-    }
-}
-
-/// Connects to the endpoint. If its proxy fails, connects directly where `NO_PROXY` allows that.
-pub(crate) async fn connect(
-    endpoint: &Endpoint,
-    proxy: Option<&Proxy>,
-    limit: Deadline,
-    trace: &mut Trace,
-    reporter: &Reporter,
-) -> Result<Box<dyn Stream>, DialError> {
-    if let Address::Tcp(host, port) = endpoint.address()
-        && let Some(entry) = proxy.and_then(|it| it.fallback_entry(host, *port))
-    {
-        let (stream, direct) = Box::pin(connect_either_way(endpoint, proxy, limit, trace)).await?;
-        if let Some(direct) = direct {
-            *trace = direct;
-            reporter.warn_once(&format!(
-                "connecting directly to {host}, because the proxy has failed: '{entry}' in NO_PROXY matches only subdomains, so add {host}"
-            ));
-        }
-        return Ok(stream);
-    }
-    connect_by_route(endpoint, proxy, limit, trace).await
-}
-
-/// Tries the proxy, and then a direct connection, whose trace it returns. A silent proxy has half
-/// of the time for itself, and can still succeed during the direct attempt.
-async fn connect_either_way(
-    endpoint: &Endpoint,
-    proxy: Option<&Proxy>,
-    limit: Deadline,
-    trace: &mut Trace,
-) -> Result<(Box<dyn Stream>, Option<Trace>), DialError> {
-    let mut proxied = pin!(connect_by_route(endpoint, proxy, limit, trace));
-    let mut direct = pin!(async {
-        let mut trace = Trace::default();
-        let stream = connect_by_route(endpoint, None, limit, &mut trace).await.ok()?;
-        Some((stream, Some(trace)))
-    });
-
-    let result = match first_half(limit).limit(&mut proxied).await {
-        Some(result) => result,
-        None => tokio::select! {
-            result = &mut proxied => result,
-            connected = &mut direct => return match connected {
-                Some(connected) => Ok(connected),
-                None => Ok((proxied.await?, None)),
-            },
-        },
-    };
-    match result {
-        Ok(stream) => Ok((stream, None)),
-        Err(error) => direct.await.ok_or(error),
+        None => connect(endpoint, settings.proxy.as_ref(), limit, trace).await,
     }
 }
 
 /// Connects to the endpoint, through the proxy if there is one for it.
-async fn connect_by_route(
+pub(crate) async fn connect(
     endpoint: &Endpoint,
     proxy: Option<&Proxy>,
     limit: Deadline,

@@ -127,14 +127,9 @@ impl Connection {
         let no_endpoint =
             |error: Error| DialError::new(Stage::Settings, DialFailure::Other, error.message());
         let endpoint = self.first_endpoint().map_err(no_endpoint)?;
-        let socket = socket::connect_to_member(
-            endpoint,
-            &self.shared.settings,
-            self.deadline,
-            trace,
-            self.reporter(),
-        )
-        .await?;
+        let socket =
+            socket::connect_to_member(endpoint, &self.shared.settings, self.deadline, trace)
+                .await?;
         // Fall back to an IP address, so that the handshake sends no server name.
         let none = ServerName::from(std::net::Ipv4Addr::UNSPECIFIED);
         let name = tls::server_name(endpoint.server_name());

@@ -58,7 +58,6 @@ pub use dial::discovery::Discovery;
 pub use dial::dns::records;
 pub use dial::endpoint::{Address, Endpoint};
 pub use dial::endpoint_map::EndpointMap;
-pub use dial::error::root_cause;
 pub use dial::first_byte::FirstByte;
 pub use dial::host_path::{file_on_host, path_on_host};
 pub use dial::http_socket::{SocketError, open_http_socket};

@@ -152,12 +152,13 @@ impl Http {
             if head.headers.contains_key(CONTENT_RANGE) {
                 head.status = StatusCode::PARTIAL_CONTENT;
             }
-            let body = body.map_err(move |error| Failure::lost(&origin, &error).into());
+            let connections = Arc::clone(&self.connections);
+            let body = body.map_err(move |error| connections.failure(&origin, &error).into());
             return Ok(HttpResponse::from_parts(head, HttpResponseBody::new(body)));
         }
 
         let body = Limited::new(body, MAX_RESPONSE).collect().await;
-        let body = body.map_err(|error| Failure::lost(&origin, &*error))?;
+        let body = body.map_err(|error| self.connections.failure(&origin, &*error))?;
         let body = body.to_bytes();
         let text = String::from_utf8_lossy(&body);
         // Check the body too, because S3 sends a success status for a completion before it has the

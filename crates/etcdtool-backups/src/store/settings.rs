@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use etcdtool_client::base::env::Environment;
@@ -63,16 +63,12 @@ impl StoreSettings {
         let timeout = |text: &str| timeout(text).filter(|it| *it > 0);
         let expected = "a duration such as 30s";
         let nanoseconds = self.parsed(&[&variable("READ_TIMEOUT")], expected, timeout)?;
-        let connections = Connections {
-            dialect,
-            tls: Tls::new(TlsSettings {
-                cacert: self.get(&variable("CA_BUNDLE")).map(PathBuf::from),
-                ..TlsSettings::default()
-            }),
-            proxy: self.proxy.clone(),
-            timeout: nanoseconds.map_or(DEFAULT_TIMEOUT, Duration::from_nanos),
-            pool: Mutex::default(),
-        };
+        let timeout = nanoseconds.map_or(DEFAULT_TIMEOUT, Duration::from_nanos);
+        let tls = Tls::new(TlsSettings {
+            cacert: self.get(&variable("CA_BUNDLE")).map(PathBuf::from),
+            ..TlsSettings::default()
+        });
+        let connections = Connections::new(dialect, tls, self.proxy.clone(), timeout);
         Ok(Http {
             connections: Arc::new(connections),
             address,

@@ -4,11 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use http::Uri;
+use hyper_util::client::legacy::connect::{Connected, Connection};
 use tokio_rustls::TlsConnector;
 
 use crate::base::error::Stage;
+use crate::base::no_response_within;
 use crate::dial::error::root_cause;
-use crate::dial::silence::SilenceLimit;
 use crate::dial::socket;
 use crate::dial::trace::Trace;
 use crate::{Deadline, Endpoint, Error, Proxy, Stream, Tls, tls};
@@ -22,12 +23,17 @@ pub enum SocketError {
     Unreachable(Stage, String),
     /// The TLS handshake failed, and a retry would fail too.
     Refused(String),
-    /// The connection broke during the TLS handshake.
+    /// The connection broke or timed out during the TLS handshake.
     Lost(String),
 }
 
-/// Connects to the server of a URL. `timeout` is the limit for connecting, and for silence
-/// afterwards.
+impl Connection for Box<dyn Stream> {
+    fn connected(&self) -> Connected {
+        Connected::new()
+    }
+}
+
+/// Connects to the server of a URL. `timeout` includes the TLS handshake.
 pub async fn open_http_socket(
     url: &Uri,
     tls: &Tls,
@@ -43,11 +49,11 @@ pub async fn open_http_socket(
     let proxy = if is_tls { proxy } else { None };
     let socket = socket::connect(&endpoint, proxy, limit, &mut trace).await;
     let socket = socket.map_err(|error| SocketError::Unreachable(error.stage, error.message))?;
-    let socket = Box::new(SilenceLimit::new(socket, timeout));
     if !is_tls {
         return Ok(socket);
     }
-    Box::pin(secure(socket, &endpoint, tls)).await
+    let secured = limit.limit(Box::pin(secure(socket, &endpoint, tls))).await;
+    secured.unwrap_or_else(|| Err(SocketError::Lost(no_response_within(timeout))))
 }
 
 async fn secure(

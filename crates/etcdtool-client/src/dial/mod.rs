@@ -17,7 +17,6 @@ pub(crate) mod packets;
 pub(crate) mod proxy;
 pub(crate) mod read_ahead;
 pub(crate) mod reset;
-pub(crate) mod silence;
 pub(crate) mod socket;
 pub(crate) mod stream;
 pub(crate) mod trace;

@@ -157,9 +157,13 @@ fn conflicts_that_concern_uploads_do_not_prevent_reading() {
 #[test]
 fn silent_or_refusing_store_ends_the_command() {
     let silent = HttpMock::start(|_| Reply::Silence);
-    let program = with_keys(list(&silent)).env("AWS_MAX_ATTEMPTS", "1");
-    let late = stderr_of(program.env("AWS_READ_TIMEOUT", "1s"), 3);
-    assert!(late.contains("no response within 1s"), "{late}");
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let silent_handshake = format!("https://{}", listener.local_addr().unwrap());
+    for url in [&silent.url, &silent_handshake] {
+        let program = with_keys(list(&silent)).env("AWS_ENDPOINT_URL", url);
+        let late = stderr_of(program.env("AWS_MAX_ATTEMPTS", "1").env("AWS_READ_TIMEOUT", "1s"), 3);
+        assert!(late.contains("no response within 1s"), "{late}");
+    }
     let refusing = HttpMock::start(|_| Reply::error(403, "SignatureDoesNotMatch"));
     let refused = stderr_of(with_keys(list(&refusing)), 7);
     assert!(

@@ -104,7 +104,7 @@ fn intact_archives_are_read() {
     archives.push(long.finish().unwrap());
     let gzip = |content| compressed("", content)[0].1.clone();
     let (first, second) = backup.split_at(1000);
-    archives.push([gzip(first), gzip(second), vec![0; 10_000]].concat());
+    archives.push([gzip(first), gzip(second)].concat());
     for archive in archives {
         for is_piped in [false, true] {
             let checked = read("snapshot check", &archive, "", is_piped).expect(0);

@@ -2,9 +2,9 @@
 
 use std::io::{self, BufRead, Read};
 
+use flate2::bufread::MultiGzDecoder;
 use lzma_rust2::XzReader;
 
-use super::gzip::Gzip;
 use super::zip;
 
 /// Memory limit for xz in KiB. No compression level needs this much, but a damaged file can ask for
@@ -48,7 +48,7 @@ impl Compression {
         // Box the input, so that each decoder is compiled only once.
         let input: Box<dyn BufRead + Send + 'r> = Box::new(input);
         Ok(match self {
-            Self::Gzip => Box::new(Gzip::new(input)),
+            Self::Gzip => Box::new(MultiGzDecoder::new(input)),
             Self::Zstd => {
                 let mut decoder = zstd::Decoder::with_buffer(input)?;
                 decoder.window_log_max(ZSTD_WINDOW)?;

@@ -5,7 +5,6 @@ mod compression;
 mod draft;
 mod encoding;
 mod encryption;
-mod gzip;
 mod links;
 mod locked;
 mod peek;

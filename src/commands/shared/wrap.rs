@@ -3,7 +3,8 @@
 use etcdtool_client::base::wrap::{fill, words};
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_truncate::UnicodeTruncateStr;
+use unicode_width::UnicodeWidthStr;
 
 /// Breaks a line at the width. Styles and spaces stay.
 pub(crate) fn wrap(line: &Line<'_>, width: usize) -> Vec<Line<'static>> {
@@ -52,18 +53,9 @@ pub(crate) fn without_middle(text: &str, width: usize) -> String {
     if text.width() <= width {
         return text.to_owned();
     }
-    let fitting = |characters: &mut dyn Iterator<Item = char>, room: usize| {
-        let mut used = 0;
-        characters
-            .take_while(|c| {
-                used += c.width().unwrap_or(0);
-                used <= room
-            })
-            .collect::<Vec<_>>()
-    };
-    let start = fitting(&mut text.chars(), width.saturating_sub(width / 2 + 1));
-    let end = fitting(&mut text.chars().rev(), width / 2);
-    start.into_iter().chain(['…']).chain(end.into_iter().rev()).collect()
+    let (start, _) = text.unicode_truncate(width.saturating_sub(width / 2 + 1));
+    let (end, _) = text.unicode_truncate_start(width / 2);
+    format!("{start}…{end}")
 }
 
 #[cfg(test)]
@@ -76,5 +68,6 @@ mod tests {
         assert_eq!(wrap_words("❤️❤️abc", 4), ["❤️❤️", "abc"]);
         assert_eq!(without_middle("abcdefgh", 5), "ab…gh");
         assert_eq!(without_middle("界界界界", 5), "界…界");
+        assert_eq!(without_middle("❤️❤️❤️❤️", 5), "❤️…❤️");
     }
 }

@@ -56,7 +56,7 @@ impl KeyFormat {
         let text = bytes_of(key);
         let key = match self {
             Self::AsciiEncoded => Some(text),
-            Self::Hex => from_hex(&text),
+            Self::Hex => base16ct::mixed::decode_vec(text).ok(),
         };
         match key {
             Some(key) if key.is_empty() => Err(Error::usage("KEY is empty")),
@@ -64,13 +64,4 @@ impl KeyFormat {
             None => Err(Error::usage("KEY is not hexadecimal")),
         }
     }
-}
-
-fn from_hex(text: &[u8]) -> Option<Vec<u8>> {
-    let digit = |byte: u8| char::from(byte).to_digit(16);
-    let (pairs, rest) = text.as_chunks();
-    if !rest.is_empty() {
-        return None;
-    }
-    pairs.iter().map(|[high, low]| u8::try_from(digit(*high)? << 4 | digit(*low)?).ok()).collect()
 }

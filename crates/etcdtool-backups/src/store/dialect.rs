@@ -3,6 +3,7 @@
 use etcdtool_client::base::Message;
 use etcdtool_client::base::error::Kind;
 use object_store::path::Path as Key;
+use quick_xml::escape::{EscapeError, unescape};
 
 use super::error::Refusal;
 use super::xml;
@@ -36,7 +37,11 @@ impl Dialect {
     /// reject the whole page. No backup has such a name.
     pub(super) fn without_foreign_entries(&self, page: &str) -> String {
         let is_foreign = |key: xml::Element<'_>| {
-            let text = xml::with_characters(key.text);
+            let text = match unescape(key.text) {
+                Ok(text) => text,
+                // Keep an entry with broken XML, so that the page fails instead of hiding a backup.
+                Err(error) => return matches!(error, EscapeError::InvalidCharRef(_)),
+            };
             // Azure encodes the names that XML cannot hold.
             key.tag.contains(r#"Encoded="true""#)
                 || Key::parse(&text).is_err()

@@ -67,17 +67,3 @@ pub(super) fn without(xml: &str, name: &str, is_dropped: impl Fn(&str) -> bool) 
     kept.extend(xml.get(copied..));
     kept
 }
-
-/// Replaces references such as `&#13;` and `&#xD;` with their characters.
-pub(super) fn with_characters(text: &str) -> String {
-    let decode = |chunk: &str| {
-        let (number, rest) = chunk.split_once(';')?;
-        let (digits, radix) = number.strip_prefix('x').map_or((number, 10), |it| (it, 16));
-        let character = char::from_u32(u32::from_str_radix(digits, radix).ok()?)?;
-        Some(format!("{character}{rest}"))
-    };
-    let mut chunks = text.split("&#");
-    let mut decoded = chunks.next().unwrap_or("").to_owned();
-    decoded.extend(chunks.map(|chunk| decode(chunk).unwrap_or_else(|| format!("&#{chunk}"))));
-    decoded
-}

@@ -7,7 +7,6 @@ pub mod error;
 pub mod exit;
 pub mod files;
 pub mod golang;
-mod hex;
 mod list_text;
 mod message;
 pub mod mode;
@@ -34,9 +33,9 @@ pub mod typed_time;
 pub mod wrap;
 pub mod yaml;
 
+pub use base16ct::lower::encode_string as to_hex;
 pub use duration_text::{go_duration, no_response_within, readable_duration, rounded};
 pub use golang::humanize::readable_size;
-pub use hex::to_hex;
 pub use list_text::{joined_with_and, some_of};
 pub use message::{Message, MessageBuilder};
 pub use nearest::nearest;

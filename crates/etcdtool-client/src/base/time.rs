@@ -30,13 +30,10 @@ pub fn date(seconds: i64) -> String {
 
 /// A Unix time as in `2027-01-31T12:00:00Z`; beyond the year 9999, as `@SECONDS`.
 pub fn date_and_time(seconds: i64) -> String {
-    if Timestamp::from_second(seconds).is_err() {
-        return format!("@{seconds}");
+    match Timestamp::from_second(seconds) {
+        Ok(time) => time.to_string(),
+        Err(_) => format!("@{seconds}"),
     }
-    let hour = seconds.div_euclid(3600).rem_euclid(24);
-    let minute = seconds.div_euclid(60).rem_euclid(60);
-    let second = seconds.rem_euclid(60);
-    format!("{}T{hour:02}:{minute:02}:{second:02}Z", date(seconds))
 }
 
 /// Reads a time such as `2027-01-31 12:00`, `10 minutes ago` or `10m`. Without an offset, it is in

@@ -2,7 +2,7 @@
 //! every machine, although people often mean the zone of their machine.
 
 use jiff::Timestamp;
-use jiff::tz::{AmbiguousOffset, TimeZone};
+use jiff::tz::{AmbiguousOffset, Offset, TimeZone};
 
 use super::env;
 use super::time::{self, date_and_time};
@@ -164,14 +164,11 @@ fn in_zone(text: &str, now: i64, zone: &TimeZone) -> Result<Reading, String> {
 
 /// As in `2027-01-31T13:00:00+01:00`.
 fn with_offset((seconds, offset): Reading) -> String {
-    if offset % 60 != 0 {
-        return date_and_time(seconds);
+    match (Timestamp::from_second(seconds), i32::try_from(offset).map(Offset::from_seconds)) {
+        // RFC 3339 has no seconds in an offset, so show such a time in UTC.
+        (Ok(time), Ok(Ok(zone))) if offset % 60 == 0 => time.display_with_offset(zone).to_string(),
+        _ => date_and_time(seconds),
     }
-    let wall = date_and_time(seconds + offset);
-    let minutes = offset.abs() / 60;
-    let wall = wall.trim_end_matches('Z');
-    let sign = if offset < 0 { '-' } else { '+' };
-    format!("{wall}{sign}{:02}:{:02}", minutes / 60, minutes % 60)
 }
 
 #[cfg(test)]

@@ -10,7 +10,8 @@ use std::borrow::Cow;
 use std::io;
 
 use etcdtool_client::base::wrap::{fill, wrap_message};
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_truncate::UnicodeTruncateStr;
+use unicode_width::UnicodeWidthStr;
 
 use self::columns::{Columns, GAP, PREFERRED_VALUE};
 use self::losses::Losses;
@@ -242,20 +243,8 @@ fn shortened(cell: &Cell, room: usize, style: TableStyle) -> Option<String> {
 
 /// The start of the text with an ellipsis, at most `room` columns wide.
 fn cut(text: &str, room: usize) -> String {
-    let mut short = String::new();
-    let mut used = 0;
-    for character in text.chars() {
-        // A variation selector has no width itself, but widens the emoji before it.
-        used += match character {
-            '\u{fe0f}' => 1,
-            _ => character.width().unwrap_or(0),
-        };
-        if used >= room {
-            break;
-        }
-        short.push(character);
-    }
-    short + "…"
+    let (start, _) = text.unicode_truncate(room.saturating_sub(1));
+    format!("{start}…")
 }
 
 /// The lines of a cell that is shown whole.

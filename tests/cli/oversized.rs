@@ -2,7 +2,9 @@
 
 use std::fs::File;
 
-use crate::support::{Program, Servers, drop_in, file, tool, words};
+use crate::support::{
+    Program, Servers, drop_in, file, offline_line, stderr_of, tool, words, write_script,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -34,6 +36,31 @@ fn endless_input_is_refused_with_its_limit() {
             refused.code != 0 && refused.stderr_text().contains("it is larger than"),
             "{refused}"
         );
+    }
+}
+
+#[test]
+fn endless_log_line_or_output_of_a_program_is_refused() {
+    let folder = tempfile::tempdir().unwrap();
+    for name in ["kubectl", "ssh", "etcd"] {
+        write_script(&folder.path().join(name), "#!/bin/sh\nexec cat /dev/zero\n");
+    }
+    let snapshot = folder.path().join("a.db");
+    tool(SERVERS.newest(), ["snapshot", "save", snapshot.to_str().unwrap()]).run().expect(0);
+
+    let too_large = "cannot read its output: it is larger than 64 MiB";
+    for (line, code, reason) in [
+        ("diagnose /dev/zero", 2, "a line is longer than 64 MiB"),
+        ("get k --via kube://shop/etcd", 3, too_large),
+        ("get k --via ssh://host.invalid", 3, too_large),
+        ("snapshot check a.db --boot", 2, "is not etcd"),
+    ] {
+        let program = offline_line(line)
+            .in_folder(folder.path())
+            .env("PATH", format!("{}:/usr/bin:/bin", folder.path().display()))
+            .started_by(&["sh", "-c", r#"ulimit -c 0; ulimit -v 1500000; exec "$@""#, "sh"]);
+        let refused = stderr_of(program, code);
+        assert!(refused.contains(reason), "{line}: {refused}");
     }
 }
 

@@ -60,7 +60,8 @@ impl Context {
         self.reporter.prompt(&format!("{question} [y/N] "));
         let mut stdin = self.take_stdin();
         let reading = tokio::task::spawn_blocking(move || {
-            let answer = BufReader::new(&mut stdin).lines().next();
+            let answer =
+                BufReader::new(files::Limited::new(&mut stdin, files::SMALL)).lines().next();
             // A terminal that cannot be read has not confirmed anything.
             (answer.and_then(|line| line.ok()).unwrap_or_default(), stdin)
         });

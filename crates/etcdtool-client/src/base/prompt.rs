@@ -48,7 +48,7 @@ pub fn line_from_terminal(ask: impl FnOnce()) -> Result<String> {
     })?;
     ask();
     let mut line = String::new();
-    let read = BufReader::new(terminal).read_line(&mut line);
+    let read = BufReader::new(files::Limited::new(terminal, files::SMALL)).read_line(&mut line);
     read.map_err(unreadable)?;
     Ok(line)
 }

@@ -8,6 +8,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use etcd_client::{AuthClient, Error};
 use etcdtool_client::base::error::ServerError;
+use etcdtool_client::base::files::{Limited, SMALL};
 use etcdtool_client::identify;
 use secrecy::{ExposeSecret, SecretString};
 
@@ -19,7 +20,8 @@ pub(super) const USER: &str = "root";
 /// Reads the password of this cluster, or creates it at the first start.
 pub(super) fn provide_password(root: &Path) -> anyhow::Result<SecretString> {
     let path = root.join("password");
-    let known = match fs::read_to_string(&path) {
+    let read = fs::File::open(&path).and_then(|it| io::read_to_string(Limited::new(it, SMALL)));
+    let known = match read {
         Ok(password) => password,
         Err(error) if error.kind() == io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(error).with_context(|| format!("cannot read {}", path.display())),

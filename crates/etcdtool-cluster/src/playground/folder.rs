@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use etcdtool_client::Error;
+use etcdtool_client::base::files::{Limited, SMALL};
 use etcdtool_client::base::files::{create_private_folder, private};
 use etcdtool_client::base::process::TemporaryFolder;
 use serde::{Deserialize, Serialize};
@@ -87,7 +88,7 @@ impl Folder {
         };
 
         let mut content = String::new();
-        file.read_to_string(&mut content)?;
+        Limited::new(&mut file, SMALL).read_to_string(&mut content)?;
         if !content.is_empty() {
             let record: Record = serde_json::from_str(&content)
                 .with_context(|| format!("{} is unreadable", path.display()))?;

@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
+use etcdtool_client::base::files::MEDIUM;
 use etcdtool_client::{Stream, http1};
-use http_body_util::{BodyExt, Empty};
+use http_body_util::{BodyExt, Empty, Limited};
 use tokio::net::TcpStream;
 use tokio::time;
 use tokio_rustls::TlsConnector;
@@ -64,7 +65,8 @@ async fn request(stream: Box<dyn Stream>, path: &str) -> Result<()> {
     if status.is_success() {
         return Ok(());
     }
-    let body = answer.into_body().collect().await?.to_bytes();
+    let body = Limited::new(answer.into_body(), MEDIUM as usize).collect().await;
+    let body = body.map_err(anyhow::Error::from_boxed)?.to_bytes();
     bail!("{status} {}", String::from_utf8_lossy(&body).trim_end());
 }
 

@@ -7,12 +7,12 @@
 
 use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};
-use std::io::{self, BufRead, BufReader, Write};
+use std::io::{self, BufReader, Write};
 use std::path::PathBuf;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use etcdtool_client::base::files::Draft;
+use etcdtool_client::base::files::{Draft, LARGE, read_line_at_most};
 use etcdtool_client::watch::{DELETE, Event, PUT};
 use etcdtool_client::{Error, Result};
 
@@ -49,15 +49,20 @@ impl KeysFile {
 
     /// The keys right before revision `next`; None if the file does not have them.
     pub(super) fn read(&self, next: i64) -> Option<Keys> {
-        let mut lines = BufReader::new(File::open(&self.path).ok()?).lines();
-        let first = lines.next()?.ok()?;
+        let mut file = BufReader::new(File::open(&self.path).ok()?);
+        let mut next_line = || {
+            let mut line = Vec::new();
+            read_line_at_most(LARGE, &mut file, &mut line).ok()?;
+            line.pop_if(|byte| *byte == b'\n')?;
+            String::from_utf8(line).ok()
+        };
+        let first = next_line()?;
         let start = first.strip_prefix(&self.header)?.strip_prefix(" from ")?;
         if start.parse::<i64>().ok()? >= next {
             return None;
         }
         let mut keys = Keys::new();
-        for line in lines {
-            let line = line.ok()?;
+        while let Some(line) = next_line() {
             let (sign, rest) = line.split_at_checked(1)?;
             if sign == "=" {
                 if rest.parse::<i64>().ok()? >= next - 1 {

@@ -2,7 +2,7 @@
 //! lead to an endless stream.
 
 use std::fs::File;
-use std::io::{self, Read};
+use std::io::{self, BufRead, Read};
 use std::path::Path;
 
 use super::shown_name;
@@ -11,6 +11,8 @@ use crate::base::error::{Error, Result, Stage, system_reason};
 
 /// The limit for settings, certificates and the like.
 pub const SMALL: u64 = 16 << 20;
+/// The limit for all other input, such as the output of a program or a line of a log.
+pub const MEDIUM: u64 = 64 << 20;
 /// The limit for a value, a transaction or a list. It is far above the 1.5 MiB that etcd accepts by
 /// default.
 pub const LARGE: u64 = 256 << 20;
@@ -20,6 +22,21 @@ pub fn read_at_most(limit: u64, from: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     Limited::new(from, limit).read_to_end(&mut bytes)?;
     Ok(bytes)
+}
+
+/// Replaces the content of `line` with the next line and its line break, which together must not be
+/// larger than `limit`. At the end of the input, `line` is empty.
+pub fn read_line_at_most(limit: u64, from: &mut dyn BufRead, line: &mut Vec<u8>) -> io::Result<()> {
+    line.clear();
+    if from.take(limit.saturating_add(1)).read_until(b'\n', line)? as u64 > limit {
+        return Err(line_too_long(limit));
+    }
+    Ok(())
+}
+
+pub fn line_too_long(limit: u64) -> io::Error {
+    let reason = format!("a line is longer than {} MiB", limit >> 20);
+    io::Error::new(io::ErrorKind::FileTooLarge, reason)
 }
 
 /// A reader that fails with [`io::ErrorKind::FileTooLarge`] once it has read more than its limit.

@@ -12,6 +12,7 @@ use tempfile::TempDir;
 
 use super::family;
 use super::signals::{Request, Signal};
+use crate::base::files::{MEDIUM, read_at_most};
 
 const MAX_LINES: usize = 64;
 const MAX_LINE_BYTES: u64 = 2048;
@@ -53,11 +54,8 @@ impl BoundChild {
         command: Command,
     ) -> io::Result<(Self, JoinHandle<io::Result<Vec<u8>>>)> {
         let mut bound = Self::start(command, None)?;
-        let mut pipe = bound.child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
-        let reader = thread::Builder::new().spawn(move || {
-            let mut output = Vec::new();
-            pipe.read_to_end(&mut output).map(|_| output)
-        })?;
+        let pipe = bound.child.stdout.take().ok_or(io::ErrorKind::BrokenPipe)?;
+        let reader = thread::Builder::new().spawn(move || read_at_most(MEDIUM, pipe))?;
         Ok((bound, reader))
     }
 

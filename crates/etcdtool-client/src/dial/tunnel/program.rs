@@ -188,6 +188,7 @@ pub(super) async fn output(
     }
     match reader.join() {
         Ok(Ok(output)) if child.has_succeeded() => Ok(output),
+        Ok(Err(error)) => Err(failure(name, [format!("cannot read its output: {error}")])),
         _ => Err(failure(name, child.finish())),
     }
 }

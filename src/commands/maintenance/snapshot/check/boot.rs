@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::Stdio;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
@@ -15,6 +16,7 @@ use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Deadline, Error, Result, maintenance};
 use etcdtool_cluster::playground::{Cluster, Spec};
 use etcdtool_keys::{Scan, ScanOptions};
+use tokio::io::AsyncReadExt as _;
 
 use super::output::Booted;
 use crate::commands::local::playground;
@@ -68,13 +70,22 @@ pub(crate) async fn boot(
     Ok(booted)
 }
 
+/// The limit for the output of `etcd --version`, which has four lines.
+const MAX_VERSION_OUTPUT: u64 = 1 << 20;
+
 /// Returns the etcd program's version. Fails if the program is not etcd, or is too old for the
 /// backup, which would then look damaged.
 pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<Minor> {
     let name = etcd.display();
-    let output = process::command(etcd.as_os_str(), &["--version".into()]).output();
-    let output = output.await.context("cannot run `etcd --version`")?;
-    let output = String::from_utf8_lossy(&output.stdout);
+    let mut command = process::command(etcd.as_os_str(), &["--version".into()]);
+    command.stdout(Stdio::piped()).stderr(Stdio::null());
+    let mut child = command.spawn().context("cannot run `etcd --version`")?;
+    let mut output = Vec::new();
+    if let Some(stdout) = child.stdout.take() {
+        let read = stdout.take(MAX_VERSION_OUTPUT).read_to_end(&mut output).await;
+        read.context("cannot read the output of `etcd --version`")?;
+    }
+    let output = String::from_utf8_lossy(&output);
     let version =
         output.lines().find_map(|line| line.strip_prefix("etcd Version: ")?.parse::<Minor>().ok());
     let version = version.ok_or_else(|| Error::usage(format!("{name} is not etcd")))?;

@@ -5,7 +5,7 @@ use std::pin::Pin;
 use std::process::{Command, Stdio};
 use std::task::{Context, Poll};
 
-use tokio::io::{AsyncBufReadExt, AsyncRead, BufReader, ReadBuf};
+use tokio::io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, BufReader, ReadBuf};
 use tokio::process::Child;
 
 use super::command::SSH;
@@ -18,6 +18,8 @@ use crate::dial::tunnel::program;
 /// ssh's debug messages for an opened socket, with and without a master. ssh has no other way to
 /// report success.
 const OPENED: [&str; 2] = ["master session id", "open confirm"];
+/// The limit for what ssh prints before it has connected, which is usually a few KiB.
+const MAX_MESSAGES: u64 = 1 << 20;
 
 /// Starts an `ssh -W`, and waits until the host has connected.
 pub(super) async fn forward(
@@ -34,18 +36,18 @@ pub(super) async fn forward(
         Some(id) if !ends_with_master => Guard::start(id, None),
         _ => None,
     };
-    let (Some(stdin), Some(stderr)) = (child.stdin.take(), child.stderr.take()) else {
+    let (Some(stdin), Some(mut stderr)) = (child.stdin.take(), child.stderr.take()) else {
         return Err(program::failure(SSH, ["it has no pipes"]));
     };
 
-    let mut lines = BufReader::new(stderr).split(b'\n');
+    let mut lines = BufReader::new((&mut stderr).take(MAX_MESSAGES)).split(b'\n');
     let mut messages = Vec::new();
     while let Ok(Some(line)) = lines.next_segment().await {
         let line = String::from_utf8_lossy(&line).into_owned();
         if !line.starts_with("debug") && !line.starts_with("OpenSSH") {
             messages.push(line);
         } else if OPENED.iter().any(|text| line.contains(text)) {
-            tokio::spawn(async move { while let Ok(Some(_)) = lines.next_segment().await {} });
+            tokio::spawn(async move { tokio::io::copy(&mut stderr, &mut tokio::io::sink()).await });
             let output = Output { stdout, _guard: guard, _child: child };
             return Ok(Box::new(ReadAhead::new(tokio::io::join(output, stdin))));
         }

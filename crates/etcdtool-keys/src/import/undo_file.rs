@@ -4,7 +4,9 @@ use std::fs::{File, TryLockError};
 use std::io::{self, BufRead, BufReader, BufWriter, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
-use etcdtool_client::base::files::{behind_links, open_private, sync_folder_of};
+use etcdtool_client::base::files::{
+    LARGE, behind_links, open_private, read_line_at_most, sync_folder_of,
+};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::lease::{hex_id, lease_id};
 use etcdtool_client::{Error, Result};
@@ -218,7 +220,7 @@ impl UndoFile {
         let failed = |error: io::Error| cannot_read(path, error);
         let mut reader = BufReader::new(file);
         let mut line = Vec::new();
-        reader.read_until(b'\n', &mut line).map_err(failed)?;
+        read_line_at_most(LARGE, &mut reader, &mut line).map_err(failed)?;
         let header = serde_json::from_slice(&line).ok();
         let header = header
             .filter(|header: &Header| header.format == UNDO_FORMAT)
@@ -232,8 +234,7 @@ impl UndoFile {
         let mut parts = vec![(end, 2)];
         let mut number = 2;
         let is_cut = loop {
-            line.clear();
-            reader.read_until(b'\n', &mut line).map_err(failed)?;
+            read_line_at_most(LARGE, &mut reader, &mut line).map_err(failed)?;
             if line.last() != Some(&b'\n') {
                 break !line.is_empty();
             }

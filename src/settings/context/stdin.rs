@@ -43,10 +43,11 @@ impl Context {
 
     /// Streams the lines of standard input, including their line breaks. Later readers find
     /// standard input empty.
-    pub fn lines(&self) -> mpsc::UnboundedReceiver<Result<Vec<u8>>> {
+    pub fn lines(&self) -> mpsc::Receiver<Result<Vec<u8>>> {
         let stdin = self.take_stdin();
         let is_drop_in = self.settings.mode.is_drop_in();
-        let (sender, receiver) = mpsc::unbounded_channel();
+        // Read only a few lines ahead, because a fast writer would otherwise fill the memory.
+        let (sender, receiver) = mpsc::channel(16);
         // Reading cannot be cancelled: the thread ends with the input or with the process.
         std::thread::spawn(move || {
             let mut stdin = BufReader::new(files::Limited::new(stdin, files::SMALL));
@@ -60,7 +61,7 @@ impl Context {
                     Ok(line) => line.is_empty(),
                     Err(error) => is_drop_in && error.kind() != std::io::ErrorKind::FileTooLarge,
                 };
-                if is_over || sender.send(read.map_err(unreadable)).is_err() {
+                if is_over || sender.blocking_send(read.map_err(unreadable)).is_err() {
                     return;
                 }
             }

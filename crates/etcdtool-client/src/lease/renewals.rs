@@ -11,7 +11,8 @@ use crate::base::error::{Kind, Stage};
 use crate::base::no_response_within;
 use crate::{Connection, Error, Messages, Result};
 
-const PROXY_LIMIT: &str = "with authentication, `etcd grpc-proxy` does not renew leases: if the endpoint is such a proxy, connect to the members instead";
+/// The usual reason why a server takes writes, but renews no lease.
+pub const PROXY_LIMIT: &str = "with authentication, `etcd grpc-proxy` does not renew leases: if the endpoint is such a proxy, connect to the members instead";
 
 /// Renews the lease once, within the command timeout; [`Kind::NotFound`] if there is none.
 pub async fn renew_unchecked(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {

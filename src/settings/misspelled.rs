@@ -80,7 +80,7 @@ pub(super) fn address(
     None
 }
 
-/// Whether the list has an HTTP URL with a path, such as that of the program's archive.
+/// Whether the list has an HTTP URL with a path, such as a link to download etcd.
 fn has_path(endpoints: &str) -> bool {
     list::items(endpoints).iter().any(|item| {
         let rest = item.split_once("://").map_or(item.as_str(), |(_, rest)| rest);

@@ -68,7 +68,7 @@ pub struct ApplyArgs {
     /// Also set the passwords of existing users from FILE
     #[arg(long)]
     update_passwords: bool,
-    /// Create root without a password even if nobody could log in
+    /// Create root without a password, even if that locks everybody out
     #[arg(long)]
     force: bool,
     #[command(flatten)]

@@ -41,7 +41,7 @@ pub struct AddArgs {
     access: AccessOptions,
     #[command(flatten)]
     guard: GuardOptions,
-    /// Add root without a password even if nobody could log in
+    /// Add root without a password, even if that locks everybody out
     #[arg(long)]
     force: bool,
     #[command(flatten)]

@@ -55,8 +55,8 @@ impl<'a> Handover<'a> {
         None
     }
 
-    /// Like [`Self::to_fastest`], but falls back to the healthy follower with the longest log. For
-    /// a user who has asked for the handover.
+    /// Like [`Self::to_fastest`], but falls back to the healthy follower with the longest log. It
+    /// is used if the user has asked for the handover.
     pub(crate) async fn to_any(survey: &'a Survey, cx: &Context) -> Result<Self> {
         let leader = find_leader(survey)?;
         if let Some(handover) = Self::to_fastest(survey, cx).await {

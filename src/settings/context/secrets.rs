@@ -80,6 +80,7 @@ impl Context {
 
     /// Reads a secret from the next line of standard input, without a prompt.
     pub fn read_secret_line(&self) -> Result<SecretString> {
+        self.decode_stdin()?;
         prompt::first_line(&mut *self.lock_stdin())
     }
 

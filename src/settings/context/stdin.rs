@@ -37,22 +37,47 @@ impl Context {
     pub fn line_reader(&self, limit: u64) -> LineReader<'_> {
         LineReader {
             stdin: BufReader::new(files::Limited::new(SharedStdin(self), limit)),
-            is_drop_in: self.settings.mode.is_drop_in(),
+            undecoded: Some(self),
         }
+    }
+
+    /// Makes this and all later readers get UTF-8 if standard input has a byte-order mark.
+    pub(super) fn decode_stdin(&self) -> Result<()> {
+        if self.can_have_mark() {
+            let mut stdin = self.lock_stdin();
+            let raw = std::mem::replace(&mut *stdin, Box::new(std::io::empty()));
+            *stdin = Box::new(files::TextStream::open(raw).map_err(unreadable)?);
+        }
+        Ok(())
+    }
+
+    /// False for a terminal, and for the drop-in, because etcdctl does not decode its input.
+    fn can_have_mark(&self) -> bool {
+        !self.terminals.stdin && !self.settings.mode.is_drop_in()
     }
 
     /// Streams the lines of standard input, including their line breaks. Later readers find
     /// standard input empty.
     pub fn lines(&self) -> mpsc::Receiver<Result<Vec<u8>>> {
-        let stdin = self.take_stdin();
+        let mut stdin = self.take_stdin();
+        let can_have_mark = self.can_have_mark();
         let is_drop_in = self.settings.mode.is_drop_in();
         // Read only a few lines ahead, because a fast writer would otherwise fill the memory.
         let (sender, receiver) = mpsc::channel(16);
         // Reading cannot be cancelled: the thread ends with the input or with the process.
         std::thread::spawn(move || {
+            if can_have_mark {
+                match files::TextStream::open(stdin) {
+                    Ok(text) => stdin = Box::new(text),
+                    Err(error) => {
+                        let _ = sender.blocking_send(Err(unreadable(error)));
+                        return;
+                    }
+                }
+            }
             let mut stdin = BufReader::new(files::Limited::new(stdin, files::SMALL));
             loop {
-                let read = read_line(&mut stdin, is_drop_in);
+                let read = read_line(&mut stdin);
                 // The limit applies to each line, because the input can go on for days.
                 stdin.get_mut().renew();
                 let is_over = match &read {
@@ -122,13 +147,18 @@ impl Context {
 /// The lines of standard input.
 pub struct LineReader<'a> {
     stdin: BufReader<files::Limited<SharedStdin<'a>>>,
-    is_drop_in: bool,
+    /// Set until the first line is read. Looking for a byte-order mark waits for input, so it must
+    /// not come before the prompt.
+    undecoded: Option<&'a Context>,
 }
 
 impl LineReader<'_> {
     /// The next line including its line break, or nothing at the end.
     pub fn line(&mut self) -> Result<Vec<u8>> {
-        read_line(&mut self.stdin, self.is_drop_in).map_err(unreadable)
+        if let Some(cx) = self.undecoded.take() {
+            cx.decode_stdin()?;
+        }
+        read_line(&mut self.stdin).map_err(unreadable)
     }
 
     /// Whether another line, even a blank one, has already been read ahead.
@@ -138,8 +168,7 @@ impl LineReader<'_> {
 
     /// Whether further text has already been read ahead. Never waits for input.
     pub fn has_buffered_text(&self) -> bool {
-        // Skip zeros too, because white space in UTF-16 contains them.
-        self.stdin.buffer().iter().any(|byte| !byte.is_ascii_whitespace() && *byte != 0)
+        !self.stdin.buffer().trim_ascii().is_empty()
     }
 }
 
@@ -153,11 +182,8 @@ impl Read for SharedStdin<'_> {
     }
 }
 
-/// The next line with its line break. The drop-in does not decode UTF-16, because etcdctl does not.
-fn read_line(input: &mut dyn BufRead, is_drop_in: bool) -> std::io::Result<Vec<u8>> {
-    if !is_drop_in {
-        return files::read_line(input);
-    }
+/// The next line with its line break.
+fn read_line(input: &mut dyn BufRead) -> std::io::Result<Vec<u8>> {
     let mut line = Vec::new();
     input.read_until(b'\n', &mut line).map(|_| line)
 }

@@ -9,11 +9,11 @@ use etcdtool_keys::records::{ColumnNames, Lists, NamedEncoding, ReadOptions, Rec
 pub(crate) struct FileOptions {
     /// Format of the files [default: detected]
     ///
-    /// Files in the formats tree and etcdctl-get, and lines of jsonl, have at most 64 MiB; toml at
+    /// Lines, values, and files in the formats tree and etcdctl-get have at most 64 MiB; toml at
     /// most 1 MiB.
     #[arg(long, value_name = "FORMAT", value_enum)]
     pub(crate) format: Option<RecordFormat>,
-    /// Text encoding, such as windows-1252; UTF-8 and UTF-16 are detected
+    /// Text encoding, such as windows-1252 [default: byte-order mark, or UTF-8]
     #[arg(long, value_name = "ENCODING")]
     encoding: Option<NamedEncoding>,
     /// Names of the columns in a CSV file: key=NAME,value=NAME

@@ -1,38 +1,18 @@
-//! Decodes text files in UTF-8, UTF-16 and other encodings.
+//! Decodes text. It is UTF-8, unless a byte-order mark or the user names another encoding.
 
 use std::fmt;
-use std::io::{self, BufRead, Read};
+use std::io::{self, BufRead, BufReader, Cursor, Read};
 
-use encoding_rs::{Decoder, DecoderResult, Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::{Decoder, DecoderResult, Encoding, UTF_8};
 use memchr::memchr_iter;
 
-/// Number of bytes that [`encoding_of`] needs to detect an encoding.
-pub const SAMPLE: usize = 16;
-const BUFFER: usize = 1 << 16;
+use super::Peeked;
 
-/// The encoding that the first bytes show, and the length of the byte-order mark; `None` for UTF-8
-/// without a mark and for binary data. UTF-16 without a mark is detected if the text begins with
-/// Western characters.
-pub fn encoding_of(start: &[u8]) -> Option<(&'static Encoding, usize)> {
-    Encoding::for_bom(start).or_else(|| {
-        let is_text = |byte: u8| matches!(byte, b'\t' | b'\n' | b'\r' | b' '..=b'~' | 0xa0..);
-        let (units, _) = start.get(..SAMPLE).unwrap_or(start).as_chunks::<2>();
-        let encoding = match units {
-            [] => return None,
-            _ if units.iter().all(|&[low, high]| is_text(low) && high == 0) => UTF_16LE,
-            _ if units.iter().all(|&[high, low]| is_text(low) && high == 0) => UTF_16BE,
-            _ => return None,
-        };
-        Some((encoding, 0))
-    })
-}
+const BUFFER: usize = 1 << 16;
 
 /// Decodes a small file, which must be UTF-8 or UTF-16.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, NotText> {
-    let (encoding, bom_length) = match (encoding_of(bytes), std::str::from_utf8(bytes)) {
-        (None, Ok(text)) => return Ok(text.to_owned()),
-        (detected, _) => detected.unwrap_or((UTF_8, 0)),
-    };
+    let (encoding, bom_length) = Encoding::for_bom(bytes).unwrap_or((UTF_8, 0));
     let mut decoded = Decoded::new(bytes.get(bom_length..).unwrap_or_default(), encoding);
     let mut text = String::new();
     match decoded.read_to_string(&mut text) {
@@ -43,32 +23,41 @@ pub(super) fn decode(bytes: &[u8]) -> Result<String, NotText> {
 
 /// Like [`decode`], but replaces invalid bytes.
 pub(super) fn decode_lossy(bytes: &[u8]) -> String {
-    let (encoding, _) = encoding_of(bytes).unwrap_or((UTF_8, 0));
-    encoding.decode_with_bom_removal(bytes).0.into_owned()
+    UTF_8.decode(bytes).0.into_owned()
 }
 
-/// Reads one line with its line break and returns it as UTF-8, or unchanged if it is not text.
-pub fn read_line(input: &mut dyn BufRead) -> io::Result<Vec<u8>> {
-    let mut line = Vec::new();
-    while !is_line(&line) {
-        // After a newline, read only one byte, because a UTF-16LE line break ends with a zero byte.
-        let most = if line.ends_with(b"\n") { 1 } else { u64::MAX };
-        if input.take(most).read_until(b'\n', &mut line)? == 0 {
-            break;
+/// A stream without its byte-order mark. UTF-16 is decoded, and all other bytes are kept.
+pub enum TextStream<R> {
+    Plain(Peeked<R>),
+    Utf16(Decoded<BufReader<R>>),
+}
+
+impl<R: Read> TextStream<R> {
+    /// Reads single bytes for as long as they can be a mark, so that it never waits for more input
+    /// than the first line.
+    pub fn open(mut input: R) -> io::Result<Self> {
+        let mut start = Vec::new();
+        while matches!(*start, [] | [0xfe | 0xff | 0xef] | [0xef, 0xbb]) {
+            if input.by_ref().take(1).read_to_end(&mut start)? == 0 {
+                break;
+            }
         }
+        Ok(match Encoding::for_bom(&start) {
+            None => Self::Plain(Cursor::new(start).chain(input)),
+            Some((encoding, _)) if encoding == UTF_8 => {
+                Self::Plain(Cursor::new(Vec::new()).chain(input))
+            }
+            Some((encoding, _)) => Self::Utf16(Decoded::new(BufReader::new(input), encoding)),
+        })
     }
-    Ok(decode(&line).map_or(line, String::into_bytes))
 }
 
-fn is_line(bytes: &[u8]) -> bool {
-    match encoding_of(bytes) {
-        Some((encoding, _)) if encoding == UTF_16LE => {
-            bytes.len().is_multiple_of(2) && bytes.ends_with(b"\n\0")
+impl<R: Read> Read for TextStream<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        match self {
+            Self::Plain(input) => input.read(buffer),
+            Self::Utf16(input) => input.read(buffer),
         }
-        Some((encoding, _)) if encoding == UTF_16BE => {
-            bytes.len().is_multiple_of(2) && bytes.ends_with(b"\0\n")
-        }
-        _ => bytes.ends_with(b"\n"),
     }
 }
 
@@ -178,7 +167,7 @@ impl<R: BufRead> Read for Decoded<R> {
 
 #[cfg(test)]
 mod tests {
-    use encoding_rs::WINDOWS_1252;
+    use encoding_rs::{UTF_16BE, UTF_16LE, WINDOWS_1252};
 
     use super::*;
 
@@ -187,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn unicode_text_is_decoded_with_and_without_a_mark() {
+    fn mark_decides_the_encoding() {
         for text in ["key,value\r\n", "a\n", "ab", "x,\u{1f600}é\n"] {
             let marked = format!("\u{feff}{text}");
             for saved in [
@@ -197,14 +186,18 @@ mod tests {
                 utf16(&marked, u16::to_be_bytes),
             ] {
                 assert_eq!(decode(&saved).as_deref(), Ok(text), "{saved:?}");
+                assert_eq!(decode_lossy(&saved), text);
+                assert_eq!(io::read_to_string(TextStream::open(&*saved).unwrap()).unwrap(), text);
             }
         }
     }
 
     #[test]
-    fn binary_data_is_not_utf_16() {
-        for bytes in [&b"a"[..], b"\0\0\0\0", b"a\0\x01\0", b"ab\0\0", b""] {
-            assert_eq!(encoding_of(bytes), None, "{bytes:?}");
+    fn stream_without_a_mark_is_unchanged() {
+        for bytes in [&b"a\0b\0\n\0"[..], b"\xff", b"\xef\xbb\n", b"\xfe\xfe", b""] {
+            let mut read = Vec::new();
+            TextStream::open(bytes).unwrap().read_to_end(&mut read).unwrap();
+            assert_eq!(read, bytes);
         }
     }
 

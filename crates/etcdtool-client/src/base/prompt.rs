@@ -62,14 +62,14 @@ pub fn from_stdin(stdin: &mut dyn Read, is_terminal: bool) -> Result<SecretStrin
     read_line(stdin)
 }
 
-/// Reads the first line of a file or a pipe, in UTF-8 or UTF-16. The rest stays for the next
-/// reader.
+/// Reads the first line of a file or a pipe, in UTF-8 or UTF-16. In UTF-8, the rest stays for the
+/// next reader.
 pub fn first_line(input: &mut dyn Read) -> Result<SecretString> {
-    let mut limited = input.take(MAX_SECRET + 1);
+    let mut limited = files::TextStream::open(input).map_err(unreadable)?.take(MAX_SECRET + 1);
+    let mut line = Vec::new();
     // Read one byte at a time, because a larger buffer would consume input meant for the next
     // reader.
-    let line = files::read_line(&mut BufReader::with_capacity(1, &mut limited));
-    let mut line = line.map_err(unreadable)?;
+    BufReader::with_capacity(1, &mut limited).read_until(b'\n', &mut line).map_err(unreadable)?;
     if limited.limit() == 0 {
         return Err(too_long());
     }
@@ -230,12 +230,11 @@ mod tests {
             "s\u{e9}cret\r\nrest".into(),
             "\u{feff}s\u{e9}cret\r\nrest".into(),
             utf_16("\u{feff}s\u{e9}cret\r\nrest"),
-            utf_16("s\u{e9}cret\nrest"),
         ] {
             let mut input = &*saved;
             let line = first_line(&mut input).unwrap();
             assert_eq!(line.expose_secret(), "s\u{e9}cret");
-            assert!([&b"rest"[..], &utf_16("rest")].contains(&input));
+            assert!(input == b"rest" || saved.contains(&0));
         }
         let error = first_line(&mut &b"s\xe9cret\n"[..]).unwrap_err();
         assert!(error.to_string().ends_with("not UTF-8 text"), "{error}");

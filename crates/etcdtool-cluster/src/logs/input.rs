@@ -2,14 +2,14 @@
 
 use std::io::{self, BufRead, BufReader, Read};
 
-use encoding_rs::UTF_8;
-use etcdtool_client::base::files::{
-    Compression, Decoded, MEDIUM, SAMPLE, encoding_of, line_too_long, peek,
-};
+use encoding_rs::{Encoding, UTF_8};
+use etcdtool_client::base::files::{Compression, Decoded, MEDIUM, line_too_long, peek};
 use memchr::{memchr, memrchr};
 
 /// The size of a block, and the length at which a line is cut off.
 const BLOCK: usize = 256 << 10;
+/// How many bytes to inspect when detecting compression and encoding.
+const SAMPLE: usize = 16;
 
 /// Decompresses and decodes the input, and passes its lines to `visit`, many at a time.
 pub(super) fn read_blocks(input: impl Read + Send, visit: &mut dyn FnMut(&[u8])) -> io::Result<()> {
@@ -63,7 +63,7 @@ fn open<'r>(input: impl Read + Send + 'r) -> io::Result<Box<dyn BufRead + 'r>> {
         None => Box::new(input),
     };
     let (start, mut input) = peek(input, SAMPLE)?;
-    let (encoding, bom_length) = encoding_of(&start).unwrap_or((UTF_8, 0));
+    let (encoding, bom_length) = Encoding::for_bom(&start).unwrap_or((UTF_8, 0));
     input.consume(bom_length);
     // PowerShell redirects output as UTF-16.
     Ok(if encoding == UTF_8 { Box::new(input) } else { Box::new(Decoded::new(input, encoding)) })

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader};
 use std::str::FromStr;
 
 use encoding_rs::{Encoding, UTF_8};
-use etcdtool_client::base::files::{Compression, Decoded, encoding_of, peek};
+use etcdtool_client::base::files::{Compression, Decoded, peek};
 
 use super::error::not_utf_8;
 use super::{Problem, RecordError, Remedy};
@@ -86,7 +86,7 @@ fn decode<'r>(
         Some(NamedEncoding::Binary) => None,
         // A byte-order mark wins over the given encoding, because the user may have guessed.
         Some(NamedEncoding::Text(named)) => Encoding::for_bom(start).or(Some((named, 0))),
-        None => encoding_of(start),
+        None => Encoding::for_bom(start),
     }
     .unzip();
     input.consume(bom_length.unwrap_or_default());

@@ -28,7 +28,7 @@ pub use saved::{
 };
 pub use secret_name::{shown_name, shown_password_file, without_url_secrets};
 pub use target::{OutputTarget, is_stdout, is_stream};
-pub use text::{Decoded, NotText, SAMPLE, encoding_of, read_line};
+pub use text::{Decoded, NotText, TextStream};
 
 /// How every export of keys begins.
 pub const EXPORT_START: &[u8] = br#"{"format":"etcdtool-records","#;

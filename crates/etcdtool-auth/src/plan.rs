@@ -117,8 +117,8 @@ impl Planner<'_> {
         if self.prunes {
             self.prune(&mut changes);
         }
-        let will_have = |user: &str, role: &str| self.will_have(user, role);
-        let Sorted { mut changes, has_cycle } = Order::new(self.current, &will_have).sort(changes);
+        let Sorted { mut changes, has_cycle } =
+            Order::new(self.current, self.final_roles()).sort(changes);
         if has_cycle {
             warnings.push(Warning::MixedPermissions);
         }
@@ -129,8 +129,8 @@ impl Planner<'_> {
     /// Whether a user other than root keeps the root role, or gets it and may have a password. etcd
     /// does not show whether an existing user has one.
     fn has_other_administrator(&self) -> bool {
-        let users = self.current.users.keys().chain(self.wanted.users.keys());
-        users.filter(|user| *user != ROOT && self.will_have(user, ROOT)).any(|user| {
+        let users = self.final_roles().into_iter();
+        users.filter(|(user, roles)| *user != ROOT && roles.contains(ROOT)).any(|(user, _)| {
             let source = self.wanted.users.get(user).and_then(|it| it.password.as_ref());
             self.current.has_role(user, ROOT) || !matches!(source, Some(PasswordSource::NoPassword))
         })
@@ -170,11 +170,15 @@ impl Planner<'_> {
         matches!(&self.caller, Caller::User(name) if name == user)
     }
 
-    fn will_have(&self, user: &str, role: &str) -> bool {
-        match self.wanted.users.get(user) {
-            Some(wanted) => wanted.roles.contains(role),
-            None => !self.is_pruned(user) && self.current.has_role(user, role),
+    /// The roles that each user has after all changes.
+    fn final_roles(&self) -> BTreeMap<&str, &BTreeSet<String>> {
+        let kept = self.current.users.iter().filter(|(name, _)| !self.is_pruned(name));
+        let mut roles = BTreeMap::new();
+        // The file comes last, so that it replaces the current roles of its users.
+        for (name, user) in kept.chain(&self.wanted.users) {
+            roles.insert(name.as_str(), &user.roles);
         }
+        roles
     }
 
     /// Adds the new roles, and grants each role the access that it has in the file but not yet in

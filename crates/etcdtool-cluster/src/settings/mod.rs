@@ -119,8 +119,10 @@ impl EtcdSettings {
         let lines = code_lines(text);
         let mut settings = Self { source: name.to_owned(), ..Self::default() };
         settings.is_template = lines.iter().any(|(_, line)| line.contains("{{ "));
-        settings.scan(&lines);
-        settings.problem = format::problem(text, &lines, settings.has_known_setting());
+        settings.problem = match settings.scan(&lines) {
+            Ok(()) => format::problem(text, &lines, settings.has_known_setting()),
+            Err(problem) => Some(problem),
+        };
         settings
     }
 

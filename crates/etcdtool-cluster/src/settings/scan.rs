@@ -3,6 +3,10 @@
 use super::words::{Word, first_value, words};
 use super::{EtcdSettings, Setting, Syntax, is_known};
 
+/// The maximum nesting depth. Each word is compared with all its parents, so that an unlimited
+/// depth would need quadratic time.
+const MAX_DEPTH: usize = 1_000;
+
 /// The YAML or JSON keys and the list markers that enclose a word.
 #[derive(Default)]
 struct Nesting<'a> {
@@ -53,7 +57,8 @@ impl<'a> Nesting<'a> {
 }
 
 impl EtcdSettings {
-    pub(super) fn scan(&mut self, lines: &[(usize, String)]) {
+    /// Adds the settings in the lines. Returns the reason if it cannot read them to the end.
+    pub(super) fn scan(&mut self, lines: &[(usize, String)]) -> Result<(), String> {
         let words = words(lines);
         let mut nesting = Nesting::default();
         for item in words.split_inclusive(|it| it.is_list_marker() || it.text == "{") {
@@ -69,6 +74,9 @@ impl EtcdSettings {
                 if word.after_key().is_some() || word.is_list_marker() {
                     nesting.parents.push((nesting.depth(word), word));
                 }
+                if nesting.parents.len() > MAX_DEPTH {
+                    return Err(format!("line {} is nested too deeply", word.line + 1));
+                }
             }
         }
 
@@ -77,6 +85,7 @@ impl EtcdSettings {
                 self.environment_files.push(file.to_owned());
             }
         }
+        Ok(())
     }
 }
 

@@ -87,6 +87,7 @@ fn other_content_is_a_problem() {
         ("\u{1f}\u{fffd}\u{8}\0", "not text"),
         ("args:\n  - --name=a\n {{- end }}", "invalid YAML in line"),
         ("{\"args\": [\"--name=a\"", "invalid YAML"),
+        (&"- ".repeat(100_000), "line 1 is nested too deeply"),
         ("Error from server: pods \"etcd\" not found", "no systemd unit"),
         ("{{- if .Values.on }}", "no systemd unit"),
         ("<html\n  lang=en>Not found</html>", "no systemd unit"),

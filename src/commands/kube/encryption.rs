@@ -30,7 +30,7 @@ Examples:
 
 Before an old key is removed from the API server's configuration, no object may need it.
 The current key is the first one of that configuration. The values are never shown.
-With KMS v1, --check cannot detect a rotation inside the plugin.";
+With KMS v1, --check cannot detect a rotation inside the plugin, so it needs --current-key.";
 
 const KMS_V1: &str = "values of KMS v1 do not name the plugin's key, so this check cannot detect a rotation inside the plugin: keep the plugin's old keys, unless you have rewritten all objects under a new provider name since the rotation";
 
@@ -47,7 +47,7 @@ pub struct KubeEncryptionArgs {
     /// Exit with code 6 unless all objects have the current key
     #[arg(long)]
     check: bool,
-    /// Name of the current key; for KMS v2 its ID
+    /// Name of the current key; for KMS v2 its ID, for KMS v1 the provider's name
     #[arg(long, value_name = "NAME")]
     current_key: Option<String>,
 }
@@ -130,8 +130,8 @@ impl Current<'_> {
         };
         let is_first = config.is_current(resource, pair.key, pair.value);
         match envelope {
-            // Only the KMS plugin knows the current key ID, so rely on --current-key.
-            Some(envelope) if is_first && envelope.key_id().is_some() => has_name,
+            // Only the KMS plugin can tell its current key, so rely on --current-key.
+            Some(envelope) if is_first && envelope.provider == "kms" => has_name,
             // Resources other than secrets can be unencrypted on purpose, so ignore --current-key
             // for their unencrypted values.
             None if resource != "secrets" => Some(is_first),
@@ -206,6 +206,11 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
     if groups.keys().all(|(_, key, _)| key.is_none()) {
         return Err(Error::new(Kind::Unhealthy, "no object is encrypted"));
     }
+    if groups.iter().any(|(name, group)| is_kms_v1(name) && group.is_undecided) {
+        let message = "the current key is unknown, because values of KMS v1 do not name their key";
+        let hint = "rewrite all objects under a new provider name, and pass that name to --current-key; or move to KMS v2";
+        return Err(Error::failed(message).hint(hint));
+    }
     if groups.values().any(|it| it.is_undecided) {
         let hint =
             "specify the key with --current-key (its ID for KMS v2), or use --encryption-config";
@@ -216,10 +221,11 @@ fn require_proof(groups: &BTreeMap<GroupName, Group>) -> Result<()> {
 
 /// Whether a value of KMS v1, which has no key ID, counts as having the current key.
 fn relies_on_kms_v1(groups: &BTreeMap<GroupName, Group>) -> bool {
-    groups.iter().any(|((_, key, id), group)| {
-        let is_kms = key.as_ref().is_some_and(|(provider, _)| provider == "kms");
-        is_kms && id.is_none() && group.outdated.count < group.objects
-    })
+    groups.iter().any(|(name, group)| is_kms_v1(name) && group.outdated.count < group.objects)
+}
+
+fn is_kms_v1((_, key, id): &GroupName) -> bool {
+    id.is_none() && key.as_ref().is_some_and(|(provider, _)| provider == "kms")
 }
 
 /// Warns of each kind that a rewrite would not encrypt with the current key.

@@ -6,6 +6,7 @@ mod changing;
 mod checking;
 mod comparing;
 mod completeness;
+mod compressed;
 mod control_plane;
 mod dangers;
 mod disks;
@@ -18,6 +19,7 @@ mod restore_outputs;
 mod restoring;
 mod screens;
 mod undeleting;
+mod unknown_fields;
 
 use serde_json::{Value, json};
 
@@ -69,6 +71,15 @@ impl Kubernetes {
         put(&self.server, &format!("/registry/{key}"), &object.to_string())
     }
 
+    /// Stores these bytes. `key` is `RESOURCE/[NAMESPACE/]NAME`.
+    fn store_raw(&self, key: &str, value: &[u8]) {
+        tool(&self.server, ["put", &format!("/registry/{key}")]).stdin(value).run().expect(0);
+    }
+
+    fn raw(&self, key: &str) -> Vec<u8> {
+        tool(&self.server, ["get", "--raw", &format!("/registry/{key}")]).run().expect(0).stdout
+    }
+
     /// Stores the claim `shop/data` and its volume `data`, which has the reclaim policy Delete.
     fn store_disk(&self, is_claim_deleted: bool, is_volume_deleted: bool) {
         let mut claim = held("claim", is_claim_deleted);
@@ -101,6 +112,13 @@ impl Kubernetes {
             tool(&self.server, ["del", key]).run().expect(0);
         }
         self.import(include_bytes!("kube/after.jsonl.zst"));
+    }
+}
+
+fn varint(number: usize) -> Vec<u8> {
+    match number {
+        ..0x80 => vec![number as u8],
+        _ => [vec![number as u8 | 0x80], varint(number >> 7)].concat(),
     }
 }
 

@@ -6,9 +6,9 @@ use etcdtool_client::base::{Reporter, Unit};
 
 use crate::prefixes::{KeySizes, Prefix, Prefixes};
 
-/// The prefixes of values written by the Kubernetes API server: protobuf objects and encrypted
+/// The prefixes of values written by the Kubernetes API server: protobuf, encrypted and compressed
 /// objects.
-pub(super) const KUBERNETES: [&[u8]; 2] = [b"k8s\0", b"k8s:enc:"];
+pub(super) const KUBERNETES: [&[u8]; 3] = [b"k8s\0", b"k8s:enc:", b"\0k8s"];
 
 #[derive(Debug)]
 pub struct Contents {
@@ -36,7 +36,7 @@ pub struct Contents {
 /// prefix.
 pub fn is_kubernetes(value: &[u8]) -> bool {
     // Check the first byte first, which is faster for backups with millions of other values.
-    matches!(value, [b'k', ..]) && KUBERNETES.iter().any(|start| value.starts_with(start))
+    matches!(value, [b'k' | 0, ..]) && KUBERNETES.iter().any(|start| value.starts_with(start))
 }
 
 impl Contents {

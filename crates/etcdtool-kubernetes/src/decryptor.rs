@@ -16,9 +16,10 @@ impl Decryptor {
         match error {
             DecodeError::Encrypted { provider, .. } if provider == "kms" => Some(Self::Plugin),
             DecodeError::Encrypted { .. } | DecodeError::Decryption(_) => Some(Self::Configuration),
-            DecodeError::NotAnObject | DecodeError::UnknownKind(_) | DecodeError::Damaged(_) => {
-                None
-            }
+            DecodeError::NotAnObject
+            | DecodeError::UnknownKind(_)
+            | DecodeError::UnknownCompression(_)
+            | DecodeError::Damaged(_) => None,
         }
     }
 

@@ -23,7 +23,8 @@ pub type History = BTreeMap<i64, Option<Object>>;
 /// Adds a version to the history. Fails if the object cannot be decoded.
 pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
     let name = object.name.to_string();
-    let json = object.content.map_err(|error| {
+    let revision = object.revision;
+    let version = object.decoded().map_err(|error| {
         let failure =
             Error::failed(format!("{name} could not be decoded")).local_cause(error.to_string());
         match Decryptor::needed_for(&error) {
@@ -31,7 +32,7 @@ pub fn add(history: &mut History, object: StoredObject) -> Result<()> {
             None => failure,
         }
     })?;
-    history.insert(object.revision, Some(Object { json, unknown_fields: object.unknown_fields }));
+    history.insert(revision, Some(version));
     Ok(())
 }
 

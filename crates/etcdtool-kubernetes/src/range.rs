@@ -1,6 +1,8 @@
 //! Objects, and the ranges of their keys.
 
-use kube_objects::{Error as DecodeError, LabelSelector, ObjectName, Resource};
+use kube_objects::{
+    Error as DecodeError, LabelSelector, Object, ObjectName, Resource, UnknownField,
+};
 use serde_json::Value;
 
 /// An object as it was found in etcd.
@@ -17,9 +19,15 @@ pub struct StoredObject {
     pub writes: i64,
     /// The object, or the reason why it cannot be decoded.
     pub content: std::result::Result<Value, DecodeError>,
-    /// The number of fields that are missing in `content`, because a newer Kubernetes has written
-    /// them.
-    pub unknown_fields: usize,
+    /// The fields that are missing in `content`, because a newer Kubernetes has written them.
+    pub unknown_fields: Vec<UnknownField>,
+}
+
+impl StoredObject {
+    /// The content with its unknown fields.
+    pub fn decoded(self) -> std::result::Result<Object, DecodeError> {
+        Ok(Object { json: self.content?, unknown_fields: self.unknown_fields })
+    }
 }
 
 /// A key or key prefix that selects objects, plus filters for the namespace, name and labels.

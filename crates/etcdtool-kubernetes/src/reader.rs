@@ -295,8 +295,10 @@ impl ObjectReader {
             }
             None => decode(pair.value),
         };
-        let unknown_fields = decoded.as_ref().map_or(0, |object| object.unknown_fields);
-        let content = decoded.map(|object| object.json);
+        let (content, unknown_fields) = match decoded {
+            Ok(object) => (Ok(object.json), object.unknown_fields),
+            Err(error) => (Err(error), Vec::new()),
+        };
         let key = self.key_of(pair);
         StoredObject {
             name: match content.as_ref().map(ObjectName::of) {

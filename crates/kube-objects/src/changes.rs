@@ -1,8 +1,10 @@
 //! Differences between two versions of an object.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
 use serde_json::{Map, Value, json};
+
+use crate::UnknownField;
 
 /// Bookkeeping fields of `metadata` that the API server maintains. They are ignored when comparing
 /// versions.
@@ -44,6 +46,34 @@ pub fn changes(old: &Value, new: &Value, with_status: bool) -> Vec<FieldChange> 
             for value in [&mut change.old, &mut change.new].into_iter().flatten() {
                 *value = HIDDEN.into();
             }
+        }
+    }
+    changes
+}
+
+/// Compares the unknown fields of two versions by their bytes. Their values are hidden, because
+/// they may be secret.
+#[must_use]
+pub fn unknown_changes(
+    old: &[UnknownField],
+    new: &[UnknownField],
+    with_status: bool,
+) -> Vec<FieldChange> {
+    // For each path, the old and the new occurrences.
+    let mut by_path = BTreeMap::<&str, (Vec<_>, Vec<_>)>::new();
+    let is_compared = |it: &&UnknownField| !it.is_bookkeeping() && (with_status || !it.is_status());
+    for field in old.iter().filter(is_compared) {
+        by_path.entry(&field.path).or_default().0.push(&field.bytes);
+    }
+    for field in new.iter().filter(is_compared) {
+        by_path.entry(&field.path).or_default().1.push(&field.bytes);
+    }
+
+    let mut changes = Vec::new();
+    for (path, (old, new)) in by_path {
+        if old != new {
+            let [old, new] = [old, new].map(|it| (!it.is_empty()).then(|| HIDDEN.into()));
+            changes.push(FieldChange { field: path.to_owned(), old, new });
         }
     }
     changes

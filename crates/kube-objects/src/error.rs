@@ -16,6 +16,8 @@ pub enum Error {
     Decryption(String),
     /// The table of types lacks this kind.
     UnknownKind(String),
+    /// The value is compressed with an algorithm that this library lacks.
+    UnknownCompression(u8),
     /// The value is damaged.
     Damaged(&'static str),
 }
@@ -29,6 +31,9 @@ impl fmt::Display for Error {
             }
             Self::Decryption(reason) => write!(f, "decryption failed: {reason}"),
             Self::UnknownKind(kind) => write!(f, "the type {kind} is unknown"),
+            Self::UnknownCompression(algorithm) => {
+                write!(f, "the compression algorithm {algorithm} is unknown")
+            }
             Self::Damaged(reason) => write!(f, "the value is damaged: {reason}"),
         }
     }

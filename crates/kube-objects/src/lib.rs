@@ -2,6 +2,7 @@
 
 mod cbor;
 mod changes;
+mod compression;
 mod duration;
 mod edit;
 mod encryption;
@@ -19,11 +20,11 @@ mod resource;
 mod stored;
 mod syntax;
 mod types;
+mod unknown;
 mod validation;
 mod wire;
-mod yaml;
 
-pub use changes::{FieldChange, changes};
+pub use changes::{FieldChange, changes, unknown_changes};
 pub use edit::{DEFINITION_CLEANUP, cancel_deletion, retain_volume};
 pub use encryption::Envelope;
 pub use encryption_config::{EncryptionKeys, Refusal};
@@ -34,5 +35,5 @@ pub use manifest::{LeftOut, Manifest, VersionProblem, addresses, owners};
 pub use ownership::Ownership;
 pub use resource::{ObjectName, Resource, metadata_time};
 pub use stored::{Object, decode, decode_parts, is_stored};
+pub use unknown::UnknownField;
 pub use validation::{is_built_in_kind, validate};
-pub use yaml::to_yaml;

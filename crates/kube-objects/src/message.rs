@@ -5,7 +5,7 @@ use time::OffsetDateTime;
 
 use crate::Error;
 use crate::duration;
-use crate::types::{Field, REMOVED_FIELDS, TYPES, ValueType};
+use crate::types::{Field, TYPES, ValueType};
 use crate::validation::INVALID_QUANTITY;
 use crate::wire::{Fields, Wire, bytes_field, integer_field, last_field};
 
@@ -15,7 +15,8 @@ pub(crate) const MAX_DEPTH: usize = 100;
 #[derive(Default)]
 pub(crate) struct Decoder {
     depth: usize,
-    pub(crate) unknown_fields: usize,
+    /// Whether the table lacks a field. Finding its path takes a second pass.
+    pub(crate) has_unknown_fields: bool,
 }
 
 impl Decoder {
@@ -33,13 +34,6 @@ impl Decoder {
         object
     }
 
-    /// Counts a field that the table lacks, unless Kubernetes has removed it.
-    pub(crate) fn count_unknown(&mut self, message: &str, number: u64) {
-        if !REMOVED_FIELDS.contains(&(message, number)) {
-            self.unknown_fields += 1;
-        }
-    }
-
     fn object(&mut self, name: &str, bytes: &[u8]) -> Result<Map<String, Value>, Error> {
         let fields = TYPES.fields(name);
         let mut values = vec![None; fields.len()];
@@ -48,7 +42,7 @@ impl Decoder {
             let mut known = fields.iter().zip(&mut values);
             match known.find(|(field, _)| field.number == number) {
                 Some((field, value)) => self.add(&field.value, wire, value)?,
-                None => self.count_unknown(name, number),
+                None => self.has_unknown_fields = true,
             }
         }
 
@@ -105,7 +99,7 @@ impl Decoder {
             match field? {
                 (1, wire) => name = wire.text()?,
                 (2, wire) => value = Some(self.value(item, wire)?),
-                _ => self.unknown_fields += 1,
+                _ => self.has_unknown_fields = true,
             }
         }
         let value = match value {
@@ -137,7 +131,7 @@ impl Decoder {
                 for field in Fields::of(wire.bytes()?) {
                     match field? {
                         (1, wire) => items.push(self.value(item, wire)?),
-                        _ => self.unknown_fields += 1,
+                        _ => self.has_unknown_fields = true,
                     }
                 }
                 items.into()

@@ -27,7 +27,7 @@ pub(crate) fn message(
         let encoded;
         (encoded, rest) = rest.split_at_checked(rest.len() - fields.remaining())?;
         let Some(field) = known.iter().find(|field| field.number == number) else {
-            decoder.count_unknown(name, number);
+            decoder.has_unknown_fields = true;
             continue;
         };
 
@@ -79,7 +79,7 @@ fn skip(decoder: &mut Decoder, kind: &ValueType, wire: Wire<'_>, depth: usize) -
                 let (number, wire) = found.ok()?;
                 match known.iter().find(|field| field.number == number) {
                     Some(field) => skip(decoder, &field.value, wire, depth + 1)?,
-                    None => decoder.count_unknown(name, number),
+                    None => decoder.has_unknown_fields = true,
                 }
             }
             Some(())

@@ -2,24 +2,25 @@
 
 use serde_json::{Map, Value};
 
+use crate::compression::inflate;
 use crate::magic::{CBOR, PROTOBUF, has_magic};
 use crate::message::Decoder;
 use crate::types::TYPES;
 use crate::wire::bytes_field;
-use crate::{Envelope, Error, cbor, parts};
+use crate::{Envelope, Error, UnknownField, cbor, parts, unknown};
 
 /// A decoded object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Object {
     /// The object as the API server returns it.
     pub json: Value,
-    /// How many stored protobuf fields are not in the built-in type table, and are therefore
+    /// The stored protobuf fields that are not in the built-in type table, and are therefore
     /// missing from `json`.
-    pub unknown_fields: usize,
+    pub unknown_fields: Vec<UnknownField>,
 }
 
-/// Whether the value starts with the prefix of a protobuf, CBOR or encrypted Kubernetes object.
-/// JSON objects are not detected, because other programs store JSON too.
+/// Whether the value starts with the prefix of a protobuf, CBOR, compressed or encrypted Kubernetes
+/// object. JSON objects are not detected, because other programs store JSON too.
 #[must_use]
 pub fn is_stored(value: &[u8]) -> bool {
     has_magic(value) || Envelope::of(value).is_some()
@@ -38,6 +39,7 @@ pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Ob
     if let Some(envelope) = Envelope::of(value) {
         return Err(envelope.into());
     }
+    let value = &*inflate(value)?;
     let mut object = if let Some(message) = value.strip_prefix(PROTOBUF) {
         protobuf(message, pointers)?
     } else {
@@ -46,7 +48,7 @@ pub fn decode_parts(value: &[u8], revision: i64, pointers: &[&str]) -> Result<Ob
         } else {
             serde_json::from_slice(value).map_err(|_| Error::NotAnObject)?
         };
-        Object { json, unknown_fields: 0 }
+        Object { json, unknown_fields: Vec::new() }
     };
     let has_kind = ["apiVersion", "kind"].iter().all(|name| object.json.get(name).is_some());
     if !has_kind {
@@ -94,5 +96,7 @@ fn protobuf(message: &[u8], pointers: &[&str]) -> Result<Object, Error> {
             decoder.message(type_name, raw)?
         }
     });
-    Ok(Object { json: json.into(), unknown_fields: decoder.unknown_fields })
+    let unknown_fields =
+        if decoder.has_unknown_fields { unknown::find(type_name, raw)? } else { Vec::new() };
+    Ok(Object { json: json.into(), unknown_fields })
 }

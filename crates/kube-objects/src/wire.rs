@@ -113,6 +113,12 @@ impl<'a> Iterator for Fields<'a> {
     }
 }
 
+/// The varint at the start of the bytes, and the bytes after it.
+pub(crate) fn split_varint(bytes: &[u8]) -> Result<(u64, &[u8]), Error> {
+    let mut reader = Fields(bytes);
+    Ok((reader.varint()?, reader.0))
+}
+
 /// The last field with this number, which is the one that Go keeps. The whole message must be
 /// valid, and `read` must accept every occurrence of the field.
 pub(crate) fn last_field<'a, T>(

@@ -8,12 +8,11 @@ use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::diff::{DiffOptions, DiffSource, KeyDiff, KeyDifference};
 use etcdtool_kubernetes::{Decryptor, ObjectRange, ObjectReader, StoredObject};
-use kube_objects::{LeftOut, changes};
+use kube_objects::{LeftOut, changes, unknown_changes};
 
 use super::changes::{KubeDiffOutput, ObjectChange};
 use super::empty;
 use super::options::ReaderOptions;
-use super::problems::warn_of_hidden_change;
 use super::screen::Screen;
 use crate::commands::kv::diff::{Compared, connect, of_context, source};
 use crate::commands::kv::shared::reading;
@@ -109,7 +108,6 @@ impl KubeDiffArgs {
         &self,
         old: Option<StoredObject>,
         new: Option<StoredObject>,
-        cx: &Context,
     ) -> Option<KubeDiffOutput> {
         let object = new.as_ref().or(old.as_ref())?;
         let is_derived = |it: &StoredObject| it.content.as_ref().is_ok_and(LeftOut::is_derived);
@@ -121,15 +119,12 @@ impl KubeDiffArgs {
             (None, _) => (ObjectChange::Added, Vec::new()),
             (_, None) => (ObjectChange::Removed, Vec::new()),
             (Some(old), Some(new)) => {
-                let has_unknown_fields = old.unknown_fields > 0 || new.unknown_fields > 0;
-                let fields = match (&old.content, &new.content) {
+                let mut fields = match (&old.content, &new.content) {
                     (Ok(old), Ok(new)) => changes(old, new, self.all),
                     _ => return Some(KubeDiffOutput::new(ObjectChange::Changed, name, Vec::new())),
                 };
+                fields.extend(unknown_changes(&old.unknown_fields, &new.unknown_fields, self.all));
                 if fields.is_empty() {
-                    if has_unknown_fields {
-                        warn_of_hidden_change(cx.reporter());
-                    }
                     return None;
                 }
                 (ObjectChange::Changed, fields)
@@ -182,7 +177,7 @@ pub(super) async fn run(
             undecoded += 1;
             of_plugin += u64::from(needs_plugin(old) || needs_plugin(new));
         }
-        if let Some(output) = args.difference(old, new, cx) {
+        if let Some(output) = args.difference(old, new) {
             differ += 1;
             show.add(&output.fitted(screen.as_ref()))?;
         }

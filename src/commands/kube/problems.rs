@@ -23,14 +23,6 @@ pub(super) struct Problems<'a> {
     incomplete: u64,
 }
 
-/// Warns, once per run, that a change may be hidden. Call it when two versions of an object look
-/// equal, and one of them has unknown fields.
-pub(super) fn warn_of_hidden_change(reporter: &Reporter) {
-    reporter.warn_always_once(
-        "changes may be missing, because some objects have fields of a newer Kubernetes, which cannot be compared: upgrade etcdtool",
-    );
-}
-
 impl<'a> Problems<'a> {
     pub(super) fn new(reporter: &'a Reporter) -> Self {
         Self {
@@ -65,10 +57,10 @@ impl<'a> Problems<'a> {
                 let reason = error.to_string();
                 self.reasons.push(format!("{name}: {}", printable(reason.as_bytes())));
             }
-        } else if object.unknown_fields > 0 {
+        } else if !object.unknown_fields.is_empty() {
             self.incomplete += 1;
             if self.incomplete <= self.max_reported {
-                let fields = counted(object.unknown_fields as u64, "field is", "fields are");
+                let fields = counted(object.unknown_fields.len(), "field is", "fields are");
                 self.reporter.warn_always(&format!(
                     "{name}: {fields} missing, because a newer Kubernetes wrote the object"
                 ));

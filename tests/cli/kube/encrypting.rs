@@ -17,14 +17,11 @@ impl Kubernetes {
     }
 
     fn secret(&self, name: &str) -> Vec<u8> {
-        let line = format!("get /registry/secrets/shop/{name} --raw");
-        run(&self.server, &line).expect(0).stdout
+        self.raw(&format!("secrets/shop/{name}"))
     }
 
     fn put_secret(&self, name: &str, value: &[u8]) {
-        let key = format!("/registry/secrets/shop/{name}");
-        let put = tool(&self.server, ["put", &key]).stdin(value);
-        put.run().expect(0);
+        self.store_raw(&format!("secrets/shop/{name}"), value);
     }
 
     /// Runs a command below an API server with these flags, where it sees no other processes of
@@ -206,9 +203,12 @@ resources: [{resources: [secrets], providers: [kms: {apiVersion: v2, name: vault
     kubernetes.put_secret("a", b"k8s:enc:kms:v1:vault:data");
     assert!(!run(line, 6).stderr_text().contains("KMS v1"));
     kubernetes.put_secret("b", b"k8s:enc:kms:v1:vault:data");
-    let v1 = |line| kubernetes.with_config(line, &config.replace("v2", "v1")).expect(0);
-    assert_has(&v1("kube encryption --check --quiet"), "cannot detect a rotation inside");
-    assert!(!v1("kube encryption").stderr_text().contains("KMS v1"));
+    let v1 = |line| kubernetes.with_config(line, &config.replace("v2", "v1"));
+    assert_has(&v1("kube encryption --check").expect(1), "KMS v1 do not name their key");
+    v1("kube encryption --check --current-key other").expect(6);
+    let named = v1("kube encryption --check --current-key vault --quiet").expect(0);
+    assert_has(&named, "cannot detect a rotation inside");
+    assert!(!v1("kube encryption").expect(0).stderr_text().contains("KMS v1"));
 }
 
 #[test]

@@ -27,11 +27,6 @@ impl Kubernetes {
         self.undelete_program(&format!("{line} {KEYS}")).run()
     }
 
-    fn raw(&self, key: &str) -> Vec<u8> {
-        let line = format!("get --raw /registry/{key}");
-        run(&self.server, &line).expect(0).stdout
-    }
-
     pub(super) fn object(&self, key: &str) -> Value {
         serde_json::from_slice(&self.raw(key)).unwrap()
     }

@@ -36,12 +36,20 @@ impl ValueCheck<'_> {
                 let command = "# etcdtool has the types of Kubernetes 1.30 to 1.38: upgrade it if the cluster is newer";
                 (Problem::Unchecked, (state, command.to_owned()))
             }
+            (_, None, Err(error @ DecodeError::UnknownCompression(_))) => {
+                let command = "# a newer Kubernetes has written these keys: upgrade etcdtool";
+                (Problem::Unchecked, (format!("not checked, because {error}"), command.to_owned()))
+            }
             (Some(envelope), ..) => match self.encrypted(item, envelope, facts) {
                 Some(finding) => finding,
                 None => return,
             },
             (None, None, Ok(_)) => return,
-            (None, Some(_), Ok(_) | Err(DecodeError::UnknownKind(_))) => {
+            (
+                None,
+                Some(_),
+                Ok(_) | Err(DecodeError::UnknownKind(_) | DecodeError::UnknownCompression(_)),
+            ) => {
                 let state = "not encrypted, which the configuration does not accept".to_owned();
                 let advice = "add `identity: {}` as the last provider";
                 (Problem::NoKey, (state, edit(advice, item)))
@@ -91,6 +99,12 @@ impl ValueCheck<'_> {
                 "which the configuration lacks for this resource",
                 format!("add the {key} after the current one"),
             ),
+            // Do not blame the key, because it has decrypted the beginning of an object.
+            (None, Err(error @ DecodeError::Damaged(_))) if !decrypts_others => {
+                let state = format!("with the {key}, and {error}");
+                let command = "# revert damaged values to a backup".to_owned();
+                return Some((Problem::Unreadable, (state, command)));
+            }
             _ if decrypts_others => (
                 "which decrypts only other objects: damaged, or of an earlier key with this name",
                 format!("revert damaged values to a backup, or add the earlier {key}"),

@@ -21,7 +21,7 @@ fn stored(key: &str, kind: &str, mut object: Value) -> StoredObject {
         size: 0,
         writes: 1,
         content: Ok(object),
-        unknown_fields: 0,
+        unknown_fields: Vec::new(),
     }
 }
 

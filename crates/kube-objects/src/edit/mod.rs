@@ -7,6 +7,7 @@ mod protobuf;
 use serde_json::Value;
 
 use self::document::Syntax;
+use crate::compression::inflate;
 use crate::magic::{CBOR, PROTOBUF};
 use crate::{Error, ObjectName, decode};
 
@@ -84,7 +85,9 @@ pub fn retain_volume(value: &[u8]) -> Result<Vec<u8>, Error> {
     apply(value, &path, Edit::Set("Retain"))
 }
 
+/// Makes an edit. The result is not compressed, which every API server can read.
 fn apply(value: &[u8], path: &[&str], edit: Edit<'_>) -> Result<Vec<u8>, Error> {
+    let value = &*inflate(value)?;
     let edited = if let Some(message) = value.strip_prefix(PROTOBUF) {
         [PROTOBUF, &protobuf::edit_object(message, path, edit)?].concat()
     } else if let Some(map) = value.strip_prefix(CBOR) {

@@ -47,7 +47,7 @@ fn assert_all_decode(files: &BTreeMap<String, Vec<u8>>) {
         }
         assert_eq!(validate(&expected), Ok(()), "{kind}");
         match decode(stored, 7) {
-            Ok(object) if object.json == expected && object.unknown_fields == 0 => {}
+            Ok(object) if object.json == expected && object.unknown_fields.is_empty() => {}
             Ok(object) => different.push(format!("{kind}\n{expected}\n{}", object.json)),
             Err(error) => different.push(format!("{kind}: {error}")),
         }

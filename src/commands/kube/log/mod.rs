@@ -17,7 +17,7 @@ use etcdtool_keys::past::wal::Entries;
 use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::history::{self, History};
 use etcdtool_kubernetes::{ObjectReader, Selected, wal};
-use kube_objects::{Object, ObjectName, author, changes, managers};
+use kube_objects::{Object, ObjectName, author, changes, managers, unknown_changes};
 use serde_json::Value;
 
 use self::overview::overview;
@@ -25,7 +25,7 @@ use self::saved::Saved;
 use super::changes::{KubeLogOutput, Logged, LoggedChange, ObjectNames, Scope};
 use super::empty;
 use super::options::{FilterOptions, ReaderOptions};
-use super::problems::{Problems, warn_of_hidden_change};
+use super::problems::Problems;
 use super::screen::Screen;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -316,7 +316,7 @@ impl KubeLogArgs {
             Some(version) => ObjectName::of(&version.json),
             None => ObjectName::of_key(key),
         };
-        let mut logged = self.logged(&name.into(), &versions, cx);
+        let mut logged = self.logged(&name.into(), &versions);
 
         let mut times = Times::default();
         for change in &mut logged {
@@ -327,7 +327,7 @@ impl KubeLogArgs {
         Ok(logged)
     }
 
-    fn logged(&self, object: &ObjectNames, versions: &History, cx: &Context) -> Vec<LoggedChange> {
+    fn logged(&self, object: &ObjectNames, versions: &History) -> Vec<LoggedChange> {
         let mut logged = Vec::new();
         let mut previous: Option<&Object> = None;
         let mut is_deleted = false;
@@ -345,11 +345,7 @@ impl KubeLogArgs {
                 }
                 Some(old) => {
                     let is_deleted = std::mem::take(&mut is_deleted);
-                    let change = self.change(object, [&old.json, &new.json], revision, is_deleted);
-                    if change.is_none() && (old.unknown_fields > 0 || new.unknown_fields > 0) {
-                        warn_of_hidden_change(cx.reporter());
-                    }
-                    logged.extend(change);
+                    logged.extend(self.change(object, [old, new], revision, is_deleted));
                 }
             }
         }
@@ -360,17 +356,18 @@ impl KubeLogArgs {
     fn change(
         &self,
         object: &ObjectNames,
-        [old, new]: [&Value; 2],
+        [old, new]: [&Object; 2],
         revision: i64,
         was_deleted: bool,
     ) -> Option<LoggedChange> {
         let uid = |object: &Value| object.pointer("/metadata/uid").cloned();
-        let is_same = !was_deleted && uid(old) == uid(new);
-        let fields = changes(old, new, self.status);
+        let is_same = !was_deleted && uid(&old.json) == uid(&new.json);
+        let mut fields = changes(&old.json, &new.json, self.status);
+        fields.extend(unknown_changes(&old.unknown_fields, &new.unknown_fields, self.status));
         if is_same && fields.is_empty() {
             return None;
         }
-        let author = author(old, new, &fields);
+        let author = author(&old.json, &new.json, &fields);
         let (time, manager) = author.map(|it| (it.time, it.name)).unzip();
         Some(LoggedChange {
             object: object.clone(),

@@ -15,7 +15,7 @@ use super::saved::Saved;
 use super::{KubeLogArgs, Times, not_found};
 use crate::commands::kube::changes::{LoggedChange, ObjectNames};
 use crate::commands::kube::empty;
-use crate::commands::kube::problems::{Problems, warn_of_hidden_change};
+use crate::commands::kube::problems::Problems;
 use crate::settings::context::Context;
 
 /// Changes with the time by which they are sorted.
@@ -113,8 +113,8 @@ pub(super) async fn overview(
             });
             let is_creation = new.as_ref().is_some_and(|it| it.writes == 1);
             let creation = if is_creation { receipt } else { None };
-            let has_unknown_fields = old.iter().chain(&new).any(|it| it.unknown_fields > 0);
-            let content = |object: Option<StoredObject>| object.map(|it| it.content).transpose();
+            let content =
+                |object: Option<StoredObject>| object.map(StoredObject::decoded).transpose();
             // Objects that cannot be decoded are reported below.
             let (Ok(old), Ok(new)) = (content(old), content(new)) else {
                 return Ok(());
@@ -123,7 +123,7 @@ pub(super) async fn overview(
             if changed.insert(key)
                 && let Some(first) = &old
             {
-                log.add_writes(&name, first, args.status, None, None);
+                log.add_writes(&name, &first.json, args.status, None, None);
             }
             match (&old, &new) {
                 (None, Some(new)) => {
@@ -132,13 +132,11 @@ pub(super) async fn overview(
                     } else {
                         args.entry(change.revision)
                     };
-                    log.add_writes(&name, new, args.status, entry, creation);
+                    log.add_writes(&name, &new.json, args.status, entry, creation);
                 }
                 (Some(old), Some(new)) => {
                     if let Some(logged) = args.change(&name, [old, new], change.revision, false) {
                         log.add(logged, receipt);
-                    } else if has_unknown_fields {
-                        warn_of_hidden_change(cx.reporter());
                     }
                 }
                 (_, None) => log.add(LoggedChange::deletion(name, Some(change.revision)), receipt),

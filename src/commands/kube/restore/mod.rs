@@ -3,6 +3,7 @@
 mod log;
 mod report;
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use clap::Args;
@@ -18,7 +19,7 @@ use etcdtool_kubernetes::deletion::{self, Part};
 use etcdtool_kubernetes::kubectl::KubectlPlan;
 use etcdtool_kubernetes::plan::KubeRestorePlan;
 use etcdtool_kubernetes::{Decryptor, ObjectReader, Selected, Selection, StoredObject, handover};
-use kube_objects::ObjectName;
+use kube_objects::{ObjectName, UnknownField};
 
 use self::report::Report;
 use super::objects::{KubeObject, ShowObjects};
@@ -107,8 +108,13 @@ pub(super) async fn run(
     let mut problems = Problems::new(cx.reporter()).naming_all();
     // The key and the revision of the first object that only a KMS plugin can decrypt.
     let mut of_plugin = None;
+    // The keys of the objects whose manifest would lack a field.
+    let mut incomplete = HashSet::new();
     let inspect = |object: &StoredObject, read_at: i64| {
         problems.check(object);
+        if object.unknown_fields.iter().any(UnknownField::belongs_in_manifest) {
+            incomplete.insert(object.key.clone());
+        }
         let decryptor = object.content.as_ref().err().and_then(Decryptor::needed_for);
         if decryptor == Some(Decryptor::Plugin) && of_plugin.is_none() {
             of_plugin = Some((object.key.clone(), read_at));
@@ -179,8 +185,20 @@ pub(super) async fn run(
             Suggestion::on_cluster("get --raw")
         )));
     }
+    check_fields(&plan, &incomplete)?;
     log::check_complete(args, lacking)?;
     Ok(Outcome::DONE)
+}
+
+/// Fails if the manifest has an object whose key is in `incomplete`.
+fn check_fields(plan: &KubeRestorePlan, incomplete: &HashSet<String>) -> Result<()> {
+    let count = plan.objects.iter().filter(|object| incomplete.contains(&object.key)).count();
+    if count == 0 {
+        return Ok(());
+    }
+    let objects = counted(count, "object", "objects");
+    let message = format!("the manifest lacks fields of {objects} that a newer Kubernetes wrote");
+    Err(Error::failed(message).hint("upgrade etcdtool, or add the missing fields to the manifest"))
 }
 
 /// The objects before their deletion.

@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::yaml;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::lease::hex_id;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -17,7 +18,7 @@ use super::{Cell, Table, human_duration};
 pub fn object_as_yaml(value: &[u8], revision: i64) -> Option<String> {
     let is_likely = value.starts_with(b"{") || kube_objects::is_stored(value);
     let object = is_likely.then(|| kube_objects::decode(value, revision).ok())??;
-    Some(kube_objects::to_yaml(&object.json))
+    yaml::of_json(&object.json).ok()
 }
 
 /// A key, its value and its metadata. Key and value are text if they are UTF-8, else base64:
@@ -25,7 +26,7 @@ pub fn object_as_yaml(value: &[u8], revision: i64) -> Option<String> {
 /// is.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct KeyValue<'a> {
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "importable")]
     key: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     key_base64: Option<String>,
@@ -37,10 +38,15 @@ pub struct KeyValue<'a> {
     version: i64,
     /// ID of the attached lease, in hex.
     lease: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "importable")]
     value: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     value_base64: Option<String>,
+}
+
+/// Writes a text so that `import` also reads it back from YAML.
+fn importable<S: Serializer>(text: &Option<&str>, serializer: S) -> Result<S::Ok, S::Error> {
+    yaml::serialize_text(text.unwrap_or_default(), serializer)
 }
 
 impl<'a> KeyValue<'a> {

@@ -1,7 +1,7 @@
 //! The syntax of a text value.
 
-use saphyr_parser::{Event, Parser};
 use serde::de::IgnoredAny;
+use serde_saphyr::granit_parser::{Event, Parser};
 use toml_edit::Document;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +52,8 @@ impl Syntax {
 /// scalar.
 fn has_fields(text: &str) -> bool {
     let mut events = Parser::new_from_str(text).map_while(Result::ok);
-    events.any(|(event, _)| matches!(event, Event::MappingStart(..) | Event::SequenceStart(..)))
+    events
+        .any(|(event, _)| matches!(event, Event::MappingStart { .. } | Event::SequenceStart { .. }))
 }
 
 #[cfg(test)]

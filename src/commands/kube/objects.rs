@@ -2,9 +2,11 @@
 
 use std::io::{self, Write};
 
+use anyhow::Context as _;
 use etcdtool_client::Result;
+use etcdtool_client::base::yaml;
 use etcdtool_client::base::{shell_word, time};
-use kube_objects::{ObjectName, metadata_time, to_yaml};
+use kube_objects::{ObjectName, metadata_time};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
@@ -106,11 +108,11 @@ impl View for Single<'_> {
 
 impl Output for Single<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        out.write_all(to_yaml(self.0).as_bytes())
+        out.write_all(yaml::of_json(self.0)?.as_bytes())
     }
 
     fn table(&self) -> Table {
-        table!("" => to_yaml(self.0))
+        table!("" => yaml::of_json(self.0).unwrap_or_default())
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {
@@ -185,8 +187,8 @@ impl<'a> ShowObjects<'a> {
             Form::Documents { printer, has_begun } => {
                 let separator = if *has_begun { "---\n" } else { "" };
                 *has_begun = true;
-                let text = format!("{separator}{}", to_yaml(object.json));
-                printer.chunk(text.as_bytes())
+                let text = yaml::of_json(object.json).context("writing YAML failed")?;
+                printer.chunk(format!("{separator}{text}").as_bytes())
             }
             Form::Single(printer) => printer.print(&Single(object.json)),
             Form::List(show, output) => show.item(output, object),

@@ -3,12 +3,12 @@
 use std::io::{self, Write};
 
 use erased_serde::Serialize;
+use etcdtool_client::base::yaml;
 
 use super::Sink;
 
 pub(super) fn document(out: &mut Sink, value: &dyn Serialize) -> io::Result<()> {
-    let text = serde_saphyr::to_string(&value).map_err(io::Error::other)?;
-    out.write_all(text.as_bytes())
+    out.write_all(yaml::to_string(&value)?.as_bytes())
 }
 
 /// Writes the next item of a stream.
@@ -19,7 +19,7 @@ pub(super) fn item(out: &mut Sink, value: &dyn Serialize) -> io::Result<()> {
 
 /// The text of a document before and after its empty list `name`.
 fn around_list(document: &dyn Serialize, name: &str) -> io::Result<(String, String)> {
-    let text = serde_saphyr::to_string(&document).map_err(io::Error::other)?;
+    let text = yaml::to_string(&document)?;
     let parts = text.split_once(&format!("{name}: []\n"));
     let (before, after) = parts.ok_or_else(|| io::Error::other("the list is missing"))?;
     Ok((before.to_owned(), after.to_owned()))

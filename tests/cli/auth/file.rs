@@ -158,6 +158,7 @@ roles:
   007: {read: [{all: true}], write: [{from: 1.10}, {key: "a\0\n: b "}, {prefix: "null"}]}
   "a, b": {readwrite: [{prefix_base64: /w==}, {from: a, to_base64: /v8=}, {key: !!binary gA==}]}
   empty:
+  "/*":
 users:
   1e3: {roles: [007, "a, b"], no_password: true}
   "null": {no_password: true}
@@ -176,27 +177,29 @@ users:
         assert_eq!(
             exported,
             r#"roles:
+  ? !<tag:yaml.org,2002:str> /*
+  : {}
   "007":
     read:
-      - all: true
+    - all: true
     write:
-      - from: "1.10"
-      - key: "a\u0000\n: b "
-      - prefix: "null"
-  a, b:
+    - from: "1.10"
+    - key: "a\0\n: b "
+    - prefix: "null"
+  "a, b":
     readwrite:
-      - from: a
-        to_base64: /v8=
-      - key_base64: gA==
-      - prefix_base64: /w==
+    - from: a
+      to_base64: /v8=
+    - key_base64: gA==
+    - prefix_base64: /w==
   empty: {}
   root: {}
 users:
   "1e3":
     roles:
-      - "007"
-      - a, b
-      - root
+    - "007"
+    - a, b
+    - root
   "null":
     roles: []
   root:
@@ -221,6 +224,19 @@ users:
             assert_eq!(assert_error(applied, 0, "no changes").stdout_text(), "");
         }
     }
+}
+
+#[test]
+#[ignore = "slow: a large file"]
+fn plan_for_many_users_needs_little_time() {
+    let setup = Setup::new(&newest(), 1, &[]);
+    let lines = |line: fn(u32) -> String| (0..20_000).map(line).collect::<String>();
+    let roles = lines(|n| format!("  r{n}: {{read: [{{key: k{n}}}]}}\n"));
+    let users = lines(|n| format!("  u{n}: {{roles: [r{n}], no_password: true}}\n"));
+    setup.write("auth.yaml", format!("roles:\n{roles}users:\n{users}"));
+    let program = setup.program("auth apply auth.yaml --dry-run");
+    let planned = program.started_by(&["sh", "-c", r#"ulimit -t 10; exec "$@""#, "sh"]).run();
+    assert_error(planned, 0, "80000 changes would be made");
 }
 
 #[test]

@@ -114,7 +114,7 @@ fn check_ls(server: &Cluster) {
     assert!(lines.contains(r#""key_base64":"b2RkL/8K""#), "{lines}");
     for line in ["ls odd/", "ls none", "tree odd/", "du none --top 2"] {
         let yaml = output(server, &format!("{line} -o yaml"));
-        let mut events = saphyr_parser::Parser::new_from_str(&yaml);
+        let mut events = serde_saphyr::granit_parser::Parser::new_from_str(&yaml);
         assert!(events.all(|event| event.is_ok()), "{line}: {yaml}");
         assert!(yaml.contains("\nentries:"), "{line}: {yaml}");
     }

@@ -1,15 +1,16 @@
 //! Writes keys as a YAML or JSON document whose nested names, joined by slashes, are the keys.
 
+use std::io;
 use std::path::Path;
 
-use etcdtool_client::base::printable;
+use etcdtool_client::base::{printable, yaml};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
+use serde::ser::{Serialize, SerializeMap as _, Serializer};
 
 use super::tree::{MAX_TEXT, SEPARATOR};
-use super::{ReadOptions, RecordFormat, Records, yaml_scalar};
+use super::{ReadOptions, RecordFormat, Records};
 
-const INDENT: &str = "  ";
 /// The maximum nesting depth. Deeper levels are kept together in a single name.
 const MAX_DEPTH: usize = 32;
 const HINT: &str = "export as JSON lines instead, such as keys.jsonl, which can hold any key";
@@ -51,67 +52,11 @@ impl TreeWriter {
     /// Returns the document, after checking that `import` reads the same keys from a file with this
     /// name.
     pub(crate) fn finish(self, name: &Path) -> Result<String> {
-        let mut text = String::new();
-        match self.syntax {
-            TreeSyntax::Yaml if self.entries.is_empty() => text += "{}",
-            _ => self.write_map(&self.entries, 0, 0, &mut text),
-        }
-        let text = format!("{}\n", text.trim_start_matches('\n'));
+        let root = Level { syntax: self.syntax, entries: &self.entries, start: 0, depth: 0 };
+        let text = root.document().map_err(|error| Error::failed(error.to_string()).hint(HINT))?;
         check_size(text.len())?;
         self.verify(&text, name)?;
         Ok(text)
-    }
-
-    /// Writes a map of the `entries`, which share their first `start` bytes. Each field starts with
-    /// a line break.
-    fn write_map(&self, entries: &[Entry], start: usize, depth: usize, out: &mut String) {
-        let is_json = self.syntax == TreeSyntax::Json;
-        let outer = INDENT.repeat(depth);
-        let inner = INDENT.repeat(depth + 1);
-        let quoted = |bytes: &[u8]| match self.syntax {
-            TreeSyntax::Yaml => yaml_scalar::inline(bytes),
-            TreeSyntax::Json => serde_json::json!(String::from_utf8_lossy(bytes)).to_string(),
-        };
-
-        if is_json {
-            out.push('{');
-        }
-        let mut rest = entries;
-        while let Some((key, value)) = rest.first() {
-            if is_json && rest.len() < entries.len() {
-                out.push(',');
-            }
-
-            let end = if depth < MAX_DEPTH { directory_end(entries, key, start) } else { None };
-            let name = key.get(start..end.unwrap_or(key.len())).unwrap_or_default();
-            let indent = if is_json { &inner } else { &outer };
-            out.extend(["\n", indent, &quoted(name), ":"]);
-            if is_json || end.is_none() {
-                out.push(' ');
-            }
-
-            let count = match end.and_then(|end| key.get(..=end)) {
-                Some(directory) => {
-                    let count = rest.partition_point(|(key, _)| key.starts_with(directory));
-                    let below = rest.get(..count).unwrap_or_default();
-                    self.write_map(below, directory.len(), depth + 1, out);
-                    count
-                }
-                None if is_json => {
-                    out.push_str(&quoted(value));
-                    1
-                }
-                None => {
-                    out.push_str(&yaml_scalar::value(value, &inner));
-                    1
-                }
-            };
-            rest = rest.get(count..).unwrap_or_default();
-        }
-
-        if is_json {
-            out.extend(["\n", &outer, "}"]);
-        }
     }
 
     fn verify(&self, text: &str, name: &Path) -> Result<()> {
@@ -136,6 +81,52 @@ impl TreeWriter {
             None => Ok(()),
             Some(_) => Err(Error::failed("import would read more keys from the tree").hint(HINT)),
         }
+    }
+}
+
+/// A map of the tree. Its `entries` share their first `start` bytes.
+#[derive(Clone, Copy)]
+struct Level<'a> {
+    syntax: TreeSyntax,
+    entries: &'a [Entry],
+    start: usize,
+    depth: usize,
+}
+
+impl Level<'_> {
+    fn document(&self) -> io::Result<String> {
+        match self.syntax {
+            TreeSyntax::Yaml => yaml::to_string(self),
+            TreeSyntax::Json => Ok(serde_json::to_string_pretty(self)? + "\n"),
+        }
+    }
+}
+
+impl Serialize for Level<'_> {
+    fn serialize<S: Serializer>(&self, out: S) -> std::result::Result<S::Ok, S::Error> {
+        let Self { syntax, entries, start, depth } = *self;
+        let mut map = out.serialize_map(None)?;
+        let mut rest = entries;
+        while let Some((key, value)) = rest.first() {
+            let end = if depth < MAX_DEPTH { directory_end(entries, key, start) } else { None };
+            let name = key.get(start..end.unwrap_or(key.len())).unwrap_or_default();
+            match syntax {
+                TreeSyntax::Yaml => map.serialize_key(&yaml::Name(name))?,
+                TreeSyntax::Json => map.serialize_key(&String::from_utf8_lossy(name))?,
+            }
+
+            let mut count = 1;
+            if let Some(directory) = end.and_then(|end| key.get(..=end)) {
+                count = rest.partition_point(|(key, _)| key.starts_with(directory));
+                let entries = rest.get(..count).unwrap_or_default();
+                let start = directory.len();
+                map.serialize_value(&Self { syntax, entries, start, depth: depth + 1 })?;
+            } else {
+                map.serialize_value(&yaml::Text(value))?;
+            }
+            rest = rest.get(count..).unwrap_or_default();
+        }
+        map.end()
     }
 }
 

@@ -106,7 +106,7 @@ async fn write(
             let json = serde_json::to_string_pretty(&document);
             json.map_err(|error| Error::failed(error.to_string()))? + "\n"
         }
-        _ => document.yaml(),
+        _ => document.yaml().map_err(|error| Error::failed(error.to_string()))?,
     };
     let mut target = args.overwrite.open(file).await?;
     target.write(text.as_bytes())?;

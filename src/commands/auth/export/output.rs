@@ -7,8 +7,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcdtool_auth::scope::Scope;
 use etcdtool_auth::{Access, Definitions, Keys, PasswordSource, Permissions, User};
-use etcdtool_client::base::printable;
-use etcdtool_keys::records::yaml_inline;
+use etcdtool_client::base::{printable, yaml};
 use schemars::JsonSchema;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Serialize, Serializer};
@@ -109,51 +108,14 @@ impl AuthExportOutput {
         }
     }
 
-    /// Renders the YAML by hand: the file is kept in Git, so its format must not change with a
-    /// library's style.
-    pub(super) fn yaml(&self) -> String {
-        let inline = |text: &str| yaml_inline(text.as_bytes());
-        let empty = |is_empty, brackets| if is_empty { brackets } else { "" };
-
-        let mut lines = vec![format!("roles:{}", empty(self.roles.is_empty(), " {}"))];
-        for (name, lists) in &self.roles {
-            let brackets = empty(lists.is_empty(), " {}");
-            lines.push(format!("  {}:{brackets}", inline(name)));
-            for (access, list) in lists {
-                lines.push(format!("    {access}:"));
-                let fields = list.iter().flat_map(|it| it.fields.iter().enumerate());
-                lines.extend(fields.map(|(index, (name, value))| {
-                    let dash = if index == 0 { '-' } else { ' ' };
-                    match value {
-                        KeysValue::Key(key) => format!("      {dash} {name}: {}", inline(key)),
-                        KeysValue::All(all) => format!("      {dash} {name}: {all}"),
-                    }
-                }));
-            }
-        }
-
-        lines.push(format!("users:{}", empty(self.users.is_empty(), " {}")));
-        for (name, user) in &self.users {
-            lines.push(format!("  {}:", inline(name)));
-            lines.push(format!("    roles:{}", empty(user.roles.is_empty(), " []")));
-            for role in &user.roles {
-                lines.push(format!("      - {}", inline(role)));
-            }
-            if let Some(no_password) = user.no_password {
-                lines.push(format!("    no_password: {no_password}"));
-            }
-            if let Some(hash) = &user.password_hash {
-                lines.push(format!("    password_hash: {}", inline(hash.expose_secret())));
-            }
-        }
-
-        lines.join("\n") + "\n"
+    pub(super) fn yaml(&self) -> io::Result<String> {
+        yaml::of_json(&serde_json::to_value(self)?)
     }
 }
 
 impl Output for AuthExportOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        out.write_all(self.yaml().as_bytes())
+        out.write_all(self.yaml()?.as_bytes())
     }
 
     fn table(&self) -> Table {

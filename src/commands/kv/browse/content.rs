@@ -1,6 +1,7 @@
 //! The lines beside the tree: a value, the content of a directory, or the history of a key.
 
 use etcd_client::proto::{PbKeyValue, PbRangeResponse};
+use etcdtool_client::base::yaml;
 use etcdtool_client::base::{grouped, printable, without_controls};
 use etcdtool_keys::kubernetes::is_object;
 use etcdtool_keys::syntax::Syntax;
@@ -170,7 +171,7 @@ fn text_of(kv: &PbKeyValue, shows_secrets: bool) -> (&'static str, Option<String
             metadata.remove("managedFields");
         }
         let kind = if is_hidden { "Kubernetes secret (x shows it)" } else { "Kubernetes object" };
-        return (kind, Some(kube_objects::to_yaml(&object)));
+        return (kind, yaml::of_json(&object).ok());
     }
     let Some(text) = as_text(&kv.value) else {
         return ("binary", None);

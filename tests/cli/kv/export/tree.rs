@@ -1,7 +1,7 @@
-//! Exports as a tree, which `import` reads back exactly.
+//! Exports as a tree, which `import` reads back exactly, and YAML that `import` refuses.
 
 use super::SERVERS;
-use crate::support::{put, run, stdout_of, tool, words, write_keys};
+use crate::support::{put, run, stderr_of, stdout_of, tool, words, write_keys};
 
 #[test]
 fn tree_is_nested_and_readable() {
@@ -17,7 +17,7 @@ fn tree_is_nested_and_readable() {
     }
     let yaml = r#"/nested:
   db: "on"
-  db/port: 5432
+  db/port: "5432"
   web:
     motd: |
       one
@@ -34,23 +34,20 @@ fn tree_is_nested_and_readable() {
 #[test]
 fn text_that_other_programs_would_rewrite_has_quotes() {
     let server = SERVERS.newest();
-    let rewritten = "no|Y|OFF|True|007|1.10|1e3|12:30|0x1F|0o17|0b1|1_000|1,000|2001-1-2|2001-12-14T21:59:43Z|12345678901234567";
-    let kept = "0|5432|30s|512Mi|1st|none|v1.10";
+    let rewritten = "no|Y|OFF|True|007|1.10|1e3|12:30|0x1F|0o17|0b1|1_000|5432|true|2001-1-2|2001-12-14T21:59:43Z|12345678901234567";
+    let kept = "30s|512Mi|1st|none|v1.10";
     let texts = |list: &'static str, is_quoted| list.split('|').map(move |it| (it, is_quoted));
     let all: Vec<_> = texts(rewritten, true).chain(texts(kept, false)).collect();
-    for text in all.iter().map(|(text, _)| *text).chain(["true"]) {
+    for text in all.iter().map(|(text, _)| *text) {
         write_keys(server, [format!("quoted/{text}").into_bytes()].into_iter(), text.as_bytes());
     }
     let tree = stdout_of(server, "export --prefix quoted/ -o yaml");
-    assert!(tree.contains("  \"true\": true\n"), "{tree}");
     let list = stdout_of(server, "get quoted/ --prefix -o yaml");
     for (text, is_quoted) in all {
         let quote = if is_quoted { "\"" } else { "" };
         let line = format!("  {quote}{text}{quote}: {quote}{text}{quote}\n");
         assert!(tree.contains(&line), "{line}{tree}");
-        // Only Ruby reads a number with a comma.
-        let is_bare = list.contains(&format!("value: {text}\n"));
-        assert!(!is_quoted || !is_bare || text == "1,000", "{text}: {list}");
+        assert!(list.contains(&format!("value: {quote}{text}{quote}\n")), "{text}: {list}");
     }
 }
 
@@ -61,14 +58,15 @@ fn tree_is_imported_as_the_same_keys_and_values() {
     let here = |line: &str| tool(server, words(line)).in_folder(folder.path()).run();
     let texts = "|null|~|1.10|true|-|- a|a: b|a:|a #b|#|<<|*a|&a|!a|%|---|...|[]|{}|'|\"|\\|'\"| a|a |\t|\n|\
                  a\n|a\n\n|\na\nb| a\nb|a\n b\n#c\n---|a \nb|a\r\nb\r\n|\0|\x7f|\u{85}|\u{a0}|\u{2028}|\u{feff}|\
-                 “a”|é日本😀|/|//|a|a/|a//b|a/b|a/b/c|a-b|/*";
+                 “a”|é日本😀|/|//|a|a/|a//b|a/b|a/b/c|a-b|/*|//a|“a|\ta\n\tb\n";
     for text in texts.split('|') {
         // As a name, as a directory, and as a value.
         let keys = ["same/{}", "same/in/{}/x"].map(|key| key.replace("{}", text).into_bytes());
         write_keys(server, keys.into_iter(), text.as_bytes());
     }
     let deep = format!("same/{}end", "d/".repeat(2000));
-    put(server, &deep[..600], "deep");
+    // YAML needs another notation for a name of this length.
+    put(server, &deep, "deep");
     let round_trip = |file: &str, flags: &str| {
         let content = || here("get same/ --prefix --null").expect(0).stdout;
         let before = content();
@@ -86,11 +84,26 @@ fn tree_is_imported_as_the_same_keys_and_values() {
 
     let refused = here("export --prefix same/ binary.json --format json").expect(1);
     assert!(refused.stderr_text().contains(r"'same/\xff/\xfe'"), "{refused}");
-    // YAML limits the length of names.
-    put(server, &deep, "deep");
-    let refused = here("export --prefix same/ deep.yaml").expect(1);
-    assert!(refused.stderr_text().contains("cannot hold 'same/d/d/"), "{refused}");
     assert_eq!(folder.path().read_dir().unwrap().count(), 3);
+}
+
+#[test]
+fn yaml_of_a_tree_and_of_get_suits_editors_and_other_parsers() {
+    let server = SERVERS.newest();
+    let long = "word ".repeat(40) + "end";
+    for (value, written) in [
+        // libyaml refuses a block that begins with a tab, unless its indentation is given.
+        ("\ta\n\tb\n", "|2\n"),
+        ("a \nb", r#""a \nb""#),
+        ("“a”", "\"“a”\""),
+        (&long, &long),
+    ] {
+        write_keys(server, [b"styled/value".to_vec()].into_iter(), value.as_bytes());
+        for line in ["export --prefix styled/ -o yaml", "get styled/value -o yaml"] {
+            let yaml = stdout_of(server, line);
+            assert!(yaml.contains(&format!("value: {written}")), "{line}: {yaml}");
+        }
+    }
 }
 
 #[test]
@@ -101,4 +114,32 @@ fn tree_that_looks_like_another_format_is_refused() {
     let refused = run(server, "export --match {apiVersion,kind} -o yaml").expect(1);
     assert!(refused.stderr_text().contains("'apiVersion'"), "{refused}");
     assert!(refused.stdout.is_empty(), "{refused}");
+}
+
+#[test]
+fn merge_and_tag_on_a_map_or_list_are_refused() {
+    let import = |text: &str| tool(SERVERS.newest(), words("import - --dry-run")).stdin(text);
+    for (text, reason) in [
+        ("app:\n  host: web\n  <<: {port: 80}\n", "line 3: merges are not supported"),
+        ("app:\n  host: web\n  db: !secret {port: 80}\n", "line 3: tags on a map or a list"),
+        ("app:\n  host: web\n  db: !!set [a]\n", "line 3: tags on a map or a list"),
+    ] {
+        let refused = stderr_of(import(text), 1);
+        assert!(refused.contains(reason), "{refused}");
+    }
+    import("app:\n  \"<<\": {port: 80}\n  shift: <<\n").run().expect(0);
+}
+
+#[test]
+#[ignore = "full: size"]
+fn endless_value_is_refused() {
+    let line = "x".repeat(1000);
+    for start in ["|", "\"", "a"] {
+        let script = format!(
+            r#"ulimit -c 0; ulimit -v 1500000; {{ printf -- '- key: a\n  value: {start}\n'; yes '    {line}'; }} | "$@""#
+        );
+        let import = tool(SERVERS.newest(), words("import - --format records --dry-run"));
+        let refused = stderr_of(import.started_by(&["sh", "-c", &script, "sh"]), 1);
+        assert!(refused.contains("a value is longer than 64 MiB"), "{refused}");
+    }
 }

@@ -1,70 +1,67 @@
 //! YAML.
 
+use std::borrow::Cow;
 use std::io::{self, BufRead};
 use std::str::from_utf8;
-use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicU64, AtomicUsize};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use saphyr_parser::{BufferedInput, Event as YamlEvent, Parser, ScalarStyle, Tag};
+use etcdtool_client::base::yaml::{CURLY_QUOTES, is_like_comment};
+use serde_saphyr::granit_parser::{BufferedInput, Event as YamlEvent, Parser, ScalarStyle, Tag};
 
 use super::{Document, Event, Scalar};
 use crate::records::RecordError;
 
-/// Quotes that word processors insert instead of straight ones.
-const CURLY: &[char] = &['\u{2018}', '\u{2019}', '\u{201a}', '\u{201c}', '\u{201d}', '\u{201e}'];
+/// The maximum number of bytes between two events, which the parser may all keep in memory.
+const MAX_VALUE: usize = 64 << 20;
 
 pub(super) struct Yaml<R: BufRead> {
     parser: Parser<'static, BufferedInput<Chars<R>>>,
-    /// The I/O error that ended the input. Stored here, because the parser's character iterator
-    /// cannot return errors.
-    failure: Failure,
-    /// The last line with a no-break space; 0 if there is none.
-    no_break_space: Arc<AtomicU64>,
+    input: Arc<InputState>,
     /// For each open map, whether a name comes next; `None` for an open list.
     open: Vec<Option<bool>>,
 }
 
-type Failure = Arc<Mutex<Option<io::Error>>>;
+/// The facts about the input. They are shared, because the parser owns the character iterator.
+#[derive(Default)]
+struct InputState {
+    /// The I/O error that ended the input.
+    failure: Mutex<Option<io::Error>>,
+    /// The last line with a no-break space; 0 if there is none.
+    no_break_space: AtomicU64,
+    bytes_since_event: AtomicUsize,
+}
 
 impl<R: BufRead> Yaml<R> {
     pub(super) fn new(input: R) -> Self {
-        let failure = Failure::default();
-        let no_break_space = Arc::default();
-        let chars = Chars {
-            input,
-            part: String::new(),
-            offset: 0,
-            failure: Arc::clone(&failure),
-            line: 1,
-            no_break_space: Arc::clone(&no_break_space),
-        };
-        Self {
-            parser: Parser::new(BufferedInput::new(chars)),
-            failure,
-            no_break_space,
-            open: Vec::new(),
-        }
+        let state = Arc::default();
+        let chars =
+            Chars { input, part: String::new(), offset: 0, line: 1, state: Arc::clone(&state) };
+        Self { parser: Parser::new_from_iter(chars), input: state, open: Vec::new() }
     }
 
     fn event(&mut self, event: YamlEvent<'_>) -> Result<Option<Event>, String> {
         let is_name = self.open.last().copied().flatten() == Some(true);
         let event = match event {
-            YamlEvent::MappingStart(..) | YamlEvent::SequenceStart(..) if is_name => {
+            YamlEvent::MappingStart { .. } | YamlEvent::SequenceStart { .. } if is_name => {
                 return Err("a map or a list can't be a name".to_owned());
             }
-            YamlEvent::MappingStart(..) => Event::Map,
-            YamlEvent::SequenceStart(..) => Event::List,
-            YamlEvent::MappingEnd | YamlEvent::SequenceEnd => Event::End,
-            YamlEvent::Alias(_) => return Err("aliases are not supported".to_owned()),
-            YamlEvent::Scalar(text, style, _, tag) => {
-                let is_plain = style == ScalarStyle::Plain && tag.is_none();
+            YamlEvent::MappingStart { tag: None, .. } => Event::Map,
+            YamlEvent::SequenceStart { tag: None, .. } => Event::List,
+            YamlEvent::MappingStart { .. } | YamlEvent::SequenceStart { .. } => {
+                return Err("tags on a map or a list are not supported".to_owned());
+            }
+            YamlEvent::MappingEnd { .. } | YamlEvent::SequenceEnd { .. } => Event::End,
+            YamlEvent::Alias { .. } => return Err("aliases are not supported".to_owned()),
+            YamlEvent::Scalar { value, style, tag, .. } => {
+                let is_plain = matches!(style, ScalarStyle::Plain { .. }) && tag.is_none();
                 if is_plain {
-                    check_plain(&text, is_name)?;
+                    check_plain(&value, is_name)?;
                 }
-                let bytes = bytes(&text, tag.as_deref())?;
+                let bytes = bytes(value, tag.as_deref())?;
                 if is_name { Event::Name(bytes) } else { Event::Scalar(Scalar { bytes, is_plain }) }
             }
             _ => return Ok(None),
@@ -85,7 +82,7 @@ impl<R: BufRead> Yaml<R> {
     }
 
     fn failure(&self) -> Option<io::Error> {
-        let mut failure = self.failure.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut failure = self.input.failure.lock().unwrap_or_else(PoisonError::into_inner);
         failure.take()
     }
 }
@@ -100,12 +97,16 @@ impl<R: BufRead + Send> Document for Yaml<R> {
                 None => return Ok(None),
             };
             let line = u64::try_from(position.line()).unwrap_or(u64::MAX);
+            if self.input.bytes_since_event.swap(0, Relaxed) > MAX_VALUE {
+                let reason = format!("a value is longer than {} MiB", MAX_VALUE >> 20);
+                return Err(RecordError::file(line, reason));
+            }
             if let Some(error) = self.failure() {
                 return Err(RecordError::unreadable(line, error));
             }
             let event = match next {
                 Some(Ok((event, _))) => self.event(event),
-                Some(Err(error)) => Err(match self.no_break_space.load(Relaxed) {
+                Some(Err(error)) => Err(match self.input.no_break_space.load(Relaxed) {
                     0 => format!("invalid YAML: {}", error.info()),
                     line => format!(
                         "invalid YAML: {}; line {line} has a no-break space, which is no blank in YAML",
@@ -121,15 +122,18 @@ impl<R: BufRead + Send> Document for Yaml<R> {
     }
 }
 
-/// Refuses likely mistakes: comments of other languages, and curly quotes.
+/// Refuses merges and likely mistakes: comments of other languages, and curly quotes.
 fn check_plain(text: &str, is_name: bool) -> Result<(), String> {
-    if is_name && (text.starts_with("//") || text.starts_with("/*")) {
+    if is_name && text == "<<" {
+        return Err("merges are not supported: write out the fields, or put quotes around << if it is a name".to_owned());
+    }
+    if is_name && is_like_comment(text) {
         return Err(
             "a name begins like a comment: YAML's comments begin with #, and names that begin with // or /* need quotes"
                 .to_owned(),
         );
     }
-    let is_quoted = text.starts_with(CURLY) && (is_name || text.ends_with(CURLY));
+    let is_quoted = text.starts_with(CURLY_QUOTES) && (is_name || text.ends_with(CURLY_QUOTES));
     if is_quoted {
         Err("curly quotes are no quotes in YAML: write straight ones (\"); put those around the curly ones if these belong to the text".to_owned())
     } else {
@@ -137,11 +141,12 @@ fn check_plain(text: &str, is_name: bool) -> Result<(), String> {
     }
 }
 
-fn bytes(text: &str, tag: Option<&Tag>) -> Result<Vec<u8>, String> {
-    let core = tag.map(|tag| (tag.is_yaml_core_schema(), tag.suffix.as_str()));
-    match core {
-        None | Some((true, "str")) => Ok(text.as_bytes().to_vec()),
-        Some((true, "binary")) => {
+fn bytes(text: Cow<'_, str>, tag: Option<&Tag>) -> Result<Vec<u8>, String> {
+    // `is_yaml_core_schema` would be false for `!!binary`.
+    let name = tag.map(|tag| tag.suffix_in_namespace("tag:yaml.org,2002:").unwrap_or_default());
+    match name.as_deref() {
+        None | Some("str") => Ok(text.into_owned().into_bytes()),
+        Some("binary") => {
             let digits: String = text.split_ascii_whitespace().collect();
             let bytes = STANDARD.decode(digits);
             bytes.map_err(|error| format!("invalid base64: {error}"))
@@ -150,15 +155,14 @@ fn bytes(text: &str, tag: Option<&Tag>) -> Result<Vec<u8>, String> {
     }
 }
 
-/// The characters of a decoded text up to its end or an error.
+/// The characters of a decoded text up to its end, an error or an oversized value.
 struct Chars<R> {
     input: R,
     part: String,
     offset: usize,
-    failure: Failure,
     /// The line of the next character.
     line: u64,
-    no_break_space: Arc<AtomicU64>,
+    state: Arc<InputState>,
 }
 
 impl<R: BufRead> Chars<R> {
@@ -166,11 +170,15 @@ impl<R: BufRead> Chars<R> {
     fn refill(&mut self) -> io::Result<bool> {
         self.offset = 0;
         self.part.clear();
+        if self.state.bytes_since_event.load(Relaxed) > MAX_VALUE {
+            return Ok(false);
+        }
         let bytes = self.input.fill_buf()?;
         // The decoder never splits a character, so each buffer is valid UTF-8.
         self.part.push_str(from_utf8(bytes).unwrap_or_default());
         let read = bytes.len();
         self.input.consume(read);
+        self.state.bytes_since_event.fetch_add(read, Relaxed);
         Ok(read > 0)
     }
 }
@@ -184,7 +192,8 @@ impl<R: BufRead> Iterator for Chars<R> {
                 Ok(true) => {}
                 Ok(false) => return None,
                 Err(error) => {
-                    *self.failure.lock().unwrap_or_else(PoisonError::into_inner) = Some(error);
+                    *self.state.failure.lock().unwrap_or_else(PoisonError::into_inner) =
+                        Some(error);
                     return None;
                 }
             }
@@ -193,7 +202,7 @@ impl<R: BufRead> Iterator for Chars<R> {
         self.offset += next.len_utf8();
         match next {
             '\n' => self.line += 1,
-            '\u{a0}' => self.no_break_space.store(self.line, Relaxed),
+            '\u{a0}' => self.state.no_break_space.store(self.line, Relaxed),
             _ => {}
         }
         Some(next)

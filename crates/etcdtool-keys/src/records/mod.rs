@@ -22,7 +22,6 @@ mod tree;
 mod tree_writer;
 mod warning;
 mod writer;
-mod yaml_scalar;
 
 use std::io::BufRead;
 use std::path::PathBuf;
@@ -51,7 +50,6 @@ pub(crate) use self::tree_writer::TreeWriter;
 pub use self::warning::FileWarning;
 use self::warning::is_base64_text;
 pub use self::writer::{RecordWriter, Written};
-pub use self::yaml_scalar::inline as yaml_inline;
 use etcdtool_client::kv::Pair;
 
 /// A key in a file. Fields that the file lacks are 0.

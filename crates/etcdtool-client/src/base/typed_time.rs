@@ -22,6 +22,9 @@ pub struct TypedTime {
     /// A warning if the time is in the future, or has no zone and would be a different time in the
     /// machine's zone.
     pub warning: Option<String>,
+    /// Whether the text has a time of day without a zone, which may be a different time in the
+    /// machine's zone. `warning` then says so.
+    pub is_ambiguous: bool,
     /// The backup name from `etcd-` on, if the time was given as one.
     pub name: Option<String>,
 }
@@ -91,7 +94,7 @@ impl TypedTime {
             let (seconds, _) = in_zone(text, now, zone)?;
             let warning = None;
             let name = None;
-            return Ok(Self { seconds, warning, name });
+            return Ok(Self { seconds, warning, is_ambiguous: false, name });
         }
 
         let seconds = time::parse_at(text, now)?;
@@ -108,11 +111,12 @@ impl TypedTime {
             },
         };
 
+        let is_ambiguous = local.is_some() && text.contains(':');
         let utc = date_and_time(seconds);
         let warning = local
             .map(|local| format!("'{text}' is read in UTC as {utc}, not as local time: {local}"));
         let name = text.rfind("etcd-").and_then(|start| text.get(start..)).map(str::to_owned);
-        Ok(Self { seconds, warning, name })
+        Ok(Self { seconds, warning, is_ambiguous, name })
     }
 }
 
@@ -279,7 +283,8 @@ mod tests {
             let has_same_day = is_today(offset_at(now)) == is_today(offset_at(meant));
             let zone = Zone::Known(zone.clone());
             let read = |suffix: &str| TypedTime::read(&format!("{text}{suffix}"), now, &zone);
-            let exact = Ok(TypedTime { seconds: meant, warning: None, name: None });
+            let exact =
+                Ok(TypedTime { seconds: meant, warning: None, is_ambiguous: false, name: None });
 
             assert_eq!(TypedTime::read(&full, now, &zone), exact);
             if has_same_day && meant + offset_at(meant) + DAY > now + offset_at(now) {
@@ -294,6 +299,7 @@ mod tests {
             }
             let (plain, utc) = (read("").unwrap(), read(" UTC").unwrap());
             assert_eq!((plain.seconds, None), (utc.seconds, utc.warning));
+            assert_eq!(plain.is_ambiguous, plain.warning.is_some());
             match plain.warning {
                 Some(warning) => {
                     warned += 1;
@@ -305,6 +311,7 @@ mod tests {
                                 != Ok(TypedTime {
                                     seconds: plain.seconds,
                                     warning: None,
+                                    is_ambiguous: false,
                                     name: None,
                                 }),
                         "{warning}"

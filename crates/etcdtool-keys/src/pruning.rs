@@ -1,9 +1,10 @@
 //! The checks of every command that deletes the keys which its source lacks: `import --prune`,
-//! `mirror --prune` and `revert`. Each command decides between a refusal and a warning.
+//! `mirror --prune` and `revert`. They refuse to delete keys that the source does not cover.
 
-use etcdtool_client::base::{Message, Refusal, printable};
+use etcdtool_client::base::{Message, Refusal, printable, shell_bytes};
+use etcdtool_client::kv::KeyRange;
 
-use crate::CountedKeys;
+use crate::{CountedKeys, PrefixRewrite};
 
 /// The keys that a pruning can delete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -176,11 +177,73 @@ impl PrefixCheck {
     }
 }
 
+/// Refuses an added prefix that the source's keys have already, so that `app/a` would be replaced
+/// by `app/app/a`. `directory` has all keys of the source under their new names, and none of them
+/// exists in the target.
+pub(crate) fn doubled_prefix(
+    added: &[u8],
+    directory: &[u8],
+    deleted: &CountedKeys,
+) -> Option<Refusal> {
+    if added.is_empty() || !directory.starts_with(&added.repeat(2)) {
+        return None;
+    }
+    let danger = format!(
+        "with --add-prefix '{}', no existing key is imported, and --prune deletes {deleted}: the keys of the file have this prefix already",
+        printable(added)
+    );
+    Some(Refusal::new(
+        danger,
+        format!("use --prefix {} instead of --add-prefix", shell_bytes(added)),
+    ))
+}
+
+/// Refuses to delete keys that the source cannot have, because they are outside of the `ranges`
+/// that were exported.
+pub(crate) fn outside_of_export<'a>(
+    ranges: &[KeyRange],
+    rewrite: &PrefixRewrite,
+    deleted: impl Iterator<Item = &'a [u8]>,
+) -> Option<Refusal> {
+    // The ranges refer to the keys in the files, so undo the prefix rewrite before comparing.
+    let undo_rewrite = rewrite.reversed();
+    let mut outside = CountedKeys::default();
+    for key in deleted {
+        let exported_key = undo_rewrite.apply(key);
+        if !ranges.iter().any(|range| range.contains(&exported_key)) {
+            outside.add(key);
+        }
+    }
+    if outside.count == 0 {
+        return None;
+    }
+
+    let start = ranges.iter().map(KeyRange::key).min()?;
+    let danger = format!(
+        "--prune deletes {outside} outside of the exported range, which begins at '{}': the prefix is probably too short",
+        printable(start)
+    );
+    let is_one_prefix = ranges.iter().all(|range| KeyRange::prefix(start).includes(range));
+    let remedy = if is_one_prefix {
+        format!("use --prefix {}", shell_bytes(start))
+    } else {
+        "import each export with its own --prefix, or leave out --prune".to_owned()
+    };
+    Some(Refusal::new(danger, remedy))
+}
+
+/// The refusal for a source that reports further pages, which can have the keys to delete.
+pub(crate) fn other_pages(deleted: &CountedKeys) -> Refusal {
+    let danger =
+        format!("--prune deletes {deleted} that can be on the missing pages of the result");
+    Refusal::new(danger, "run `get` again without --limit, or leave out --prune")
+}
+
 fn lacks_slash(prefix: &[u8]) -> bool {
     prefix.last().is_some_and(|last| *last != b'/')
 }
 
-fn with_slash(prefix: &[u8]) -> Vec<u8> {
+pub(crate) fn with_slash(prefix: &[u8]) -> Vec<u8> {
     if lacks_slash(prefix) { [prefix, b"/"].concat() } else { prefix.to_vec() }
 }
 

@@ -67,7 +67,9 @@ fn write_once(site: &Site, line: &str, name: &str, relay: &Relay, meanwhile: Mea
         put(&site.cluster, &key, "other");
     }
 
-    let ended = site.run(&format!("{line} --quiet --endpoints {}", relay.url())).expect(0);
+    let is_late_import = line.starts_with("import") && meanwhile != Meanwhile::Undisturbed;
+    let ended = site.run(&format!("{line} --quiet --endpoints {}", relay.url()));
+    let ended = ended.expect(if is_late_import { 8 } else { 0 });
     assert_eq!(site.value(&key), "repeated", "{ended}");
     site.change(&key, meanwhile);
     ended.stderr_text().to_owned()

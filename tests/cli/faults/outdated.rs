@@ -30,7 +30,7 @@ fn conditions_and_leases_are_not_judged_on_outdated_data() {
     assert!(listed.stderr_text().contains("may be outdated"), "{listed}");
 
     let (mut import, mut stdin) =
-        Running::start_with_stdin(at(lagging, "import - --command-timeout 60s"));
+        Running::start_with_stdin(at(lagging, "import - --leases drop --command-timeout 60s"));
     std::io::Write::write_all(&mut stdin, br#"{"key":"owner","value":"third"}"#).unwrap();
     drop(stdin);
     // The import must not trust the lagging member's empty list of leases.

@@ -1,5 +1,6 @@
 //! Reads a key file in a background thread, with limited read-ahead.
 
+use std::collections::HashSet;
 use std::fs::File;
 use std::io::{self, BufReader, Read};
 use std::path::PathBuf;
@@ -12,6 +13,7 @@ use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::{Error, Result};
 use tokio::sync::{mpsc, oneshot};
 
+use crate::Notice;
 use crate::bulk::Stop;
 use crate::records::{
     FileWarning, Header, Problem, ReadOptions, Record, RecordError, RecordFormat, Records,
@@ -34,13 +36,33 @@ pub enum Input {
     Stream(Box<dyn Read + Send>),
 }
 
+impl Input {
+    /// `name` is used in messages.
+    pub fn open(self, name: &str) -> Result<Box<dyn Read + Send>> {
+        Ok(match self {
+            Self::File(path) => {
+                Box::new(File::open(path).map_err(|error| unreadable(name, &error))?)
+            }
+            Self::Stream(stream) => stream,
+        })
+    }
+}
+
 pub(super) type RecordChunk = Vec<std::result::Result<Record, RecordError>>;
 
 pub struct Feed {
     format: RecordFormat,
     header: Option<Header>,
     chunks: mpsc::Receiver<RecordChunk>,
-    warnings: Arc<OnceLock<Vec<FileWarning>>>,
+    end: Arc<OnceLock<End>>,
+    /// The keys that [`Feed::next`] leaves out.
+    hidden: Arc<HashSet<Vec<u8>>>,
+}
+
+/// The facts that are known only at the end of a file.
+struct End {
+    warnings: Vec<FileWarning>,
+    list_folders: Vec<Vec<u8>>,
 }
 
 impl Feed {
@@ -55,8 +77,8 @@ impl Feed {
         let (opened_sender, opened) = oneshot::channel();
         let (chunk_sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
         let file = name.to_owned();
-        let warnings = Arc::new(OnceLock::new());
-        let found_warnings = Arc::clone(&warnings);
+        let end = Arc::new(OnceLock::new());
+        let found_end = Arc::clone(&end);
 
         // A blocking read cannot be cancelled, so the thread is detached and ends with the input or
         // the process.
@@ -65,7 +87,8 @@ impl Feed {
                 let start = (records.format(), records.header().cloned());
                 let _ = opened_sender.send(Ok(start));
                 send_chunks(&mut records, &chunk_sender);
-                let _ = found_warnings.set(records.warnings());
+                let list_folders = records.list_folders().to_vec();
+                let _ = found_end.set(End { warnings: records.warnings(), list_folders });
             }
             Err(error) => drop(opened_sender.send(Err(error))),
         });
@@ -77,7 +100,7 @@ impl Feed {
         };
         let failed = |_| Err(Error::failed(format!("reading {name} failed")));
         let (format, header) = opened.unwrap_or_else(failed)?;
-        Ok(Some(Self { format, header, chunks, warnings }))
+        Ok(Some(Self { format, header, chunks, end, hidden: Arc::default() }))
     }
 
     /// Reads keys from a snapshot. Returns `None` if stopped before the first key.
@@ -117,8 +140,15 @@ impl Feed {
             format: RecordFormat::Snapshot,
             header: None,
             chunks,
-            warnings: Arc::default(),
+            end: Arc::default(),
+            hidden: Arc::default(),
         }))
+    }
+
+    /// Leaves out the records with these keys.
+    #[must_use]
+    pub fn without(self, hidden: Arc<HashSet<Vec<u8>>>) -> Self {
+        Self { hidden, ..self }
     }
 
     pub fn format(&self) -> RecordFormat {
@@ -131,17 +161,38 @@ impl Feed {
 
     /// The warnings about the file; none until it is read to its end.
     pub fn warnings(&self) -> &[FileWarning] {
-        self.warnings.get().map_or(&[], Vec::as_slice)
+        self.end.get().map_or(&[], |end| &end.warnings)
+    }
+
+    /// The key prefix of each list in a tree; none until the file is read to its end.
+    pub(super) fn list_folders(&self) -> &[Vec<u8>] {
+        self.end.get().map_or(&[], |end| &end.list_folders)
     }
 
     /// Returns the next chunk, or `None` at the end of the input or after a stop.
     pub(super) async fn next(&mut self, stop: &mut Stop) -> Option<RecordChunk> {
-        tokio::select! {
+        let mut chunk = tokio::select! {
             biased;
             // Ignore an error: it means that the sender is gone, so no stop can arrive.
             Ok(_) = stop.wait_for(|stop| *stop) => None,
             chunk = self.chunks.recv() => chunk,
+        }?;
+        if !self.hidden.is_empty() {
+            chunk.retain(|item| {
+                !item.as_ref().is_ok_and(|record| self.hidden.contains(&record.key))
+            });
         }
+        Some(chunk)
+    }
+}
+
+/// The warning about the file with this name. `--quiet` does not hide it if data can be lost.
+pub fn file_notice(warning: &FileWarning, name: &str, prunes: bool) -> Notice {
+    let text = warning.text(name, false);
+    if prunes || matches!(warning, FileWarning::IgnoredColumns(_)) {
+        Notice::Risk(text)
+    } else {
+        Notice::Warning(text)
     }
 }
 
@@ -157,17 +208,14 @@ fn record(pair: Pair<'_>) -> Result<std::result::Result<Record, RecordError>> {
     }))
 }
 
+pub(super) fn unreadable(name: &str, error: &io::Error) -> Error {
+    Error::usage(format!("cannot read {name}")).cause(Stage::Settings, None, error.to_string())
+}
+
 fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'static>> {
-    let unreadable = |error: &io::Error| {
-        Error::usage(format!("cannot read {name}")).cause(Stage::Settings, None, error.to_string())
-    };
-    let input: Box<dyn Read + Send> = match input {
-        Input::File(path) => Box::new(File::open(path).map_err(|error| unreadable(&error))?),
-        Input::Stream(stream) => stream,
-    };
-    let input = BufReader::with_capacity(BUFFER, input);
+    let input = BufReader::with_capacity(BUFFER, input.open(name)?);
     let text = open_text(input, options.encoding).map_err(|error| match &error.problem {
-        Problem::Unreadable(error) => unreadable(error),
+        Problem::Unreadable(error) => unreadable(name, error),
         _ => error.explained(name),
     })?;
     Records::open(text, &options).map_err(|error| error.explained(name))

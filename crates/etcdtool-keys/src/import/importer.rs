@@ -7,24 +7,25 @@ use std::time::Duration;
 use etcdtool_client::base::Progress;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Pair, Write};
+use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 
 use super::feed::RecordChunk;
 use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
-use super::line_writer::{Decision, LineChange, LineWriter};
+use super::line_writer::{Decision, LineChange, LineWriter, unless_stopped};
+use super::live_leases::LiveLeases;
 use super::options::{ImportOptions, WriteIf};
 use super::repeated::SharedKeys;
-use super::revert::Revert;
 use super::stats::{ImportStats, LineProblem};
-use super::{Feed, UndoLog};
+use super::{Feed, UndoLog, prune};
 use crate::WriteChecksum;
 use crate::bulk::Stop;
 use crate::diff::KeyDifference;
 use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
 use crate::lookup::{read_keys, without_duplicates};
-use crate::records::{Record, RecordError, RecordFormat};
+use crate::records::{Header, Record, RecordError, RecordFormat};
 use crate::scan::ScanOptions;
 
 impl LineChange for Record {
@@ -104,6 +105,8 @@ const FIRST_KEYS: usize = 5;
 pub struct Importer {
     options: ImportOptions,
     leases: Leases,
+    /// The cluster's leases, once they are needed.
+    live: Option<LiveLeases>,
     writer: LineWriter<Record>,
     undo: Option<UndoLog>,
     file_error: Option<RecordError>,
@@ -122,8 +125,10 @@ impl Importer {
         let skips_existing = options.write_if == WriteIf::Absent;
         let mut writer = LineWriter::new(connection, timeout, options.bulk.clone(), skips_existing);
         writer.stats.checksum = options.prune.is_some().then(WriteChecksum::default);
+        writer.skips_ended_leases = options.leases == LeaseMode::Live;
         Self {
             leases: Leases::new(options.leases, lease_timeout),
+            live: None,
             writer,
             options,
             undo,
@@ -156,12 +161,14 @@ impl Importer {
         preview: &mut ImportPreview,
     ) -> Result<()> {
         preview.formats.push(feed.format());
+        let spares_leased = self.options.spares_leased(feed);
         while let Some(chunk) = feed.next(stop).await {
             let mut records = self.valid_records(chunk);
             for record in records.iter().filter(|record| !self.options.skips(record, None)) {
                 preview.shared_keys.add(&record.key, preview.formats.len());
             }
             preview.skipped += self.remove_overridden(&mut records, progress);
+            self.remove_without_lease(&mut records, feed.header(), progress).await?;
             let missing = FIRST_KEYS.saturating_sub(preview.first_keys.len());
             let first_keys = records.iter().take(missing).map(|record| record.key.clone());
             preview.first_keys.extend(first_keys);
@@ -185,6 +192,9 @@ impl Importer {
                     Ok(Some(_)) if self.options.write_if == WriteIf::Absent => {
                         preview.skipped += 1;
                     }
+                    Ok(Some(pair)) if spares_leased && record.removes_lease(Some(pair)) => {
+                        stats.add_held(&record.key, pair.value == record.value);
+                    }
                     Ok(current) => preview.add_write(record, current, self.options.leases),
                     Err(error) => {
                         let reason = error.reason();
@@ -197,6 +207,9 @@ impl Importer {
             let options = ScanOptions::new(*timeout);
             read_keys(connection, options, &records, Record::key, each).await?;
         }
+        // The keys that are left out because of a lease were counted as in an import.
+        preview.equal += std::mem::take(&mut self.writer.stats.unchanged);
+        preview.skipped += std::mem::take(&mut self.writer.stats.skipped);
         Ok(())
     }
 
@@ -217,16 +230,16 @@ impl Importer {
     pub async fn prune(
         &mut self,
         stale: Vec<KeyDifference>,
-        stop: &mut Stop,
+        stop: &Stop,
         progress: &Progress,
     ) -> Result<()> {
         self.begin_file(None);
         let connection = self.writer.connection.clone();
         let bulk = self.options.bulk.clone();
-        let revert = Revert::new(connection, self.writer.timeout, bulk, self.undo.take(), false);
-        let mut revert = revert.continuing(self.writer.stats.clone());
-        let deleted = revert.restore(stale, stop, progress).await;
-        self.writer.stats.clone_from(revert.stats());
+        let mut writer = LineWriter::new(connection, self.writer.timeout, bulk, false);
+        writer.stats = std::mem::take(&mut self.writer.stats);
+        let deleted = prune::delete(stale, &mut writer, self.undo.take(), stop, progress).await;
+        self.writer.stats = writer.stats;
         deleted
     }
 
@@ -240,22 +253,27 @@ impl Importer {
             || self.options.confirmed_at.is_some()
             || self.options.skips_leased
             || self.options.write_if != WriteIf::Always;
-        let mut checks_leases = !reads_keys && self.writer.may_have_leases().await;
+        let spares_leased = self.options.spares_leased(feed);
+        let mut checks_leases = !reads_keys && self.live_leases().await.may_have_any();
 
         while let Some(chunk) = feed.next(stop).await {
             let mut records = self.valid_records(chunk);
             self.writer.stats.skipped += self.remove_overridden(&mut records, progress);
-            let records = self.with_leases(records).await?;
+            self.remove_without_lease(&mut records, feed.header(), progress).await?;
+            let mut records = self.with_leases(records).await?;
 
             if reads_keys {
                 for part in without_duplicates(&records, |record| record.key()) {
                     if *stop.borrow() {
                         return Ok(());
                     }
-                    self.write_selected(part, progress).await?;
+                    self.write_selected(part, spares_leased, progress).await?;
                 }
             } else {
-                checks_leases = checks_leases && self.writer.check_leases(&records).await?;
+                if checks_leases {
+                    checks_leases =
+                        self.check_leases(&mut records, spares_leased, progress).await?;
+                }
                 for record in &records {
                     if *stop.borrow() {
                         return Ok(());
@@ -267,6 +285,81 @@ impl Importer {
             self.writer.count_results().await?;
         }
         Ok(())
+    }
+
+    /// Lists the cluster's leases, unless that was done before.
+    async fn live_leases(&mut self) -> &mut LiveLeases {
+        if self.live.is_none() {
+            let list = LiveLeases::list(&self.writer.connection);
+            self.live = unless_stopped(&mut self.writer.stop, list).await;
+        }
+        self.live.get_or_insert_default()
+    }
+
+    /// Removes and counts the records whose lease is not alive in the cluster. `export` is the
+    /// header of their file.
+    async fn remove_without_lease(
+        &mut self,
+        records: &mut Vec<Record>,
+        export: Option<&Header>,
+        progress: &Progress,
+    ) -> Result<()> {
+        if self.options.leases != LeaseMode::Live || records.iter().all(|record| record.lease == 0)
+        {
+            return Ok(());
+        }
+        self.live_leases().await;
+        let live = self.live.get_or_insert_default();
+        let LineWriter { connection, reading, stats, stop, .. } = &mut self.writer;
+        let retry_policy = RetryPolicy::Native { give_up_after: self.options.bulk.give_up_after };
+        let skips_existing = self.options.write_if == WriteIf::Absent;
+
+        let remove = async {
+            live.look_up(records, connection, retry_policy).await?;
+            let removed: Vec<_> =
+                records.extract_if(.., |record| !live.allows(record.lease)).collect();
+            progress.advance(removed.len() as u64);
+            let count = |record: &Record, current: Result<Option<Pair<'_>>>| {
+                let current = current.ok().flatten();
+                if current.is_some_and(|current| current.value == record.value) {
+                    stats.unchanged += 1;
+                    return Ok(());
+                }
+                stats.skipped += 1;
+                if live.has_ended(record.lease, export) {
+                    stats.leased.ended.add(&record.key);
+                } else if !(skips_existing && current.is_some()) {
+                    stats.leased.foreign.add(&record.key);
+                }
+                Ok(())
+            };
+            read_keys(connection, *reading, &removed, Record::key, count).await
+        };
+        unless_stopped(stop, remove).await.unwrap_or(Ok(()))
+    }
+
+    /// Finds the records that would remove their key's lease. Removes them if `spares_leased`, and
+    /// otherwise notes them for a warning. Returns false if the server refuses the reads.
+    async fn check_leases(
+        &mut self,
+        records: &mut Vec<Arc<Record>>,
+        spares_leased: bool,
+        progress: &Progress,
+    ) -> Result<bool> {
+        let leased = self.writer.find_leased(records).await?;
+        if spares_leased {
+            records.retain(|record| {
+                let Some(value) = leased.get(&record.key).filter(|_| record.lease == 0) else {
+                    return true;
+                };
+                self.writer.stats.add_held(&record.key, *value == record.value);
+                progress.advance(1);
+                false
+            });
+        } else {
+            self.writer.losing_lease.extend(leased.into_keys());
+        }
+        Ok(!self.writer.stats.has_unchecked_leases)
     }
 
     fn valid_records(&mut self, chunk: RecordChunk) -> Vec<Record> {
@@ -319,7 +412,12 @@ impl Importer {
     }
 
     /// Reads the keys, and writes those records that the options select.
-    async fn write_selected(&mut self, records: &[Arc<Record>], progress: &Progress) -> Result<()> {
+    async fn write_selected(
+        &mut self,
+        records: &[Arc<Record>],
+        spares_leased: bool,
+        progress: &Progress,
+    ) -> Result<()> {
         let options = &self.options;
         let undo = &mut self.undo;
         let write_if = options.write_if;
@@ -335,6 +433,10 @@ impl Importer {
             let is_changed = write_if == WriteIf::Unchanged && revision != record.mod_revision;
             if is_changed || revision > last_revision {
                 return Ok(Decision::Conflict);
+            }
+            if spares_leased && record.removes_lease(current) {
+                let is_equal = current.is_some_and(|current| current.value == record.value);
+                return Ok(Decision::Held { is_equal });
             }
             if let Some(undo) = undo {
                 undo.add(&record.key, current, Some(record.into()))?;

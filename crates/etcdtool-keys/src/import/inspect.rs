@@ -12,7 +12,7 @@ use super::repeated::RepeatedKeys;
 use super::stats::{ImportStats, LineProblem};
 use crate::bulk::Stop;
 use crate::kubernetes::is_suspicious;
-use crate::records::{Header, Record, RecordError, RecordFormat};
+use crate::records::{FileWarning, Header, Record, RecordError, RecordFormat};
 
 /// The maximum number of [`Inspected::suspicious_folders`].
 const MAX_FOLDERS: usize = 16;
@@ -21,14 +21,15 @@ const MAX_FOLDERS: usize = 16;
 #[derive(Debug, Default)]
 pub struct Inspected {
     pub header: Option<Header>,
+    pub format: Option<RecordFormat>,
+    /// Whether the file is a page of a result that has more keys.
+    pub has_more: bool,
     /// The number of valid records.
     pub keys: u64,
     /// The keys under the names they will have in the cluster. Collected only for `--prune`.
     pub names: HashSet<Vec<u8>>,
     /// The key of each record, if only the last value of a key is written and there can be several.
     pub key_hashes: Vec<KeyHash>,
-    /// The number of keys with a lease.
-    pub leased: u64,
     /// The first few top-level folders whose keys could overwrite Kubernetes objects with other
     /// data.
     pub suspicious_folders: BTreeSet<Vec<u8>>,
@@ -68,7 +69,6 @@ pub async fn inspect(
         let records = valid_records(chunk, options, stats, error);
         inspected.keys += records.len() as u64;
         for record in records {
-            inspected.leased += u64::from(record.lease != 0);
             inspected.repeated.add(&record);
             if inspected.suspicious_folders.len() < MAX_FOLDERS
                 && is_suspicious(&record.key, &record.value)
@@ -85,6 +85,8 @@ pub async fn inspect(
             }
         }
     }
+    inspected.format = Some(feed.format());
+    inspected.has_more = feed.warnings().contains(&FileWarning::Partial);
     inspected
 }
 

@@ -12,6 +12,8 @@ use crate::retry::retry_repeatable;
 /// What happens to the leases in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseMode {
+    /// Keys keep a lease that is alive in the cluster, and are left out otherwise.
+    Live,
     Drop,
     /// Keys keep their lease. With a TTL in seconds, missing leases are granted.
     Keep(Option<i64>),
@@ -42,7 +44,7 @@ impl Leases {
         }
         let (id, ttl) = match self.mode {
             LeaseMode::Drop => return Ok(0),
-            LeaseMode::Keep(None) => return Ok(lease),
+            LeaseMode::Live | LeaseMode::Keep(None) => return Ok(lease),
             LeaseMode::Keep(Some(ttl)) => (lease, ttl),
             LeaseMode::New(ttl) => (new_id()?, ttl),
         };

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcdtool_client::base::error::Kind;
-use etcdtool_client::kv::{self, Pair, Write};
+use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::kv::{Pair, Write};
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_client::{Connection, Result, lease};
-use foldhash::HashSet;
+use etcdtool_client::{Connection, Result};
+use foldhash::{HashMap, HashSet};
 
 use super::stats::{ImportStats, LineProblem};
 use crate::at_revision;
@@ -34,6 +34,10 @@ pub(super) enum Decision {
     Write,
     Unchanged,
     Skip,
+    /// The key has a lease, which the change would remove.
+    Held {
+        is_equal: bool,
+    },
     /// Another client has changed the key.
     Conflict,
 }
@@ -45,12 +49,14 @@ pub(super) struct LineWriter<C> {
     pub(super) stats: ImportStats,
     bulk: BulkWriter<Arc<C>>,
     /// Options for reads, which wait for unreachable members as long as writes do.
-    reading: ScanOptions,
-    stop: Option<Stop>,
+    pub(super) reading: ScanOptions,
+    pub(super) stop: Option<Stop>,
     /// Whether keys that were created meanwhile are skipped. Otherwise they are conflicts.
     skips_existing: bool,
+    /// Whether a key whose lease ends before its write is skipped. Otherwise the write fails.
+    pub(super) skips_ended_leases: bool,
     /// The keys whose pending write removes their lease.
-    losing_lease: HashSet<Vec<u8>>,
+    pub(super) losing_lease: HashSet<Vec<u8>>,
 }
 
 impl<C: LineChange> LineWriter<C> {
@@ -70,6 +76,7 @@ impl<C: LineChange> LineWriter<C> {
             timeout,
             stats: ImportStats::default(),
             skips_existing,
+            skips_ended_leases: false,
             losing_lease: HashSet::default(),
         }
     }
@@ -110,6 +117,7 @@ impl<C: LineChange> LineWriter<C> {
                 }
                 Decision::Unchanged => stats.unchanged += 1,
                 Decision::Skip => stats.skipped += 1,
+                Decision::Held { is_equal } => stats.add_held(key, is_equal),
                 Decision::Conflict => stats.add_problem(LineProblem::changed(line, key, current)),
             }
             Ok(())
@@ -126,35 +134,28 @@ impl<C: LineChange> LineWriter<C> {
         read.map(|()| selected)
     }
 
-    /// Whether the cluster may have leases. False only if it is known to have none.
-    pub(super) async fn may_have_leases(&mut self) -> bool {
-        let connection = self.connection.with_command_timeout();
-        let list = async {
-            kv::read_from_majority(&connection).await?;
-            lease::list_leases(&connection).await
-        };
-        let listed = unless_stopped(&mut self.stop, list).await;
-        !matches!(listed, Some(Ok(listed)) if listed.leases.is_empty())
-    }
-
-    /// Records the keys that will lose their lease. Returns false if the server refuses the reads,
-    /// which is not an error because writing does not require read permission.
-    pub(super) async fn check_leases(&mut self, changes: &[Arc<C>]) -> Result<bool> {
+    /// Returns the keys that would lose their lease, with their current values. A refused read only
+    /// sets `has_unchecked_leases`, because writing does not require read permission.
+    pub(super) async fn find_leased(
+        &mut self,
+        changes: &[Arc<C>],
+    ) -> Result<HashMap<Vec<u8>, Vec<u8>>> {
+        let mut leased = HashMap::default();
         let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
-            if change.removes_lease(current?) {
-                self.losing_lease.insert(change.key().to_vec());
+            if let Some(current) = current?
+                && change.removes_lease(Some(current))
+            {
+                leased.insert(change.key().to_vec(), current.value.to_vec());
             }
             Ok(())
         };
         let read = read_keys(&self.connection, self.reading, changes, |it| it.key(), each);
         match unless_stopped(&mut self.stop, read).await {
-            Some(Err(error)) if error.kind() == Kind::Unreachable => Err(error),
-            Some(Err(_)) => {
-                self.stats.has_unchecked_leases = true;
-                Ok(false)
-            }
-            read => Ok(read.is_some()),
+            Some(Err(error)) if error.kind() == Kind::Unreachable => return Err(error),
+            Some(Err(_)) => self.stats.has_unchecked_leases = true,
+            _ => {}
         }
+        Ok(leased)
     }
 
     /// Writes the change. If `revision` is given, writes only if the key was last modified at that
@@ -187,6 +188,12 @@ impl<C: LineChange> LineWriter<C> {
             match result {
                 WriteResult::Written(revision) => self.stats.add_written(revision, &change.write()),
                 WriteResult::Unmet { may_be_written } => unmet.push((change, may_be_written)),
+                WriteResult::Refused(error)
+                    if self.skips_ended_leases && error.is(ServerError::LeaseNotFound) =>
+                {
+                    self.stats.skipped += 1;
+                    self.stats.leased.ended.add(change.key());
+                }
                 WriteResult::Refused(error) => {
                     self.stats.denied += u64::from(error.kind() == Kind::Refused);
                     let reason = error.reason();
@@ -220,7 +227,10 @@ impl<C: LineChange> LineWriter<C> {
 }
 
 /// Runs `work`, or returns `None` if a stop arrives first.
-async fn unless_stopped<T>(stop: &mut Option<Stop>, work: impl Future<Output = T>) -> Option<T> {
+pub(super) async fn unless_stopped<T>(
+    stop: &mut Option<Stop>,
+    work: impl Future<Output = T>,
+) -> Option<T> {
     let Some(stop) = stop else {
         return Some(work.await);
     };

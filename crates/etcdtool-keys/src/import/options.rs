@@ -2,12 +2,13 @@
 
 use etcdtool_client::kv::Pair;
 
+use super::Feed;
 use super::leases::LeaseMode;
 use super::overridden::OverriddenRecords;
 use super::stats::LineProblem;
 use crate::PrefixRewrite;
 use crate::bulk::BulkOptions;
-use crate::records::Record;
+use crate::records::{Record, RecordFormat};
 
 #[derive(Clone, Debug)]
 pub struct ImportOptions {
@@ -52,11 +53,18 @@ impl ImportOptions {
         self.skips_leased && (record.lease != 0 || current.is_some_and(|it| it.lease != 0))
     }
 
+    /// Whether keys with a lease in the cluster are protected from the feed's records without one.
+    /// An export or a snapshot shows that a key had no lease, which other formats do not.
+    pub(super) fn spares_leased(&self, feed: &Feed) -> bool {
+        let records_leases = feed.header().is_some() || feed.format() == RecordFormat::Snapshot;
+        self.leases == LeaseMode::Live && !records_leases
+    }
+
     /// Whether the key has the record's value and lease already.
     pub(super) fn is_imported(&self, record: &Record, current: Pair<'_>) -> bool {
         let has_lease = match self.leases {
             LeaseMode::Drop => current.lease == 0,
-            LeaseMode::Keep(_) => current.lease == record.lease,
+            LeaseMode::Live | LeaseMode::Keep(_) => current.lease == record.lease,
             // The new lease is not granted yet, so only keys without a lease can already match.
             LeaseMode::New(_) => current.lease == 0 && record.lease == 0,
         };

@@ -31,6 +31,8 @@ pub struct ImportStats {
     pub failed: u64,
     /// The failed lines for which the user has no permission.
     pub denied: u64,
+    /// The skipped keys that no option has selected, by the reason.
+    pub leased: LeasedKeys,
     /// The keys that have lost their lease.
     pub removed_leases: CountedKeys,
     /// Whether more keys may have lost their lease, because a read failed.
@@ -51,6 +53,17 @@ pub struct ImportStats {
     problems: Vec<LineProblem>,
     /// The current file, if there are several.
     file: Option<Arc<str>>,
+}
+
+/// The keys that an import leaves out by default, because they would otherwise never expire.
+#[derive(Clone, Debug, Default)]
+pub struct LeasedKeys {
+    /// Their lease is known to have ended, so they would be gone by now.
+    pub ended: CountedKeys,
+    /// Their lease is not in this cluster, and may still be alive in another one.
+    pub foreign: CountedKeys,
+    /// They have a lease in the cluster, and the file has another value without a lease.
+    pub held: CountedKeys,
 }
 
 /// Why a line was not written.
@@ -106,6 +119,16 @@ impl From<&RecordError> for LineProblem {
 impl ImportStats {
     pub(super) fn begin_file(&mut self, file: Option<Arc<str>>) {
         self.file = file;
+    }
+
+    /// Counts a record without a lease that is not written, because its key has one.
+    pub(super) fn add_held(&mut self, key: &[u8], is_equal: bool) {
+        if is_equal {
+            self.unchanged += 1;
+        } else {
+            self.skipped += 1;
+            self.leased.held.add(key);
+        }
     }
 
     pub(super) fn add_written(&mut self, revision: i64, write: &Write<'_>) {

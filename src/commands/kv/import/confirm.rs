@@ -20,7 +20,7 @@ use crate::settings::context::Context;
 
 /// On a terminal, asks before the import overwrites more than one key, deletes a key or removes a
 /// lease, and returns the revision at the time of the prompt (`None` for a stream). Without a
-/// terminal or with `--yes`, only warns about Kubernetes objects.
+/// terminal or with `--yes`, only refuses to break Kubernetes objects.
 pub(super) async fn confirm(
     args: &ImportArgs,
     plan: &ImportOptions,
@@ -33,7 +33,7 @@ pub(super) async fn confirm(
         return Ok(None);
     }
 
-    if sources.iter().any(ImportSource::is_stdin) {
+    if sources.iter().any(|source| source.is_stdin() && source.is_stream()) {
         cx.expect_input();
     }
     let asks = cx.must_ask(args.guard);
@@ -50,7 +50,7 @@ pub(super) async fn confirm(
     }
 
     let (preview, _) = preview(args, plan, sources, total, cx, stop).await?;
-    kubernetes::warn(&preview.broken_objects, cx);
+    kubernetes::refuse(&preview.broken_objects, args.force, cx)?;
     let changed = preview.changed;
     let is_harmful = preview.broken_objects.count() > 0 || preview.lease_changes.removed.count > 0;
     let must_ask = asks && (changed > 1 || is_harmful || !stale.is_empty());

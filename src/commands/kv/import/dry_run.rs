@@ -3,13 +3,15 @@
 use etcdtool_client::Result;
 use etcdtool_client::base::MAX_LISTED_KEYS;
 use etcdtool_keys::bulk::Stop;
-use etcdtool_keys::import::prune::plan::check_limit;
 use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer, LeaseMode, WriteIf};
 
 use super::cluster::check_cluster;
 use super::output::ImportDryRunOutput;
 use super::prepare::Prepared;
-use super::report::{check_end, check_tally, report_problems, warn_left_out, warn_removed_leases};
+use super::report::{
+    check_end, check_leased, check_tally, most_severe, report_problems, warn_left_out,
+    warn_removed_leases,
+};
 use super::source::{Check, ImportSource, progress, total_keys};
 use super::{ImportArgs, parts};
 use crate::commands::kv::shared::{expiry, kubernetes};
@@ -20,24 +22,25 @@ pub(super) async fn run(
     args: &ImportArgs,
     plan: &ImportOptions,
     sources: &[ImportSource],
-    Prepared { inspected, stale, .. }: &Prepared,
+    prepared: &Prepared,
     cx: &Context,
     printer: &mut Printer,
     stop: &Stop,
 ) -> Result<()> {
+    let Prepared { inspected, stale, .. } = prepared;
     let total = total_keys(sources, inspected);
     let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
     preview.pruned = stale.len() as u64;
     preview.first_pruned = stale.iter().take(MAX_LISTED_KEYS).map(|it| it.key().to_vec()).collect();
 
     report_problems(&preview.failed, cx);
-    kubernetes::warn(&preview.broken_objects, cx);
     announce(args, plan, &preview, cx).await;
     printer.print(&ImportDryRunOutput::new(&preview, matches!(plan.leases, LeaseMode::New(_))))?;
 
     ended?;
-    check_limit(stale, args.max_deletes)?;
-    check_tally(&preview.failed)
+    prepared.refuse(args, cx)?;
+    kubernetes::refuse(&preview.broken_objects, args.force, cx)?;
+    most_severe(check_tally(&preview.failed), check_leased(&preview.failed.leased, cx), cx)
 }
 
 /// Reports the effects that the counts do not show, in a preview or before the prompt.
@@ -87,10 +90,8 @@ pub(super) async fn preview(
         // A stream was not inspected in advance, so take its header from the opened feed.
         if source.is_stream() {
             let headers = Vec::from_iter(feed.header().cloned());
-            parts::warn_missing(&headers, cx);
-            if let Err(error) = check_cluster(plan, &headers, cx).await {
-                cx.reporter().warn(&format!("the import would fail: {}", error.summary()));
-            }
+            parts::check_missing(args, &headers, cx)?;
+            check_cluster(plan, &headers, cx).await?;
         }
 
         importer.begin_file(source.label());

@@ -53,10 +53,11 @@ Examples:
   etcdtool export --prefix jobs/ |
     etcdtool import - --strip-prefix jobs/ --add-prefix copy/
 
-Files are checked before anything is sent: an incomplete file needs --partial, and one with lines
-that cannot be read needs --keep-going. Lines that the cluster refuses are reported with their
-number, and the others are written: exit code 1, or 5 if other clients have changed all of them.
-To finish an interrupted import, run it again.";
+Files, and pipes of up to 64 MiB, are checked before anything is sent: an incomplete export needs
+--partial, and lines that cannot be read need --keep-going. Lines that the cluster refuses are
+reported with their number, and the others are written: exit code 1, or 5 if other clients have
+changed all of them or a key is left out because of a lease. To finish an interrupted import, run it
+again.";
 
 /// Write the keys of a file to the cluster
 ///
@@ -81,10 +82,12 @@ pub struct ImportArgs {
     /// Skip keys that already have the same value and lease
     ///
     /// If the files have a key several times, only its last value is written, as with --prune.
-    /// Standard input is not checked for that.
+    /// A pipe of over 64 MiB, or with --keep-going, is not checked for that.
     #[arg(long)]
     skip_equal: bool,
     /// Delete the keys below --prefix that the files do not have
+    ///
+    /// A pipe must end within 64 MiB, and be an export or one JSON list or tree.
     #[arg(long, conflicts_with_all = ["if_absent", "if_unchanged", "keep_going", "partial"])]
     prune: bool,
     /// Write nothing if --prune would delete more than N keys
@@ -104,13 +107,16 @@ pub struct ImportArgs {
     /// Add PREFIX to each key
     #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true)]
     add_prefix: OsString,
-    /// What to do with leases
+    /// What to do with leases [default: keep those that are alive in the cluster]
+    ///
+    /// By default, a key whose lease is not in the cluster is left out, and only an export or a
+    /// snapshot removes the lease of an existing key.
     ///
     /// drop attaches none. keep attaches the lease with the same ID, which --lease-ttl creates if
     /// it is missing. new creates one with --lease-ttl for each lease in the file. Leases are not
     /// renewed.
-    #[arg(long, value_name = "WHAT", value_enum, default_value = "drop")]
-    leases: LeaseChoice,
+    #[arg(long, value_name = "WHAT", value_enum)]
+    leases: Option<LeaseChoice>,
     /// TTL of new leases
     #[arg(long, value_name = "TTL")]
     lease_ttl: Option<Ttl>,
@@ -126,9 +132,14 @@ pub struct ImportArgs {
     /// Skip lines that cannot be read
     #[arg(long)]
     keep_going: bool,
-    /// Import the complete lines of an incomplete file
+    /// Import the complete lines of an incomplete file, or some parts of an export
     #[arg(long)]
     partial: bool,
+    /// Prune keys that the files do not cover, and replace Kubernetes objects
+    ///
+    /// Also accepts that items of a replaced list remain in the cluster.
+    #[arg(long)]
+    force: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -137,7 +148,7 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     let (stopper, stop) = watch::channel(false);
     let mut plan = args.plan(&stop)?;
     git_bash::warn_if_converted(args.add_prefix.as_encoded_bytes(), cx);
-    let sources = ImportSource::all(args, cx)?;
+    let mut sources = ImportSource::all(args, cx)?;
     let undoing =
         sources.iter().find(|source| !source.is_stdin() && UndoFile::is_undo_file(source.path()));
     if let Some(source) = undoing {
@@ -159,7 +170,7 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     } else {
         printer.check::<ImportOutput>()?;
     }
-    let prepared = prepare(args, &mut plan, &sources, cx, &stop).await?;
+    let prepared = prepare(args, &mut plan, &mut sources, cx, &stop).await?;
     if args.guard.dry_run {
         dry_run::run(args, &plan, &sources, &prepared, cx, printer, &stop).await?;
         return Ok(Outcome::DONE);

@@ -39,8 +39,8 @@ pub struct ImportDocument<'a> {
     /// How many of the unchanged keys this command may have written: a write was repeated after its
     /// response was lost.
     perhaps_written: u64,
-    /// Number of keys skipped with `--if-absent` or `--skip-leased`, and of overridden values with
-    /// `--skip-equal` or `--prune`.
+    /// Number of keys skipped with `--if-absent` or because of a lease, and of overridden values
+    /// with `--skip-equal` or `--prune`.
     skipped: u64,
     /// Number of keys left alone because another client changed them.
     conflicts: u64,
@@ -175,7 +175,7 @@ pub struct ImportDryRunDocument<'a> {
     equal: u64,
     /// Number of keys that `--prune` deletes.
     pruned: u64,
-    /// Number of keys that `--if-absent` or `--skip-leased` leaves alone, and of overridden values
+    /// Number of keys skipped with `--if-absent` or because of a lease, and of overridden values
     /// with `--skip-equal` or `--prune`.
     skipped: u64,
     /// Number of keys that `--if-unchanged` leaves alone, because they have changed.

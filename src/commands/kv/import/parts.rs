@@ -6,6 +6,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::Inspected;
 use etcdtool_keys::records::{FilePart, Header};
 
+use super::ImportArgs;
 use crate::settings::context::Context;
 
 /// The headers of the files that have one.
@@ -36,19 +37,30 @@ pub(super) fn check(headers: &[Header]) -> Result<()> {
     Ok(())
 }
 
-/// Warns if parts of the export are missing, also with `--quiet`. Returns whether they are.
-pub(super) fn warn_missing(headers: &[Header], cx: &Context) -> bool {
+/// Fails if parts of the export are missing. With `--partial`, only reports them, also with
+/// `--quiet`, and returns whether there are any.
+pub(super) fn check_missing(args: &ImportArgs, headers: &[Header], cx: &Context) -> Result<bool> {
     let Some((_, FilePart { of, .. })) = parts(headers).next() else {
-        return false;
+        return Ok(false);
     };
     let present: HashSet<_> = parts(headers).map(|(_, part)| part.number).collect();
     let missing: Vec<_> = (1..=of)
         .filter(|number| !present.contains(number))
         .map(|number| number.to_string())
         .collect();
-    if !missing.is_empty() {
-        let missing = missing.join(", ");
-        cx.reporter().problem(&format!("missing parts of the export: {missing} of {of}"));
+    if missing.is_empty() {
+        return Ok(false);
     }
-    !missing.is_empty()
+
+    let problem = format!("missing parts of the export: {} of {of}", missing.join(", "));
+    if args.prune {
+        return Err(Error::usage(problem).hint("--prune needs all parts of the export"));
+    }
+    if !args.partial {
+        return Err(Error::failed(problem).hint(
+            "nothing was sent; name all files of the export, or use --partial to import only these",
+        ));
+    }
+    cx.reporter().problem(&problem);
+    Ok(true)
 }

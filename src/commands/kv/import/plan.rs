@@ -52,13 +52,14 @@ impl ImportArgs {
         match (self.leases, ttl) {
             // Keep the records' leases, because they decide which keys are skipped.
             _ if self.skip_leased => Ok(LeaseMode::Keep(None)),
-            (LeaseChoice::Drop, None) => Ok(LeaseMode::Drop),
-            (LeaseChoice::Keep, ttl) => Ok(LeaseMode::Keep(ttl)),
-            (LeaseChoice::New, Some(ttl)) => Ok(LeaseMode::New(ttl)),
-            (LeaseChoice::New, None) => {
+            (None, None) => Ok(LeaseMode::Live),
+            (Some(LeaseChoice::Drop), None) => Ok(LeaseMode::Drop),
+            (Some(LeaseChoice::Keep), ttl) => Ok(LeaseMode::Keep(ttl)),
+            (Some(LeaseChoice::New), Some(ttl)) => Ok(LeaseMode::New(ttl)),
+            (Some(LeaseChoice::New), None) => {
                 Err(Error::usage("--leases new needs --lease-ttl: files do not contain TTLs"))
             }
-            (LeaseChoice::Drop, Some(_)) => {
+            (None | Some(LeaseChoice::Drop), Some(_)) => {
                 Err(Error::usage("--lease-ttl needs --leases new or --leases keep"))
             }
         }
@@ -84,13 +85,14 @@ impl ImportArgs {
             (self.skip_equal, "--skip-equal"),
             (self.skip_leased, "--skip-leased"),
             (self.undo.is_some(), "--undo"),
-            (self.leases != LeaseChoice::Drop, "--leases"),
+            (self.leases.is_some_and(|leases| leases != LeaseChoice::Drop), "--leases"),
             (!self.prefix.is_empty(), "--prefix"),
             (!self.strip_prefix.is_empty(), "--strip-prefix"),
             (!self.add_prefix.is_empty(), "--add-prefix"),
             (self.prune, "--prune"),
             (self.keep_going, "--keep-going"),
             (self.partial, "--partial"),
+            (self.force, "--force"),
         ]
         .into_iter()
         .find_map(|(is_given, flag)| is_given.then_some(flag))

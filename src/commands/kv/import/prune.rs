@@ -1,34 +1,32 @@
 //! `import --prune`: deletes the keys below a prefix that the files do not have.
 
-use etcdtool_client::{Error, Result};
+use etcdtool_client::Result;
+use etcdtool_client::base::Refusal;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::prune::find_stale;
 use etcdtool_keys::import::prune::plan::{check_has_keys, plan};
 use etcdtool_keys::import::{ImportOptions, ImportStats, Inspected};
 
-use super::parts;
 use super::report::report_notices;
 use crate::commands::kv::shared::undo::{self, Scope};
 use crate::settings::context::Context;
 
-/// The keys to delete; none without `--prune`. The files must have passed their check.
+/// The keys to delete, and the refusal if the files do not cover them. Nothing without `--prune`.
+/// The files must have passed their check.
 pub(super) async fn find(
     options: &ImportOptions,
     files: &[Inspected],
     cx: &Context,
-) -> Result<Vec<KeyDifference>> {
+) -> Result<(Vec<KeyDifference>, Option<Refusal>)> {
     let Some(prefix) = &options.prune else {
-        return Ok(Vec::new());
+        return Ok((Vec::new(), None));
     };
     check_has_keys(prefix, files)?;
-    if parts::warn_missing(&parts::headers(files), cx) {
-        return Err(Error::usage("--prune needs all parts of the export"));
-    }
     let connection = cx.endless_connection();
     let stale = find_stale(connection, cx.command_timeout(), prefix, files).await?;
-    let plan = plan(prefix, &options.rewrite, options.skips_leased, files, stale);
+    let plan = plan(&options.prefix, prefix, &options.rewrite, options.skips_leased, files, stale);
     report_notices(&plan.notices, cx);
-    Ok(plan.deletions)
+    Ok((plan.deletions, plan.refusal))
 }
 
 /// Prints the command that undoes the import, if keys were written or deleted.

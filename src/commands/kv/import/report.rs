@@ -1,9 +1,9 @@
 //! Problems of an import: the messages, and the error at the end.
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{counted, message, printable};
+use etcdtool_client::base::{Suggestion, counted, message, printable};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::import::{ImportStats, LineProblem, RepeatedKey, RepeatedKeys};
+use etcdtool_keys::import::{ImportStats, LeasedKeys, LineProblem, RepeatedKey, RepeatedKeys};
 use etcdtool_keys::records::{RecordError, RecordFormat};
 use etcdtool_keys::{CountedKeys, Notice};
 
@@ -139,6 +139,59 @@ pub(super) fn check_tally(tally: &ImportStats) -> Result<()> {
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
     Ok(())
+}
+
+/// Reports the keys that are left out because of a lease. Fails unless that lease is known to have
+/// ended.
+pub(super) fn check_leased(
+    LeasedKeys { ended, foreign, held }: &LeasedKeys,
+    cx: &Context,
+) -> Result<()> {
+    if ended.count > 0 {
+        cx.reporter().status(&format!(
+            "note: left out {ended} whose lease has ended; --leases drop imports such keys without a lease"
+        ));
+    }
+
+    let mut reasons = Vec::new();
+    if foreign.count > 0 {
+        reasons.push(format!("{foreign} whose lease was not found in this cluster"));
+    }
+    if held.count > 0 {
+        reasons.push(format!("{held} with a lease in the cluster, but none in the file"));
+    }
+    if reasons.is_empty() {
+        return Ok(());
+    }
+    let new = if foreign.count > 0 {
+        ", --leases new --lease-ttl TTL to give them new leases"
+    } else {
+        ""
+    };
+    let message = format!("left out {}", reasons.join(", and "));
+    Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
+        "add --skip-leased to skip all keys with a lease{new}, or --leases drop to write them so that they never expire"
+    )))
+}
+
+/// Fails if a finished import has repeated a write whose first copy can still arrive.
+pub(super) fn check_late_copy(tally: &ImportStats) -> Result<()> {
+    if !tally.has_unknown_revisions {
+        return Ok(());
+    }
+    let message = "the import has finished, but the first copy of a repeated write can still arrive and undo later changes";
+    Err(Error::new(Kind::OutcomeUnknown, message).hint(message!(
+        "a minute after all members and tunnels work again, check the latest writes with `{}`",
+        Suggestion::on_cluster("history --prefix").operand(b"")
+    )))
+}
+
+/// Returns the first error, which decides the exit code. Prints the other one if both have failed.
+pub(super) fn most_severe(first: Result<()>, second: Result<()>, cx: &Context) -> Result<()> {
+    if let (Err(_), Err(other)) = (&first, &second) {
+        cx.reporter().problem(&other.summary());
+    }
+    first.and(second)
 }
 
 /// Reports the result of restoring earlier values, whether the work finished or a signal stopped

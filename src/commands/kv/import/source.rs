@@ -1,5 +1,7 @@
 //! The files of an import, and their check before anything is sent.
 
+use std::collections::HashSet;
+use std::io::{Cursor, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::SystemTime;
@@ -11,15 +13,19 @@ use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{
-    Feed, ImportOptions, Input, Inspected, LeaseMode, OverriddenRecords, inspect,
+    Feed, FileLists, ImportOptions, Input, Inspected, OverriddenRecords, Pipe, ReplacedLists,
+    file_notice, inspect,
 };
-use etcdtool_keys::records::{FileWarning, ReadOptions, RecordFormat, STDIN};
+use etcdtool_keys::records::{ReadOptions, RecordFormat, STDIN};
 use etcdtool_keys::{KeySource, Purpose};
 
 use super::ImportArgs;
-use super::report::{report_problems, report_repeated};
+use super::report::{report_notices, report_problems, report_repeated};
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
+
+/// A pipe of up to this many bytes is read to its end, and checked like a file.
+const MAX_PIPE: u64 = 64 << 20;
 
 pub(super) struct ImportSource {
     path: PathBuf,
@@ -30,6 +36,10 @@ pub(super) struct ImportSource {
     stamp: Option<Stamp>,
     /// The keys of a snapshot.
     snapshot: Option<(KeySource, KeyRange)>,
+    /// The part of a pipe that [`Self::read_pipe`] has read.
+    pipe: Option<Pipe>,
+    /// The keys of the lists that a later file replaces.
+    replaced: Arc<HashSet<Vec<u8>>>,
 }
 
 /// Whether [`ImportSource::inspect`] has already run for a source.
@@ -47,8 +57,7 @@ fn stamp(path: &Path) -> Option<Stamp> {
 }
 
 impl ImportSource {
-    /// Builds a source for each file. A stream cannot be checked in advance, so it is rejected with
-    /// other files or `--prune`.
+    /// Builds a source for each file. A pipe is rejected beside other files.
     pub(super) fn all(args: &ImportArgs, cx: &Context) -> Result<Vec<Self>> {
         let is_one_of_several = args.files.len() > 1;
         let mut sources = Vec::new();
@@ -59,6 +68,8 @@ impl ImportSource {
                 is_one_of_several,
                 stamp: stamp(path),
                 snapshot: None,
+                pipe: None,
+                replaced: Arc::default(),
             };
             let address = Address::new(path);
             if is_snapshot(&address, &cx.storage()) {
@@ -73,11 +84,6 @@ impl ImportSource {
                 "{} can be read only once: import it separately",
                 stream.name()
             ))),
-            Some(stream) if args.prune => Err(Error::usage(format!(
-                "--prune checks all keys first, but {} can be read only once",
-                stream.name()
-            ))
-            .hint("save it to a file, and import that")),
             _ => Ok(sources),
         }
     }
@@ -90,8 +96,47 @@ impl ImportSource {
         self.path == Path::new("-")
     }
 
+    /// Reads a pipe into memory if it is short enough. `--keep-going` needs no check in advance, so
+    /// it writes the keys as they arrive.
+    pub(super) fn read_pipe(&mut self, args: &ImportArgs, cx: &Context) -> Result<()> {
+        if !self.is_stream() || args.keep_going {
+            return Ok(());
+        }
+        let input: Box<dyn Read + Send> = if self.is_stdin() && cx.is_interactive() {
+            // Leave the terminal open, because the prompt reads its answer there.
+            cx.announce_stdin("keys");
+            Box::new(Cursor::new(cx.read_stdin(MAX_PIPE)?))
+        } else {
+            self.input(cx).open(&self.name())?
+        };
+        self.pipe = Some(Pipe::read(input, MAX_PIPE, &self.name())?);
+        if args.prune && self.is_stream() {
+            return Err(self.unfit_for_prune(&format!("has more than {} MiB", MAX_PIPE >> 20)));
+        }
+        Ok(())
+    }
+
+    fn unfit_for_prune(&self, reason: &str) -> Error {
+        let message = format!("--prune needs complete input, but {} {reason}", self.name());
+        Error::usage(message).hint("save it to a file, and import that")
+    }
+
+    fn input(&self, cx: &Context) -> Input {
+        if let Some(pipe) = &self.pipe {
+            Input::Stream(pipe.reader())
+        } else if self.is_stdin() {
+            cx.announce_stdin("keys");
+            Input::Stream(cx.take_stdin())
+        } else {
+            Input::File(self.path.clone())
+        }
+    }
+
     /// Whether the source can be read only once.
     pub(super) fn is_stream(&self) -> bool {
+        if let Some(pipe) = &self.pipe {
+            return !pipe.is_complete();
+        }
         let is_file = self.snapshot.is_some() || self.path.is_file();
         self.is_stdin() || (self.path.exists() && !is_file && !self.path.is_dir())
     }
@@ -124,18 +169,13 @@ impl ImportSource {
         if let Some((keys, range)) = &self.snapshot {
             return Feed::of_snapshot(keys.clone(), range.clone(), stop).await;
         }
-        let input = if self.is_stdin() {
-            cx.announce_stdin("keys");
-            Input::Stream(cx.take_stdin())
-        } else {
-            Input::File(self.path.clone())
-        };
         let options = ReadOptions {
             is_verified: check == Check::Done && !self.is_stream(),
             is_stream: self.is_stream(),
             ..self.options.clone()
         };
-        Feed::open(input, options, &self.name(), stop).await
+        let feed = Feed::open(self.input(cx), options, &self.name(), stop).await?;
+        Ok(feed.map(|feed| feed.without(Arc::clone(&self.replaced))))
     }
 
     /// Reads the whole file to check it. Returns `None` for a stream, which can be read only once.
@@ -176,13 +216,7 @@ impl ImportSource {
 
     fn report_warnings(&self, feed: &Feed, prunes: bool, cx: &Context) {
         for warning in feed.warnings() {
-            let can_lose_data = prunes || matches!(warning, FileWarning::IgnoredColumns(_));
-            let warning = warning.text(&self.name(), prunes);
-            if can_lose_data {
-                cx.reporter().warn_always(&warning);
-            } else {
-                cx.reporter().warn(&warning);
-            }
+            report_notices([&file_notice(warning, &self.name(), prunes)], cx);
         }
     }
 
@@ -190,18 +224,10 @@ impl ImportSource {
     pub(super) fn check(
         &self,
         args: &ImportArgs,
-        plan: &ImportOptions,
         inspected: &Inspected,
         cx: &Context,
     ) -> Result<()> {
         let name = self.name();
-        if inspected.leased > 0 && plan.leases == LeaseMode::Drop {
-            let keys = counted(inspected.leased, "key", "keys");
-            cx.reporter().status(&format!(
-                "the leases of {keys} in {name} are not imported: --leases can keep or replace them"
-            ));
-        }
-
         let is_accepted = args.partial && inspected.is_truncated();
         let broken = if is_accepted { None } else { inspected.file_error.as_ref() };
         let invalid = inspected.invalid.failed;
@@ -237,8 +263,46 @@ impl ImportSource {
                 error.hint("use --keep-going to import the remaining lines")
             });
         }
+
+        if args.prune
+            && let Some(pipe) = &self.pipe
+            && !pipe.has_visible_end(inspected, self.options.encoding)
+        {
+            return Err(self.unfit_for_prune(
+                "is neither an export nor one JSON list or tree, so it can have been cut short",
+            ));
+        }
         Ok(())
     }
+}
+
+/// Makes each source leave out the lists that a later one replaces.
+pub(super) async fn replace_lists(
+    sources: &mut [ImportSource],
+    cx: &Context,
+    stop: &Stop,
+) -> ReplacedLists {
+    if sources.len() < 2 {
+        return ReplacedLists::default();
+    }
+    let mut stop = stop.clone();
+    let mut files = Vec::new();
+    for source in &*sources {
+        let mut lists = FileLists::default();
+        // Ignore an error, because the check of the file reports it.
+        if source.snapshot.is_none()
+            && let Ok(Some(feed)) = source.open(Check::NotDone, cx, &mut stop).await
+        {
+            lists = FileLists::read(feed, &mut stop).await;
+        }
+        files.push(lists);
+    }
+
+    let mut lists = ReplacedLists::find(&files);
+    for (source, keys) in sources.iter_mut().zip(std::mem::take(&mut lists.by_file)) {
+        source.replaced = Arc::new(keys);
+    }
+    lists
 }
 
 /// The number of keys in all files; none if one of them is a stream.

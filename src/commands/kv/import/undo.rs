@@ -11,7 +11,7 @@ use tokio::sync::watch;
 use super::ImportArgs;
 use super::cluster::cluster_id;
 use super::output::ImportOutput;
-use super::report::report_restored;
+use super::report::{check_late_copy, most_severe, report_restored};
 use super::source::progress;
 use super::summary::RestoredKeys;
 use crate::commands::kv::shared::expiry;
@@ -70,7 +70,10 @@ async fn undo(
         cx.reporter().status("dry run: nothing is written; the import would report:");
     }
     let keys = RestoredKeys::counted(lines);
-    report_restored(worked, revert.stats(), is_stopped, keys, cx, printer)?;
+    let is_finished = worked.is_ok() && !is_stopped;
+    let late_copy = if is_finished { check_late_copy(revert.stats()) } else { Ok(()) };
+    let reported = report_restored(worked, revert.stats(), is_stopped, keys, cx, printer);
+    most_severe(late_copy, reported, cx)?;
 
     if let Some(path) = args.files.first()
         && !is_dry

@@ -7,7 +7,6 @@ use etcdtool_client::base::{Outcome, Progress, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
-use etcdtool_keys::import::prune::plan::check_limit;
 use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, UndoLog, WriteIf};
 use etcdtool_keys::records::RecordFormat;
 use tokio::sync::watch;
@@ -17,7 +16,8 @@ use super::confirm::confirm;
 use super::output::ImportOutput;
 use super::prepare::Prepared;
 use super::report::{
-    check_end, check_tally, report_formats, report_problems, warn_left_out, warn_removed_leases,
+    check_end, check_late_copy, check_leased, check_tally, most_severe, report_formats,
+    report_problems, warn_left_out, warn_removed_leases,
 };
 use super::source::{Check, ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
@@ -36,7 +36,7 @@ pub(super) async fn run(
     stopper: watch::Sender<bool>,
 ) -> Result<Outcome> {
     let stop = stopper.subscribe();
-    check_limit(&prepared.stale, args.max_deletes)?;
+    prepared.refuse(args, cx)?;
     plan.confirmed_at = confirm(args, &plan, sources, &prepared, cx, &stop).await?;
     cx.endless_connection().confirm("importing").await?;
     let work = write(args, plan, sources, prepared, cx, printer, stop);
@@ -47,7 +47,7 @@ async fn write(
     args: &ImportArgs,
     plan: ImportOptions,
     sources: &[ImportSource],
-    Prepared { inspected, stale, mut lacks_parts }: Prepared,
+    Prepared { inspected, stale, mut lacks_parts, .. }: Prepared,
     cx: &Context,
     printer: &mut Printer,
     mut stop: Stop,
@@ -63,7 +63,7 @@ async fn write(
     // A stream was not inspected in advance, so take its header from the opened feed.
     if source.is_stream() {
         let headers = Vec::from_iter(first.header().cloned());
-        lacks_parts = parts::warn_missing(&headers, cx);
+        lacks_parts = parts::check_missing(args, &headers, cx)?;
         check_cluster(&plan, &headers, cx).await?;
     }
 
@@ -141,7 +141,7 @@ impl Writer<'_> {
         // Prune only if all keys were written, because an unwritten key may be the replacement for
         // a stale one.
         if check_tally(self.importer.stats()).is_ok() {
-            Box::pin(self.importer.prune(stale, &mut self.stop, &self.progress)).await?;
+            Box::pin(self.importer.prune(stale, &self.stop, &self.progress)).await?;
         } else {
             self.cx
                 .reporter()
@@ -220,15 +220,15 @@ impl Written {
             report_interruption(keys, self.total, done, cx);
             return Ok(());
         }
-        if let Some(error) = self.file_error {
-            return Err(error);
-        }
-        match check_tally(tally) {
+        let written = match check_tally(tally) {
             Err(error) if self.has_kept_later_write && error.kind() == Kind::ConditionNotMet => {
                 Err(error.hint(OVERWRITE_HINT))
             }
             checked => checked,
-        }
+        };
+        let result = self.file_error.map_or(written, Err);
+        let result = most_severe(result, check_leased(&tally.leased, cx), cx);
+        most_severe(check_late_copy(tally), result, cx)
     }
 }
 

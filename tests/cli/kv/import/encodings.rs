@@ -60,7 +60,7 @@ fn incomplete_input_is_reported_with_a_hint() {
     run(server, "put incomplete/a 1").expect(0);
     let export = run(server, "export --prefix incomplete/").expect(0);
     let (text, _) = export.stdout_text().trim_end().rsplit_once('\n').unwrap();
-    let refused = import_text(server, &format!("{text}\n"), "").expect(1);
+    let refused = import_text(server, &format!("{text}\n"), "--keep-going").expect(1);
     let hint = "hint: the keys before that were written; ";
     assert!(refused.stderr_text().contains(hint), "{refused}");
 }

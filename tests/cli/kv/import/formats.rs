@@ -163,10 +163,11 @@ fn import_reads_keys_of_etcds_v2_api() {
             {"key":"/v2/lock","value":"","expiration":"2026-01-01T00:00:00Z","ttl":60,"modifiedIndex":7,"createdIndex":6}
         ],"modifiedIndex":4,"createdIndex":4}]}}"#;
     let file = write(folder.path(), "keys.json", text);
-    let imported = import(server, &file, "").expect(0);
+    let imported = import(server, &file, "").expect(5);
     let stderr = imported.stderr_text();
-    assert!(stderr.contains("the leases of 1 key in"), "{imported}");
-    assert!(stderr.ends_with("format: etcd-v2\n"), "{imported}");
+    assert!(stderr.starts_with("format: etcd-v2\n"), "{imported}");
+    assert!(stderr.contains("left out 1 key ('/v2/lock')"), "{imported}");
+    import(server, &file, "--leases drop").expect(0);
     let got = run(server, "get /v2 --prefix").expect(0);
     assert_eq!(got.stdout_text(), "/v2/lock\n\n/v2/web\n10.0.0.7:80\n");
     import(server, &file, "--leases new --lease-ttl 1h").expect(0);

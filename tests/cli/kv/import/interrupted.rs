@@ -96,7 +96,8 @@ fn interrupted_import_finishes_its_current_transactions() {
     assert!(there < 5_000);
 
     // Without any input so far, the program ends at once.
-    let (mut running, _typing) = Running::start_with_stdin(tool(server, ["import", "-"]));
+    let streaming = tool(server, ["import", "-", "--keep-going"]);
+    let (mut running, _typing) = Running::start_with_stdin(streaming);
     wait_for("the signal handler", || handles_sigint(running.pid()));
     running.send(Signal::INT);
     running.wait_for_stderr("waiting");
@@ -140,15 +141,22 @@ fn import_reports_keys_that_it_may_have_written() {
             .env("ETCDTOOL_ENDPOINTS", proxy.endpoint())
             .stdin(lines(prefix, 0..50))
             .run()
-            .expect(0)
+            .expect(8)
     };
     let finished = import("doubt/plain/", "plain");
     assert_eq!(finished.stdout_text(), "written 0, unchanged 49, skipped 1\n", "{finished}");
     let warning = "49 unchanged keys may have been written by this command: a response was lost";
     assert!(finished.stderr_text().contains(warning), "{finished}");
+    assert!(finished.stderr_text().contains("history --prefix ''"), "{finished}");
     let finished = import("doubt/json/", "json");
     let counts = ["written", "unchanged", "perhaps_written", "skipped"];
     assert_eq!(counts.map(|name| count(&finished, name)), [0, 49, 49, 1]);
+}
+
+/// Whether a write is in flight when its member dies depends on the timing.
+fn assert_finished(code: i32, stderr: &str) {
+    let has_repeated = stderr.contains("repeating a write that got no response");
+    assert_eq!(code, if has_repeated { 8 } else { 0 }, "{stderr}");
 }
 
 #[test]
@@ -173,7 +181,7 @@ fn import_survives_the_death_of_the_leader() {
     });
     signal(server.pids[leader], Signal::KILL);
     let (code, stdout, stderr) = running.end();
-    assert_eq!(code, 0, "{stderr}");
+    assert_finished(code, &stderr);
     let answer: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!((&answer["written"], &answer["failed"]), (&2_000.into(), &0.into()), "{answer}");
     let counted = tool(&server, words(&here)).run().expect(0);
@@ -198,7 +206,7 @@ fn import_with_undo_continues_after_a_restart() {
         member.wait_until_ready();
     }
     let (code, _, stderr) = running.end();
-    assert_eq!(code, 0, "{stderr}");
+    assert_finished(code, &stderr);
     let counted = member.tool(["count"]).run().expect(0);
     assert_eq!(counted.stdout_text(), "20000\n");
 }

@@ -3,7 +3,76 @@
 use serde_json::Value;
 
 use super::{SERVERS, count, import, import_text, state};
-use crate::support::{Terminal, file, put, run, tool, words};
+use crate::support::{Terminal, file, put, run, stdout_of, tool, words};
+
+#[test]
+fn export_keeps_live_leases_and_leaves_out_the_others() {
+    SERVERS.each(|server| {
+        for key in ["kept/ended", "kept/live"] {
+            run(server, &format!("put {key} 1 --ttl 600")).expect(0);
+        }
+        put(server, "kept/plain", "1");
+        let export = stdout_of(server, "export --prefix kept/");
+        let records = stdout_of(server, "get kept/ --prefix -o jsonl");
+        let mut expected = state(server, "kept/");
+        let (_, ended) = expected.pop_first().unwrap();
+        run(server, &format!("lease revoke {} --with-keys", ended[2].as_str().unwrap())).expect(0);
+
+        // Only an export of this cluster's past shows that a missing lease has ended.
+        let of_other_cluster = with_header(&export, "cluster_id", "1".into());
+        let of_later_revision = with_header(&export, "revision", 1_000_000_000.into());
+        for (text, code) in
+            [(&export, 0), (&records, 5), (&of_other_cluster, 5), (&of_later_revision, 5)]
+        {
+            run(server, "del kept/ --prefix").expect(0);
+            for flags in ["--dry-run", "", "--skip-equal"] {
+                let done = import_text(server, text, &format!("-o json {flags}")).expect(code);
+                assert_eq!(count(&done, "skipped"), 1, "{done}");
+                assert_eq!(done.stderr_text().contains("--skip-leased"), code == 5, "{done}");
+            }
+            assert_eq!(state(server, "kept/"), expected);
+        }
+
+        import_text(server, &records, "--skip-leased").expect(0);
+        put(server, "kept/ended", "other");
+        import_text(server, &records, "--if-absent").expect(0);
+        put(server, "kept/ended", "1");
+        import_text(server, &records, "").expect(0);
+
+        run(server, "del kept/ --prefix").expect(0);
+        import_text(server, &export, "--leases drop").expect(0);
+        let leases = state(server, "kept/").into_values().map(|held| held[2].clone());
+        assert_eq!(Vec::from_iter(leases), [Value::Null, Value::Null, Value::Null]);
+    });
+}
+
+/// The export with another value in its header, and so without a checksum.
+fn with_header(export: &str, field: &str, value: Value) -> String {
+    let header: Value = export.lines().next().unwrap().parse().unwrap();
+    let [old, new] = [&header[field], &value].map(|value| format!("\"{field}\":{value}"));
+    let (start, _) = export.rsplit_once(",\"sha256\"").unwrap();
+    start.replacen(&old, &new, 1) + "}\n"
+}
+
+#[test]
+fn only_an_export_removes_the_lease_of_an_existing_key() {
+    let server = SERVERS.newest();
+    put(server, "held/a", "new");
+    let export = stdout_of(server, "export --prefix held/");
+    run(server, "put held/a old --ttl 600").expect(0);
+    let before = state(server, "held/a");
+    for flags in ["--dry-run", "", "--skip-equal", "--prefix held/ --prune"] {
+        let done = import_text(server, r#"{"held": {"a": "new", "b": 1}}"#, flags).expect(5);
+        assert!(done.stderr_text().contains("--leases drop"), "{done}");
+        import_text(server, r#"{"held": {"a": "old", "b": 1}}"#, flags).expect(0);
+        assert_eq!(state(server, "held/a"), before);
+    }
+    assert_eq!(stdout_of(server, "get held/b --raw"), "1");
+
+    let done = import_text(server, &export, "").expect(0);
+    assert!(done.stderr_text().contains("removes the lease"), "{done}");
+    assert_eq!(stdout_of(server, "get held/a --raw"), "new");
+}
 
 #[test]
 fn leases_new_grants_one_lease_per_lease_in_the_file() {
@@ -41,7 +110,9 @@ fn leases_new_grants_one_lease_per_lease_in_the_file() {
 fn dry_run_shows_only_the_lease_of_an_equal_value() {
     let server = SERVERS.newest();
     run(server, "put only-lease 1 --ttl 600").expect(0);
-    let shown = import_text(server, r#"{"key":"only-lease","value":"1"}"#, "--dry-run").expect(0);
+    let shown =
+        import_text(server, r#"{"key":"only-lease","value":"1"}"#, "--leases drop --dry-run")
+            .expect(0);
     let shown = shown.stdout_text();
     assert!(shown.contains("lease: ") && !shown.contains("revision:"), "{shown}");
 }
@@ -53,10 +124,10 @@ fn removal_of_a_lease_warns_and_asks() {
     let warning = "removes the lease of 1 key ('loses')";
     for flags in ["", "--skip-equal", "-o json -q", "--dry-run"] {
         run(server, "put loses 1 --ttl 600").expect(0);
-        let done = import(server, &keys, flags).expect(0);
+        let done = import(server, &keys, &format!("--leases drop {flags}")).expect(0);
         assert!(done.stderr_text().contains(warning), "{done}");
     }
-    let line = format!("import {}", keys.display());
+    let line = format!("import {} --leases drop", keys.display());
     let mut terminal = Terminal::start(tool(server, words(&line)));
     let shown = terminal.wait_for("Overwrite 1 key? [y/N] ");
     assert!(shown.contains(warning), "{shown}");

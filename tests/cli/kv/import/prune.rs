@@ -1,7 +1,9 @@
 //! `import --prune`
 
-use super::{SERVERS, import, state};
-use crate::support::{Terminal, file, put, run, stdout_of, tool, words, write_keys};
+use super::{SERVERS, import, import_text, lines, state};
+use crate::support::{
+    Cluster, Terminal, count_keys, file, newest, put, run, stdout_of, tool, words, write_keys,
+};
 
 #[test]
 fn prune_deletes_other_keys_below_the_prefix_and_is_undone() {
@@ -119,16 +121,83 @@ fn prefix_that_selects_no_key_is_reported() {
     assert!(nothing.stderr_text().contains("leaves out 2 keys"), "{nothing}");
 }
 
-/// `undelete` takes another order for the mark of `del` with a filter.
 #[test]
-fn prune_deletes_in_ascending_order() {
-    let server = SERVERS.newest();
-    let stale = (1..=6).map(|number| format!("ordered/{number}"));
-    write_keys(server, stale.clone().map(String::into_bytes), b"old");
+fn undelete_restores_all_transactions_of_a_pruning() {
+    let server = Cluster::start(&newest(), 1, &["--etcd-arg=--max-txn-ops=16"]);
+    import_text(&server, &lines("ordered/", 0..20), "").expect(0);
     let keys = file("prune-ordered.yaml", "ordered:\n  new: a\n");
-    import(server, &keys, "--prefix ordered/ --prune").expect(0);
-    let history = stdout_of(server, "history ordered/ --prefix");
-    let lines = history.lines();
-    let deleted = lines.filter_map(|line| Some(line.split_once(" delete ")?.1));
-    assert_eq!(Vec::from_iter(deleted), Vec::from_iter(stale));
+    import(&server, &keys, "--prefix ordered/ --prune").expect(0);
+    run(&server, "undelete ordered/ --prefix").expect(0);
+    assert_eq!(count_keys(&server, "ordered/"), 21);
+}
+
+#[test]
+fn keys_that_the_file_does_not_cover_are_pruned_only_with_force() {
+    let server = SERVERS.newest();
+    let fill = || {
+        run(server, "del cover --prefix").expect(0);
+        for key in ["cover/db/a", "cover/web/a", "coverage/a"] {
+            put(server, key, "old");
+        }
+    };
+    fill();
+    let export = stdout_of(server, "export --prefix cover/db/");
+    let page = stdout_of(server, "get cover/ --prefix --limit 1 -w json");
+    let tree = "cover: {db/a: new, web/a: new}";
+    for (text, flags, hint) in [
+        (tree, "--prefix cover", "use --prefix cover/"),
+        (tree, "--add-prefix cover/", "use --prefix cover/ instead"),
+        (tree, "--strip-prefix cover --add-prefix cover/", "use --strip-prefix cover/"),
+        ("db/a: new", "--add-prefix cover", "use --add-prefix cover/"),
+        (&export, "--prefix cover/", "use --prefix cover/db/"),
+        (&page, "--prefix cover/", "without --limit"),
+    ] {
+        let (keys, before) = (file("cover.yaml", text), state(server, "cover"));
+        for more in ["--yes", "--dry-run"] {
+            let refused = import(server, &keys, &format!("--prune {flags} {more}")).expect(5);
+            assert!(refused.stderr_text().contains(hint), "{refused}");
+        }
+        assert_eq!(state(server, "cover"), before);
+        let forced = import(server, &keys, &format!("--prune {flags} --force -q")).expect(0);
+        assert!(forced.stderr_text().contains("--prune deletes"), "{forced}");
+        assert_ne!(state(server, "cover"), before);
+        fill();
+    }
+}
+
+#[test]
+fn pipe_is_pruned_only_if_it_shows_its_end() {
+    let server = SERVERS.newest();
+    put(server, "piped/a", "1");
+    let export = stdout_of(server, "export --prefix piped/");
+    let response = stdout_of(server, "get piped/ --prefix -w json");
+    let record = r#"{"key":"piped/a","value":"1"}"#;
+    for (text, flags, code) in [
+        (&*export, "", 0),
+        (&response, "", 0),
+        (&format!("[{record}]"), "", 0),
+        (r#"{"piped": {"a": 1}}"#, "", 0),
+        (r#"{"piped": {"a": 1"#, "", 1),
+        (record, "", 2),
+        (record, "--format records", 2),
+        (&format!("[{record}]\n[{record}]"), "--format records", 2),
+        ("piped:\n  a: 1\n", "", 2),
+        ("key,value\npiped/a,1\n", "", 2),
+    ] {
+        put(server, "piped/stale", "1");
+        import_text(server, text, &format!("--prefix piped/ --prune {flags}")).expect(code);
+        assert_eq!(count_keys(server, "piped/"), if code == 0 { 1 } else { 2 }, "{text}");
+    }
+}
+
+#[test]
+#[ignore = "slow: size"]
+fn pipe_of_over_64_mib_is_streamed_and_not_pruned() {
+    let server = SERVERS.newest();
+    let padding = format!("{}\n", " ".repeat(1 << 20)).repeat(64);
+    let text = lines("long/", 0..1) + &padding + "no JSON\n" + &lines("long/", 1..2);
+    let refused = import_text(server, &text, "--prefix long/ --prune").expect(2);
+    assert!(refused.stderr_text().contains("more than 64 MiB"), "{refused}");
+    import_text(server, &text, "").expect(1);
+    assert_eq!(count_keys(server, "long/"), 2);
 }

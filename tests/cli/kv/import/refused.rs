@@ -14,6 +14,8 @@ fn import_names_the_line_that_cannot_be_written() {
     let refused = import(server, &file, "").expect(1);
     assert!(refused.stderr_text().contains("line 2: "), "{refused}");
     assert!(state(server, "bad/").is_empty(), "something was sent");
+    import_text(server, text, "").expect(1);
+    assert!(state(server, "bad/").is_empty(), "something was sent from the pipe");
     let others = import(server, &file, "--keep-going").expect(1);
     assert!(others.stderr_text().contains("line 2: "), "{others}");
     assert_eq!(state(server, "bad/").len(), 2);
@@ -60,10 +62,26 @@ fn import_detects_a_changed_export() {
         assert!(refused.stderr_text().contains("SHA-256"), "{refused}");
         assert!(state(server, "changed/").is_empty(), "{flags}");
     }
-    // Standard input can be read only once, so its keys are written before the checksum is known.
-    let refused = import_text(server, &changed, "").expect(1);
+    import_text(server, &changed, "").expect(1);
+    assert!(state(server, "changed/").is_empty());
+    // With --keep-going, the keys of a pipe are written before the checksum is known.
+    let refused = import_text(server, &changed, "--keep-going").expect(1);
     assert!(refused.stderr_text().contains("SHA-256"), "{refused}");
     assert_eq!(state(server, "changed/").len(), 300);
+}
+
+#[test]
+fn kubernetes_object_is_replaced_by_other_data_only_with_force() {
+    let server = SERVERS.newest();
+    run(server, "put /objects/pods/a k8s:enc:aescbc:v1:key:x").expect(0);
+    let text = lines("/objects/other", 0..1) + r#"{"key":"/objects/pods/a","value":"text"}"#;
+    for flags in ["--yes", "--dry-run"] {
+        let refused = import_text(server, &text, flags).expect(5);
+        assert!(refused.stderr_text().contains("1 Kubernetes object"), "{refused}");
+    }
+    assert_eq!(state(server, "/objects/").len(), 1);
+    import_text(server, &text, "--force").expect(0);
+    assert_eq!(run(server, "get /objects/pods/a --raw").stdout_text(), "text");
 }
 
 /// Adds a user `half` with read and write permission for `may/`, and read permission for `no/`.
@@ -163,10 +181,10 @@ fn import_dry_run_never_reports_written_keys() {
     let header = run(server, "export --prefix unwritten/").expect(0);
     let header = header.stdout_text().lines().next().unwrap();
     let cut_off = format!("{header}\n{}", lines("unwritten/", 0..2));
-    let dry = import_text(server, &cut_off, "--dry-run").expect(1);
+    let dry = import_text(server, &cut_off, "--keep-going --dry-run").expect(1);
     assert!(!dry.stderr_text().contains("were written"), "{dry}");
     assert!(state(server, "unwritten/").is_empty());
-    let done = import_text(server, &cut_off, "").expect(1);
+    let done = import_text(server, &cut_off, "--keep-going").expect(1);
     assert!(done.stderr_text().contains("were written"), "{done}");
 }
 
@@ -178,9 +196,9 @@ fn lease_warnings_name_refused_reads_and_omit_refused_writes() {
     }
     add_user_half(&server);
     let text = lines("no/", 0..1) + &lines("may/", 0..1);
-    let done = import_as(&server, "half", &text, "").run().expect(1);
+    let done = import_as(&server, "half", &text, "--leases drop").run().expect(1);
     assert!(done.stderr_text().contains("lease of 1 key ('may/00000')"), "{done}");
-    let done = import_as(&server, "half", &text, "--skip-equal").run().expect(7);
+    let done = import_as(&server, "half", &text, "--skip-equal --leases drop").run().expect(7);
     assert!(!done.stderr_text().contains("lease"), "{done}");
     let text = lines("unreadable/", 0..2) + &text;
     let done = import_as(&server, "half", &text, "").run().expect(1);

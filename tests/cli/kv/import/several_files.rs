@@ -42,10 +42,17 @@ fn several_files_are_imported_together() {
         import(server, &at("undo"), "").expect(0);
         assert!(state(server, "several/").is_empty());
 
-        // Missing parts are reported also with --quiet.
-        let some = import_all(server, &[second], "-o json").expect(0);
+        // Missing parts need --partial, and are reported also with --quiet.
+        for flags in ["", "--dry-run", "--keep-going", "--force"] {
+            let refused = import_all(server, &[first, second], flags).expect(1);
+            assert!(refused.stderr_text().contains("--partial"), "{refused}");
+            let line = ["import", "-"].into_iter().chain(flags.split_whitespace());
+            tool(server, line).stdin(std::fs::read(first).unwrap()).run().expect(1);
+        }
+        assert!(state(server, "several/").is_empty());
+        let some = import_all(server, &[second], "--partial -o json").expect(0);
         assert_eq!(some.json()["complete"], false, "{some}");
-        let some = import_all(server, &[second], "--quiet").expect(0);
+        let some = import_all(server, &[second], "--partial --quiet").expect(0);
         let stderr = some.stderr_text();
         assert!(stderr.contains("missing parts of the export: 1, 3 of 3"), "{some}");
         let some = state(server, "several/").len();
@@ -117,10 +124,35 @@ fn overridden_values_are_never_written_with_skip_equal_or_prune() {
 }
 
 #[test]
-fn skip_equal_writes_keys_before_standard_input_ends() {
+fn list_in_a_later_file_replaces_that_of_an_earlier_one() {
+    let server = SERVERS.newest();
+    let base = file("lists-base.yaml", "lists:\n  hosts: [a, b, {name: c}]\n  ports: [1, 2]\n");
+    let short = file("lists-short.toml", "[lists]\nhosts = ['x']\n");
+    let empty = file("lists-empty.json", r#"{"lists": {"hosts": []}}"#);
+    let values =
+        || run(server, "get lists/ --prefix --print-value-only").stdout_text().replace('\n', " ");
+    for (later, expected) in [(&short, "x 1 2 "), (&empty, "1 2 ")] {
+        run(server, "del lists/ --prefix").expect(0);
+        import_all(server, &[&base, later], "").expect(0);
+        assert_eq!(values(), expected);
+    }
+
+    // Items of the earlier list that are in the cluster already can only be pruned.
+    import_all(server, &[&short, &base], "").expect(0);
+    for flags in ["", "--dry-run"] {
+        let refused = import_all(server, &[&base, &short], flags).expect(5);
+        assert!(refused.stderr_text().contains("earlier list would remain"), "{refused}");
+    }
+    assert_eq!(values(), "a b c 1 2 ");
+    import_all(server, &[&base, &short], "--prefix lists/ --prune").expect(0);
+    assert_eq!(values(), "x 1 2 ");
+}
+
+#[test]
+fn keep_going_writes_keys_before_standard_input_ends() {
     let server = SERVERS.newest();
     let (import, mut stdin) =
-        Running::start_with_stdin(tool(server, ["import", "-", "--skip-equal"]));
+        Running::start_with_stdin(tool(server, ["import", "-", "--skip-equal", "--keep-going"]));
     let value = "v".repeat(500);
     for number in 0..5000 {
         writeln!(stdin, r#"{{"key":"streamed/{number}","value":"{value}"}}"#).unwrap();

@@ -114,7 +114,7 @@ fn undo_deletes_a_key_whose_lease_has_expired() {
     run(server, "lease grant 600 --id 77cc03").expect(0);
     run(server, "put over/a before --lease 77cc03").expect(0);
     let line = "{\"key\":\"over/a\",\"value\":\"after\"}\n";
-    import_text(server, line, &format!("--undo {}", undo.display())).expect(0);
+    import_text(server, line, &format!("--leases drop --undo {}", undo.display())).expect(0);
     run(server, "lease revoke 77cc03").expect(0);
     for flags in ["--dry-run -o json", "-o json"] {
         let undone = import(server, &undo, flags).expect(0);

@@ -24,8 +24,6 @@ fn part_of_a_result_is_reported_once() {
         for arguments in ["keys.json", "-", "- --dry-run"] {
             assert_eq!(import(&first, arguments).matches("only a part").count(), 1, "{format}");
         }
-        let pruned = import(&first, "keys.json --prefix part/ --prune --dry-run -q");
-        assert_eq!(pruned.matches("--prune deletes the other keys").count(), 1, "{pruned}");
 
         let pages = first + &stdout_of(server, &format!("get part/b {format}"));
         assert!(!import(&pages, "-").contains("only a part"), "{format}");

@@ -37,8 +37,7 @@ pub(super) fn export(model: &mut Model) {
     model.now.retain(|key, _| !expected.contains_key(key));
     model.check(&deleted);
     let imported = model.run("import -", &[], &exported.stdout).expect(0);
-    let without_leases = expected.into_iter().map(|(key, it)| (key, (it.0, 0)));
-    model.now.extend(without_leases);
+    model.now.extend(expected);
     model.check(&imported);
 }
 

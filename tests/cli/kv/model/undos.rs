@@ -34,12 +34,17 @@ pub(super) fn of_prune(model: &mut Model) {
     writes::write(model, stale, b"stale".to_vec(), 0);
 
     let before = model.now.clone();
-    let flags = model.choose(&["", "--skip-equal", "--skip-equal --skip-leased"]);
+    let flags = model.choose(&[
+        "--leases drop",
+        "--skip-equal --leases drop",
+        "--skip-equal --skip-leased",
+    ]);
     let is_leased = |key: &Vec<u8>| before.get(key).is_some_and(|it| it.1 != 0);
     let is_kept =
         |key: &Vec<u8>| !key.starts_with(prefix) || tree.contains_key(key) || is_leased(key);
     let deleted = before.keys().filter(|key| !is_kept(key)).count();
-    let line = format!("import tree.yaml --prefix @ --prune {flags} --max-deletes");
+    // A random prefix may lack its slash, which needs --force.
+    let line = format!("import tree.yaml --prefix @ --prune --force {flags} --max-deletes");
     model.read(&format!("{line} {}", deleted - 1), &[prefix]).expect(5);
 
     let file = model.folder.path().join(format!("undo-{}", model.revision()));

@@ -1,32 +1,42 @@
 //! Detects when `--prune` would delete keys that the files were probably not meant to cover.
 
-use etcdtool_client::base::{counted, printable};
+use etcdtool_client::base::{Refusal, counted, printable, shell_bytes};
 use etcdtool_client::kv::KeyRange;
 
 use super::StaleKeys;
-use crate::CountedKeys;
-use crate::PrefixRewrite;
-use crate::diff::KeyDifference;
 use crate::import::Inspected;
+use crate::pruning::{PrefixCheck, doubled_prefix, other_pages, outside_of_export, with_slash};
 use crate::records::Range;
+use crate::{CountedKeys, PrefixRewrite};
 
-/// Returns the most specific description of a likely mistake, if there is one. `prefix` is the
-/// prefix being pruned.
-pub(super) fn find(
-    prefix: &[u8],
+/// The most specific reason why the files do not cover the keys to delete, if there is one.
+/// `selected` is the value of `--prefix`, and `pruned` the prefix being pruned.
+pub(super) fn refusal(
+    selected: &[u8],
+    pruned: &[u8],
     rewrite: &PrefixRewrite,
     files: &[Inspected],
     stale: &StaleKeys,
-) -> Option<String> {
+) -> Option<Refusal> {
+    let deleted = deleted_outside(stale, |_| false)?;
+    if stale.imported == 0
+        && let Some(doubled) = doubled_prefix(rewrite.to(), common_directory(files), &deleted)
+    {
+        return Some(doubled);
+    }
+    if lacks_last_page(files) {
+        return Some(other_pages(&deleted));
+    }
+    missing_slash(selected, pruned, rewrite, files, stale)
+        .or_else(|| outside_of_export(&exported_ranges(files)?, rewrite, stale.names()))
+}
+
+/// Describes deletions that can be a mistake, but also happen if a folder is removed on purpose.
+pub(super) fn suspicion(pruned: &[u8], files: &[Inspected], stale: &StaleKeys) -> Option<String> {
     if stale.keys.is_empty() {
         return None;
     }
-    let directory = common_directory(files);
-    wrong_added_prefix(rewrite, directory, stale)
-        .or_else(|| missing_slash(prefix, directory, stale))
-        .or_else(|| outside_of_export(rewrite, files, stale))
-        .or_else(|| outside_of_directory(directory, stale))
-        .or_else(|| no_key_left(prefix, stale))
+    outside_of_directory(common_directory(files), stale).or_else(|| no_key_left(pruned, stale))
 }
 
 /// The longest common prefix of the imported keys that ends with a slash.
@@ -44,7 +54,7 @@ fn common_directory(files: &[Inspected]) -> &[u8] {
 /// Counts the keys to delete that are outside an area. `None` if all are inside.
 fn deleted_outside(stale: &StaleKeys, is_inside: impl Fn(&[u8]) -> bool) -> Option<CountedKeys> {
     let mut found = CountedKeys::default();
-    for key in stale.keys.iter().map(KeyDifference::key) {
+    for key in stale.names() {
         if !is_inside(key) {
             found.add(key);
         }
@@ -52,50 +62,48 @@ fn deleted_outside(stale: &StaleKeys, is_inside: impl Fn(&[u8]) -> bool) -> Opti
     (found.count > 0).then_some(found)
 }
 
-/// Detects an `--add-prefix` that puts every imported key beside the existing ones, because it
-/// doubles the prefix or lacks its slash.
-fn wrong_added_prefix(
-    rewrite: &PrefixRewrite,
-    directory: &[u8],
-    stale: &StaleKeys,
-) -> Option<String> {
-    let added = rewrite.to();
-    if added.is_empty() || stale.imported > 0 {
-        return None;
-    }
-    let with_slash = [added, b"/"].concat();
-    let mistake = if directory.starts_with(&added.repeat(2)) {
-        "the keys of the file have this prefix already"
-    } else if !added.ends_with(b"/")
-        && !directory.starts_with(&with_slash)
-        && stale.keys.iter().any(|key| key.key().starts_with(&with_slash))
-    {
-        "the slash at its end is probably missing"
-    } else {
-        return None;
-    };
-    let added = printable(added);
-    let keys = counted(stale.keys.len(), "key", "keys");
-    Some(format!(
-        "with --add-prefix '{added}', no existing key is imported, and --prune deletes {keys}: {mistake}"
-    ))
+/// Whether a file reports further keys, and no other file in its format continues it.
+fn lacks_last_page(files: &[Inspected]) -> bool {
+    files.iter().filter(|page| page.has_more).any(|page| {
+        let last_key = page.names.iter().max();
+        !files.iter().any(|next| next.format == page.format && next.names.iter().max() > last_key)
+    })
 }
 
-/// Detects a prefix such as `/app` that also prunes `/apple`, although all imports are in `/app/`.
-fn missing_slash(prefix: &[u8], directory: &[u8], stale: &StaleKeys) -> Option<String> {
-    let meant = [prefix, b"/"].concat();
-    if !directory.starts_with(&meant) {
-        return None;
+/// Detects a prefix without its slash, and names the corrected flags.
+fn missing_slash(
+    selected: &[u8],
+    pruned: &[u8],
+    rewrite: &PrefixRewrite,
+    files: &[Inspected],
+    stale: &StaleKeys,
+) -> Option<Refusal> {
+    let ends_in_selected = selected.len() > rewrite.from().len();
+    let source = if ends_in_selected { selected } else { rewrite.from() };
+    let mut check = PrefixCheck::new(source, pruned);
+    for key in files.iter().flat_map(|file| &file.names) {
+        check.add_source_key(key);
     }
-    let keys = deleted_outside(stale, |key| key.starts_with(&meant))?;
-    let prefix = printable(prefix);
-    if prefix.ends_with('/') {
-        return None;
+    for key in stale.names() {
+        check.add_deleted_key(key);
     }
-    let meant = printable(&meant);
-    Some(format!(
-        "--prune deletes {keys} outside of '{meant}': the slash at the end of '{prefix}' is probably missing"
-    ))
+    let mistake = check.mistake()?;
+
+    let mut flags = Vec::new();
+    if ends_in_selected || (!selected.is_empty() && selected == source) {
+        flags.push(format!("--prefix {}", shell_bytes(&with_slash(selected))));
+    }
+    if !ends_in_selected {
+        // The file's keys may begin with a slash, which the corrected prefix would double.
+        let has_own_slash = common_directory(files).starts_with(&mistake.target_prefix);
+        let stripped: &[u8] =
+            if source.is_empty() && has_own_slash { b"/" } else { &mistake.source_prefix };
+        if !stripped.is_empty() {
+            flags.push(format!("--strip-prefix {}", shell_bytes(stripped)));
+        }
+        flags.push(format!("--add-prefix {}", shell_bytes(&mistake.target_prefix)));
+    }
+    Some(mistake.refusal(format!("use {}", flags.join(" "))))
 }
 
 /// The range that each file was exported from. `None` if a file has no header, because it is then
@@ -110,26 +118,6 @@ fn exported_ranges(files: &[Inspected]) -> Option<Vec<KeyRange>> {
         });
     }
     Some(ranges)
-}
-
-/// Detects the deletion of keys that the files cannot contain, because no export covered them.
-fn outside_of_export(
-    rewrite: &PrefixRewrite,
-    files: &[Inspected],
-    stale: &StaleKeys,
-) -> Option<String> {
-    let ranges = exported_ranges(files)?;
-    // The ranges refer to the keys in the files, so undo the prefix rewrite before comparing.
-    let undo_rewrite = rewrite.reversed();
-    let is_in_export = |cluster_key: &[u8]| {
-        let file_key = undo_rewrite.apply(cluster_key);
-        ranges.iter().any(|range| range.contains(&file_key))
-    };
-    let keys = deleted_outside(stale, is_in_export)?;
-    let start = printable(ranges.iter().map(KeyRange::key).min()?);
-    Some(format!(
-        "--prune deletes {keys} outside of the exported range, which begins at '{start}': the prefix is probably too short"
-    ))
 }
 
 /// Detects the deletion of keys outside the directory that has all imported keys.

@@ -1,5 +1,6 @@
 //! Finds the keys below a prefix that the files of an import do not have.
 
+mod delete;
 mod mistakes;
 pub mod plan;
 #[cfg(test)]
@@ -10,6 +11,7 @@ use std::time::Duration;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::{Connection, Result};
 
+pub(super) use self::delete::delete;
 use super::inspect::Inspected;
 use crate::diff::KeyDifference;
 use crate::mirror::is_checkpoint;
@@ -27,6 +29,10 @@ pub struct StaleKeys {
 }
 
 impl StaleKeys {
+    fn names(&self) -> impl Iterator<Item = &[u8]> {
+        self.keys.iter().map(KeyDifference::key)
+    }
+
     /// Classifies an existing key below the prefix. Only keys to delete are kept in memory.
     fn add(&mut self, pair: Pair<'_>, files: &[Inspected]) {
         let is_imported = files.iter().any(|file| file.names.contains(pair.key));

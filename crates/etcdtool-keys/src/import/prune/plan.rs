@@ -1,7 +1,7 @@
 //! The rules of `import --prune`: its prefix, its refusals and its warnings.
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{counted, printable};
+use etcdtool_client::base::{Refusal, counted, printable};
 use etcdtool_client::{Error, Result};
 
 use super::{StaleKeys, mistakes};
@@ -15,6 +15,8 @@ pub struct PrunePlan {
     /// The keys to delete. In each difference, `new` is the key's current state.
     pub deletions: Vec<KeyDifference>,
     pub notices: Vec<Notice>,
+    /// Set if the files do not cover the keys to delete.
+    pub refusal: Option<Refusal>,
 }
 
 /// The prefix that the imported keys have in the cluster.
@@ -43,9 +45,10 @@ pub fn check_has_keys(prefix: &[u8], files: &[Inspected]) -> Result<()> {
     Ok(())
 }
 
-/// Plans the deletions below `prefix`, with warnings. `skips_leased` means that the user expects
-/// leased keys to stay.
+/// Plans the deletions below `prefix`, with warnings. `selected` is the value of `--prefix`, and
+/// `skips_leased` means that the user expects leased keys to stay.
 pub fn plan(
+    selected: &[u8],
     prefix: &[u8],
     rewrite: &PrefixRewrite,
     skips_leased: bool,
@@ -68,10 +71,11 @@ pub fn plan(
             Notice::Risk(message)
         });
     }
-    if let Some(mistake) = mistakes::find(prefix, rewrite, files, &stale) {
-        notices.push(Notice::Risk(mistake));
+    let refusal = mistakes::refusal(selected, prefix, rewrite, files, &stale);
+    if refusal.is_none() {
+        notices.extend(mistakes::suspicion(prefix, files, &stale).map(Notice::Risk));
     }
-    PrunePlan { deletions: stale.keys, notices }
+    PrunePlan { deletions: stale.keys, notices, refusal }
 }
 
 /// Fails if there are more deletions than `--max-deletes` allows. Separate from `plan`, so that

@@ -33,14 +33,15 @@ fn pair(key: &str) -> Pair<'_> {
 
 /// Prunes a cluster with three keys.
 fn prune(prefix: &str, rewrite: &PrefixRewrite, files: &[Inspected]) -> PrunePlan {
-    let prefix = pruned_prefix(prefix.as_bytes(), rewrite).unwrap();
+    let selected = prefix.as_bytes();
+    let prefix = pruned_prefix(selected, rewrite).unwrap();
     let mut stale = StaleKeys::default();
     for key in ["app/db/a", "app/web/a", "apple/a"].map(pair) {
         if key.key.starts_with(&prefix) {
             stale.add(key, files);
         }
     }
-    plan(&prefix, rewrite, false, files, stale)
+    plan(selected, &prefix, rewrite, false, files, stale)
 }
 
 fn deleted(plan: &PrunePlan) -> Vec<&[u8]> {
@@ -81,28 +82,47 @@ fn keys_of_any_file_leased_keys_and_checkpoints_stay() {
         for key in [pair("a/first"), lock, checkpoint, pair("a/old"), pair("a/second")] {
             stale.add(key, &files);
         }
-        let plan = plan(b"a/", &PrefixRewrite::default(), skips_leased, &files, stale);
+        let plan = plan(b"a/", b"a/", &PrefixRewrite::default(), skips_leased, &files, stale);
         assert_eq!(deleted(&plan), [b"a/old"]);
         assert_eq!(plan.notices, notices);
     }
 }
 
 #[test]
-fn likely_mistake_has_one_warning_that_quiet_does_not_hide() {
+fn keys_that_the_files_do_not_cover_are_refused_with_the_corrected_flags() {
+    let page = |keys| Inspected { has_more: true, ..file(keys) };
     #[rustfmt::skip]
     let cases = [
-        ("app", "", "", file("app/db/a app/web/a"), "('apple/a') outside of 'app/': the slash"),
-        ("app/", "", "", export("app/web/", "app/web/a"), "('app/db/a') outside of the exported range"),
-        ("", "old/", "app/", export("old/web/", "app/web/a"), "('app/db/a') outside of the exported range"),
-        ("app/", "", "", file("app/web/a"), "('app/db/a') outside of 'app/web/'"),
-        ("", "", "app", file("appdb/a"), "deletes 3 keys: the slash at its end"),
-        ("", "", "app/", file("app/app/db/a"), "have this prefix already"),
-        ("", "", "app/", file("app/b"), "no existing key below 'app/'"),
+        ("app", "", "", file("app/db/a app/web/a"), "outside of 'app/'", "use --prefix app/"),
+        ("app/", "", "", export("app/web/", "app/web/a"), "the exported range", "use --prefix app/web/"),
+        ("", "old/", "app/", export("old/web/", "app/web/a"), "the exported range", "use --prefix old/web/"),
+        ("", "", "app", file("appdb/a"), "becomes 'appNAME'", "use --add-prefix app/"),
+        ("", "", "app", file("app/db/a"), "outside of 'app/'", "use --strip-prefix / --add-prefix app/"),
+        ("", "old", "app/", file("app//db/a"), "becomes 'app//NAME'", "use --strip-prefix old/ --add-prefix app/"),
+        ("", "", "app/", file("app/app/db/a"), "have this prefix already", "use --prefix app/ instead"),
+        ("app/", "", "", page("app/db/a"), "missing pages", "without --limit"),
     ];
-    for (prefix, stripped, added, file, warning) in cases {
-        let notices = prune(prefix, &PrefixRewrite::new(stripped, added), &[file]).notices;
-        let is_named = matches!(&*notices, [Notice::Risk(text)] if text.contains(warning));
-        assert!(is_named, "{warning}: {notices:?}");
+    for (prefix, stripped, added, file, danger, remedy) in cases {
+        let plan = prune(prefix, &PrefixRewrite::new(stripped, added), &[file]);
+        let refusal = format!("{:?}", plan.refusal);
+        assert!(refusal.contains(danger) && refusal.contains(remedy), "{danger}: {refusal}");
+        assert_eq!(plan.notices, []);
+    }
+
+    let pages = [file("app/new"), page("app/db/a")];
+    assert!(prune("app/", &PrefixRewrite::default(), &pages).refusal.is_none());
+}
+
+#[test]
+fn removed_folder_has_one_warning_that_quiet_does_not_hide() {
+    for (prefix, added, keys, warning) in [
+        ("app/", "", "app/web/a", "('app/db/a') outside of 'app/web/'"),
+        ("", "app/", "app/b", "no existing key below 'app/'"),
+        ("", "ap", "apricot", "no existing key below 'ap'"),
+    ] {
+        let plan = prune(prefix, &PrefixRewrite::new("", added), &[file(keys)]);
+        let is_named = matches!(&*plan.notices, [Notice::Risk(text)] if text.contains(warning));
+        assert!(is_named && plan.refusal.is_none(), "{warning}: {plan:?}");
     }
 }
 
@@ -115,6 +135,7 @@ fn ordinary_pruning_has_no_warning() {
         ("new/", "", "", file("new/a"), 0),
     ] {
         let plan = prune(prefix, &PrefixRewrite::new(stripped, added), &[file]);
+        assert!(plan.refusal.is_none(), "{plan:?}");
         assert_eq!((plan.deletions.len(), plan.notices), (deletions, vec![]));
     }
 }
@@ -138,18 +159,4 @@ fn limit_allows_as_many_deletions_as_it_names() {
     check_limit(&plan.deletions, Some(2)).unwrap();
     let refused = check_limit(&plan.deletions, Some(1)).unwrap_err();
     assert_eq!(refused.kind(), Kind::ConditionNotMet);
-}
-
-#[test]
-fn added_prefix_is_not_blamed_without_evidence() {
-    for (prefix, added, keys) in [
-        ("app/", "", "app/new"),
-        ("", "app", "apple/a"),
-        ("", "app", "app/new"),
-        ("", "ap", "apricot"),
-    ] {
-        let notices = prune(prefix, &PrefixRewrite::new("", added), &[file(keys)]).notices;
-        let is_other = matches!(&*notices, [Notice::Risk(text)] if !text.contains("--add-prefix"));
-        assert!(is_other, "{keys}: {notices:?}");
-    }
 }

@@ -1,0 +1,102 @@
+//! A list in a later file replaces that of an earlier one. Each item is a key, so a shorter list
+//! would otherwise be completed with the last items of the earlier one.
+
+use std::collections::{BTreeSet, HashSet};
+use std::time::Duration;
+
+use etcdtool_client::base::Refusal;
+use etcdtool_client::kv::Pair;
+use etcdtool_client::{Connection, Result};
+
+use super::{Feed, ImportOptions};
+use crate::bulk::Stop;
+use crate::records::RecordFormat;
+use crate::{CountedKeys, ScanOptions, read_keys};
+
+/// The keys and lists of one file. Empty for a format without lists.
+#[derive(Debug, Default)]
+pub struct FileLists {
+    keys: BTreeSet<Vec<u8>>,
+    folders: HashSet<Vec<u8>>,
+}
+
+impl FileLists {
+    /// Reads a tree to its end. Ignores errors, because the check of the file reports them.
+    pub async fn read(mut feed: Feed, stop: &mut Stop) -> Self {
+        let mut lists = Self::default();
+        if matches!(feed.format(), RecordFormat::Tree | RecordFormat::Toml) {
+            while let Some(chunk) = feed.next(stop).await {
+                lists.keys.extend(chunk.into_iter().flatten().map(|record| record.key));
+            }
+            lists.folders.extend(feed.list_folders().iter().cloned());
+        }
+        lists
+    }
+}
+
+/// The keys of the lists that a later file replaces.
+#[derive(Debug, Default)]
+pub struct ReplacedLists {
+    /// The keys that are not imported, for each file.
+    pub by_file: Vec<HashSet<Vec<u8>>>,
+    /// Those of the keys that no other file writes.
+    surplus: BTreeSet<Vec<u8>>,
+}
+
+impl ReplacedLists {
+    /// `files` are in the order of the import.
+    pub fn find(files: &[FileLists]) -> Self {
+        let mut by_file = Vec::new();
+        for (index, file) in files.iter().enumerate() {
+            let mut replaced = HashSet::new();
+            for folder in &file.folders {
+                if files.iter().skip(index + 1).any(|later| later.folders.contains(folder)) {
+                    let items = file.keys.range(folder.clone()..);
+                    replaced.extend(items.take_while(|key| key.starts_with(folder)).cloned());
+                }
+            }
+            by_file.push(replaced);
+        }
+
+        let mut surplus: BTreeSet<_> = by_file.iter().flatten().cloned().collect();
+        for (file, replaced) in files.iter().zip(&by_file) {
+            surplus.retain(|key| !file.keys.contains(key) || replaced.contains(key));
+        }
+        Self { by_file, surplus }
+    }
+
+    /// Refuses an import that leaves items of a replaced list in the cluster, where an import of
+    /// the earlier file has put them.
+    pub async fn refusal(
+        &self,
+        options: &ImportOptions,
+        connection: &Connection,
+        timeout: Duration,
+    ) -> Result<Option<Refusal>> {
+        if options.prune.is_some() {
+            return Ok(None);
+        }
+        let mut keys = Vec::new();
+        for key in &self.surplus {
+            if key.starts_with(&options.prefix) && key.starts_with(options.rewrite.from()) {
+                keys.push(options.rewrite.apply(key));
+            }
+        }
+
+        let mut remaining = CountedKeys::default();
+        let each = |key: &Vec<u8>, current: Result<Option<Pair<'_>>>| {
+            // Ignore a refused read, because an import needs no read permission.
+            if let Ok(Some(_)) = current {
+                remaining.add(key);
+            }
+            Ok(())
+        };
+        read_keys(connection, ScanOptions::new(timeout), &keys, Vec::as_slice, each).await?;
+        Ok((remaining.count > 0).then(|| {
+            let danger = format!(
+                "a later file replaces a list, but {remaining} of the earlier list would remain in the cluster"
+            );
+            Refusal::new(danger, "add --prune and a prefix, or delete the earlier list first")
+        }))
+    }
+}

@@ -129,6 +129,16 @@ impl Snapshot {
         Ok(snapshot)
     }
 
+    /// Reads a pipe whose start the caller has inspected. `input` has all of its bytes.
+    pub fn of_stream(
+        address: &Address,
+        input: impl io::Read + Send,
+        storage: &Storage,
+    ) -> Result<Self> {
+        let opened = open::open_stream(address.as_written(), input, storage)?;
+        Ok(Self { opened: OnceLock::from(Ok(opened)), ..Self::new(address, storage) })
+    }
+
     /// Skips the comparison with the write-ahead log, for a caller that reads the log itself.
     #[must_use]
     pub fn without_log(self) -> Self {

@@ -134,6 +134,18 @@ pub fn open(address: &Address, size: Option<u64>, storage: &Storage) -> Result<O
     }
 }
 
+/// Like [`open`], for a pipe that is open already.
+pub(super) fn open_stream(
+    path: &Path,
+    input: impl Read + Send,
+    storage: &Storage,
+) -> Result<Opened> {
+    match unpack(path, input, None, storage)? {
+        (file, None) => Ok(file),
+        (_, Some(error)) => Err(undecodable(path, &error)),
+    }
+}
+
 /// Like [`open`], but accepts the first part of a compressed file that is incomplete.
 pub(super) fn open_damaged(address: &Address, storage: &Storage) -> Result<Opened> {
     let (file, error) = open_start(address, None, storage).map_err(|error| match error.kind() {

@@ -27,6 +27,6 @@ pub use self::overridden::OverriddenRecords;
 pub use self::pipe::Pipe;
 pub use self::repeated::{RepeatedKey, RepeatedKeys, SharedKeys};
 pub use self::revert::Revert;
-pub use self::sorted::{is_text_file, read_sorted};
+pub use self::sorted::{is_text_file, is_text_pipe, read_sorted};
 pub use self::stats::{ImportStats, LeasedKeys, LineProblem, ProblemKind};
 pub use self::undo_file::{UndoFile, UndoLog};

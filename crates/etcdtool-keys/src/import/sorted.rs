@@ -12,12 +12,12 @@ use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
 use tokio::sync::{mpsc, watch};
 
-use super::feed::{Feed, Input};
-use crate::CountedKeys;
-use crate::FileKeys;
+use super::feed::{Feed, Input, file_notice};
+use super::pipe::Pipe;
 use crate::bulk::Stop;
-use crate::records::RecordFormat::{Env, Properties, Toml, Tree};
+use crate::records::RecordFormat::Tree;
 use crate::records::{FileWarning, ReadOptions, is_snapshot_name, is_text_name, open_text};
+use crate::{CountedKeys, FileKeys, Notice};
 
 /// How many bytes to inspect when detecting plain UTF-8 text.
 const SAMPLE: usize = 512;
@@ -32,29 +32,40 @@ pub fn is_text_file(path: &Path) -> bool {
     if !path.is_file() || is_snapshot_name(path) {
         return false;
     }
-    let Some(start) = start_of_text(path) else {
-        return false;
-    };
+    let start = File::open(path).ok().and_then(start_of_text);
+    start.is_some_and(|start| {
+        is_text(&start, is_text_name(path), || Content::of_file(path).unwrap_or(Content::Snapshot))
+    })
+}
+
+/// Like [`is_text_file`], for the start of a pipe.
+pub fn is_text_pipe(pipe: &Pipe) -> bool {
+    let start = start_of_text(pipe.start());
+    start.is_some_and(|start| is_text(&start, false, || Content::of(pipe.start())))
+}
+
+/// `start` is decompressed and decoded. `content` inspects the original bytes.
+fn is_text(start: &[u8], has_text_name: bool, content: impl FnOnce() -> Content) -> bool {
     if start.is_empty() {
-        return is_text_name(path);
+        return has_text_name;
     }
 
-    let sample = start.get(..SAMPLE).unwrap_or(&start);
+    let sample = start.get(..SAMPLE).unwrap_or(start);
     if !can_be_database(sample) {
         return true;
     }
-    if is_container(sample) || !matches!(Content::of_file(path), Ok(Content::Other)) {
+    if is_container(sample) || content() != Content::Other {
         return false;
     }
 
     // This is either a damaged database, or text with control characters or in a legacy encoding.
     // Each page of a database has zero bytes, which are rare in text.
-    is_text_name(path) || !start.contains(&0)
+    has_text_name || !start.contains(&0)
 }
 
 /// The first bytes of the file, decompressed and decoded.
-fn start_of_text(path: &Path) -> Option<Vec<u8>> {
-    let text = open_text(BufReader::new(File::open(path).ok()?), None).ok()?;
+fn start_of_text(file: impl Read + Send) -> Option<Vec<u8>> {
+    let text = open_text(BufReader::new(file), None).ok()?;
     let mut start = Vec::new();
     // Keep the bytes before an error, which the reader of the file reports later.
     let read = text.take(LONG_SAMPLE).read_to_end(&mut start);
@@ -69,7 +80,7 @@ pub async fn read_sorted(
     options: ReadOptions,
     name: String,
     prefix: Vec<u8>,
-) -> Result<(FileKeys, Vec<String>)> {
+) -> Result<(FileKeys, Vec<Notice>)> {
     // Nothing is written, so no clean stop is needed and a signal can simply end the process.
     let (_, mut stop) = watch::channel(false);
     let feed = Feed::open(input, options, &name, &mut stop).await?;
@@ -79,19 +90,19 @@ pub async fn read_sorted(
     let keys = FileKeys { revision, parts };
     let mut left_out = CountedKeys::default();
     let format = feed.format();
-    // These formats have warnings that are known only at the end of the file. They are sent as a
-    // single part, so this cannot block although nothing receives yet.
-    if matches!(format, Tree | Toml | Env | Properties) {
+    // Only an export has no warnings, which are known at the end of a file. Other formats are sent
+    // as a single part, so this cannot block although nothing receives yet.
+    if feed.header().is_none() {
         let all = send_parts(&mut feed, stop, &name, &prefix, &sender, &mut left_out).await?;
         let mut warnings = Vec::new();
         for warning in feed.warnings() {
             // Leave out the warning about base64, because it describes an import.
             if !matches!(warning, FileWarning::Base64(_)) {
-                warnings.push(warning.text(&name, false));
+                warnings.push(file_notice(warning, &name, false));
             }
         }
         if format == Tree && !all.is_empty() && left_out.count > 0 {
-            warnings.push(left_out.left_out_warning(&name));
+            warnings.push(Notice::Warning(left_out.left_out_warning(&name)));
         }
         let _ = sender.send(Ok(all)).await;
         return Ok((keys, warnings));

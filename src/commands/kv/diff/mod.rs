@@ -40,7 +40,7 @@ Examples:
 
 OLD and NEW are the current cluster if omitted, or one of these:
   FILE          a snapshot, a data directory, or any file that `import` reads
-  -             a snapshot on standard input; other formats need --format
+  -             such a file on standard input
   @NAME         a context
   HOST:PORT     endpoints, separated by commas
   rev=REVISION  the current cluster as of REVISION
@@ -134,8 +134,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     printer.check::<DiffSummaryOutput>()?;
     let mut show = if args.summary { None } else { Some(printer.stream::<DiffOutput>()?) };
 
-    let started = start(args, cx).await;
-    let mut diff = started.map_err(|error| mention_format(args, error))?;
+    let (mut diff, text_files) = start(args, cx).await?;
     while let Some(difference) = diff.next().await? {
         if let Some(show) = &mut show {
             show.add(&DiffOutput { difference, with_values: args.values, is_lease_new: false })?;
@@ -153,7 +152,6 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     let (old_revision, new_revision) = diff.revisions();
     // Drop the diff now to remove its progress bar.
     drop(diff);
-    let text_files = args.sources().map(|it| it.text_file(&args.files, cx).is_some());
     if Some(stats.different()) != args.limit {
         warn_of_wrong_prefix(args, stats, text_files, cx);
     }
@@ -205,16 +203,8 @@ fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2]
     }
 }
 
-/// Adds a hint about `--format`, because a pipe is read as a snapshot by default and any other
-/// format looks damaged.
-fn mention_format(args: &DiffArgs, error: Error) -> Error {
-    if error.kind() != Kind::Unhealthy || !args.sources().iter().any(Compared::is_stream) {
-        return error;
-    }
-    error.add_hint("other formats in a pipe need --format")
-}
-
-async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
+/// Opens the sources. Also returns which of them are text files.
+async fn start(args: &DiffArgs, cx: &Context) -> Result<(KeyDiff, [bool; 2])> {
     let prefix = bytes_of(&args.prefix);
     let new_prefix = args.new_prefix.as_ref().map(bytes_of).unwrap_or_else(|| prefix.clone());
     let [old, new] = args.sources();
@@ -279,8 +269,9 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<KeyDiff> {
         excluded: args.exclude.iter().map(bytes_of).collect::<Arc<_>>(),
         timeout,
     };
+    let text_files = [old.stored().is_none(), new.stored().is_none()];
     let diff = KeyDiff::between(old, new, &options).await?;
-    Ok(diff.skipping_leased(args.skip_leased).with_progress(progress))
+    Ok((diff.skipping_leased(args.skip_leased).with_progress(progress), text_files))
 }
 
 /// The output of `diff --summary`.

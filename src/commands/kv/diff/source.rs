@@ -4,17 +4,19 @@
 use std::ffi::OsString;
 use std::path::Path;
 
+use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_backups::snapshot::open::is_snapshot;
 use etcdtool_backups::{Address, database_path};
 use etcdtool_client::base::files;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{ConnectionSettings, Error, Result};
 use etcdtool_keys::diff::{DiffSide, DiffSource};
-use etcdtool_keys::import::{Input, is_text_file, read_sorted};
+use etcdtool_keys::import::{Input, Pipe, is_text_file, is_text_pipe, read_sorted};
 use etcdtool_keys::past::{State, When};
 use etcdtool_keys::records::{RecordFormat, STDIN};
-use etcdtool_keys::{KeySource, Purpose};
+use etcdtool_keys::{KeyFile, KeySource, Purpose};
 
+use crate::commands::kv::import::report_notices;
 use crate::commands::kv::mirror::connect_with;
 use crate::commands::kv::shared::file_options::FileOptions;
 use crate::settings::Settings;
@@ -22,6 +24,8 @@ use crate::settings::context::Context;
 use crate::settings::options::{DestinationOptions, revision};
 
 const REVISION: &str = "rev=";
+/// How many bytes of a pipe show whether it has a snapshot. Enough for a compressed block.
+const PIPE_SAMPLE: u64 = 1 << 20;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Compared {
@@ -68,27 +72,12 @@ impl Compared {
         matches!(self, Self::File(Address::Stdin))
     }
 
-    pub(super) fn is_stream(&self) -> bool {
+    fn is_stream(&self) -> bool {
         self.is_stdin() || matches!(self, Self::File(Address::File(path)) if files::is_stream(path))
     }
 
     pub(crate) fn is_file(&self) -> bool {
         matches!(self, Self::File(_))
-    }
-
-    /// The file's path, if it is in a text format that `import` reads. A stream can be read only
-    /// once, so it counts as a snapshot unless a flag such as `--format` is given.
-    pub(super) fn text_file(&self, options: &FileOptions, cx: &Context) -> Option<&Path> {
-        let Self::File(address) = self else {
-            return None;
-        };
-        let path = address.as_written();
-        let is_text = if options.given().is_some() {
-            options.format != Some(RecordFormat::Snapshot) && !is_snapshot(address, &cx.storage())
-        } else {
-            is_text_file(path)
-        };
-        is_text.then_some(path)
     }
 
     /// Like [`Compared::open`], but also reads the formats of `import`.
@@ -98,20 +87,38 @@ impl Compared {
         options: &FileOptions,
         cx: &Context,
     ) -> Result<DiffSide> {
-        let Some(path) = self.text_file(options, cx) else {
+        let Self::File(address) = self else {
             return self.open(prefix, cx).await.map(DiffSide::Stored);
         };
-        let (input, name) = if self.is_stdin() {
+        let path = address.as_written();
+        let is_text = if options.given().is_some() {
+            options.format != Some(RecordFormat::Snapshot) && !is_snapshot(address, &cx.storage())
+        } else {
+            self.is_stream() || is_text_file(path)
+        };
+        if !is_text {
+            return self.open(prefix, cx).await.map(DiffSide::Stored);
+        }
+
+        let (mut input, name) = if self.is_stdin() {
             cx.announce_stdin("keys");
             (Input::Stream(cx.take_stdin()), STDIN.to_owned())
         } else {
             (Input::File(path.to_owned()), path.display().to_string())
         };
-        let options = options.read_options(path);
-        let (keys, warnings) = read_sorted(input, options, name, prefix.clone()).await?;
-        for warning in warnings {
-            cx.reporter().warn(&warning);
+        if self.is_stream() && options.given().is_none() {
+            let pipe = Pipe::read(input.open(&name)?, PIPE_SAMPLE, &name)?;
+            if !is_text_pipe(&pipe) {
+                let snapshot = Snapshot::of_stream(address, pipe.reader(), &cx.storage())?;
+                let keys = KeyFile::new(snapshot, Purpose::Show).into();
+                return Ok(DiffSide::Stored(DiffSource { keys, prefix, revision: 0 }));
+            }
+            input = Input::Stream(pipe.reader());
         }
+
+        let options = options.read_options(path);
+        let (keys, notices) = read_sorted(input, options, name, prefix.clone()).await?;
+        report_notices(&notices, cx);
         Ok(DiffSide::File { keys, prefix })
     }
 

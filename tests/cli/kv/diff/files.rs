@@ -23,6 +23,7 @@ fn files_of_import_are_compared() {
         "keys.jsonl.zst",
         "keys.csv --columns key=Name,value=Wert --encoding latin1",
         "- --format tree",
+        "-",
     ] {
         let diff = here(&format!("diff {source} --prefix git/")).stdin(yaml);
         let shown = diff.run().expect(5);
@@ -33,8 +34,15 @@ fn files_of_import_are_compared() {
     let files = here("diff keys.yaml keys.jsonl.zst --prefix git/");
     files.run().expect(0);
 
-    let piped = here("diff -").stdin(yaml).run().expect(6);
-    assert!(piped.stderr_text().contains("--format"), "{piped}");
+    here("snapshot save keys.db").run().expect(0);
+    here("snapshot save keys.db.zst").run().expect(0);
+    for (name, code) in [("keys.jsonl.zst", 5), ("keys.db", 0), ("keys.db.zst", 0)] {
+        let bytes = std::fs::read(folder.path().join(name)).unwrap();
+        here("diff - --prefix git/").stdin(bytes).run().expect(code);
+    }
+    let columns = here("diff - --prefix git/b -q").stdin("key,value,Remarks\ngit/b,3,5\n");
+    let warned = columns.run().expect(0);
+    assert!(warned.stderr_text().contains("Remarks"), "{warned}");
     write("download.db", b"<html>Not found");
     here("diff download.db").run().expect(6);
 

@@ -8,7 +8,7 @@ use etcdtool_client::base::files::{EXPORT_START, peek_until};
 
 use super::document::{self, Document, Event, Scalar};
 use super::etcdctl::{folder, is_likely_key};
-use super::format::{COMPRESSIONS, extension};
+use super::format::{COMPRESSIONS, extension, is_env_name};
 use super::{Input, Problem, ReadOptions, RecordError, RecordFormat, Records, Remedy, env};
 
 /// How many bytes to inspect when detecting the format.
@@ -36,10 +36,7 @@ pub(super) fn detect<'r>(
     // Refuse empty input, which probably comes from a failed program. An empty .env file is fine:
     // it just sets no variables.
     let is_empty = start.len() < SAMPLE && start.trim_ascii().is_empty();
-    if options.format.is_none()
-        && is_empty
-        && !Sample::new(&start, &options.name).has_extension(&["env"])
-    {
+    if options.format.is_none() && is_empty && !is_env_name(&options.name) {
         return Err(RecordError::new(1, Problem::Empty));
     }
 
@@ -102,7 +99,7 @@ const DETECTORS: &[(Detector, Result<RecordFormat, Unsupported>)] = &[
     (Extension(&["jsonl", "ndjson"]), Ok(RecordFormat::Jsonl)),
     (Extension(&["csv", "tsv"]), Ok(RecordFormat::Csv)),
     (Extension(&["toml"]), Ok(RecordFormat::Toml)),
-    (Extension(&["env"]), Ok(RecordFormat::Env)),
+    (Content(|sample| sample.has_env_name && !is_tree_without_assignment(sample)), Ok(RecordFormat::Env)),
     (Extension(&["properties"]), Ok(RecordFormat::Properties)),
     (Extension(&["lines"]), Ok(RecordFormat::Lines)),
     (Content(is_key_or_tree), Err(("ambiguous: a map of key: A and value: B is the key A, or the keys \"key\" and \"value\"",
@@ -286,6 +283,12 @@ fn is_ini(sample: &Sample<'_>) -> bool {
     first.is_some_and(|line| line.starts_with(b"[") && line.ends_with(b"]"))
 }
 
+/// Whether a file with a name such as `.env.production` is a tree all the same.
+fn is_tree_without_assignment(sample: &Sample<'_>) -> bool {
+    let first = String::from_utf8_lossy(sample.first_line());
+    matches!(sample.document, Node::Map(_)) && env::assignment(&first).is_none()
+}
+
 /// Whether the first line is a .env assignment. With spaces around `=`, the value must be quoted;
 /// otherwise the file looks more like Java properties, where quotes would be part of the value.
 fn is_env(sample: &Sample<'_>) -> bool {
@@ -359,6 +362,7 @@ pub(super) struct Sample<'a> {
     pub(super) text: &'a [u8],
     /// The file extension in lower case; empty if there is none.
     extension: String,
+    has_env_name: bool,
     /// The first JSON or YAML document, up to the first error. Almost any text parses as YAML, if
     /// only as a scalar.
     document: Node,
@@ -372,6 +376,7 @@ impl<'a> Sample<'a> {
         Self {
             text,
             extension: extension(name, COMPRESSIONS).unwrap_or_default(),
+            has_env_name: is_env_name(name),
             document: events.node(0),
             has_more: events.next().is_some(),
         }

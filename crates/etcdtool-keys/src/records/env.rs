@@ -2,81 +2,76 @@
 
 use std::io::BufRead;
 
-use super::lines::LineReader;
-use super::{FileWarning, FirstFew, ReadOptions, Reader, Record, RecordError};
+use super::lines::{LineReader, MAX_LINE, too_long};
+use super::{Reader, Record, RecordError};
 
 /// A value, or the reason why it is invalid. An invalid value affects only its own record.
 type ParsedValue = Result<String, &'static str>;
 
 pub(super) struct Env<R> {
     lines: LineReader<R>,
-    /// Whether only the content suggests this format. It can then be another configuration file, in
-    /// which `color = #fff` has a value.
-    is_guessed: bool,
-    /// The lines whose value is empty because a word such as `#fff` was read as a comment.
-    emptied_lines: FirstFew,
 }
 
 impl<R: BufRead> Env<R> {
-    pub(super) fn new(input: R, options: &ReadOptions) -> Self {
-        let name = options.name.file_name().unwrap_or_default().to_string_lossy();
-        let is_named = name.split('.').skip(1).any(|part| part.eq_ignore_ascii_case("env"));
-        Self {
-            lines: LineReader::new(input),
-            is_guessed: options.format.is_none() && !is_named,
-            emptied_lines: FirstFew::default(),
-        }
+    pub(super) fn new(input: R) -> Self {
+        Self { lines: LineReader::new(input) }
     }
 
     /// Reads a value that begins with a quote. As in a shell, it can have several parts:
     /// `'it'\''s'`.
     fn quoted(&mut self, start: &str, number: u64) -> Result<ParsedValue, RecordError> {
-        let mut text = start.to_owned();
-        let mut parsed_bytes = 0;
+        let mut line = start.to_owned();
+        let mut offset = 0;
+        let mut value = String::new();
         // Keep reading after an invalid part, so that the next record starts after this value.
-        let mut parts: Vec<ParsedValue> = Vec::new();
+        let mut problem = None;
 
         loop {
-            let rest = text.get(parsed_bytes..).unwrap_or_default();
-            if is_ignored(rest) {
-                return Ok(parts.into_iter().collect());
+            let rest = line.get(offset..).unwrap_or_default();
+            if rest.starts_with('#') {
+                return Ok(Err(
+                    "# directly follows the closing quote: put a blank before a comment, or move the # into the quotes",
+                ));
             }
-
-            if let Some((quote, after)) = rest.strip_prefix('\\').and_then(strip_quote) {
-                parts.push(Ok(quote.to_string()));
-                parsed_bytes = text.len() - after.len();
+            if is_ignored(rest) {
+                return Ok(problem.map_or(Ok(value), Err));
+            }
+            if let Some(quote) = rest.strip_prefix('\\').and_then(first_quote) {
+                value.push(quote);
+                offset += 2;
                 continue;
             }
-
-            let Some((quote, inside)) = strip_quote(rest) else {
+            let Some(quote) = first_quote(rest) else {
                 return Ok(Err("something follows the closing quote"));
             };
-            if let Some((part, after)) = closed(inside, quote) {
-                parts.push(part);
-                parsed_bytes = text.len() - after.len();
-            } else {
-                self.read_to_quote(&mut text, quote, number)?;
-            }
-        }
-    }
 
-    /// Appends lines until one contains `quote`. This avoids parsing the value again after every
-    /// line, which would be slow.
-    fn read_to_quote(
-        &mut self,
-        rest: &mut String,
-        quote: char,
-        number: u64,
-    ) -> Result<(), RecordError> {
-        while let Some(line) = self.lines.next()? {
-            let text = line.text()?;
-            rest.push('\n');
-            rest.push_str(text);
-            if text.contains(quote) {
-                return Ok(());
+            offset += 1;
+            let mut part = String::new();
+            loop {
+                let rest = line.get(offset..).unwrap_or_default();
+                let end = closing_quote(rest, quote);
+                part.push_str(rest.get(..end.unwrap_or(rest.len())).unwrap_or_default());
+                if value.len() + part.len() > MAX_LINE {
+                    let reason = format!("{}: is a quote missing?", too_long("this value"));
+                    return Err(RecordError::file(number, reason));
+                }
+                if let Some(end) = end {
+                    offset += end + 1;
+                    break;
+                }
+                let Some(next) = self.lines.next()? else {
+                    return Err(RecordError::file(number, "this value has no closing quote"));
+                };
+                next.text()?.clone_into(&mut line);
+                offset = 0;
+                part.push('\n');
+            }
+
+            match if quote == '"' { unescaped(&part) } else { Ok(part) } {
+                Ok(part) => value.push_str(&part),
+                Err(reason) => problem = problem.or(Some(reason)),
             }
         }
-        Err(RecordError::file(number, "this value has no closing quote"))
     }
 }
 
@@ -94,16 +89,9 @@ impl<R: BufRead + Send> Reader for Env<R> {
             let start = rest.trim_start();
             let value = if start.starts_with(['"', '\'']) {
                 self.quoted(start, number)?
-            } else if self.is_guessed && is_hash_word(start) {
-                unquoted(start)
             } else {
                 unquoted(rest)
             };
-
-            // Keep only the line's number, because the word may be a password.
-            if value.as_ref().is_ok_and(String::is_empty) && may_be_value(start) {
-                self.emptied_lines.add(|| number.to_string());
-            }
             return match value {
                 Ok(value) => Ok(Some(Record {
                     key: name.into(),
@@ -116,17 +104,11 @@ impl<R: BufRead + Send> Reader for Env<R> {
         }
         Ok(None)
     }
-
-    fn warning(&self) -> Option<FileWarning> {
-        let lines = &self.emptied_lines;
-        (lines.count() > 0).then(|| FileWarning::ValuesAsComments(lines.clone()))
-    }
 }
 
-/// Returns the quote that the text begins with, and the text after it.
-fn strip_quote(text: &str) -> Option<(char, &str)> {
-    let after = text.strip_prefix(['"', '\''])?;
-    Some((text.chars().next()?, after))
+/// The quote that the text begins with.
+fn first_quote(text: &str) -> Option<char> {
+    text.chars().next().filter(|first| matches!(first, '"' | '\''))
 }
 
 /// Whether the text is blank or a comment.
@@ -147,16 +129,10 @@ pub(super) fn assignment(line: &str) -> Option<(&str, &str)> {
     is_valid.then_some((name, value))
 }
 
-/// Whether the text begins like `#fff`, and not like `# a comment`.
-fn is_hash_word(text: &str) -> bool {
-    let word = text.strip_prefix('#').unwrap_or_default();
-    word.starts_with(|c: char| !c.is_whitespace())
-}
-
 /// Whether a comment may be meant as a value, like `#fff`, and unlike `## a comment`.
-fn may_be_value(comment: &str) -> bool {
-    is_hash_word(comment)
-        && comment.trim_start_matches('#').starts_with(|c: char| !c.is_whitespace())
+fn may_be_value(text: &str) -> bool {
+    let word = text.trim_start_matches('#');
+    text.starts_with('#') && word.starts_with(|c: char| !c.is_whitespace())
 }
 
 /// Reads a value without quotes. `text` must keep its leading blanks, because `#` begins a comment
@@ -166,54 +142,63 @@ fn unquoted(text: &str) -> ParsedValue {
         let before = text.get(..*offset).unwrap_or_default();
         before.ends_with([' ', '\t'])
     });
-    let text = text.get(..comment.map_or(text.len(), |(offset, _)| offset));
-    let text = text.unwrap_or_default().trim();
+    let (text, comment) = text.split_at(comment.map_or(text.len(), |(offset, _)| offset));
+    let text = text.trim();
+    if text.is_empty() && may_be_value(comment) {
+        return Err(
+            "the word after # is its value, or a comment: put a value in quotes, or a blank after the # of a comment",
+        );
+    }
     if text.starts_with(['\u{201c}', '\u{201d}', '\u{201e}', '\u{2018}', '\u{2019}']) {
         return Err("its value begins with a curly quote: write straight ones (\")");
     }
     if text.ends_with('\\') || text.starts_with("$'") {
         return Err("its value is in a form that only a shell reads: write it in double quotes");
     }
+    let mut after_backslash = text.match_indices('\\').filter_map(|(at, _)| text.get(at + 1..));
+    if after_backslash.any(|rest| rest.starts_with([' ', '\t', '#', '$', '"', '\'', '\\'])) {
+        return Err(
+            "its value has a backslash that a shell removes and other programs keep: put the value in single quotes, as it should be stored",
+        );
+    }
     check_literal(text)?;
     Ok(text.to_owned())
 }
 
-/// Returns the value before the closing quote, and the text after it; none if the quote is not
-/// closed here.
-fn closed(text: &str, quote: char) -> Option<(ParsedValue, &str)> {
-    if quote == '\'' {
-        let (value, after) = text.split_once(quote)?;
-        return Some((Ok(value.to_owned()), after));
-    }
+/// The position of the closing quote in one line of a quoted text.
+fn closing_quote(line: &str, quote: char) -> Option<usize> {
+    let mut is_escaped = false;
+    line.find(|c: char| {
+        let is_end = c == quote && !is_escaped;
+        is_escaped = quote == '"' && c == '\\' && !is_escaped;
+        is_end
+    })
+}
 
+/// The value of a text between double quotes.
+fn unescaped(text: &str) -> ParsedValue {
     let mut value = String::new();
     // `literal` is the value without escaped characters.
     let mut literal = String::new();
     let mut chars = text.chars();
-    loop {
-        match chars.next()? {
-            '"' => {
-                let value = check_literal(&literal).map(|()| value);
-                return Some((value, chars.as_str()));
-            }
-            '\\' => {
-                match chars.next()? {
-                    'n' => value.push('\n'),
-                    'r' => value.push('\r'),
-                    't' => value.push('\t'),
-                    // The value continues on the next line.
-                    '\n' => {}
-                    escaped @ ('"' | '\\' | '$' | '`') => value.push(escaped),
-                    other => value.extend(['\\', other]),
-                }
-                literal.push(' ');
-            }
-            other => {
-                value.push(other);
-                literal.push(other);
-            }
+    while let Some(c) = chars.next() {
+        if c != '\\' {
+            value.push(c);
+            literal.push(c);
+            continue;
         }
+        match chars.next() {
+            Some('n') => value.push('\n'),
+            Some('r') => value.push('\r'),
+            Some('t') => value.push('\t'),
+            // The value continues on the next line.
+            Some('\n') | None => {}
+            Some(escaped @ ('"' | '\\' | '$' | '`')) => value.push(escaped),
+            Some(other) => value.extend(['\\', other]),
+        }
+        literal.push(' ');
     }
+    check_literal(&literal).map(|()| value)
 }
 
 /// Refuses variable and command substitutions, because some programs expand them and others do not.

@@ -66,6 +66,18 @@ pub fn is_yaml_name(path: &Path) -> bool {
     matches!(extension(path, &[".zst"]).as_deref(), Some("yaml" | "yml"))
 }
 
+/// Whether the name has `.env` as a word, as in `.env-local` or `app.env.local`, and no extension
+/// that names another format.
+pub(super) fn is_env_name(path: &Path) -> bool {
+    let others =
+        ["csv", "json", "jsonl", "lines", "ndjson", "properties", "toml", "tsv", "yaml", "yml"];
+    if extension(path, COMPRESSIONS).is_some_and(|it| others.contains(&&*it)) {
+        return false;
+    }
+    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+    name.split(".env").skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
+}
+
 /// Whether the name has the extension of a text format.
 pub(crate) fn is_text_name(path: &Path) -> bool {
     let extensions =

@@ -9,6 +9,11 @@ use super::error::not_utf_8;
 /// make them six times as large.
 pub(super) const MAX_LINE: usize = 64 << 20;
 
+/// The error for a line or a value that is longer than [`MAX_LINE`].
+pub(super) fn too_long(subject: &str) -> String {
+    format!("{subject} is longer than {} MiB", MAX_LINE >> 20)
+}
+
 pub(super) struct LineReader<R> {
     input: R,
     line: Vec<u8>,
@@ -57,8 +62,7 @@ impl<R: BufRead> LineReader<R> {
         read.map_err(|error| RecordError::unreadable(self.number, error))?;
         self.is_ended = self.line.pop_if(|last| *last == b'\n').is_some();
         if self.line.len() > MAX_LINE {
-            let reason = format!("the line is longer than {} MiB", MAX_LINE >> 20);
-            return Err(RecordError::file(self.number, reason));
+            return Err(RecordError::file(self.number, too_long("the line")));
         }
         Ok(())
     }

@@ -136,7 +136,6 @@ pub struct Records<'r> {
     is_over: bool,
     /// Whether the format was detected as plain JSON, and all keys so far look like base64.
     may_be_base64: bool,
-    name_warning: Option<FileWarning>,
 }
 
 impl<'r> Records<'r> {
@@ -156,7 +155,7 @@ impl<'r> Records<'r> {
             }
             RecordFormat::Lines => Box::new(Pairs::new(input, is_binary)),
             RecordFormat::Csv => Box::new(Csv::open(input, options.columns.as_ref(), is_binary)?),
-            RecordFormat::Env => Box::new(Env::new(input, options)),
+            RecordFormat::Env => Box::new(Env::new(input)),
             RecordFormat::Properties => Box::new(Properties::new(input)),
             RecordFormat::Records | RecordFormat::EtcdctlJson | RecordFormat::Consul => {
                 Box::new(KeyList::open(input, format)?)
@@ -187,14 +186,12 @@ impl<'r> Records<'r> {
         let may_be_base64 = options.format.is_none()
             && header.is_none()
             && matches!(format, RecordFormat::Jsonl | RecordFormat::Records | RecordFormat::Tree);
-        let name_warning = FileWarning::of_name(options, format);
-        Ok(Self { format, header, reader, keys: 0, is_over: false, may_be_base64, name_warning })
+        Ok(Self { format, header, reader, keys: 0, is_over: false, may_be_base64 })
     }
 
     /// The warnings about the whole file. Valid after the last record.
     pub(crate) fn warnings(&self) -> Vec<FileWarning> {
-        let mut warnings = Vec::from_iter(self.name_warning.clone());
-        warnings.extend(self.reader.warning());
+        let mut warnings = Vec::from_iter(self.reader.warning());
         if self.may_be_base64 && self.keys > 0 {
             warnings.push(FileWarning::Base64(self.format));
         }

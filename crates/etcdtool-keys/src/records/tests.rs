@@ -224,7 +224,7 @@ fn lines_format() {
 fn env_comment_can_follow_an_empty_value() {
     for (line, value) in [
         ("A= # ask the team", ""),
-        ("A=\t\t#it's $OPTIONAL", ""),
+        ("A=\t\t# it's $OPTIONAL", ""),
         ("export A = # none", ""),
         ("A=#fff", "#fff"),
         ("A=#fff # white", "#fff"),
@@ -232,21 +232,6 @@ fn env_comment_can_follow_an_empty_value() {
         ("A= '# b' # c", "# b"),
     ] {
         assert_eq!(shown(line, RecordFormat::Env), format!("1: A = {value} 0"), "{line}");
-    }
-}
-
-#[test]
-fn hash_word_is_a_comment_only_in_a_file_that_is_named_as_env() {
-    for (name, expected) in
-        [("app.conf", "#fff"), ("env", "#fff"), ("app.env", ""), (".env.local", "")]
-    {
-        let options =
-            ReadOptions { format: None, name: name.into(), ..ReadOptions::new(RecordFormat::Env) };
-        let records = Records::open(&b"A=1\nB= #fff\nC = #fff\nD= # none\n"[..], &options).unwrap();
-        let values = Vec::from_iter(
-            records.map(|it| String::from_utf8(it.unwrap().value.to_vec()).unwrap()),
-        );
-        assert_eq!(values, ["1", expected, expected, ""], "{name}");
     }
 }
 
@@ -351,32 +336,6 @@ fn first_empty_maps_and_lists_are_named() {
         assert_eq!(warnings("a.yaml", text, Lists::Index), "", "{text}");
     }
     assert_eq!(warnings("a.yaml", "a: []\nb: [{}]\n", Lists::Json), "");
-}
-
-#[test]
-fn env_value_that_is_read_as_a_comment_is_reported_without_its_text() {
-    let text = "A='1\n2'\nCOLOR = #fff\nexport PASSWORD=\t#!Secr3t # old\n";
-    let warning = warnings("app.env", text, Lists::Index);
-    assert!(warning.contains("on lines 3, 4,"), "{warning}");
-    assert!(!warning.contains("fff") && !warning.contains("Secr3t"), "{warning}");
-
-    let text = "#word\nA=\nB= # none\nC= ## none\nD= #\nE=#fff\nF=1 #word\nG='' #word\n";
-    assert_eq!(warnings("app.env", text, Lists::Index), "");
-    assert_eq!(warnings("app.conf", "A=1\nCOLOR = #fff\n", Lists::Index), "");
-}
-
-#[test]
-fn name_of_an_env_file_is_reported_with_another_format() {
-    for (text, format) in [("DEBUG = True\n", "Java properties"), ("PORT = 3000\n", "TOML")] {
-        for name in [".env-local", ".env_prod", "app.env.local", "a/.ENV.production.gz"] {
-            let warning = warnings(name, text, Lists::Index);
-            assert!(warning.contains(&format!("is read as {format},")), "{name}: {warning}");
-        }
-        for name in [".env", ".envrc", "app.environment", "a.env.properties", ".env/app.conf"] {
-            assert_eq!(warnings(name, text, Lists::Index), "", "{name}");
-        }
-    }
-    assert_eq!(warnings(".env.toml", "PORT = 3000\n", Lists::Index), "");
 }
 
 #[test]

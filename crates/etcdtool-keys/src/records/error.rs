@@ -35,6 +35,12 @@ pub enum Problem {
         kind: &'static str,
         remedy: Remedy,
     },
+    /// The file may be in another format than the one that was detected or given.
+    OtherFormat {
+        reason: &'static str,
+        /// Names the `--format` of each reading.
+        hint: String,
+    },
     /// The file differs from what was exported.
     Modified(String),
 }
@@ -82,6 +88,10 @@ impl RecordError {
         Self::new(line, Problem::InvalidFile(reason.into()))
     }
 
+    pub(super) fn other_format(line: u64, reason: &'static str, hint: impl Into<String>) -> Self {
+        Self::new(line, Problem::OtherFormat { reason, hint: hint.into() })
+    }
+
     pub(super) fn truncated(line: u64, reason: &'static str) -> Self {
         Self::new(line, Problem::Truncated { keys: 0, reason })
     }
@@ -119,7 +129,8 @@ impl RecordError {
         }
         let error = Error::failed(format!("reading {file} failed"));
         let error = error.local_cause(self.to_string());
-        match self.problem {
+        match &self.problem {
+            Problem::OtherFormat { hint, .. } => error.hint(hint.clone()),
             Problem::Modified(_) => error
                 .hint("to import a file that you have edited, remove its first and its last line"),
             Problem::Empty => error,
@@ -139,6 +150,7 @@ impl fmt::Display for RecordError {
             Problem::InvalidRecord(reason) | Problem::InvalidFile(reason) => {
                 write!(f, "line {line}: {reason}")
             }
+            Problem::OtherFormat { reason, .. } => write!(f, "line {line}: {reason}"),
             Problem::Empty => f.write_str("the file is empty"),
             Problem::Truncated { keys, reason } => {
                 let keys = counted(*keys, "key", "keys");

@@ -2,17 +2,20 @@
 
 use std::io::BufRead;
 
+use super::detect::check_guessed_property;
 use super::lines::LineReader;
 use super::{Reader, Record, RecordError};
 
 pub(super) struct Properties<R> {
     lines: LineReader<R>,
+    /// Whether neither the file name nor the user has named this format.
+    is_guessed: bool,
 }
 
 impl<R: BufRead> Properties<R> {
-    pub(super) fn new(input: R) -> Self {
+    pub(super) fn new(input: R, is_guessed: bool) -> Self {
         let lines = LineReader::new(input);
-        Self { lines }
+        Self { lines, is_guessed }
     }
 
     /// Reads a line together with its continuation lines, and returns its number and text. Comments
@@ -23,6 +26,9 @@ impl<R: BufRead> Properties<R> {
         while let Some(line) = self.lines.next()? {
             let part = line.text()?.trim_start_matches(is_blank);
             let is_comment = first.is_none() && part.starts_with(['#', '!']);
+            if self.is_guessed && !is_comment {
+                check_guessed_property(part, split(part).1, line.number)?;
+            }
             let first = *first.get_or_insert(line.number);
             let backslashes = part.len() - part.trim_end_matches('\\').len();
             let is_continued = backslashes % 2 == 1 && !is_comment;

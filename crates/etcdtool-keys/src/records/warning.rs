@@ -50,10 +50,11 @@ impl FileWarning {
     }
 }
 
-/// Whether the key is text in base64. Words such as `host` are valid base64, but not of text.
-pub(super) fn is_base64_text(key: &[u8]) -> bool {
-    let Ok(decoded) = STANDARD.decode(key) else {
+/// Whether the bytes are text in base64. Words such as `host` are valid base64, but not of text.
+pub(super) fn is_base64_text(bytes: &[u8]) -> bool {
+    let Ok(decoded) = STANDARD.decode(bytes) else {
         return false;
     };
-    str::from_utf8(&decoded).is_ok_and(|text| !text.contains(char::is_control))
+    let is_binary = |c: char| c.is_control() && !matches!(c, '\t' | '\r' | '\n');
+    str::from_utf8(&decoded).is_ok_and(|text| !text.contains(is_binary))
 }

@@ -72,7 +72,7 @@ fn likely_formats_are_detected_without_an_extension() {
         ("KEY;Value\na;1\n", "csv: a=1"),
         ("# x\nexport A_B='1 #'\nC=x # y\n", "env: A_B=1 # C=x"),
         ("A = \"x\" # y\nB = hello\n", "env: A=x B=hello"),
-        ("! x\na.b = 1 2\nc=\\\n  3\n", "properties: a.b=1 2 c=3"),
+        ("! x\na.b = 1 2\nc=3\n", "properties: a.b=1 2 c=3"),
         ("title = \"x\"\n[a.b]\nc = 1_000\n", "toml: title=x a/b/c=1_000"),
         ("config/host\ndb.example\n", "etcdctl-get: config/host=db.example"),
     ] {

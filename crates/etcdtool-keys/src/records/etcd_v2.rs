@@ -55,6 +55,11 @@ impl<'r> V2Keys<'r> {
 
         let value = match self.document.next()? {
             Some((Event::Scalar(scalar), _)) => scalar.bytes,
+            Some((Event::Map | Event::List, _)) if name == b"value" => {
+                let reason = "this value is a map or a list, but etcd-v2 has only text";
+                let hint = "turn each value into text for --format etcd-v2, as jq's tojson does; --format tree makes a key of each field";
+                return Err(RecordError::other_format(line, reason, hint));
+            }
             Some((Event::Map | Event::List, _)) => return document::skip_rest(&mut *self.document),
             _ => return Err(RecordError::file(line, "expected a value")),
         };

@@ -69,6 +69,14 @@ impl<'r> KeyList<'r> {
                 let reason = format!("{name:?} is a map or a list: only text can be imported");
                 return Err(RecordError::file(line, reason));
             };
+            // A single plain value ends the file, because other plain values such as "true" are
+            // valid base64, and --keep-going would store them as binary data.
+            let is_value = matches!(&*name, "value" | "Value");
+            if self.format == RecordFormat::Consul && is_value && !is_base64(&scalar) {
+                let reason = "this value is not in base64, as Consul's values are";
+                let hint = "--format records imports all values as they are; --format consul needs all of them in base64";
+                return Err(RecordError::other_format(line, reason, hint));
+            }
             match self.field(&name, scalar) {
                 Ok(Some((field, value))) => {
                     if fields.insert(field.to_owned(), value).is_some() {
@@ -136,6 +144,11 @@ impl<'r> KeyList<'r> {
         };
         Ok(Some((field, value)))
     }
+}
+
+/// Whether the value is null or a string in base64.
+fn is_base64(value: &Scalar) -> bool {
+    value.is_null() || !value.is_json_literal() && STANDARD.decode(&value.bytes).is_ok()
 }
 
 impl Reader for KeyList<'_> {

@@ -24,7 +24,12 @@ impl<R: BufRead> Properties<R> {
         let mut text = String::new();
         let mut first = None;
         while let Some(line) = self.lines.next()? {
-            let part = line.text()?.trim_start_matches(is_blank);
+            let whole = line.text()?;
+            if first.is_none() && matches!(whole, "#---" | "!---") {
+                let reason = "this line separates documents in Spring, whose profiles would be mixed: import one document at a time, or delete the line";
+                return Err(RecordError::file(line.number, reason));
+            }
+            let part = whole.trim_start_matches(is_blank);
             let is_comment = first.is_none() && part.starts_with(['#', '!']);
             if self.is_guessed && !is_comment {
                 check_guessed_property(part, split(part).1, line.number)?;

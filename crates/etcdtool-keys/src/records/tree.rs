@@ -9,7 +9,7 @@ use clap::ValueEnum;
 use etcdtool_client::base::printable;
 use foldhash::quality::RandomState;
 
-use super::document::{self, Document, Event, Scalar};
+use super::document::{self, Document, Event};
 use super::{FileWarning, FirstFew, Reader, Record, RecordError, RecordFormat};
 
 pub(super) const SEPARATOR: u8 = b'/';
@@ -238,15 +238,11 @@ fn list_to_json(document: &mut dyn Document, line: u64) -> Result<Vec<u8>, Recor
                 text.push(b':');
             }
             Event::Scalar(scalar) if scalar.is_null() => text.extend(b"null"),
-            Event::Scalar(scalar) if is_json_literal(&scalar) => text.extend(scalar.bytes),
+            Event::Scalar(scalar) if scalar.is_json_literal() => text.extend(scalar.bytes),
             Event::Scalar(scalar) => quote(&scalar.bytes, &mut text).map_err(invalid)?,
         }
     }
     Ok(text)
-}
-
-fn is_json_literal(scalar: &Scalar) -> bool {
-    scalar.is_plain && serde_json::from_slice::<serde::de::IgnoredAny>(&scalar.bytes).is_ok()
 }
 
 fn quote(bytes: &[u8], text: &mut Vec<u8>) -> Result<(), String> {

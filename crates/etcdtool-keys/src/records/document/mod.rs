@@ -42,6 +42,11 @@ impl Scalar {
     pub(super) fn is_null(&self) -> bool {
         self.is_plain && matches!(&*self.bytes, b"" | b"~" | b"null" | b"Null" | b"NULL")
     }
+
+    /// Whether it is a number, a boolean or null, as JSON writes them.
+    pub(super) fn is_json_literal(&self) -> bool {
+        self.is_plain && serde_json::from_slice::<serde::de::IgnoredAny>(&self.bytes).is_ok()
+    }
 }
 
 pub(super) trait Document: Send {

@@ -14,11 +14,13 @@ use super::{FileWarning, Reader, Record, RecordError};
 /// How many bytes to inspect when detecting the delimiter.
 const SAMPLE: usize = 1 << 12;
 
+const DELIMITERS: [u8; 3] = [b',', b';', b'\t'];
+
 /// How many rows are searched for a header that is not the first row.
 const ROWS_TO_SEARCH: usize = 10;
 
-/// A column with one of these words in its name changes what a row means, so only `--columns` may
-/// ignore it.
+/// A column changes what a row means if a word of its name begins like this, so only `--columns`
+/// may ignore it.
 const MEANINGFUL: [&str; 3] = ["ttl", "lease", "encoding"];
 
 /// The names of the columns in the first row; by default `key`, `value` and `lease`.
@@ -55,7 +57,7 @@ impl FromStr for ColumnNames {
 }
 
 pub(super) struct Csv<R> {
-    rows: Rows<R>,
+    rows: Rows<Peeked<R>>,
     columns: Columns,
     is_binary: bool,
 }
@@ -82,7 +84,11 @@ impl<R: BufRead> Csv<R> {
         names: Option<&ColumnNames>,
         is_binary: bool,
     ) -> Result<Self, RecordError> {
-        let mut rows = Rows::open(input)?;
+        let peeked = peek(input, SAMPLE);
+        let (start, mut input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
+        let (delimiter, length) = delimiter(&start, names);
+        input.consume(length);
+        let mut rows = Rows::new(input, delimiter);
         let first = rows.next()?.unwrap_or_default();
         let line = first.line.max(1);
         let file_error = |reason| RecordError::file(line, reason);
@@ -131,16 +137,51 @@ impl<R: BufRead> Csv<R> {
 /// The error for a file with a title above its header. The title is not skipped, because those rows
 /// could be records.
 fn later_header(rows: &mut Rows<impl BufRead>, names: Option<&ColumnNames>) -> Option<String> {
-    for _ in 1..ROWS_TO_SEARCH {
+    let line = header_line(rows, ROWS_TO_SEARCH - 1, names)?;
+    Some(format!(
+        "this row comes before the header on line {line}: delete the rows above the header, or move them below it if they are records"
+    ))
+}
+
+/// The line of the first of `count` rows that names the key and value columns.
+fn header_line(
+    rows: &mut Rows<impl BufRead>,
+    count: usize,
+    names: Option<&ColumnNames>,
+) -> Option<u64> {
+    let ColumnNames([key, value, _]) = names.cloned().unwrap_or_default();
+    for _ in 0..count {
         let row = rows.next().ok()??;
-        if Columns::find(&row, names).is_ok() {
-            let line = row.line;
-            return Some(format!(
-                "this row comes before the header on line {line}: delete the rows above the header, or move them below it if they are records"
-            ));
+        let has = |name| row.cells.iter().any(|cell| is_title(&printable(cell.trim_ascii()), name));
+        if has(&key) && has(&value) {
+            return Some(row.line);
         }
     }
     None
+}
+
+fn is_title(title: &str, name: &str) -> bool {
+    title.to_lowercase() == name.to_lowercase()
+}
+
+/// Whether a word of the title begins with one of [`MEANINGFUL`], as in `leaseId` and `keyTTL`, but
+/// not in `Release`.
+fn is_meaningful(title: &str) -> bool {
+    let mut previous = ' ';
+    for (offset, letter) in title.char_indices() {
+        let rest = title.get(offset..).unwrap_or_default();
+        let is_before_lower_case = rest.chars().nth(1).is_some_and(char::is_lowercase);
+        let begins_word = !previous.is_alphabetic()
+            || letter.is_uppercase() && (previous.is_lowercase() || is_before_lower_case);
+        let begins_with = |word: &str| {
+            rest.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word))
+        };
+        if begins_word && MEANINGFUL.into_iter().any(begins_with) {
+            return true;
+        }
+        previous = letter;
+    }
+    false
 }
 
 impl<R: BufRead + Send> Reader for Csv<R> {
@@ -174,8 +215,7 @@ impl Columns {
         let titles: Vec<_> = first.cells.iter().map(|cell| printable(cell.trim_ascii())).collect();
         let ColumnNames(expected) = names.cloned().unwrap_or_default();
         let [key, value, lease] = expected.each_ref().map(|name| {
-            let is_name = |title: &str| title.to_lowercase() == name.to_lowercase();
-            let mut found = (0..).zip(&titles).filter(|(_, title)| is_name(title));
+            let mut found = (0..).zip(&titles).filter(|(_, title)| is_title(title, name));
             match (found.next(), found.next()) {
                 (_, Some(_)) => Err(format!("the first row has the column {name} twice")),
                 (found, None) => Ok(found.map(|(index, _)| index)),
@@ -192,36 +232,42 @@ impl Columns {
                 ignored.push(title.to_string());
             }
         }
-        let others = ignored.join(",").to_lowercase();
-        let has_meaningful = MEANINGFUL.iter().any(|word| others.contains(word));
-        let mismatch = || {
-            let column = |found: Option<usize>, name| if found.is_some() { name } else { "NAME" };
-            let key_column = column(key, "key");
-            let value_column = column(value, "value");
-            let [key, value, lease] = &expected;
-            let found = titles.join(", ");
-            let advice = if names.is_none() && known == [None; 3] && !found.is_empty() {
+        let column = |found: Option<usize>, name| if found.is_some() { name } else { "NAME" };
+        let select = format!(
+            "select columns with --columns key={},value={}",
+            column(key, "key"),
+            column(value, "value")
+        );
+
+        // Do not show the row, because it can be a record with a secret.
+        let (Some(key), Some(value)) = (key, value) else {
+            let [key_name, value_name, lease_name] = &expected;
+            let missing = if key.is_none() { key_name } else { value_name };
+            let advice = if names.is_none() && known == [None; 3] && !titles.is_empty() {
                 "if this is a record, insert the row key,value before it; otherwise "
             } else {
                 ""
             };
-            format!(
-                "expected the columns {key}, {value} and optionally {lease}, but the first row is {found:?}: {advice}select columns with --columns key={key_column},value={value_column}"
-            )
+            return Err(format!(
+                "expected the columns {key_name}, {value_name} and optionally {lease_name}, but the first row has no column {missing}: {advice}{select}"
+            ));
         };
-
-        match (key, value) {
-            (Some(key), Some(value)) if !has_meaningful => Ok(Self {
-                key,
-                value,
-                lease,
-                are_named: titles.iter().map(|title| !title.is_empty()).collect(),
-                leading: titles.iter().take_while(|title| title.is_empty()).count(),
-                leading_error: names.is_none().then(mismatch),
-                ignored,
-            }),
-            _ => Err(mismatch()),
+        if let Some(title) = ignored.iter().find(|title| is_meaningful(title)) {
+            return Err(format!(
+                "the column {title:?} may say when a key expires or how a value is encoded, but import cannot apply it: to ignore it, {select}"
+            ));
         }
+
+        let leading_error = format!("it has text in a column without a name: {select}");
+        Ok(Self {
+            key,
+            value,
+            lease,
+            are_named: titles.iter().map(|title| !title.is_empty()).collect(),
+            leading: titles.iter().take_while(|title| title.is_empty()).count(),
+            leading_error: names.is_none().then_some(leading_error),
+            ignored,
+        })
     }
 
     /// Fails if the row has text in a column without a name, unless that column is ignored.
@@ -244,7 +290,7 @@ impl Columns {
 /// Reads rows. A quote that is unclosed or misplaced is an error, because it would shift all cells
 /// after it.
 struct Rows<R> {
-    input: io::Bytes<Peeked<R>>,
+    input: io::Bytes<R>,
     delimiter: u8,
     /// Whether blanks after a delimiter are skipped.
     skips_blanks: bool,
@@ -274,18 +320,8 @@ enum CellState {
 }
 
 impl<R: BufRead> Rows<R> {
-    fn open(input: R) -> Result<Self, RecordError> {
-        let peeked = peek(input, SAMPLE);
-        let (start, mut input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
-        let (delimiter, length) = delimiter(&start);
-        input.consume(length);
-        Ok(Self {
-            input: io::Read::bytes(input),
-            delimiter,
-            skips_blanks: true,
-            line: 1,
-            previous: 0,
-        })
+    fn new(input: R, delimiter: u8) -> Self {
+        Self { input: input.bytes(), delimiter, skips_blanks: true, line: 1, previous: 0 }
     }
 
     /// The next row that is not blank.
@@ -366,17 +402,24 @@ fn misplaced_quote(line: u64) -> RecordError {
 }
 
 /// Returns the delimiter, and the length of the `sep=` line if the file starts with one. Otherwise
-/// the delimiter is the first unquoted comma, semicolon or tab.
-fn delimiter(start: &[u8]) -> (u8, usize) {
+/// it is the delimiter under which the header is found first, or else the first unquoted one.
+fn delimiter(start: &[u8], names: Option<&ColumnNames>) -> (u8, usize) {
     let first = start.split(|byte| matches!(byte, b'\r' | b'\n')).next().unwrap_or_default();
     let unquoted = first.strip_prefix(b"\"").and_then(|rest| rest.strip_suffix(b"\""));
     if let [b's' | b'S', b'e' | b'E', b'p' | b'P', b'=', delimiter] = unquoted.unwrap_or(first) {
         return (*delimiter, first.len());
     }
+    let headers = DELIMITERS.into_iter().filter_map(|delimiter| {
+        let line = header_line(&mut Rows::new(start, delimiter), ROWS_TO_SEARCH, names)?;
+        Some((line, delimiter))
+    });
+    if let Some((_, delimiter)) = headers.min() {
+        return (delimiter, 0);
+    }
     let mut is_quoted = false;
     let mut delimiters = start.iter().filter(|byte| {
         is_quoted ^= **byte == b'"';
-        !is_quoted && matches!(byte, b',' | b';' | b'\t')
+        !is_quoted && DELIMITERS.contains(byte)
     });
     (delimiters.next().copied().unwrap_or(b','), 0)
 }

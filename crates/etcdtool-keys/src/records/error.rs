@@ -172,12 +172,19 @@ pub(super) fn not_utf_8(subject: &str) -> String {
     )
 }
 
-/// serde_json's message without the line, which is always 1.
+/// serde_json's message without the line, which is always 1, and without the value that it quotes.
 pub(super) fn json_reason(error: &serde_json::Error) -> String {
     let message = error.to_string();
-    let reason = message.split(" at line ").next().unwrap_or_default();
+    let reason = message.rsplit_once(" at line ").map_or(&*message, |(reason, _)| reason);
+    let reason = match reason.rsplit_once(", expected ") {
+        Some((found, expected)) if found.starts_with("invalid ") => {
+            let kind = found.split(['`', '"']).next().unwrap_or_default().trim_end();
+            format!("{kind}, expected {expected}")
+        }
+        _ => reason.to_owned(),
+    };
     match error.column() {
-        0 => reason.to_owned(),
+        0 => reason,
         column => format!("{reason} (column {column})"),
     }
 }

@@ -6,6 +6,7 @@ use std::str::FromStr;
 use etcdtool_client::base::files::{Peeked, peek};
 use etcdtool_client::base::printable;
 
+use super::error::HAS_NUL;
 use super::input::check_encoding;
 use super::jsonl::lease_id;
 use super::lines::MAX_LINE;
@@ -88,7 +89,7 @@ impl<R: BufRead> Csv<R> {
         let (start, mut input) = peeked.map_err(|error| RecordError::unreadable(1, error))?;
         let (delimiter, length) = delimiter(&start, names);
         input.consume(length);
-        let mut rows = Rows::new(input, delimiter);
+        let mut rows = Rows { allows_nul: is_binary, ..Rows::new(input, delimiter) };
         let first = rows.next()?.unwrap_or_default();
         let line = first.line.max(1);
         let file_error = |reason| RecordError::file(line, reason);
@@ -294,6 +295,7 @@ struct Rows<R> {
     delimiter: u8,
     /// Whether blanks after a delimiter are skipped.
     skips_blanks: bool,
+    allows_nul: bool,
     /// The line of the next byte.
     line: u64,
     previous: u8,
@@ -321,7 +323,14 @@ enum CellState {
 
 impl<R: BufRead> Rows<R> {
     fn new(input: R, delimiter: u8) -> Self {
-        Self { input: input.bytes(), delimiter, skips_blanks: true, line: 1, previous: 0 }
+        Self {
+            input: input.bytes(),
+            delimiter,
+            skips_blanks: true,
+            allows_nul: true,
+            line: 1,
+            previous: 0,
+        }
     }
 
     /// The next row that is not blank.
@@ -342,6 +351,9 @@ impl<R: BufRead> Rows<R> {
         let mut length = 0;
         while let Some(byte) = self.input.next() {
             let byte = byte.map_err(|error| RecordError::unreadable(self.line, error))?;
+            if byte == 0 && !self.allows_nul {
+                return Err(RecordError::file(self.line, HAS_NUL));
+            }
             // CR, LF and CRLF each end a line.
             if byte == b'\r' || byte == b'\n' && self.previous != b'\r' {
                 self.line += 1;

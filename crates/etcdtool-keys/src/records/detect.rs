@@ -294,6 +294,8 @@ const DETECTORS: &[(Detector, Result<RecordFormat, Unsupported>)] = &[
     // The spreadsheet format from before 2007. Newer spreadsheets are zip archives.
     (Content(|sample| sample.text.starts_with(b"\xd0\xcf\x11\xe0")), Err(("a spreadsheet",
         "save the sheet as CSV, and import that"))),
+    (Content(|sample| matches!(sample.text, [1..=127, 0, 1..=127, 0, ..] | [0, 1..=127, 0, 1..=127, ..])), Err(("binary data, or UTF-16 without a byte-order mark",
+        "name its encoding with --encoding utf-16le or --encoding utf-16be"))),
     (Content(|sample| sample.text.trim_ascii_start().starts_with(b"```")), Err(("a code block of a Markdown document",
         "remove the lines that begin with ```"))),
     (Content(|sample| sample.document.has("apiVersion") && sample.document.has("kind")), Err(("a Kubernetes manifest",

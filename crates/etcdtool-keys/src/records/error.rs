@@ -166,6 +166,9 @@ impl fmt::Display for RecordError {
 
 impl std::error::Error for RecordError {}
 
+/// The reason for a NUL in a text format. Windows PowerShell appends UTF-16 to any file.
+pub(super) const HAS_NUL: &str = "this line has a NUL byte, as UTF-16 text does: save the whole file as UTF-8, or name its encoding, for example --encoding utf-16le";
+
 pub(super) fn not_utf_8(subject: &str) -> String {
     format!(
         "{subject} is not UTF-8 text: name its encoding, for example --encoding windows-1252 for Western languages, gbk for Chinese or shift_jis for Japanese"

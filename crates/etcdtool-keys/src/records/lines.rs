@@ -3,7 +3,7 @@
 use std::io::{BufRead, Read};
 
 use super::RecordError;
-use super::error::not_utf_8;
+use super::error::{HAS_NUL, not_utf_8};
 
 /// The maximum line length in bytes. etcd accepts 1.5 MiB requests by default, and JSON escapes can
 /// make them six times as large.
@@ -72,6 +72,7 @@ impl Line<'_> {
     pub(super) fn text(&self) -> Result<&str, RecordError> {
         let bytes = self.bytes.strip_suffix(b"\r").unwrap_or(self.bytes);
         match std::str::from_utf8(bytes) {
+            _ if bytes.contains(&0) => Err(RecordError::file(self.number, HAS_NUL)),
             Err(_) => Err(RecordError::file(self.number, not_utf_8("this"))),
             Ok(text) if text.contains('\r') => {
                 let reason = "a line ends with CR alone: save the file with LF or CRLF line ends";

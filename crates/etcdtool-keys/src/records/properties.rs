@@ -3,7 +3,7 @@
 use std::io::BufRead;
 
 use super::detect::check_guessed_property;
-use super::lines::LineReader;
+use super::lines::{LineReader, MAX_LINE, too_long};
 use super::{Reader, Record, RecordError};
 
 pub(super) struct Properties<R> {
@@ -23,6 +23,7 @@ impl<R: BufRead> Properties<R> {
     fn logical_line(&mut self) -> Result<Option<(u64, String)>, RecordError> {
         let mut text = String::new();
         let mut first = None;
+        let mut size = 0;
         while let Some(line) = self.lines.next()? {
             let whole = line.text()?;
             if first.is_none() && matches!(whole, "#---" | "!---") {
@@ -35,6 +36,10 @@ impl<R: BufRead> Properties<R> {
                 check_guessed_property(part, split(part).1, line.number)?;
             }
             let first = *first.get_or_insert(line.number);
+            size += whole.len();
+            if size > MAX_LINE {
+                return Err(RecordError::file(first, too_long("this line with its continuations")));
+            }
             let backslashes = part.len() - part.trim_end_matches('\\').len();
             let is_continued = backslashes % 2 == 1 && !is_comment;
             let length = part.len() - usize::from(is_continued);

@@ -13,8 +13,6 @@ use super::document::{self, Document, Event};
 use super::{FileWarning, FirstFew, Reader, Record, RecordError, RecordFormat};
 
 pub(super) const SEPARATOR: u8 = b'/';
-/// The maximum nesting depth.
-const MAX_DEPTH: usize = 1_000;
 /// The maximum size of a document, in bytes.
 pub(super) const MAX_TEXT: usize = 64 << 20;
 
@@ -116,7 +114,6 @@ impl Tree {
             Event::List if self.lists == Lists::Json && !self.levels.is_empty() => {
                 list_to_json(&mut *self.document, line).map(Some)
             }
-            _ if self.levels.len() == MAX_DEPTH => invalid("maps and lists are nested too deeply"),
             event => {
                 if event == Event::List && self.levels.iter().all(|level| level.item.is_none()) {
                     let slash: &[u8] = if self.levels.is_empty() { &[] } else { &[SEPARATOR] };

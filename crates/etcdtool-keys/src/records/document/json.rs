@@ -10,9 +10,6 @@ use struson::reader::{
 use super::{Document, Event, Scalar};
 use crate::records::RecordError;
 
-/// The maximum nesting depth.
-const MAX_DEPTH: u32 = 1_000;
-
 pub(super) struct Json<R: Read> {
     reader: JsonStreamReader<R>,
     open: Vec<NextPart>,
@@ -34,7 +31,8 @@ impl<R: Read> Json<R> {
             allow_trailing_comma: true,
             allow_multiple_top_level: true,
             track_path: false,
-            max_nesting_depth: Some(MAX_DEPTH),
+            // `Bounded` limits the depth.
+            max_nesting_depth: None,
             restrict_number_values: false,
         };
         Self {
@@ -130,10 +128,6 @@ fn explained(error: ReaderError) -> RecordError {
             RecordError::file(line(&location), format!("{} (column {column})", reason(kind)))
         }
         ReaderError::IoError { error, location } => RecordError::unreadable(line(&location), error),
-        ReaderError::MaxNestingDepthExceeded { location, .. } => RecordError::file(
-            line(&location),
-            format!("maps and lists are nested more than {MAX_DEPTH} deep"),
-        ),
         other => RecordError::file(1, other.to_string()),
     }
 }

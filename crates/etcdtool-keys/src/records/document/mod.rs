@@ -1,5 +1,6 @@
 //! JSON, YAML and TOML documents as a stream of events.
 
+mod bounded;
 mod json;
 pub(crate) mod node;
 mod toml;
@@ -7,6 +8,7 @@ mod yaml;
 
 use encoding_rs::UTF_8;
 
+use self::bounded::Bounded;
 use self::json::Json;
 pub(super) use self::json::is_json;
 pub(super) use self::toml::{is_toml, open_toml};
@@ -76,7 +78,9 @@ pub(super) fn open_json_or_yaml<'r>(
 ) -> Result<Box<dyn Document + 'r>, RecordError> {
     let start = input.fill_buf();
     let is_json = is_json(start.map_err(|error| RecordError::unreadable(1, error))?);
-    // Decode even UTF-8, so that invalid bytes are reported with their line.
-    let input = Decoded::new(input, UTF_8);
-    Ok(if is_json { Box::new(Json::new(input)) } else { Box::new(Yaml::new(input)) })
+    Ok(Box::new(Bounded::new(input, |input| {
+        // Decode even UTF-8, so that invalid bytes are reported with their line.
+        let input = Decoded::new(input, UTF_8);
+        if is_json { Box::new(Json::new(input)) } else { Box::new(Yaml::new(input)) }
+    })))
 }

@@ -4,7 +4,7 @@
 use std::ffi::OsString;
 
 use clap::{ArgMatches, Command as Grammar};
-use etcdtool_client::Result;
+use etcdtool_client::{Error, Result};
 
 use super::groups::has;
 use super::row::Fact;
@@ -41,10 +41,15 @@ impl Abbreviation {
         (!is_safe).then(|| Self { command: name, about: about.unwrap_or_default() })
     }
 
-    /// Asks for confirmation on a terminal; without one, only prints a warning.
+    /// Fails for `revert`, whose abbreviation looks like a query. For other commands, asks for
+    /// confirmation on a terminal; without one, only prints a warning.
     pub(super) fn confirm(&self, cx: &Context) -> Result<()> {
         let Self { command, about } = self;
         let warning = format!("the command is an abbreviation of '{command}': {about}");
+        if command == "revert" {
+            let hint = "write 'revert' in full; to see a key's revisions, use 'history'";
+            return Err(Error::usage(warning).hint(hint));
+        }
         likely_mistake::confirm(&warning, &format!("Run '{command}'?"), false, cx)
     }
 }

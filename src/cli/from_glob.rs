@@ -1,14 +1,15 @@
-//! Warns if the shell has expanded `--from backups/*.db` to several files. The second one then
-//! becomes a key, the end of a range or an output file.
+//! Detects that the shell has expanded `--from backups/*.db` to several files. The second one would
+//! become a key, the end of a range or an output file.
 
 use std::ffi::OsString;
 use std::path::Path;
 
 use etcdtool_backups::snapshot::open::Content;
+use etcdtool_client::Error;
 
 use crate::commands::shared::overwrite::is_part_of_backup;
 
-pub(super) fn warning(words: &[OsString]) -> Option<String> {
+pub(super) fn error(words: &[OsString]) -> Option<Error> {
     let options = words.iter().take_while(|word| *word != "--");
     let mut files = options.skip_while(|word| *word != "--from").skip(1).map(Path::new);
     let first = files.next()?;
@@ -19,13 +20,15 @@ pub(super) fn warning(words: &[OsString]) -> Option<String> {
         return None;
     }
 
-    let mut warning = format!(
+    let message = format!(
         "a glob has probably matched several files: --from takes only {}, and {} is another argument",
         first.display(),
         second.display()
     );
-    if is_part_of_backup(first) {
-        warning += "; to read the newest backup, pass its directory to --from";
-    }
-    Some(warning)
+    let hint = if is_part_of_backup(first) {
+        "to read the newest backup, pass its directory to --from"
+    } else {
+        "name one file after --from"
+    };
+    Some(Error::usage(message).hint(hint))
 }

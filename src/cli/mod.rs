@@ -18,7 +18,6 @@ mod lock_command;
 mod other_members;
 mod own_flags;
 mod parse;
-mod pasted_dash;
 mod placement;
 pub mod process;
 mod prompting;
@@ -27,6 +26,7 @@ mod row;
 pub mod run;
 pub mod schema;
 mod snapshot_of_etcdctl;
+mod time_zone;
 mod words;
 mod yes;
 
@@ -46,7 +46,7 @@ pub struct Cli {
     /// Whether the command runs natively or imitates etcdctl. This can differ from the name that
     /// the program was called by: `etcdctl` runs natively with a flag that only etcdtool has.
     pub behaviour: Mode,
-    /// A warning for each word of the line that takes no effect.
+    /// Under the name etcdctl, a warning for each word of the line that is misread.
     pub warnings: Vec<String>,
     abbreviation: Option<abbreviation::Abbreviation>,
     /// Whether the line has `--yes`.

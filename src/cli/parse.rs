@@ -40,7 +40,7 @@ use super::own_flags::has_own_flag;
 use super::placement::command_first;
 use super::respell::readings;
 use super::row::Fact;
-use super::{Cli, Command, dropped, help_word, yes};
+use super::{Cli, Command, dropped, help_word, time_zone, yes};
 use crate::commands::kv::put::PutArgs;
 use crate::commands::shared::line::{
     command, explain, ignoring, is_superfluous, like_cobra, mark, nothing_after_separator, text,
@@ -203,6 +203,11 @@ fn read(grammar: Grammar, words: &[OsString], mode: Mode) -> Result<Parsed, clap
         if mode.is_drop_in() && has_own_flag(&grammar, &matches) { Mode::Native } else { mode };
     let yes = yes::is_given(&matches);
     let dropped = dropped::check(&grammar, &matches, words, mode, behaviour);
+    if mode.is_native()
+        && let Err(error) = time_zone::check(&matches)
+    {
+        return Ok(Parsed::Wrong(error));
+    }
 
     let options = GlobalOptions::from_arg_matches_mut(&mut matches)
         .map_err(|error| error.format(&mut grammar))?;

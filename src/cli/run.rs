@@ -12,13 +12,15 @@ use etcdtool_client::base::{Outcome, Reporter, exit, output};
 use etcdtool_client::{Error, Result};
 
 use crate::cli::description::Target;
+use crate::cli::grammar::grammar_for;
 use crate::cli::hints::{for_failure, for_wrong_setting};
 use crate::cli::placement::command_first;
 use crate::cli::process::{Process, mode, show_text};
 use crate::cli::{
     self, Cli, Command, Parsed, complete, from_glob, help_word, lock_command, other_members,
-    pasted_dash, snapshot_of_etcdctl,
+    snapshot_of_etcdctl,
 };
+use crate::commands::shared::line::dash_error;
 use crate::etcdctl::{self, Failure};
 use crate::etcdutl;
 use crate::output::{Printer, Style, report, requested_color, wants_structure};
@@ -60,7 +62,8 @@ pub fn run(process: Process) -> u8 {
 
     let words = process.words.clone();
     let resembled = words.first().and_then(|it| Mode::resembled_by(it));
-    match cli::parse(words, called_as, colorful.unwrap_or(process.terminals.stdout)) {
+    let parsed = cli::parse(words, called_as, colorful.unwrap_or(process.terminals.stdout));
+    match check_words(parsed, &process.words, called_as) {
         Parsed::Text(text) => {
             let reporter = Reporter::new(process.stderr, called_as.program(), false, 0);
             warn_of_name(resembled, style, &reporter);
@@ -73,8 +76,6 @@ pub fn run(process: Process) -> u8 {
             let reporter = Reporter::new(process.stderr, called_as.program(), false, 0)
                 .on_terminal(process.terminals.stderr);
             warn_of_name(resembled, style, &reporter);
-            warn_of_glob(&process.words, called_as, style, &reporter);
-            let error = pasted_dash::correct_hint(error, &process.words, called_as);
             finish(Err(error), called_as, style, &reporter)
         }
         Parsed::Run(cli) => resolve_and_run(&cli, called_as, resembled, style, process),
@@ -90,11 +91,21 @@ fn warn_of_name(resembled: Option<Mode>, style: Style, reporter: &Reporter) {
     }
 }
 
-fn warn_of_glob(words: &[OsString], mode: Mode, style: Style, reporter: &Reporter) {
-    if mode.is_native()
-        && let Some(warning) = from_glob::warning(words)
-    {
-        reporter.clone().structured(style.structured).warn_always(&warning);
+/// Turns a pasted dash, or a glob after `--from`, into a usage error. It replaces an error of the
+/// parser, whose hint would build on the misread line. Under the name etcdctl, it is a warning.
+fn check_words(parsed: Parsed, words: &[OsString], called_as: Mode) -> Parsed {
+    let find = || {
+        dash_error(words, || grammar_for(words, Mode::Native)).or_else(|| from_glob::error(words))
+    };
+    match parsed {
+        Parsed::Run(_) | Parsed::Wrong(_) if called_as.is_native() => {
+            find().map_or(parsed, Parsed::Wrong)
+        }
+        Parsed::Run(mut cli) if cli.behaviour.is_native() => {
+            cli.warnings.extend(find().map(|error| error.message().to_owned()));
+            Parsed::Run(cli)
+        }
+        _ => parsed,
     }
 }
 
@@ -131,10 +142,8 @@ fn resolve_and_run(
     let terminals = process.terminals;
     let warn_of_line = |style, reporter: &Reporter| {
         warn_of_name(resembled, style, reporter);
-        warn_of_glob(&process.words, cli.behaviour, style, reporter);
 
         let mut warnings = cli.warnings.clone();
-        warnings.extend(pasted_dash::warning(&process.words, cli.behaviour));
         warnings.extend(lock_command::warning(&cli.command, &process.words, called_as));
         // Warn even with --quiet, because that flag may itself have been meant for lock's COMMAND.
         for warning in warnings {
@@ -205,8 +214,7 @@ fn resolve_and_run(
     if cli.behaviour.is_drop_in() {
         return etcdctl::finish(run_as_etcdctl(cli, called_as, &context, &mut printer), &reporter);
     }
-    let outcome = run_command(cli, called_as, &context, &mut printer)
-        .map_err(|error| pasted_dash::correct_hint(error, &process.words, cli.behaviour));
+    let outcome = run_command(cli, called_as, &context, &mut printer);
     finish(outcome, called_as, style, &reporter)
 }
 

@@ -1,4 +1,5 @@
-//! Abbreviated commands that make changes ask on a terminal, and warn in scripts.
+//! Abbreviated commands that make changes ask on a terminal, and warn in scripts. An abbreviation
+//! of `revert` is a usage error.
 
 use std::ffi::OsString;
 
@@ -13,11 +14,10 @@ static SERVERS: Servers = Servers::new();
 fn abbreviated_change_asks_on_a_terminal() {
     let server = SERVERS.newest();
     put(server, "asked", "old");
-    put(server, "asked", "new");
-    for (answer, code, value) in [("n", 5, "new"), ("y", 0, "old")] {
-        let mut terminal = Terminal::start(tool(server, words("rev asked")));
-        terminal.wait_for("'revert': Restore the earlier values of keys");
-        terminal.wait_for("Run 'revert'? [y/N] ");
+    for (answer, code, value) in [("n", 5, "old"), ("y", 0, "new")] {
+        let mut terminal = Terminal::start(tool(server, words("pu asked new")));
+        terminal.wait_for("'put': Write a key");
+        terminal.wait_for("Run 'put'? [y/N] ");
         terminal.type_line(answer);
         assert_eq!(terminal.end().1, code);
         assert_eq!(stdout_of(server, "get asked --raw"), value);
@@ -34,6 +34,20 @@ fn abbreviated_change_warns_in_a_script() {
     assert_eq!(done.stdout_text(), "OK\n");
     let warning = "warning: the command is an abbreviation of 'put'";
     assert!(done.stderr_text().starts_with(warning), "{done}");
+}
+
+#[test]
+fn abbreviation_of_revert_is_a_usage_error() {
+    let server = SERVERS.newest();
+    put(server, "queried", "old");
+    put(server, "queried", "new");
+    let refused = run(server, "rev queried").expect(2);
+    assert!(refused.stderr_text().contains("write 'revert' in full"), "{refused}");
+    assert_eq!(Terminal::start(tool(server, words("rev queried"))).end().1, 2);
+    assert_eq!(stdout_of(server, "get queried --raw"), "new");
+
+    run(server, "rev queried --yes").expect(0);
+    assert_eq!(stdout_of(server, "get queried --raw"), "old");
 }
 
 #[test]

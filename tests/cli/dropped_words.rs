@@ -1,4 +1,4 @@
-//! A word of a command line takes effect, or a message says that it does not. The unit tests in
+//! A word of a command line takes effect, or the line is a usage error. The unit tests in
 //! `src/cli/dropped/` have the spellings.
 
 use std::fs;
@@ -34,7 +34,7 @@ fn dry_run_is_not_taken_as_a_value() {
     put(server, "swallowed/old", "--dry-run");
     let line = "import - --add-prefix swallowed/ --prune --undo --dry-run";
     let error = stderr_of(tool(server, words(line)).stdin(r#"{"port":"80"}"#), 2);
-    assert!(error.starts_with("error: --undo has no value"), "{error}");
+    assert!(error.starts_with("error: --dry-run has no effect, because --undo"), "{error}");
     assert_eq!(stdout_of(server, "get swallowed/ --prefix"), "swallowed/old\n--dry-run\n");
 
     let joined = run(server, "put swallowed/old new --if-value=--dry-run").expect(0);
@@ -49,25 +49,19 @@ fn auth_apply_with_two_files_prunes_nothing() {
     fs::write(folder.join("web.yaml"), "roles: {}\nusers: {}").unwrap();
 
     let apply = tool(server, words("auth apply -f shop.yaml -f web.yaml --prune"));
-    assert!(stderr_of(apply.in_folder(&folder), 2).contains("only one file"));
+    assert!(stderr_of(apply.in_folder(&folder), 2).contains("--filename has different values"));
     run(server, "user get shop").expect(0);
 }
 
 #[test]
-fn second_prefix_is_reported_also_with_quiet_and_as_json() {
+fn second_value_is_a_usage_error_and_a_warning_as_etcdctl() {
     let server = SERVERS.newest();
-    put(server, "first/a", "1");
-    put(server, "second/a", "1");
-    let line = "export --prefix first/ --prefix second/ -q";
-    let warning = "--prefix has different values, and only the last one counts";
+    let refused = run(server, "export --prefix first/ --prefix second/").expect(2);
+    assert!(refused.stderr_text().contains("--prefix has different values"), "{refused}");
+    assert_eq!(refused.stdout_text(), "");
 
-    let quiet = run(server, line).expect(0);
-    assert_eq!(quiet.stderr_text(), format!("warning: {warning}\n"));
-    assert!(quiet.stdout_text().contains("second/a") && !quiet.stdout_text().contains("first/"));
-
-    let json = run(server, "get first/a --rev 1 --rev 0 -o json").expect(0);
-    let stderr: serde_json::Value = serde_json::from_str(json.stderr_text()).unwrap();
-    assert_eq!(stderr["warning"], warning.replace("--prefix", "--rev"));
+    let warning = stderr_of(drop_in(server, words("get none --prefix --match a --match b")), 0);
+    assert!(warning.starts_with("warning: --match has different values"), "{warning}");
 }
 
 #[test]
@@ -146,12 +140,9 @@ fn colon_belongs_to_the_name_if_a_flag_provides_the_password() {
 }
 
 #[test]
-fn elect_reports_that_it_does_not_wait_for_a_leader() {
-    let none = run(SERVERS.newest(), "elect nobody --leader --wait 20s -q").expect(4);
-    assert!(
-        none.stderr_text().starts_with("warning: --wait has no effect with --leader"),
-        "{none}"
-    );
+fn elect_refuses_to_wait_for_a_leader() {
+    let error = stderr_of(offline_line("elect nobody --leader --wait 20s"), 2);
+    assert!(error.starts_with("error: --wait has no effect with --leader"), "{error}");
 }
 
 #[test]

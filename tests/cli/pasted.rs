@@ -1,41 +1,33 @@
 //! Words that were pasted from a web page, or guessed.
 
-use crate::support::{Servers, put, run, tool, txn_from_stdin, words};
+use crate::support::{Servers, drop_in, put, run, stderr_of, tool, words};
 
 static SERVERS: Servers = Servers::new();
 
 #[test]
-fn typographic_dash_before_a_flag_is_named() {
+fn typographic_dash_before_a_flag_is_a_usage_error() {
     let server = SERVERS.newest();
-    run(server, "role add pasted").expect(0);
-    for (line, code, flag) in [
-        ("get /app/ –prefix --quiet", 0, "--prefix"),
-        ("role grant-permission pasted read /app/ —prefix", 0, "--prefix"),
-        ("del /app/ –prefix", 2, "--prefix"),
-        ("get /app/ -–prefix", 0, "--prefix"),
-        ("get –help", 0, "--help"),
-        ("get a –password=hidden", 0, "--password"),
-        ("–endpoints=127.0.0.1:1 endpoint status", 2, "--endpoints"),
-        ("member list –w table", 2, "-w"),
+    for (line, flag) in [
+        ("get /app/ –prefix --quiet", "--prefix"),
+        ("role grant-permission pasted read /app/ —prefix", "--prefix"),
+        ("del /app/ –prefix", "--prefix"),
+        ("get /app/ -–prefix", "--prefix"),
+        ("get –help", "--help"),
+        ("get a –password=hidden", "--password"),
+        ("–endpoints=127.0.0.1:1 endpoint status", "--endpoints"),
+        ("member list –w table", "-w"),
     ] {
-        let ended = run(server, line);
+        let ended = run(server, line).expect(2);
         let stderr = ended.stderr_text();
-        assert!(
-            ended.code == code && stderr.contains(&format!("not a flag: write {flag}")),
-            "{ended}"
-        );
+        assert!(stderr.contains(&format!("not a flag: write {flag}")), "{ended}");
         assert!(!stderr.contains("add --range") && !stderr.contains("hidden"), "{ended}");
     }
     for line in ["put dash –text", "put dash −5", "get -- a –prefix"] {
         assert_eq!(run(server, line).expect(0).stderr_text(), "");
     }
-}
 
-#[test]
-fn typographic_dash_in_a_transaction_is_named() {
-    let ended = txn_from_stdin(SERVERS.newest(), "\ndel zz/ –prefix\n\n\n").expect(0);
-    let stderr = ended.stderr_text();
-    assert!(stderr.contains("write --prefix") && !stderr.contains("add --range"), "{ended}");
+    let warning = stderr_of(drop_in(server, words("get zz/ –prefix --match none")), 0);
+    assert!(warning.starts_with("warning: '–prefix' has a typographic dash"), "{warning}");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Finds the words of a valid line that take no effect.
 //!
-//! As in cobra, the last of two flags wins, and a flag takes any next word as its value. Scripts
-//! rely on both, so most findings are warnings. The messages name flags, but never their values,
+//! As in cobra, the last of two flags wins, and a flag takes any next word as its value. A line
+//! that loses a word in this way is a usage error. The messages name flags, but never their values,
 //! which can be secrets.
 
 mod overridable;
@@ -11,9 +11,8 @@ use std::ffi::OsString;
 
 use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgMatches, Command as Grammar};
-use etcdtool_client::base::golang::{boolean, list};
+use etcdtool_client::base::golang::list;
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::base::pattern::Glob;
 use etcdtool_client::{Error, Result};
 
 use self::overridable::is_overridable;
@@ -37,8 +36,8 @@ struct Line<'a> {
     flags: Vec<GivenFlag<'a>>,
 }
 
-/// Returns a warning for each word that takes no effect, or a usage error if the command would then
-/// change keys or users that the line meant to spare.
+/// Fails for the first word that takes no effect. Under the name etcdctl, returns a warning for
+/// each such word instead.
 ///
 /// `called_as` is the program's name. With the `behaviour` of etcdctl, the line has only etcdctl's
 /// flags, so it gets a warning only where the original reads it differently.
@@ -57,10 +56,19 @@ pub(super) fn check(
                 .to_owned(),
         );
     }
-    if behaviour.is_native() {
-        warnings.extend(line.swallowed_flags()?);
-        warnings.extend(line.replaced_values()?);
-        warnings.extend(line.unread_arguments());
+    if behaviour.is_drop_in() {
+        return Ok(warnings);
+    }
+
+    let mut findings = line.swallowed_flags();
+    findings.extend(line.replaced_values());
+    findings.extend(line.unread_arguments());
+    for finding in findings {
+        // With a flag of ours, `del` fails under either name, because a lost filter deletes more.
+        if called_as.is_native() || line.name == "del" {
+            return Err(finding);
+        }
+        warnings.push(finding.message().to_owned());
     }
     Ok(warnings)
 }
@@ -107,30 +115,23 @@ impl<'a> Line<'a> {
     }
 
     /// Finds flags that became the value of the flag before them, as in `--undo $UNSET --prune`.
-    fn swallowed_flags(&self) -> Result<Vec<String>> {
-        let mut warnings = Vec::new();
+    fn swallowed_flags(&self) -> Vec<Error> {
+        let mut findings = Vec::new();
         for given in self.flags.iter().filter(|it| it.is_separate) {
-            let Some((name, joined)) = split_long(given.value) else { continue };
+            let Some((name, _)) = split_long(given.value) else { continue };
             let Some(swallowed) = find(self.command, &name) else { continue };
             let flag = shown(given.flag);
             let swallowed = shown(swallowed);
-            let advice = format!("add the missing value, or write {flag}=VALUE if that is meant");
-
-            let is_on =
-                joined.is_none_or(|it| boolean::parse(&String::from_utf8_lossy(it)) == Some(true));
-            if swallowed == "--dry-run" && is_on {
-                let message = format!("{flag} has no value, and would take --dry-run as its value");
-                return Err(Error::usage(message).hint(advice));
-            }
-            warnings.push(format!(
-                "{swallowed} has no effect, because {flag} takes it as its value: {advice}"
-            ));
+            let message =
+                format!("{swallowed} has no effect, because {flag} takes it as its value");
+            let hint = format!("add the missing value, or write {flag}=VALUE if that is meant");
+            findings.push(Error::usage(message).hint(hint));
         }
-        Ok(warnings)
+        findings
     }
 
     /// Finds flags whose last value replaces a different one.
-    fn replaced_values(&self) -> Result<Vec<String>> {
+    fn replaced_values(&self) -> Vec<Error> {
         let mut by_flag: BTreeMap<&str, (&Arg, Vec<&[u8]>)> = BTreeMap::new();
         for GivenFlag { flag, value, .. } in &self.flags {
             if matches!(flag.get_action(), ArgAction::Set) {
@@ -140,40 +141,26 @@ impl<'a> Line<'a> {
             }
         }
 
-        let mut warnings = Vec::new();
+        let mut findings = Vec::new();
         for (flag, values) in by_flag.into_values() {
             let differ = values.iter().any(|value| Some(value) != values.first());
             if differ && !is_overridable(flag) {
                 let flag = shown(flag);
-                self.refuse_wider_deletion(&flag, &values)?;
-                warnings.push(format!("{flag} has different values, and only the last one counts"));
-            }
-        }
-        Ok(warnings)
-    }
-
-    /// Refuses different values of `flag` if the command would delete what one of them protects.
-    fn refuse_wider_deletion(&self, flag: &str, values: &[&[u8]]) -> Result<()> {
-        match (self.name.as_str(), flag) {
-            ("del", "--match") if values.iter().any(|it| Glob::is_exclusion(it)) => {
-                let hint = if values.iter().all(|it| Glob::is_exclusion(it)) {
-                    "to exclude both a and b, write --match '!{a,b}'"
+                let message = format!("{flag} has different values, and only the last one counts");
+                let hint = if flag == "--match" {
+                    "to select a and b, write --match '{a,b}'; to exclude both, write --match '!{a,b}'"
+                        .to_owned()
                 } else {
-                    "select the keys with a longer prefix, and keep only the exclusion"
+                    format!("give {flag} only once")
                 };
-                let message = "del takes only one --match: with several, it would delete keys that one of them leaves out";
-                Err(Error::usage(message).hint(hint))
+                findings.push(Error::usage(message).hint(hint));
             }
-            ("auth apply", "--filename") if self.is_on("prune") => {
-                let message = "auth apply takes only one file: --prune would delete the users and roles of the others";
-                Err(Error::usage(message).hint("merge the files into one"))
-            }
-            _ => Ok(()),
         }
+        findings
     }
 
     /// Finds arguments that the command's mode never reads.
-    fn unread_arguments(&self) -> Vec<String> {
+    fn unread_arguments(&self) -> Vec<Error> {
         let Some((_, modes, unread)) = UNREAD.iter().find(|(name, ..)| *name == self.name) else {
             return Vec::new();
         };
@@ -181,15 +168,16 @@ impl<'a> Line<'a> {
             return Vec::new();
         };
 
-        let mut warnings = Vec::new();
+        let mut findings = Vec::new();
         for argument in self.command.get_arguments() {
             let id = argument.get_id().as_str();
             let is_given = self.matches.value_source(id) == Some(ValueSource::CommandLine);
             if is_given && unread.contains(&id) {
-                warnings.push(format!("{} has no effect with --{mode}", shown(argument)));
+                let message = format!("{} has no effect with --{mode}", shown(argument));
+                findings.push(Error::usage(message));
             }
         }
-        warnings
+        findings
     }
 
     fn is_on(&self, switch: &str) -> bool {

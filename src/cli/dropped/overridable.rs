@@ -4,8 +4,8 @@ use clap::Arg;
 
 use crate::settings::table::setting_named;
 
-/// Formats, limits and times. An alias or a wrapper script often sets one of them, and its caller
-/// overrides it on purpose. That also applies to all settings.
+/// Formats, limits, times and the Kubernetes namespace. An alias or a wrapper script often sets one
+/// of them, and its caller overrides it on purpose. That also applies to all settings.
 #[rustfmt::skip]
 const OVERRIDABLE: &[&str] = &[
     // Formats
@@ -17,6 +17,8 @@ const OVERRIDABLE: &[&str] = &[
     // Times
     "debounce", "duration", "give-up-after", "interval", "lease-ttl", "max-age", "max-lag", "sample", "snapshot-interval",
     "timeout", "ttl", "verify-after", "wait",
+    // As in kubectl
+    "namespace",
     // The size of a benchmark or a playground
     "base-port", "clients", "conns", "distribution", "keep-alives", "key-size", "keys", "length", "load", "locks", "rate",
     "size", "streams", "total", "txn-ops", "value-size", "watchers",
@@ -36,8 +38,8 @@ mod tests {
     use super::*;
     use crate::cli::words::takes_value;
 
-    /// The flags that select, guard, or name a source or a destination. A second value gets a
-    /// warning.
+    /// The flags that select, guard, or name a source or a destination. A second value is a
+    /// usage error.
     #[rustfmt::skip]
     const SELECTING: &[&str] = &[
         "add-prefix", "as", "at", "backups", "base", "changes", "checkpoint-file", "checkpoint-key", "checksum", "cluster-id",
@@ -45,7 +47,7 @@ mod tests {
         "dest-password", "dest-prefix", "dest-user", "encryption-config", "ended-leases", "env", "etcd", "etcd-prefix", "fence",
         "file", "filename", "from", "from-key", "grep", "id", "if-mod-rev", "if-value",
         "initial-cluster", "initial-cluster-token", "into", "last-file", "lease", "leases", "match", "max-create-rev",
-        "max-mod-rev", "member", "members", "metrics-addr", "min-create-rev", "min-mod-rev", "name", "namespace",
+        "max-mod-rev", "member", "members", "metrics-addr", "min-create-rev", "min-mod-rev", "name",
         "new-password-file", "new-prefix", "new-user-password", "only", "peer-url", "peer-urls", "pipe", "prefix", "range-end",
         "rev", "save", "save-to", "selector", "settings", "since", "since-rev", "strip-prefix", "target-version", "to", "type",
         "undo", "until-index", "until-rev", "value", "wal", "wal-dir",

@@ -1,4 +1,4 @@
-//! Which lines get a warning or a refusal.
+//! Which lines are usage errors, and which get a warning under the name etcdctl.
 
 use super::*;
 use crate::cli::{Parsed, parse};
@@ -21,8 +21,14 @@ fn assert_warns(line: &str, start: &str) {
     assert!(!warnings[0].contains("hunter"), "{line}: {warnings:?}");
 }
 
+#[track_caller]
+fn assert_fails(line: &str, start: &str) {
+    let error = checked(line).expect_err(line);
+    assert!(error.starts_with(start) && !error.contains("hunter"), "{line}: {error}");
+}
+
 #[test]
-fn second_value_of_a_selecting_flag_gets_a_warning() {
+fn second_value_of_a_selecting_flag_is_a_usage_error() {
     for (line, flag) in [
         ("etcdtool export --prefix hunter/ --prefix b/", "--prefix"),
         ("etcdtool export --prefix=a/ --prefix b/ --prefix a/", "--prefix"),
@@ -30,21 +36,21 @@ fn second_value_of_a_selecting_flag_gets_a_warning() {
         ("etcdtool export a/ --prefix --match a --match b", "--match"),
         ("etcdtool rm a --prefix --match a --match b", "--match"),
         ("etcdtool del a --prefix --match !!a --match b", "--match"),
-        ("etcdtool kube get pods -n a -qnb", "--namespace"),
-        ("etcdtool kube get pods -n=a --namespace b", "--namespace"),
+        ("etcdtool del a --prefix --match !hunter --match=!b", "--match"),
+        ("etcdtool auth apply -f=a -qfb", "--filename"),
         ("etcdtool auth ap -f a --file b", "--filename"),
         ("etcdtool auth apply -f a -f b --prune=false", "--filename"),
         ("etcdtool --endpoints put put k v --if-value hunter --if-value hunter2", "--if-value"),
         ("etcdtool put k v --if-value -- --if-value b", "--if-value"),
         ("etcdtool put k --ttl 5 --keep-alive --file a --file b -- job", "--file"),
-        ("etcdctl get a --match b --rev 1 --rev 2", "--rev"),
+        ("etcdctl del a --prefix --match !hunter --match !b", "--match"),
     ] {
-        assert_warns(line, &format!("{flag} has different values"));
+        assert_fails(line, &format!("{flag} has different values"));
     }
 }
 
 #[test]
-fn flag_that_became_a_value_gets_a_warning() {
+fn flag_that_became_a_value_is_a_usage_error() {
     for (line, start) in [
         ("etcdtool import f --undo --prune", "--prune has no effect, because --undo"),
         ("etcdtool import f --undo --quiet", "--quiet has no effect, because --undo"),
@@ -52,21 +58,23 @@ fn flag_that_became_a_value_gets_a_warning() {
         ("etcdtool import f --undo --dry-run=false", "--dry-run has no effect"),
         ("etcdtool kube get pods -n --all-namespaces", "--all-namespaces has no effect"),
         ("etcdtool --user --quiet get a", "--quiet has no effect, because --user"),
+        ("etcdtool --user --dry-run del a", "--dry-run has no effect, because --user"),
+        ("etcdtool put k --keep-alive --ttl 5 --file --dry-run -- job", "--dry-run has no effect"),
     ] {
-        assert_warns(line, start);
+        assert_fails(line, start);
     }
 }
 
 #[test]
-fn argument_that_the_mode_does_not_read_gets_a_warning() {
-    for (line, warning) in [
+fn argument_that_the_mode_does_not_read_is_a_usage_error() {
+    for (line, message) in [
         ("etcdtool elect web --leader --wait 20s", "--wait has no effect with --leader"),
         ("etcdtool elect web -l --wait", "--wait has no effect with --listen"),
         ("etcdtool elect web v --proclaim --ttl 5", "--ttl has no effect with --proclaim"),
         ("etcdtool watch -i --rev 5", "--rev has no effect with --interactive"),
         ("etcdtool watch -i jobs/", "KEY has no effect with --interactive"),
     ] {
-        assert_warns(line, warning);
+        assert_fails(line, message);
     }
 }
 
@@ -90,22 +98,9 @@ fn lost_endpoint_gets_a_warning_only_as_etcdctl() {
 }
 
 #[test]
-fn line_that_would_change_more_than_it_says_is_refused() {
-    for (line, part) in [
-        ("etcdtool del a --prefix --match !hunter --match !b", "--match '!{a,b}'"),
-        ("etcdtool del a --prefix --match !hunter --match b", "a longer prefix"),
-        ("etcdtool del a --prefix --match b --match=!hunter", "a longer prefix"),
-        ("etcdctl del a --prefix --match !hunter --match !b", "only one --match"),
-        ("etcdtool auth apply -f hunter -f b --prune", "only one file"),
-        ("etcdtool auth apply -f a -f b --prune --dry-run", "only one file"),
-        ("etcdtool import f --prune --undo --dry-run", "--undo has no value"),
-        ("etcdtool import f --undo --dry-run=true", "--undo has no value"),
-        ("etcdtool --user --dry-run del a", "--user has no value"),
-        ("etcdtool put k --keep-alive --ttl 5 --file --dry-run -- job", "--file has no value"),
-    ] {
-        let error = checked(line).unwrap_err();
-        assert!(error.contains(part) && !error.contains("hunter"), "{line}: {error}");
-    }
+fn lost_word_gets_a_warning_under_the_name_etcdctl() {
+    assert_warns("etcdctl get a --match b --rev 1 --rev 2", "--rev has different values");
+    assert_warns("etcdctl get a --grep --prefix", "--prefix has no effect");
 }
 
 #[test]
@@ -114,6 +109,7 @@ fn line_whose_words_take_effect_or_override_a_default_gets_no_message() {
         "etcdtool del a --prefix --match !a --match=!a",
         "etcdtool auth apply -f a --filename a --prune",
         "etcdtool get a --limit 1 --limit 2 -o json -o yaml --context a --context b",
+        "etcdtool kube get pods -n a --namespace b",
         "etcdtool diff a b --exclude a --exclude b",
         "etcdtool get a --prefix --prefix=false",
         "etcdtool put k v --if-value=--dry-run",

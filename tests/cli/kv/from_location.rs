@@ -43,18 +43,20 @@ fn directory_means_its_newest_good_backup() {
 }
 
 #[test]
-fn glob_is_reported_and_destroys_no_backup() {
+fn glob_is_a_usage_error_and_destroys_no_backup() {
     let member = Logged::start(&newest());
     let [older, newer] = back_up(&member);
     let record = newer.replace(".db", ".json");
-    for (line, code) in [
-        (format!("get k --from {older} {newer}"), 0),
-        (format!("ls k --from {older} {newer}"), 2),
-        (format!("export --from {older} {newer} --yes"), 2),
-        (format!("export --from {newer} {record}"), 2),
-        (format!("auth export --from {older} {newer}"), 2),
+    member.run("snapshot save plain.db");
+    for line in [
+        format!("get k --from {older} {newer}"),
+        format!("ls k --from {older} {newer}"),
+        format!("export --from {older} {newer} --yes"),
+        format!("export --from {older} plain.db"),
+        format!("export --from {newer} {record}"),
+        format!("auth export --from {older} {newer}"),
     ] {
-        assert!(stderr_of(member.tool(&line), code).contains("a glob has probably"), "{line}");
+        assert!(stderr_of(member.tool(&line), 2).contains("a glob has probably"), "{line}");
     }
     let health = member.tool(&format!("health --save {record}"));
     assert!(stderr_of(health, 2).contains("it belongs to a backup"));

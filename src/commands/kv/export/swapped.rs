@@ -11,9 +11,8 @@ use etcdtool_keys::past::State;
 use super::ExportArgs;
 use crate::settings::context::Context;
 
-/// Fails if the prefix looks like an export file, the file name does not, and no key has the
-/// prefix. A prefix with another extension only causes a warning, because keys such as `app.json`
-/// are common.
+/// Fails if the prefix looks more like a file name than the file's own name does, and no key has
+/// the prefix. Keys such as `app.json` are common, so the names alone are not enough.
 pub(super) async fn check(
     args: &ExportArgs,
     state: &State,
@@ -26,12 +25,11 @@ pub(super) async fn check(
 
     let is_export = |name: &Path| name.extension().is_some_and(|it| it == "jsonl" || it == "zst");
     let is_directory = file.as_os_str().as_encoded_bytes().ends_with(b"/");
-    let is_certain =
-        (is_export(prefix) && !is_export(file)) || (is_directory && prefix.extension().is_some());
-    let is_possible = prefix.extension().is_some() && file.extension().is_none();
+    let looks_swapped = (is_export(prefix) && !is_export(file))
+        || (prefix.extension().is_some() && (is_directory || file.extension().is_none()));
     let prefix = prefix.to_string_lossy();
     let file = file.to_string_lossy();
-    if prefix.ends_with('/') || !(is_certain || is_possible) {
+    if prefix.ends_with('/') || !looks_swapped {
         return Ok(());
     }
 
@@ -43,9 +41,5 @@ pub(super) async fn check(
     let message = format!("no key has the prefix '{prefix}', which looks like a file name");
     let export = Suggestion::on_cluster("export --prefix").arg(&file).arg(&prefix);
     let hint = message!("put the prefix after --prefix: `{}`", export);
-    if is_certain {
-        return Err(Error::usage(message).hint(hint));
-    }
-    cx.reporter().warn(&message!("{message}; {}", hint));
-    Ok(())
+    Err(Error::usage(message).hint(hint))
 }

@@ -21,7 +21,7 @@ Examples:
   etcdtool backup restore /var/backups/etcd --data-dir /var/lib/etcd
   etcdtool backup restore s3://backups/etcd --identity key.txt \\
     --data-dir /var/lib/etcd --in-place
-  etcdtool backup restore s3://backups/etcd --at 'yesterday 14:00'
+  etcdtool backup restore s3://backups/etcd --at 'yesterday 14:00 UTC'
   # Show what to run on each machine of a cluster
   etcdtool backup restore s3://backups/etcd --data-dir /var/lib/etcd \\
     --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
@@ -40,10 +40,10 @@ state at --at or --rev. Exit code 4 if that is in a gap.";
 pub struct RestoreArgs {
     #[command(flatten)]
     selection: SelectionArgs,
-    /// Restore the last saved state before TIME, in UTC by default
+    /// Restore the last saved state before TIME
     ///
-    /// For another zone, write '14:02 local' or 14:02+01:00. The name of a backup selects that
-    /// backup.
+    /// Unless this machine is in UTC, a time of day needs a zone, as in '14:02 UTC', '14:02 local'
+    /// or 14:02+01:00. The name of a backup selects that backup.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse)]
     at: Option<TypedTime>,
     /// Restore REVISION, with the changes of `backup follow`
@@ -52,7 +52,7 @@ pub struct RestoreArgs {
     /// Use changes up to the file with this ID, as shown in a hint
     #[arg(long, value_name = "ID", value_parser = file_id)]
     last_file: Option<u64>,
-    /// Don't ask whether TIME is meant in UTC
+    /// Don't ask about a TIME in the future, or a date without a zone
     #[arg(short, long)]
     yes: bool,
     #[command(flatten)]

@@ -23,7 +23,7 @@ use crate::settings::options::superfluous_words;
 pub use self::cobra::{like_cobra, needs_value};
 pub use self::etcdctl_errors::{command, text};
 pub use self::explain::{explain, is_short, reason, switch_with_value};
-pub use self::pasted_dash::dash_warning;
+pub use self::pasted_dash::dash_error;
 pub use self::suggestions::suggestion;
 pub use self::values::mark;
 

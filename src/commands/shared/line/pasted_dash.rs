@@ -4,10 +4,11 @@
 use std::ffi::OsString;
 
 use clap::Command as Grammar;
+use etcdtool_client::Error;
 
-/// Names the first such word, without its value, and the real flag. The grammar is built only for
-/// a word with a dash.
-pub fn dash_warning(words: &[OsString], grammar: impl Fn() -> Grammar) -> Option<String> {
+/// Returns a usage error that names the first such word, without its value, and the real flag. The
+/// grammar is built only for a word with a dash.
+pub fn dash_error(words: &[OsString], grammar: impl Fn() -> Grammar) -> Option<Error> {
     let options = words.iter().skip(1).take_while(|word| *word != "--");
     for word in options.filter_map(|word| word.to_str()?.split('=').next()) {
         let name = word.trim_start_matches(|c| c == '-' || is_dash(c));
@@ -15,9 +16,11 @@ pub fn dash_warning(words: &[OsString], grammar: impl Fn() -> Grammar) -> Option
             && word.contains(is_dash)
             && let Some(flag) = find_flag(&grammar(), name)
         {
-            return Some(format!(
-                "'{word}' has a typographic dash, so it is not a flag: write {flag}"
-            ));
+            let message =
+                format!("'{word}' has a typographic dash, so it is not a flag: write {flag}");
+            return Some(
+                Error::usage(message).hint("if the word is a key or a value, put it after --"),
+            );
         }
     }
     None

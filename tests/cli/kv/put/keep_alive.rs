@@ -156,7 +156,7 @@ fn separator_starts_a_command_only_with_keep_alive() {
     let server = SERVERS.newest();
     for line in [
         "put alive/e -- --keep-alive",
-        "put alive/e --if-value --keep-alive -- --keep-alive",
+        "put alive/e --if-value=--keep-alive -- --keep-alive",
         "put alive/e --ttl 10m --keep-alive=false -- --keep-alive",
     ] {
         run(server, line).expect(0);

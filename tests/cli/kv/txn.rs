@@ -28,7 +28,7 @@ fn txn_runs_the_branch_of_its_condition() {
         assert_eq!((done.stdout_text(), done.stderr_text()), ("FAILURE\n\nOK\n", ""));
         let done = txn_from_stdin(
             server,
-            "\nput lines/a 2 --prev-kv\ndel lines/b lines/z --prev-kv\n\n\n",
+            "\nput lines/a 2 --prev-kv\ndel lines/b lines/z --range --prev-kv\n\n\n",
         )
         .expect(0);
         assert_eq!(done.stdout_text(), "SUCCESS\n\nOK\nlines/a\none two\n\n1\nlines/b\nx\n");
@@ -103,7 +103,7 @@ fn txn_accepts_escaped_bytes() {
 #[test]
 fn txn_file_has_lines_or_json() {
     SERVERS.each(|server| {
-        let lines = file("lines.txn", "# only once\nver(\"file/a\") = 0\n\nput file/a 1\n\nget file/a");
+        let lines = file("lines.txn", "# only once\nver(\"file/a\") = 0\n\nput file/a 1\n\nget file/a\n");
         txn_from_file(server, &lines, "").expect(0);
         let utf_16 = "\u{feff}ver(\"file/a\") = 1\r\n\r\nget file/a\r\n".encode_utf16().flat_map(u16::to_le_bytes);
         let utf_16: Vec<_> = utf_16.collect();
@@ -131,7 +131,7 @@ fn txn_file_has_lines_or_json() {
 fn txn_in_every_format() {
     let server = Cluster::start(&newest(), 1, &[]);
     let text =
-        "ver(\"a\") > 0\n\nput a 2 --prev-kv\nget a\ndel b c --range --prev-kv\n\nput a 1\nget b";
+        "ver(\"a\") > 0\n\nput a 2 --prev-kv\nget a\ndel b c --range --prev-kv\n\nput a 1\nget b\n";
     let path = file("formats.txn", text);
     let twice = |format: &str| {
         let mut transcript = Transcript::default();

@@ -1,7 +1,7 @@
 //! What a command takes from standard input, and what it leaves.
 
 use super::SERVERS;
-use crate::support::{Running, stdout_of, tool, tool_as, txn_from_stdin, words};
+use crate::support::{Running, stdout_of, tool, tool_as, words};
 
 #[test]
 fn password_consumes_one_line() {
@@ -23,13 +23,8 @@ fn password_consumes_one_line() {
 }
 
 #[test]
-fn txn_warns_of_further_text_but_does_not_wait_for_it() {
+fn txn_does_not_wait_for_further_text() {
     let server = SERVERS.newest();
-    let shifted = txn_from_stdin(server, "\nput shifted/a 1\n\n\nput shifted/b 2\n").expect(0);
-    assert!(shifted.stderr_text().contains("after the third blank line"), "{shifted}");
-    let shifted = txn_from_stdin(server, "ver(\"none\") > 0\n\n\nput shifted/a 1\n\n\n").expect(5);
-    assert!(shifted.stderr_text().contains("run if a condition fails"), "{shifted}");
-
     let (running, mut stdin) = Running::start_with_stdin(tool(server, ["txn"]));
     std::io::Write::write_all(&mut stdin, b"\nput shifted/a 2\n\n\n \r\n\n").unwrap();
     let (code, _, stderr) = running.end();

@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 
 use etcdtool_client::kv::{Compare, Operation, TxnRequest};
 use serde::de::value::MapAccessDeserializer;
-use serde::de::{Deserialize, Deserializer, Error, MapAccess, Visitor};
+use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
 use super::SyntaxError;
 
@@ -13,6 +13,10 @@ mod convert;
 mod input;
 
 use input::{CompareInput, OperationInput};
+
+/// The maximum number of items in a list. A short request needs about ten times its size in memory,
+/// so a limit on the bytes is not enough.
+const MAX_ITEMS: usize = 1_000_000;
 
 /// A transaction: if all conditions hold, the requests in `success` are executed, otherwise those
 /// in `failure`.
@@ -107,6 +111,31 @@ where
     }
 }
 
+struct ListVisitor<T, I>(PhantomData<(T, I)>);
+
+impl<'de, T, I> Visitor<'de> for ListVisitor<T, I>
+where
+    I: Deserialize<'de>,
+    T: TryFrom<I, Error = String>,
+{
+    type Value = Vec<T>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a sequence")
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Self::Value, A::Error> {
+        let mut items = Vec::new();
+        while let Some(Converted(item, _)) = list.next_element::<Converted<T, I>>()? {
+            if items.len() == MAX_ITEMS {
+                return Err(A::Error::custom(format!("the list has more than {MAX_ITEMS} items")));
+            }
+            items.push(item);
+        }
+        Ok(items)
+    }
+}
+
 /// Reads a list of `T`, each as an `I`.
 fn each<'de, D, I, T>(deserializer: D) -> Result<Vec<T>, D::Error>
 where
@@ -114,8 +143,7 @@ where
     I: Deserialize<'de>,
     T: TryFrom<I, Error = String>,
 {
-    let items = Vec::<Converted<T, I>>::deserialize(deserializer)?;
-    Ok(items.into_iter().map(|item| item.0).collect())
+    deserializer.deserialize_seq(ListVisitor::<T, I>(PhantomData))
 }
 
 /// Reads a [`TxnInput`]. If the fields of an object contradict each other, the error is at its

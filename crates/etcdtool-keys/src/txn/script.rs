@@ -2,6 +2,7 @@
 
 use etcdtool_client::kv::Compare;
 
+use super::words::MAX_WORDS;
 use super::{SyntaxError, compare, words};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,12 +76,20 @@ pub struct Reader {
     source: ScriptInput,
     step: ScriptSection,
     lines: usize,
+    /// The number of words so far; a condition counts as one.
+    words: usize,
     script: Script,
 }
 
 impl Reader {
     pub fn new(source: ScriptInput) -> Self {
-        Self { source, step: ScriptSection::Compares, lines: 0, script: Script::default() }
+        Self {
+            source,
+            step: ScriptSection::Compares,
+            lines: 0,
+            words: 0,
+            script: Script::default(),
+        }
     }
 
     pub fn step(&self) -> ScriptSection {
@@ -104,7 +113,7 @@ impl Reader {
         let requests = match self.step {
             ScriptSection::Compares => {
                 self.script.compares.push(compare::parse(text)?);
-                return Ok(());
+                return self.count_words(1);
             }
             ScriptSection::Success => &mut self.script.success,
             ScriptSection::Failure => &mut self.script.failure,
@@ -112,11 +121,17 @@ impl Reader {
                 return Err(mistake("expected nothing after the failure requests"));
             }
         };
-        requests.push(Line {
-            number: self.lines,
-            text: text.to_owned(),
-            words: words::split(text)?,
-        });
+        let words = words::split(text)?;
+        let count = words.len();
+        requests.push(Line { number: self.lines, text: text.to_owned(), words });
+        self.count_words(count)
+    }
+
+    fn count_words(&mut self, count: usize) -> Result<(), SyntaxError> {
+        self.words += count;
+        if self.words > MAX_WORDS {
+            return Err(mistake(&format!("the transaction has more than {MAX_WORDS} words")));
+        }
         Ok(())
     }
 

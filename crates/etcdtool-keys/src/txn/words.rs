@@ -2,6 +2,10 @@
 
 use super::{SyntaxError, parser::LineParser};
 
+/// The maximum number of words in a line, and in a transaction. A short word needs about a hundred
+/// times its size in memory, so a limit on the bytes is not enough.
+pub(super) const MAX_WORDS: usize = 1_000_000;
+
 /// Splits a line into words, which can have any bytes.
 ///
 /// A word in double quotes is a Go string with escapes, one in single quotes has no escapes, and
@@ -16,6 +20,9 @@ pub fn split(line: &str) -> Result<Vec<Vec<u8>>, SyntaxError> {
         parser.take_while(is_separator);
         words.push(match parser.peek() {
             None => return Ok(words),
+            Some(_) if words.len() == MAX_WORDS => {
+                return Err(parser.error(format!("the line has more than {MAX_WORDS} words")));
+            }
             Some('"') => parser.quoted()?,
             Some('\'') => literal(&mut parser)?.into(),
             Some(_) => parser.take_while(|c| !is_separator(c)).into(),

@@ -8,7 +8,7 @@ use clap::error::ErrorKind;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{LARGE, SavedFile};
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::base::{Reporter, printable};
+use etcdtool_client::base::printable;
 use etcdtool_client::kv::{KeyRange, Operation, TxnRequest};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::txn::script::{Line, Reader, Script, ScriptInput, ScriptSection};
@@ -25,18 +25,33 @@ pub(super) fn read_file(file: &Path, cx: &Context) -> Result<TxnRequest> {
     if means_stdin(file) {
         cx.announce_stdin("the transaction");
         let text = SavedFile::new("standard input", cx.read_stdin(limit)?).text()?;
-        if !is_json(&text) && !text.ends_with('\n') {
-            return Err(invalid("standard input is empty, or ends in the middle of a line").hint(
-                "check the command that writes it, and end the last line with a line break",
-            ));
-        }
+        check_end(&text, "standard input")?;
         return parse_file(&text, cx);
     }
 
     let name = file.display().to_string();
     let text = SavedFile::read(&name, File::open(file), limit)?.text()?;
+    check_end(&text, &name).or_else(|error| misread(error, cx))?;
     parse_file(&text, cx)
         .map_err(|error| error.cause(Stage::Settings, None, format!("in the file {name}")))
+}
+
+/// Fails for a text that was probably cut off. JSON needs no check: a cut breaks its syntax.
+fn check_end(text: &str, name: &str) -> Result<()> {
+    if is_json(text) || text.ends_with('\n') {
+        return Ok(());
+    }
+    Err(invalid(&format!("{name} is empty, or ends in the middle of a line"))
+        .hint("check the command that writes it, and end the last line with a line break"))
+}
+
+/// Fails for input that would not do what it was meant to do. Under the name etcdctl, only warns.
+fn misread(error: Error, cx: &Context) -> Result<()> {
+    if cx.settings().mode.is_native() {
+        return Err(error);
+    }
+    cx.reporter().warn_always(error.message());
+    Ok(())
 }
 
 fn is_json(text: &str) -> bool {
@@ -49,14 +64,16 @@ fn parse_file(text: &str, cx: &Context) -> Result<TxnRequest> {
     }
 
     let mut reader = Reader::new(ScriptInput::File);
+    let mut has_surplus_line = false;
     for line in text.split_inclusive('\n') {
+        has_surplus_line |= reader.step() == ScriptSection::Done && line.trim().is_empty();
         push(&mut reader, line.as_bytes())?;
     }
-    requests(
-        &reader.finish().map_err(|error| syntax_error(&error))?,
-        cx.request_limit(),
-        cx.reporter(),
-    )
+    let script = reader.finish().map_err(|error| syntax_error(&error))?;
+    if has_surplus_line {
+        check_surplus_line(&script, cx)?;
+    }
+    requests(&script, cx.request_limit(), &|error| misread(error, cx))
 }
 
 /// Reads the transaction from standard input. On a terminal or with `-i`, prompts for each part.
@@ -106,16 +123,24 @@ pub(super) fn read_stdin(args: &TxnArgs, cx: &Context) -> Result<TxnRequest> {
         syntax_error(&error)
             .hint("end each of the three parts with a blank line, even if the part is empty")
     })?;
+    // Look only at input that has already arrived, because the writer may keep the pipe open.
     if input.has_buffered_text() {
-        cx.reporter().warn_always(
-            "the text after the third blank line is ignored: each blank line ends a part, so an extra one moves the following requests into the wrong part",
-        );
-    } else if input.has_buffered_line() && script.success.is_empty() && !script.failure.is_empty() {
-        cx.reporter().warn_always(
-            "there is an extra blank line, and all requests are in the third part, so they run if a condition fails",
-        );
+        let error = invalid("there is text after the third blank line, which ends the transaction");
+        misread(error.hint("each blank line ends a part, so an extra one moves the following requests into the wrong part"), cx)?;
+    } else if input.has_buffered_line() {
+        check_surplus_line(&script, cx)?;
     }
-    requests(&script, cx.request_limit(), cx.reporter())
+    requests(&script, cx.request_limit(), &|error| misread(error, cx))
+}
+
+/// Fails if a fourth blank line shows that the requests were meant for the second part.
+fn check_surplus_line(script: &Script, cx: &Context) -> Result<()> {
+    if !script.success.is_empty() || script.failure.is_empty() {
+        return Ok(());
+    }
+    let message = "there is an extra blank line, and all requests are in the third part, so they run if a condition fails";
+    let hint = "remove a blank line before the requests; if they are meant for a failed condition, remove one after them";
+    misread(invalid(message).hint(hint), cx)
 }
 
 fn push(reader: &mut Reader, line: &[u8]) -> Result<()> {
@@ -153,11 +178,16 @@ fn layout_hint(section: ScriptSection) -> String {
 }
 
 /// Parses the script's requests. `limit` is the maximum size of a file that a request names.
-fn requests(script: &Script, limit: u64, reporter: &Reporter) -> Result<TxnRequest> {
+/// `on_misread` decides whether a request that is valid, but misread, is an error.
+fn requests(
+    script: &Script,
+    limit: u64,
+    on_misread: &dyn Fn(Error) -> Result<()>,
+) -> Result<TxnRequest> {
     Ok(TxnRequest {
         compares: script.compares.clone(),
-        success: operations(&script.success, ScriptSection::Success, limit, reporter)?,
-        failure: operations(&script.failure, ScriptSection::Failure, limit, reporter)?,
+        success: operations(&script.success, ScriptSection::Success, limit, on_misread)?,
+        failure: operations(&script.failure, ScriptSection::Failure, limit, on_misread)?,
     })
 }
 
@@ -165,13 +195,12 @@ fn operations(
     lines: &[Line],
     section: ScriptSection,
     limit: u64,
-    reporter: &Reporter,
+    on_misread: &dyn Fn(Error) -> Result<()>,
 ) -> Result<Vec<Operation>> {
     let mut operations = Vec::new();
     for line in lines {
-        let dash = line::dash_warning(&words_of(line), RequestLine::command);
-        if let Some(warning) = &dash {
-            reporter.warn_always(&format!("line {}: {warning}", line.number));
+        if let Some(error) = line::dash_error(&words_of(line), RequestLine::command) {
+            on_misread(error.about(&format!("line {}", line.number)))?;
         }
 
         let request = Request::parse(line, Mode::Native).map_err(|(_, error)| {
@@ -187,26 +216,23 @@ fn operations(
         if let Request::Del(del) = &request
             && del.danger() == Some(Danger::RangeWithoutFlag)
         {
-            let mut warning = range_warning(line.number, &del.request().range);
-            if dash.is_none() {
-                warning.push_str(": use one del for each key, or add --range");
-            }
-            reporter.warn_always(&warning);
+            on_misread(range_error(line.number, &del.request().range))?;
         }
         operations.push(request.operation(line, limit)?);
     }
     Ok(operations)
 }
 
-fn range_warning(line: usize, range: &KeyRange) -> String {
+fn range_error(line: usize, range: &KeyRange) -> Error {
     let key = printable(range.key());
     let end = printable(range.end().unwrap_or_default());
-    format!("line {line}: del with two keys deletes every key from '{key}' up to '{end}'")
+    invalid(&format!("line {line}: del with two keys deletes every key from '{key}' up to '{end}'"))
+        .hint("use one del for each key, or add --range")
 }
 
 /// Parses all requests.
 pub fn check(script: &Script) -> Result<()> {
-    requests(script, LARGE, &Reporter::silent()).map(drop)
+    requests(script, LARGE, &Err).map(drop)
 }
 
 fn syntax_error(error: &SyntaxError) -> Error {

@@ -1,7 +1,8 @@
 //! `txn`: the position of mistakes, and refusals of the server.
 
 use crate::support::{
-    Servers, Transcript, file, run, scratch, tool, txn_from_file, txn_from_stdin, words,
+    Servers, Transcript, drop_in, file, put, run, scratch, stderr_of, stdout_of, tool,
+    txn_from_file, txn_from_stdin, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -173,6 +174,45 @@ fn requests_that_can_never_run_are_refused() {
     run(server, "get never/ --prefix --exit-code").expect(4);
 }
 
+#[test]
+fn misread_text_is_a_usage_error_on_stdin_and_in_a_file() {
+    let server = SERVERS.newest();
+    put(server, "misread/m", "kept");
+    for (text, reason) in [
+        ("\ndel misread/a misread/z\n\n\n", "or add --range"),
+        ("\ndel misread/ –prefix\n\n\n", "line 2: '–prefix' has a typographic dash"),
+        ("ver(\"none\") > 0\n\n\nput misread/m 1\n\n\n", "run if a condition fails"),
+        ("\nput misread/m 1\n\n\nput misread/n 2\n", "after the third"),
+        ("\nput misread/m 1", "ends"),
+        ("", "ends"),
+    ] {
+        let in_file = txn_from_file(server, &file("misread.txn", text), "");
+        for refused in [txn_from_stdin(server, text), in_file] {
+            assert!(refused.code == 2 && refused.stderr_text().contains(reason), "{refused}");
+        }
+    }
+    assert_eq!(stdout_of(server, "get misread/ --prefix"), "misread/m\nkept\n");
+
+    // Requests that are only in the third part are fine without a surplus blank line.
+    let third = "ver(\"none\") > 0\n\n\nput misread/n 1\n\n";
+    txn_from_stdin(server, third).expect(5);
+    txn_from_file(server, &file("misread.txn", third), "").expect(5);
+
+    let range = file("misread.txn", "\ndel misread/a misread/z\n");
+    let warning = stderr_of(drop_in(server, ["txn", "--file", range.to_str().unwrap()]), 0);
+    assert!(warning.starts_with("warning: line 2: del with two keys"), "{warning}");
+    assert_eq!(stdout_of(server, "get misread/ --prefix"), "");
+}
+
+#[test]
+#[ignore = "slow: size"]
+fn json_with_too_many_requests_is_refused() {
+    let requests = r#"{"get":{"key":"a"}},"#.repeat(1_000_001);
+    let txn = tool(SERVERS.newest(), words("txn --file -"));
+    let error = stderr_of(txn.stdin(format!(r#"{{"success":[{requests}"#)), 2);
+    assert!(error.contains("the list has more than 1000000 items"), "{error}");
+}
+
 /// A script that generates requests may have none.
 #[test]
 fn empty_transaction_succeeds_with_a_warning() {
@@ -180,7 +220,7 @@ fn empty_transaction_succeeds_with_a_warning() {
     assert_eq!(done.stdout_text(), "SUCCESS\n");
     assert_eq!(done.stderr_text(), "warning: the transaction is empty\n");
 
-    let quiet = txn_from_file(SERVERS.newest(), &file("empty-transaction", ""), "--quiet");
+    let quiet = txn_from_file(SERVERS.newest(), &file("empty-transaction", "\n"), "--quiet");
     assert_eq!(quiet.expect(0).stderr_text(), done.stderr_text());
 }
 

@@ -9,20 +9,21 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{
-    CopyOptions, CopyRequest, CopyStats, RenamePreview, are_targets_unchanged, check_rename,
-    preview_rename, rename_atomically, rename_one_by_one,
+    CopyOptions, CopyRequest, CopyStats, LeasedKeys, RenamePreview, are_targets_unchanged,
+    check_rename, preview_rename, rename_atomically, rename_one_by_one,
 };
 use tokio::sync::watch;
 
+use super::copy::check_refused;
+use super::copy::names::{NameOptions, select};
 use super::copy::output::{CopyOutput, Relocation};
-use super::copy::source::{check_names, select};
-use super::copy::{check_refused, slash};
+use super::copy::source::check_names;
 use super::shared::stoppable::{report_interruption, run_until_signal};
 use super::shared::{OVERWRITE_HINT, expiry, kubernetes};
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions, ImpliedPrefix, bytes_of};
+use crate::settings::options::{Candidates, GuardOptions, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -51,10 +52,7 @@ pub struct RenameArgs {
     #[arg(value_name = "DST_PREFIX", add = Candidates::Keys)]
     destination: OsString,
     #[command(flatten)]
-    _implied: ImpliedPrefix,
-    /// Rename only the key SRC_PREFIX, not the keys that begin with it
-    #[arg(long, conflicts_with = "implied_prefix")]
-    exact: bool,
+    names: NameOptions,
     /// Overwrite existing keys
     #[arg(long)]
     overwrite: bool,
@@ -69,20 +67,22 @@ impl RenameArgs {
     /// This command without its two names, for a suggestion.
     fn without_names(&self) -> Suggestion {
         Suggestion::on_cluster("rename")
+            .words(if self.overwrite { "--overwrite" } else { "" })
             .words(if self.batched { "--batched" } else { "" })
             .words(if self.guard.dry_run { "--dry-run" } else { "" })
     }
 
     fn request(&self, cx: &Context) -> Result<CopyRequest> {
         let rewrite = PrefixRewrite::new(bytes_of(&self.source), bytes_of(&self.destination));
-        check_names(&rewrite, self.exact, true)?;
+        check_names(&rewrite, self.names.exact, true)?;
         let connection = cx.endless_connection();
         Ok(CopyRequest {
             source: connection.clone(),
             destination: connection,
             is_one_cluster: true,
+            leased: LeasedKeys::Keep,
             rewrite,
-            is_exact: self.exact,
+            is_exact: self.names.exact,
             timeout: cx.command_timeout(),
         })
     }
@@ -95,20 +95,13 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
     let mut request = args.request(cx)?;
     let is_dry = args.guard.dry_run;
     let asks = !is_dry && cx.must_ask(args.guard);
-    let selection = select(&mut request, asks, cx).await?;
-    let mistake = slash::warn(&request, &selection, args.without_names(), cx).await?;
-    let report_mistake = || {
-        if !is_dry && let Some(mistake) = &mistake {
-            mistake.report_renamed(&request, cx);
-        }
-    };
+    let total = select(&mut request, args.names, args.without_names(), cx).await?;
 
-    let total = Some(selection.keys);
-    let progress = cx.reporter().progress("reading", total, Unit::Items);
+    let progress = cx.reporter().progress("reading", Some(total), Unit::Items);
     let preview = preview_rename(&request, &progress).await?;
     drop(progress);
     check_new_names(args, &preview)?;
-    kubernetes::warn(&preview.stats.broken_objects, cx);
+    kubernetes::refuse(&preview.stats.broken_objects, args.names.force, cx)?;
     if is_dry {
         expiry::report(&preview.stats.lease_changes, cx);
     }
@@ -140,7 +133,6 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
             (answer.revision, answer.counts) = renamed;
             answer.complete = !*stop.borrow();
             printer.print(&answer)?;
-            report_mistake();
             if !answer.complete {
                 report_interruption(answer.counts.done(), Some(total), "renamed", cx);
             }
@@ -150,7 +142,6 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
 
     printer.print(&answer)?;
-    report_mistake();
     Ok(Outcome::DONE)
 }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::{Progress, Reporter, Unit};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, copy};
+use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, LeasedKeys, copy};
 use rustix::process::Signal;
 use serde_json::{Value, json};
 use tokio::sync::watch;
@@ -65,7 +65,7 @@ fn copy_keeps_values_and_leases() {
         };
         let counts = |dry: bool, new: u64, changed: u64, unmet: u64| {
             json!({"dry_run": dry, "complete": true, "revision": null, "new": new, "changed": changed, "equal": 0,
-                "unmet": unmet, "refused": 0, "leases_dropped": 0})
+                "unmet": unmet, "refused": 0, "leases_dropped": 0, "left_out": 0})
         };
         assert_eq!(answer("--dry-run"), counts(true, 2, 1, 0));
         assert_eq!(answer("--dry-run --if-absent"), counts(true, 2, 0, 1));
@@ -100,17 +100,25 @@ fn copy_keeps_values_and_leases() {
 }
 
 #[test]
-fn copy_to_another_cluster_drops_leases() {
+fn copy_to_another_cluster_leaves_out_leased_keys_unless_told_otherwise() {
     let (source, destination) = (SERVERS.newest(), DESTINATIONS.newest());
     fill(source, "far/");
     let to = destination.endpoints.join(",");
-    let finished = run(source, &format!("copy far/ far/ --to {to}")).expect(0);
-    assert_eq!(finished.stdout_text(), "copied: 3 new, 0 changed, 0 equal\n");
-    assert!(
-        finished.stderr_text().contains("keys without their lease in the other cluster: 1"),
-        "{}",
-        finished.stderr_text()
-    );
+    for (flags, code, counts, keys) in [
+        ("--dry-run", 5, "2 new, 0 changed, 0 equal, 1 with a lease left out", 0),
+        ("", 5, "2 new, 0 changed, 0 equal, 1 with a lease left out", 2),
+        ("--skip-leased", 0, "0 new, 0 changed, 2 equal, 1 with a lease left out", 2),
+        ("--leases drop", 0, "1 new, 0 changed, 2 equal", 3),
+        // The key has that value already.
+        ("", 0, "0 new, 0 changed, 3 equal", 3),
+    ] {
+        let ended = run(source, &format!("copy far/ far/ --to {to} {flags}")).expect(code);
+        assert!(ended.stdout_text().ends_with(&format!("copied: {counts}\n")), "{ended}");
+        let names_flags =
+            ["--skip-leased", "--leases drop"].map(|it| ended.stderr_text().contains(it));
+        assert_eq!(names_flags, [code == 5; 2], "{ended}");
+        assert_eq!(below(destination, "far/").len(), keys);
+    }
     let mut wanted = below(source, "far/");
     wanted[2].2.clear();
     assert_eq!(below(destination, "far/"), wanted);
@@ -126,6 +134,16 @@ fn copy_to_another_cluster_drops_leases() {
     let line = format!("copy far/ far/ --to there --config {file}");
     assert_eq!(stdout_of(source, &line), "copied: 0 new, 0 changed, 3 equal\n");
     run(source, &format!("copy far/ far/ --to here --config {file}")).expect(2);
+}
+
+#[test]
+fn flags_for_leases_also_apply_within_a_cluster() {
+    let server = SERVERS.newest();
+    fill(server, "leased/");
+    run(server, "copy leased/ skipped/ --skip-leased").expect(0);
+    assert_eq!(below(server, "skipped/").len(), 2);
+    run(server, "copy leased/ dropped/ --leases drop").expect(0);
+    assert_eq!(below(server, "dropped/")[2].2, "");
 }
 
 #[test]
@@ -163,6 +181,7 @@ fn copy_reads_the_latest_revision_of_the_destination() {
         source: connection(&source, timeout),
         destination: connection(&destination, timeout),
         is_one_cluster: true,
+        leased: LeasedKeys::Keep,
         is_exact: false,
         rewrite: PrefixRewrite::new("alike/", "alike/"),
         timeout,
@@ -243,50 +262,40 @@ fn interrupted_copy_and_rename_can_be_continued() {
 }
 
 #[test]
-fn other_data_over_kubernetes_objects_needs_a_confirmation() {
+fn other_data_over_kubernetes_objects_needs_force() {
     let server = SERVERS.newest();
     let object = "/registry/pods/default/web";
     let write = |value: &[u8]| tool(server, ["put", object]).stdin(value).run().expect(0);
     let restore = || write(b"k8s\0\n\x0c");
     assert_eq!(restore().stderr_text(), "");
     assert_eq!(restore().stderr_text(), "");
-    let warning =
-        format!("warning: 1 Kubernetes object is replaced by other data, first '{object}'");
-    let overwritten = write(b"other");
-    assert!(overwritten.stderr_text().starts_with(&warning), "{overwritten}");
-    assert_eq!(write(b"more").stderr_text(), "");
+    let danger = format!("1 Kubernetes object with other data, first '{object}'");
 
     run(server, "put /other/pods/default/web text").expect(0);
     let folder = tempfile::tempdir().unwrap();
-    let file = folder.path().join("keys.jsonl");
-    let line = format!("{{\"key\":\"{object}\",\"value\":\"text\"}}\n");
-    std::fs::write(&file, line).unwrap();
-    let file = file.to_str().unwrap();
     let txn = folder.path().join("txn");
     std::fs::write(&txn, format!("\nput {object} text\n\n\n")).unwrap();
     let txn = txn.to_str().unwrap();
     for line in [
         format!("put {object} text"),
         format!("txn --file {txn}"),
-        format!("import {file}"),
         "copy /other/ /registry/".to_owned(),
         "rename /other/ /registry/ --overwrite".to_owned(),
     ] {
         restore();
-        let mut terminal = Terminal::start(tool(server, words(&line)));
-        terminal.wait_for(&warning);
-        terminal.wait_for("? [y/N] ");
-        terminal.type_line("n");
-        assert_eq!(terminal.end().1, 5, "{line}");
+        let previews = if line.starts_with("txn") { "" } else { "--dry-run" };
+        for flag in ["--yes", previews] {
+            let refused = run(server, &format!("{line} {flag}")).expect(5);
+            assert!(refused.stderr_text().contains(&danger), "{line}: {refused}");
+        }
+        assert_eq!(Terminal::start(tool(server, words(&line))).end().1, 5, "{line}");
         assert!(!stdout_of(server, &format!("get {object}")).contains("text"), "{line}");
-        let (shown, code) = Terminal::start(tool(server, words(&line).chain(["--yes"]))).end();
-        assert!(code == 0 && shown.contains(&warning), "{line}: {shown}");
-        restore();
-        run(server, "put /other/pods/default/web text").expect(0);
-        let warned = run(server, &line).expect(0);
-        assert!(warned.stderr_text().contains(&warning), "{line}: {warned}");
+
+        let forced = run(server, &format!("{line} --force")).expect(0);
+        assert_eq!(forced.stderr_text().matches(&danger).count(), 1, "{line}: {forced}");
         assert!(stdout_of(server, &format!("get {object}")).contains("text"), "{line}");
     }
+    assert_eq!(write(b"more").stderr_text(), "");
 }
 
 #[test]
@@ -301,6 +310,8 @@ fn copy_and_rename_usage_errors_exit_with_2() {
         "rename '' b/",
         "rename a/b/ a/",
         "copy a/ b/ -w json",
+        "copy a/ b/ --dest-user reader",
+        "copy a/ b/ --skip-leased --leases drop",
         "copy a/ b/ --to nowhere:x",
     ] {
         offline(words(line)).run().expect(2);
@@ -362,7 +373,7 @@ fn hint_for_a_denied_write_is_about_the_destination() {
 }
 
 #[test]
-fn exact_selects_one_key_and_a_key_as_prefix_is_reported() {
+fn exact_selects_one_key_and_a_key_as_prefix_needs_a_flag() {
     SERVERS.each(|server| {
         let names = || stdout_of(server, "get one/ --prefix --keys-only").replace("one/", "");
         for key in ["one/db", "one/db-pässword"] {
@@ -370,13 +381,16 @@ fn exact_selects_one_key_and_a_key_as_prefix_is_reported() {
         }
         for command in ["copy", "rename"] {
             let line = format!("{command} one/db one/store");
-            let dry = run(server, &format!("{line} --dry-run -o json")).expect(0);
-            assert!(dry.stderr_text().contains("--exact"), "{dry}");
-            assert_eq!(dry.json()["new"], 2);
-            let mut terminal = Terminal::start(tool(server, words(&line)));
-            assert!(terminal.wait_for("2 keys? [y/N] ").contains("--exact"));
-            terminal.type_line("n");
-            assert_eq!(terminal.end().1, 5);
+            for flag in ["--yes", "--dry-run"] {
+                let refused = run(server, &format!("{line} {flag}")).expect(5);
+                assert!(refused.stderr_text().contains("--exact one/db one/store`"), "{refused}");
+            }
+            for (flag, warns) in [("--prefix", false), ("--force", true)] {
+                let dry = run(server, &format!("{line} {flag} --dry-run -o json")).expect(0);
+                assert_eq!(dry.stderr_text().contains("also selects 1 other key"), warns, "{dry}");
+                assert_eq!(dry.json()["new"], 2);
+            }
+            assert!(stdout_of(server, &format!("{command} -h")).contains("--prefix"));
             run(server, &format!("{command} one/d one/x --exact")).expect(4);
         }
         for line in [

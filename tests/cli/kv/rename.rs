@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::copy_rename::{CopyRequest, preview_rename, rename_atomically};
+use etcdtool_keys::copy_rename::{CopyRequest, LeasedKeys, preview_rename, rename_atomically};
 
 use super::copy::{SERVERS, below, fill, hidden_progress};
 use crate::support::{
@@ -79,6 +79,7 @@ fn rename_fails_if_keys_change_meanwhile() {
             source: connection.clone(),
             destination: connection.clone(),
             is_one_cluster: true,
+            leased: LeasedKeys::Keep,
             is_exact: false,
             rewrite: PrefixRewrite::new("racing/", "raced/"),
             timeout: Duration::from_secs(60),
@@ -113,7 +114,7 @@ fn rename_of_many_keys_offers_batches_in_its_only_question() {
 }
 
 #[test]
-fn missing_or_superfluous_slash_is_reported_with_the_line_that_was_meant() {
+fn missing_or_superfluous_slash_is_refused_with_the_line_that_was_meant() {
     let server = SERVERS.newest();
     for key in ["slash/cfg/user", "slash/job-1"] {
         run(server, &format!("put {key} v")).expect(0);
@@ -130,24 +131,16 @@ fn missing_or_superfluous_slash_is_reported_with_the_line_that_was_meant() {
         ("cp slash/cfg/user slash/to/user", None),
     ];
     for (line, meant) in cases {
-        let done = run(server, &format!("{line} --dry-run")).expect(0);
+        let done =
+            run(server, &format!("{line} --dry-run")).expect(if meant.is_some() { 5 } else { 0 });
         let suggested = done.stderr_text().split('`').nth(1);
         assert_eq!(suggested, meant.map(|it| format!("etcdtool {it}")).as_deref(), "{done}");
     }
-    // A script with a terminal gets no prompt, and the key gets the name that was typed.
-    let line = ["mv", "slash/cfg/user", "slash/archive/"];
-    let (shown, code) = Terminal::start(tool(server, line).with_columns(200)).end();
-    assert!(code == 0 && shown.contains("you probably meant"), "{shown}");
-    assert_eq!(stdout_of(server, "get slash/archive/ --raw"), "v");
-    let renamed = run(server, "mv slash/archive/ slash/x --dry-run").expect(0);
-    assert_eq!(renamed.stderr_text(), "");
-    let correction = shown.rsplit('`').nth(1).unwrap();
-    run(server, correction.trim_start_matches("etcdtool ")).expect(0);
-    let keys = stdout_of(server, "get slash/archive/ --prefix --keys-only");
-    assert_eq!(keys, "slash/archive/user\n");
 
-    let moved = run(server, "mv slash/archive/ slash/new --quiet").expect(0);
-    assert!(moved.stderr_text().contains("already moved"), "{moved}");
-    let list = moved.stderr_text().rsplit('`').nth(1).unwrap();
-    assert_eq!(stdout_of(server, list.trim_start_matches("etcdtool ")), "slash/newuser\n");
+    let line = "mv slash/cfg/user slash/archive/";
+    run(server, &format!("{line} --yes")).expect(5);
+    let forced = run(server, &format!("{line} --force --quiet")).expect(0);
+    assert!(forced.stderr_text().contains("becomes a key named"), "{forced}");
+    assert_eq!(stdout_of(server, "get slash/archive/ --raw"), "v");
+    assert_eq!(run(server, "mv slash/archive/ slash/x").expect(0).stderr_text(), "");
 }

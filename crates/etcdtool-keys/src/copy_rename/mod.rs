@@ -25,14 +25,25 @@ use crate::{PrefixRewrite, SortedKeys, at_revision, count_keys};
 pub struct CopyRequest {
     pub source: Connection,
     pub destination: Connection,
-    /// Whether source and destination are the same cluster. If not, leases are dropped, because
-    /// they do not exist there.
+    /// Whether source and destination are the same cluster. If not, no lease can be kept.
     pub is_one_cluster: bool,
+    pub leased: LeasedKeys,
     pub rewrite: PrefixRewrite,
     /// Whether `rewrite` holds exact key names instead of prefixes.
     pub is_exact: bool,
     /// The timeout for each part of a response.
     pub timeout: Duration,
+}
+
+/// What happens to a source key that has a lease.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeasedKeys {
+    /// The copy gets the same lease. The lease does not exist in another cluster, so the key is
+    /// left out there.
+    Keep,
+    Skip,
+    /// The copy has no lease, and never expires.
+    Drop,
 }
 
 impl CopyRequest {
@@ -48,6 +59,16 @@ impl CopyRequest {
 
     fn range(&self, name: &[u8]) -> KeyRange {
         if self.is_exact { KeyRange::single(name) } else { KeyRange::prefix(name) }
+    }
+
+    /// The lease of the copy of a key with this lease; `None` if the key is left out.
+    fn new_lease(&self, lease: i64) -> Option<i64> {
+        match self.leased {
+            _ if lease == 0 => Some(0),
+            LeasedKeys::Keep if self.is_one_cluster => Some(lease),
+            LeasedKeys::Keep | LeasedKeys::Skip => None,
+            LeasedKeys::Drop => Some(0),
+        }
     }
 
     /// The number of keys in a range at the source.
@@ -88,6 +109,8 @@ pub struct CopyStats {
     pub refused: u64,
     /// Number of keys that lost their lease.
     pub leases_dropped: u64,
+    /// Number of keys that `copy` left out because they have a lease.
+    pub left_out: u64,
     /// Whether a key was left alone because it is newer than [`CopyOptions::confirmed_at`].
     #[serde(skip)]
     pub has_kept_later_write: bool,
@@ -137,7 +160,7 @@ impl CopyStats {
     }
 
     pub fn all(&self) -> u64 {
-        self.done() + self.unmet + self.refused
+        self.done() + self.unmet + self.refused + self.left_out
     }
 }
 
@@ -155,6 +178,8 @@ pub struct KeyCopy {
     kv: PbKeyValue,
     new_key: Vec<u8>,
     new_lease: i64,
+    /// Whether the key must not be written, because of its lease.
+    is_left_out: bool,
     state: TargetState,
     /// The destination key's modification revision; 0 if it is absent.
     target_revision: i64,
@@ -217,24 +242,39 @@ impl KeyCopies {
             return Ok(None);
         };
         let new_key = self.request.rewrite.apply(&kv.key);
-        let reporter = self.request.source.reporter();
-        self.request.rewrite.warn_if_undecryptable(&new_key, &kv.value, reporter);
-        let new_lease = if self.request.is_one_cluster { kv.lease } else { 0 };
+        let new_lease = self.request.new_lease(kv.lease);
+        let is_left_out = new_lease.is_none();
+        if !is_left_out {
+            let reporter = self.request.source.reporter();
+            self.request.rewrite.warn_if_undecryptable(&new_key, &kv.value, reporter);
+        }
+        let new_lease = new_lease.unwrap_or(0);
         let current = self.destination.find(&new_key).await?;
         let target_revision = current.as_ref().map_or(0, |current| current.mod_revision);
         let target_lease = current.as_ref().map(|current| current.lease);
         let state = match current {
             None => TargetState::Absent,
-            Some(current) if current.value == kv.value && current.lease == new_lease => {
+            Some(current)
+                if current.value == kv.value && (is_left_out || current.lease == new_lease) =>
+            {
                 TargetState::Equal
             }
+            Some(_) if is_left_out => TargetState::Different,
             Some(current) => {
                 let broken = &mut self.broken_objects;
                 broken.check(&new_key, &current.value, &kv.value);
                 TargetState::Different
             }
         };
-        Ok(Some(KeyCopy { kv, new_key, new_lease, state, target_revision, target_lease }))
+        Ok(Some(KeyCopy {
+            kv,
+            new_key,
+            new_lease,
+            is_left_out,
+            state,
+            target_revision,
+            target_lease,
+        }))
     }
 }
 
@@ -283,6 +323,7 @@ async fn write_all(
             match copy.state {
                 TargetState::Equal if !is_rename => stats.equal += 1,
                 TargetState::Different if !is_rename && if_absent => stats.unmet += 1,
+                _ if copy.is_left_out => stats.left_out += 1,
                 _ if copy.target_revision > confirmed_at => {
                     stats.unmet += 1;
                     stats.has_kept_later_write = true;

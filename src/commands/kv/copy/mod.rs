@@ -1,31 +1,32 @@
 //! `copy`: copies keys to another prefix or cluster.
 
+pub(super) mod names;
 pub mod output;
-pub(super) mod slash;
+mod slash;
 pub mod source;
 
 use std::ffi::OsString;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
 use etcdtool_client::watch;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::Stop;
-use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, copy};
+use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, LeasedKeys, copy};
+use etcdtool_keys::kubernetes::has_objects;
 
+use self::names::{NameOptions, select};
 use self::output::{CopyOutput, Relocation};
-use self::source::{Selection, check_names, select};
+use self::source::check_names;
 use super::mirror::{connect, is_same_cluster, require_one_destination};
 use super::shared::stoppable::{report_interruption, run_until_signal};
 use super::shared::{OVERWRITE_HINT, expiry, kubernetes};
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{
-    Candidates, DestinationOptions, GuardOptions, ImpliedPrefix, bytes_of,
-};
+use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -36,9 +37,14 @@ Examples:
 
 All keys are as of one revision. Keys that have the same value and lease at the destination
 already are skipped, so an interrupted copy is completed by running it again. Other keys at the
-destination stay. In another cluster the keys have no leases. After exit code 8 the last writes
-are unknown: --dry-run counts the keys that are left. Keys that other clients write during the
-confirmation prompt are kept: exit code 5.";
+destination stay. After exit code 8 the last writes are unknown: --dry-run counts the keys that are
+left. Keys that other clients write during the confirmation prompt are kept: exit code 5.
+
+Within a cluster, a copy has the lease of its original. A copy to another cluster leaves out keys
+with a lease, writes the others, and exits with code 5, unless --skip-leased or --leases is given.";
+
+/// The folder in which a Kubernetes API server stores its objects by default.
+const REGISTRY: &[u8] = b"/registry/";
 
 /// Copy keys to another prefix or cluster
 #[derive(Args, Clone, Debug)]
@@ -54,20 +60,36 @@ pub struct CopyArgs {
     #[arg(long, value_name = "CONTEXT|ENDPOINTS", add = Candidates::Contexts)]
     to: Option<String>,
     #[command(flatten)]
-    _implied: ImpliedPrefix,
-    /// Copy only the key SRC_PREFIX, not the keys that begin with it
-    #[arg(long, conflicts_with = "implied_prefix")]
-    exact: bool,
+    names: NameOptions,
     /// Skip keys that exist
     #[arg(long)]
     if_absent: bool,
+    /// Skip source keys that have a lease
+    #[arg(long, conflicts_with = "leases")]
+    skip_leased: bool,
+    /// What to do with leases: drop writes copies that never expire
+    #[arg(long, value_name = "WHAT", value_enum)]
+    leases: Option<LeaseChoice>,
     #[command(flatten)]
     guard: GuardOptions,
     #[command(flatten)]
     destination_options: DestinationOptions,
 }
 
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum LeaseChoice {
+    Drop,
+}
+
 impl CopyArgs {
+    fn leased(&self) -> LeasedKeys {
+        match self.leases {
+            Some(LeaseChoice::Drop) => LeasedKeys::Drop,
+            None if self.skip_leased => LeasedKeys::Skip,
+            None => LeasedKeys::Keep,
+        }
+    }
+
     fn rewrite(&self) -> PrefixRewrite {
         PrefixRewrite::new(bytes_of(&self.source), bytes_of(&self.destination))
     }
@@ -76,6 +98,8 @@ impl CopyArgs {
     fn without_names(&self) -> Suggestion {
         let command = Suggestion::on_cluster("copy")
             .words(if self.if_absent { "--if-absent" } else { "" })
+            .words(if self.skip_leased { "--skip-leased" } else { "" })
+            .words(if self.leases.is_some() { "--leases drop" } else { "" })
             .words(if self.guard.dry_run { "--dry-run" } else { "" });
         match &self.to {
             Some(to) => self.destination_options.add_to(command.words("--to").arg(to)),
@@ -100,20 +124,24 @@ impl CopyArgs {
             }
             None => {
                 if let Some(flag) = self.destination_options.first_given() {
-                    cx.reporter().warn(&format!("{flag} has no effect without --to: the copies are written with the settings of this cluster"));
+                    let hint = "name the destination with --to; without it, the copies are written to this cluster";
+                    return Err(
+                        Error::usage(format!("{flag} has no effect without --to")).hint(hint)
+                    );
                 }
                 (source.clone(), true)
             }
         };
 
-        check_names(&rewrite, self.exact, is_one_cluster)
+        check_names(&rewrite, self.names.exact, is_one_cluster)
             .map_err(|error| error.hint("--to points to the source cluster"))?;
         Ok(CopyRequest {
             source,
             destination,
             is_one_cluster,
+            leased: self.leased(),
             rewrite,
-            is_exact: self.exact,
+            is_exact: self.names.exact,
             timeout: cx.command_timeout(),
         })
     }
@@ -122,30 +150,31 @@ impl CopyArgs {
 pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<CopyOutput>()?;
     git_bash::warn_if_converted(&bytes_of(&args.destination), cx);
-    check_names(&args.rewrite(), args.exact, args.to.is_none())?;
+    check_names(&args.rewrite(), args.names.exact, args.to.is_none())?;
 
     let mut request = args.request(cx).await?;
     let is_dry = args.guard.dry_run;
-    let asks = !is_dry && cx.must_ask(args.guard);
-    let selection = select(&mut request, asks, cx).await?;
-    slash::warn(&request, &selection, args.without_names(), cx).await?;
-    let total = selection.keys;
+    let total = select(&mut request, args.names, args.without_names(), cx).await?;
 
     let (stopper, stop) = tokio::sync::watch::channel(false);
-    let may_prompt = asks && (selection.is_ambiguous || !args.if_absent);
+    let may_prompt = !is_dry && cx.must_ask(args.guard) && !args.if_absent;
     let mut confirmed_at = None;
     if may_prompt {
-        confirmed_at = ask(args, &request, &selection, &stop, cx).await?;
-    } else if !is_dry {
-        request.destination.confirm("copying").await?;
+        confirmed_at = ask(args, &request, total, &stop, cx).await?;
+    } else {
+        if !args.if_absent && may_have_objects(&request).await {
+            count_first(args, &request, total, &stop, cx).await?;
+        }
+        if !is_dry {
+            request.destination.confirm("copying").await?;
+        }
     }
 
     let work = async {
         let pass = Pass { if_absent: args.if_absent, confirmed_at, is_dry_run: is_dry };
         let (revision, counts) = copy_or_count(&request, pass, total, &stop, cx).await?;
-        if !may_prompt {
-            warn(&counts, cx);
-        }
+        // Only warn of objects that were not found in advance, because they are replaced already.
+        kubernetes::refuse(&counts.broken_objects, true, cx)?;
         if is_dry {
             expiry::report(&counts.lease_changes, cx);
         }
@@ -166,6 +195,9 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         if confirmed_at.is_some() && answer.counts.unmet > 0 {
             return Err(written_meanwhile(answer.counts.unmet));
         }
+        if is_complete && answer.counts.left_out > 0 && !args.skip_leased {
+            return Err(left_out(answer.counts.left_out));
+        }
         Ok(())
     };
 
@@ -175,45 +207,61 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     run_until_signal(Box::pin(work), stopper, cx).await
 }
 
-/// Counts the keys and prints the copy's warnings. Then asks before copying an ambiguous source,
-/// overwriting more than one key, or replacing a Kubernetes object with other data. After a y/N
-/// prompt, returns the destination's revision from before the count, so that later writes are kept.
+/// Whether the destination's folder holds Kubernetes objects. Only then is it worth reading all
+/// keys twice.
+async fn may_have_objects(request: &CopyRequest) -> bool {
+    let to = request.rewrite.to();
+    let folder = if REGISTRY.starts_with(to) { REGISTRY } else { to };
+    // After a failure, compare the keys anyway, which reports the error if it lasts.
+    folder.starts_with(b"/") && has_objects(&request.destination, folder).await.unwrap_or(true)
+}
+
+/// Compares the keys without writing, and refuses to replace Kubernetes objects with other data.
+async fn count_first(
+    args: &CopyArgs,
+    request: &CopyRequest,
+    total: u64,
+    stop: &Stop,
+    cx: &Context,
+) -> Result<CopyStats> {
+    let counting = Pass { if_absent: false, confirmed_at: None, is_dry_run: true };
+    let (_, counts) = copy_or_count(request, counting, total, stop, cx).await?;
+    kubernetes::refuse(&counts.broken_objects, args.names.force, cx)?;
+    Ok(counts)
+}
+
+/// Asks before overwriting more than one key, or replacing a Kubernetes object with other data.
+/// After a y/N prompt, returns the destination's revision from before the count, so that later
+/// writes are kept.
 async fn ask(
     args: &CopyArgs,
     request: &CopyRequest,
-    selection: &Selection,
+    total: u64,
     stop: &Stop,
     cx: &Context,
 ) -> Result<Option<i64>> {
     let range = request.destination_keys();
     let before = watch::now(&request.destination.with_command_timeout(), &range).await?;
-    let counting = Pass { if_absent: args.if_absent, confirmed_at: None, is_dry_run: true };
-    let (_, counts) = copy_or_count(request, counting, selection.keys, stop, cx).await?;
-    warn(&counts, cx);
+    let counts = count_first(args, request, total, stop, cx).await?;
 
     let is_harmful = counts.changed > 1 || counts.broken_objects.count() > 0;
-    if selection.is_ambiguous || is_harmful {
+    if is_harmful {
         expiry::report(&counts.lease_changes, cx);
-    }
-    if selection.is_ambiguous {
-        cx.agree(&format!("Copy {} keys?", selection.keys))?;
     }
     request.destination.confirm("copying").await?;
     if is_harmful {
         let keys = counted(counts.changed, "key", "keys");
         cx.agree(&format!("Overwrite {keys}?"))?;
     }
-
-    let has_asked = is_harmful || selection.is_ambiguous;
-    Ok((has_asked && !args.if_absent).then_some(before.revision))
+    Ok(is_harmful.then_some(before.revision))
 }
 
-fn warn(counts: &CopyStats, cx: &Context) {
-    kubernetes::warn(&counts.broken_objects, cx);
-    let dropped = counts.leases_dropped;
-    if dropped > 0 {
-        cx.reporter().warn(&format!("keys without their lease in the other cluster: {dropped}"));
-    }
+fn left_out(keys: u64) -> Error {
+    let keys = counted(keys, "key", "keys");
+    let message = format!("left out {keys} whose lease does not exist in the other cluster");
+    Error::new(Kind::ConditionNotMet, message).hint(
+        "add --skip-leased to accept this, or --leases drop to write copies that never expire",
+    )
 }
 
 fn written_meanwhile(keys: u64) -> Error {

@@ -48,6 +48,7 @@ impl CopyOutput {
         for (count, state) in [
             (equal, "already equal"),
             (counts.unmet, "left unchanged"),
+            (counts.left_out, "with a lease left out"),
             (counts.refused, "refused"),
         ] {
             if count > 0 {
@@ -77,6 +78,9 @@ impl Output for CopyOutput {
         if counts.unmet > 0 {
             write!(out, ", {} left as they were", counts.unmet)?;
         }
+        if counts.left_out > 0 {
+            write!(out, ", {} with a lease left out", counts.left_out)?;
+        }
         if counts.refused > 0 {
             write!(out, ", {} refused", counts.refused)?;
         }
@@ -88,7 +92,7 @@ impl Output for CopyOutput {
             "NEW" => self.counts.new,
             "CHANGED" => self.counts.changed,
             "EQUAL" => self.counts.equal,
-            "LEFT" => self.counts.unmet,
+            "LEFT" => self.counts.unmet + self.counts.left_out,
             "REFUSED" => self.counts.refused,
         )
     }

@@ -1,7 +1,7 @@
 //! Decides whether the source of `copy` and `rename` is one key or a prefix.
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{counted, printable};
+use etcdtool_client::base::printable;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
@@ -10,10 +10,8 @@ use etcdtool_keys::copy_rename::CopyRequest;
 use crate::settings::context::Context;
 
 /// The keys that a command reads.
-pub(crate) struct Selection {
-    pub(crate) keys: u64,
-    /// Whether the source is a key, and also the prefix of other keys.
-    pub(super) is_ambiguous: bool,
+pub(super) struct Selection {
+    pub(super) keys: u64,
     /// Whether the source is the name of a key.
     pub(super) is_key: bool,
 }
@@ -40,15 +38,11 @@ pub(crate) fn check_names(
     Ok(())
 }
 
-/// Counts the keys, and warns if the source is ambiguous.
+/// Counts the keys.
 ///
 /// Names that overlap, such as `config` and `config.bak`, cannot be prefixes. The request becomes
 /// exact if no other key could be meant.
-pub(crate) async fn select(
-    request: &mut CopyRequest,
-    asks: bool,
-    cx: &Context,
-) -> Result<Selection> {
+pub(super) async fn count(request: &mut CopyRequest, cx: &Context) -> Result<Selection> {
     let rewrite = request.rewrite.clone();
     let from = rewrite.from();
     let to = rewrite.to();
@@ -69,22 +63,10 @@ pub(crate) async fn select(
         keys = 1;
     }
 
-    let is_ambiguous = is_key && keys > 1;
-    if is_ambiguous {
-        let others = counted(keys - 1, "other key", "other keys");
-        let warning = format!(
-            "'{name}' also selects {others} with this prefix; --exact selects only '{name}'"
-        );
-        if asks {
-            // Warn even with --quiet, because the warning explains the prompt that follows.
-            cx.reporter().warn_always(&warning);
-        } else {
-            cx.reporter().warn(&warning);
-        }
-    } else if keys == 0 {
+    if keys == 0 {
         cx.reporter().status("the source has no matching keys");
     }
-    Ok(Selection { keys, is_ambiguous, is_key })
+    Ok(Selection { keys, is_key })
 }
 
 /// Whether the name is certainly meant as a prefix.

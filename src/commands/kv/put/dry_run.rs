@@ -45,7 +45,7 @@ pub(super) async fn run(
     {
         let mut broken = BrokenObjects::default();
         broken.check(key, &old.value, &request.value);
-        kubernetes::warn(&broken, cx);
+        kubernetes::refuse(&broken, args.force, cx)?;
     }
     if !request.ignore_lease {
         report_lease(&request, ttl, old.as_ref(), cx).await;

@@ -74,6 +74,9 @@ pub struct PutArgs {
     /// Show the change, without making it
     #[arg(long)]
     pub dry_run: bool,
+    /// Write even if the value replaces a Kubernetes object with other data
+    #[arg(long)]
+    pub force: bool,
     /// Show the previous value, or the stored one if a condition does not hold
     #[arg(long)]
     pub prev_kv: bool,
@@ -137,6 +140,7 @@ impl PutArgs {
             keep_alive: _,
             command: _,
             dry_run,
+            force,
             prev_kv: _,
             ignore_value: _,
             ignore_lease: _,
@@ -145,8 +149,12 @@ impl PutArgs {
         } = self;
         let ConditionOptions { if_mod_rev: _, if_value: _, fence } = conditions;
 
-        let flags =
-            [(fence.is_given(), "--fence"), (*dry_run, "--dry-run"), (ttl.is_some(), "--ttl")];
+        let flags = [
+            (fence.is_given(), "--fence"),
+            (*dry_run, "--dry-run"),
+            (*force, "--force"),
+            (ttl.is_some(), "--ttl"),
+        ];
         flags.into_iter().find_map(|(given, flag)| given.then_some(flag))
     }
 }
@@ -198,7 +206,7 @@ pub async fn run(args: &PutArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
 
     let replacing = if args.if_absent { None } else { Some(&request) };
-    let connection = connect_to_put(replacing.into_iter(), cx).await?;
+    let connection = connect_to_put(replacing.into_iter(), args.force, cx).await?;
     let put = match ttl {
         Some(ttl) if args.keep_alive => {
             return Box::pin(keep_alive::run(args, request, ttl, cx, printer)).await;

@@ -8,18 +8,6 @@ use etcdtool_keys::kubernetes::BrokenObjects;
 
 use crate::settings::context::Context;
 
-/// Warns about objects that are replaced by other data, also with `--quiet`.
-pub(crate) fn warn(broken: &BrokenObjects, cx: &Context) {
-    if broken.count() == 0 {
-        return;
-    }
-    let objects = counted(broken.count(), "Kubernetes object is", "Kubernetes objects are");
-    let first = printable(broken.first_key());
-    cx.reporter().warn_always(&format!(
-        "{objects} replaced by other data, first '{first}': `kubectl get` fails for all objects of the same kind"
-    ));
-}
-
 /// Refuses to replace objects by other data, unless `--force` is given.
 pub(crate) fn refuse(broken: &BrokenObjects, is_forced: bool, cx: &Context) -> Result<()> {
     if broken.count() == 0 {
@@ -35,16 +23,17 @@ pub(crate) fn refuse(broken: &BrokenObjects, is_forced: bool, cx: &Context) -> R
 }
 
 /// Returns the connection for these writes. If they would replace Kubernetes objects with other
-/// data, warns first, and asks on a terminal.
+/// data, fails unless `--force` is given, and then asks on a terminal.
 pub(crate) async fn connect_to_put<'a>(
     puts: impl Iterator<Item = &'a PutRequest>,
+    is_forced: bool,
     cx: &Context,
 ) -> Result<Connection> {
     let connection = cx.connection();
     let writes =
         puts.filter(|put| !put.ignore_value).map(|put| (put.key.as_slice(), put.value.as_slice()));
     let broken = BrokenObjects::find(&connection, cx.command_timeout(), writes).await?;
-    warn(&broken, cx);
+    refuse(&broken, is_forced, cx)?;
     if broken.count() == 0 || !cx.can_ask() {
         return Ok(connection);
     }

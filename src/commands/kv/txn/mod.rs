@@ -65,6 +65,9 @@ pub struct TxnArgs {
     /// Allow deleting every key in the store
     #[arg(long)]
     all: bool,
+    /// Write even if a value replaces a Kubernetes object with other data
+    #[arg(long)]
+    force: bool,
     #[command(flatten)]
     fence: FenceOptions,
 }
@@ -113,7 +116,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     if request.compares.is_empty() && request.success.is_empty() {
         let warning = "the transaction is empty";
-        // A failed generator leaves an empty file, so do not let --quiet hide the only sign of it.
+        // A failed generator can leave only blank lines, so do not let --quiet hide the only sign.
         if args.file.is_some() {
             cx.reporter().warn_always(warning);
         } else {
@@ -126,7 +129,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
             Operation::Put(put) => Some(put),
             _ => None,
         });
-    let connection = connect_to_put(puts, cx).await?;
+    let connection = connect_to_put(puts, args.force, cx).await?;
     let sent = exact_reads::widened(&request, printer.shows_fields());
     let mut response = args.fence.run_request(&connection, &sent).await?;
     exact_reads::narrow(&mut response, &request);

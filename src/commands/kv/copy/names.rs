@@ -1,0 +1,45 @@
+//! Refuses the two names of `copy` and `rename` if they were probably meant otherwise.
+
+use clap::Args;
+use etcdtool_client::Result;
+use etcdtool_client::base::{Refusal, Suggestion, counted, message, printable};
+use etcdtool_keys::copy_rename::CopyRequest;
+
+use super::{slash, source};
+use crate::settings::context::Context;
+
+/// The flags that say how the two names are meant.
+#[derive(Args, Clone, Copy, Debug)]
+pub(crate) struct NameOptions {
+    /// Select only the key SRC_PREFIX, not the keys that begin with it
+    #[arg(long, conflicts_with = "prefix")]
+    pub(crate) exact: bool,
+    /// Select all keys that begin with SRC_PREFIX, even if it is a key itself
+    #[arg(long)]
+    prefix: bool,
+    /// Go ahead despite a doubtful slash, other keys with the prefix, or Kubernetes objects
+    #[arg(long)]
+    pub(crate) force: bool,
+}
+
+/// Returns the number of source keys, unless the names were probably meant otherwise. `command` is
+/// the command without the two names, for a corrected line.
+pub(crate) async fn select(
+    request: &mut CopyRequest,
+    options: NameOptions,
+    command: Suggestion,
+    cx: &Context,
+) -> Result<u64> {
+    let selection = source::count(request, cx).await?;
+    slash::check(request, &selection, command.clone(), options.force, cx).await?;
+
+    if selection.is_key && selection.keys > 1 && !options.prefix {
+        let from = request.rewrite.from();
+        let others = counted(selection.keys - 1, "other key", "other keys");
+        let danger = format!("'{}' also selects {others} with this prefix", printable(from));
+        let exact = command.words("--exact").operand(from).operand(request.rewrite.to());
+        let remedy = message!("`{}` selects only this key; --prefix selects all of them", exact);
+        Refusal::new(danger, remedy).unless_forced(options.force, cx.reporter())?;
+    }
+    Ok(selection.keys)
+}

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, printable, process};
+use etcdtool_client::base::{Outcome, Refusal, printable, process};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::syntax::Syntax;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -61,15 +61,12 @@ pub(super) async fn run(
             return Ok(Outcome::DONE);
         }
 
-        let damage = json_damage(&current.value, &value);
-        if let Some(damage) = &damage
-            && !(args.asks(cx) || args.guard.yes || args.guard.dry_run)
-        {
-            let error = Error::failed(format!("nothing was written: {damage}"));
-            return Err(error.hint("--dry-run shows the change, and --yes writes it"));
+        let damage = json_damage(&current.value, &value).or_else(|| new_mistake(&current, &value));
+        if let Some(damage) = damage {
+            Refusal::new(damage, "correct the filter; --dry-run --force shows its change")
+                .unless_forced(args.force, cx.reporter())?;
         }
-        let mistake =
-            damage.or_else(|| binary_warning(&current)).or_else(|| new_mistake(&current, &value));
+        let mistake = binary_warning(&current);
         if !confirm(args, &difference(&current, &value), mistake, cx, printer).await? {
             return Ok(Outcome::DONE);
         }

@@ -39,9 +39,9 @@ If another client changes the value meanwhile, you confirm a merge; the editor o
 changes conflict. A change that is not written stays in a private file, except with --dry-run.
 
 FILTER gets the value on standard input and prints the new one. It runs again if another client
-changes the key meanwhile. Nothing is written if FILTER fails or prints nothing, and without --yes
-if it breaks a JSON document. Prefer FILTER to a script in EDITOR: after a change by another client,
-the script runs twice, and --yes can write the doubled change.";
+changes the key meanwhile. Nothing is written if FILTER fails or prints nothing, and without --force
+if it breaks a JSON, YAML or TOML document. Prefer FILTER to a script in EDITOR: after a change by
+another client, the script runs twice, and --yes can write the doubled change.";
 
 /// Change a value in an editor, or with a filter
 ///
@@ -58,6 +58,9 @@ pub struct EditArgs {
     /// Pass VALUE to FILTER if the key does not exist, and create the key
     #[arg(long, value_name = "VALUE", requires = "filter", allow_negative_numbers = true)]
     default: Option<OsString>,
+    /// Write the output of FILTER even if it breaks a JSON, YAML or TOML document
+    #[arg(long, requires = "filter")]
+    force: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -92,8 +95,9 @@ pub async fn run(args: &EditArgs, cx: &Context, printer: &mut Printer) -> Result
     if !filter.is_empty() {
         return filter::run(args, &key, filter, cx, printer).await;
     }
-    if args.default.is_some() {
-        return Err(Error::usage("--default needs a filter after the key"));
+    if args.default.is_some() || args.force {
+        let flag = if args.force { "--force" } else { "--default" };
+        return Err(Error::usage(format!("{flag} needs a filter after the key")));
     }
 
     // Do not indent JSON in a script or with --yes, because an editor such as sed expects the

@@ -47,7 +47,7 @@ fn failed_or_silent_filter_and_dry_run_write_nothing() {
 }
 
 #[test]
-fn damaged_json_is_written_only_with_yes() {
+fn damaged_json_is_written_only_with_force() {
     let before = r#"{"id":12345678901234567890,"port":80}"#;
     let written = put(SERVERS.newest(), "filter/json", before);
     for (script, reason) in [
@@ -55,21 +55,37 @@ fn damaged_json_is_written_only_with_yes() {
         ("echo {}; echo {}", "no longer a JSON object"),
         ("sed s/7890,/7000,/", "rounded 12345678901234567890"),
     ] {
-        let refused = filter("edit filter/json", script).expect(1);
-        assert!(refused.stderr_text().contains(reason), "{refused}");
-        let shown = filter("edit filter/json --dry-run", script).expect(0);
+        for flag in ["--yes", "--dry-run"] {
+            let refused = filter(&format!("edit filter/json {flag}"), script).expect(5);
+            assert!(refused.stderr_text().contains(reason), "{refused}");
+        }
+        let shown = filter("edit filter/json --dry-run --force", script).expect(0);
         assert!(shown.stderr_text().contains(reason), "{shown}");
     }
     assert_eq!(revision(SERVERS.newest(), "filter/json"), written);
     filter("edit filter/json", "sed s/:80/:81/").expect(0);
     filter("edit filter/json", "sed s/:123/:223/").expect(0);
-    filter("edit filter/json --yes", "echo 80").expect(0);
+    filter("edit filter/json --force", "echo 80").expect(0);
     assert_eq!(value("filter/json"), "80");
     put(SERVERS.newest(), "filter/json", "9007199254740993");
-    filter("edit filter/json", "echo 9007199254740992").expect(1);
+    filter("edit filter/json", "echo 9007199254740992").expect(5);
     put(SERVERS.newest(), "filter/json", "[\"\u{92}\"]");
     filter("edit filter/json", "echo '['; echo 1; echo ']'").expect(0);
     assert_eq!(value("filter/json"), "[1]");
+}
+
+#[test]
+fn broken_yaml_or_toml_is_written_only_with_force() {
+    for (before, syntax) in [("hosts: [a, 1]\nport: 80\n", "YAML"), ("ports = [0, 1]\n", "TOML")] {
+        put(SERVERS.newest(), "filter/document", before);
+        let refused = filter("edit filter/document --yes", "tr -d ]").expect(5);
+        assert!(refused.stderr_text().contains(&format!("no longer valid {syntax}")), "{refused}");
+        assert_eq!(value("filter/document"), before);
+
+        filter("edit filter/document", "tr 1 2").expect(0);
+        filter("edit filter/document --force", "tr -d ]").expect(0);
+        assert!(!value("filter/document").contains(']'));
+    }
 }
 
 #[test]

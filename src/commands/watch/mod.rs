@@ -85,6 +85,8 @@ pub struct WatchArgs {
     #[arg(long, conflicts_with_all = ["interactive", "resync"])]
     exit_on_compaction: bool,
     /// Exit after DURATION: with code 0, or 3 if no member serves the watch then
+    ///
+    /// Without --cursor, the exit code is 5 if events from before the start are still waiting.
     #[arg(long, value_name = "DURATION", value_parser = positive, conflicts_with = "interactive")]
     pub(crate) timeout: Option<Duration>,
     /// Exit with code 3 after DURATION without any reachable member [default: never]

@@ -36,15 +36,29 @@ fn past_events_are_shown_or_reported_if_the_check_for_a_proxy_is_slow() {
         let endpoint = proxy.endpoint();
         let line =
             format!("watch held/a --rev {first} --timeout 1s --endpoints {endpoint} {flags}");
-        run(server, &line).expect(0)
+        run(server, &line)
     };
 
-    let shown = watch(Duration::from_secs(2), "");
+    let shown = watch(Duration::from_secs(2), "").expect(0);
     assert_eq!((shown.stdout_text(), shown.stderr_text()), ("PUT\nheld/a\n1\n", ""));
 
-    let held = watch(Duration::from_secs(60), "--command-timeout 1s");
+    let held = watch(Duration::from_secs(60), "--command-timeout 1s").expect(5);
     assert_eq!(held.stdout_text(), "");
-    assert!(held.stderr_text().contains("earlier events were still waiting"), "{held}");
+    assert!(held.stderr_text().contains("were still waiting"), "{held}");
+}
+
+/// The command itself writes the key, so that a new event is waiting when the time is up.
+#[test]
+#[ignore = "slow, timed: the watch must begin within its timeout"]
+fn only_waiting_events_from_before_the_start_give_exit_code_5() {
+    let server = SERVERS.newest();
+    let command = ["sh", "-c", r#""$0" put waiting new; sleep 2"#, env!("CARGO_BIN_EXE_etcdtool")];
+    for (old_events, code) in [(1, 0), (2, 5)] {
+        let revisions: Vec<_> = (0..old_events).map(|_| put(server, "waiting", "old")).collect();
+        let line = format!("watch waiting --rev {} --timeout 1s --", revisions[0]);
+        let ended = tool(server, words(&line).chain(command)).run().expect(code);
+        assert!(ended.stderr_text().contains("were still waiting"), "{ended}");
+    }
 }
 
 #[test]
@@ -63,9 +77,9 @@ fn command_runs_for_each_event_that_was_shown() {
     let collected = watch("--debounce 1h", "wc -l").expect(0);
     assert_eq!(collected.stdout_text(), format!("{a}{b}2\n"));
     let slow = "sleep 2; echo done";
-    let behind = watch("", slow).expect(0);
+    let behind = watch("", slow).expect(5);
     assert_eq!(behind.stdout_text(), format!("{a}done\n"));
-    assert!(behind.stderr_text().contains("warning: the timeout expired"), "{behind}");
+    assert!(behind.stderr_text().contains("error: the timeout expired"), "{behind}");
     for (event, is_behind) in [(a, true), (b, false)] {
         let resumed = watch("--cursor at.json", slow).expect(0);
         assert_eq!(resumed.stdout_text(), format!("{event}done\n"));
@@ -147,7 +161,7 @@ fn cursor_of_a_quiet_prefix_survives_a_compaction() {
 fn history_that_is_cut_off_is_reported() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     write_revisions(&cluster, "long", 20_000);
-    let cut = run(&cluster, "watch long --rev 1 --timeout 500ms -o jsonl").expect(0);
+    let cut = run(&cluster, "watch long --rev 1 --timeout 500ms -o jsonl").expect(5);
     assert!(cut.stdout_text().lines().count() < 20_000);
     assert!(cut.stderr_text().contains("still waiting"), "{}", cut.stderr_text());
 }
@@ -165,10 +179,13 @@ fn silence_before_a_large_history_is_not_taken_for_its_end() {
     let watch = |timeout| run(&cluster, &format!("watch large --rev 1 --timeout {timeout}"));
     let mut runs = ["200ms", "500ms", "2s"].into_iter().map(watch);
     let ended = runs.find(|it| !it.stderr_text().contains("without a working watch"));
-    let ended = ended.expect("a watch that has begun").expect(0);
+    let ended = ended.expect("a watch that has begun");
     let events = ended.stdout_text().matches("PUT\n").count();
-    let has_warned = ended.stderr_text().contains("still waiting");
-    assert!(events == 150 || has_warned, "{events} events: {}", ended.stderr_text());
+    assert!(
+        ended.code == if events == 150 { 0 } else { 5 },
+        "{events} events: {}",
+        ended.stderr_text()
+    );
 }
 
 #[test]

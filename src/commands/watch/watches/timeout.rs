@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
+use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Deadline, Error, Result};
 use futures_util::StreamExt;
@@ -20,6 +21,7 @@ const MIN_CHECK: Duration = Duration::from_secs(1);
 /// How long each round waits for more events after the final check. etcd sends past events every
 /// 100 ms.
 const ROUND: Duration = Duration::from_millis(250);
+const WITHOUT_CURSOR: &str = "use a longer --timeout, or --cursor to continue in the next run";
 
 impl Watches<'_> {
     /// Runs the watches until they end or time out. The inner error is a watch that has ended,
@@ -82,10 +84,16 @@ impl Watches<'_> {
         };
         let is_established = matches!(current, Some(Ok(_))) && self.watcher.is_confirmed();
 
+        let start = self.watcher.start_revision();
+        let mut lacks_history = is_behind && self.is_behind(start);
         let mut has_backlog = false;
         for watch in &mut self.watches {
             for message in watch.waiting.drain() {
                 has_backlog |= !message.response.events.is_empty();
+                for kv in message.response.events.iter().filter_map(|event| event.kv.as_ref()) {
+                    lacks_history |=
+                        kv.mod_revision <= start && self.filter.accepts(&Pair::from(kv));
+                }
             }
         }
 
@@ -110,11 +118,17 @@ impl Watches<'_> {
             self.advance_cursors();
         }
 
+        // Newer events only cause a warning, because some are always waiting beside a busy writer.
+        let reads_history = self.watches.iter().any(|watch| watch.request.revision > 0);
+        if lacks_history && reads_history && !self.has_cursor() {
+            let message = "the timeout expired while events from before the start of the watch were still waiting";
+            return Ok(Err(Error::new(Kind::ConditionNotMet, message).hint(WITHOUT_CURSOR)));
+        }
         if has_backlog || is_behind {
             let advice = if self.has_cursor() {
                 "the next run continues with them, unless they are compacted first"
             } else {
-                "use a longer --timeout, or --cursor to continue in the next run"
+                WITHOUT_CURSOR
             };
             let warning =
                 format!("the timeout expired while earlier events were still waiting: {advice}");
@@ -136,9 +150,7 @@ impl Watches<'_> {
                 return Ok(ControlFlow::Break(end));
             }
             let has_received = self.oldest_received.is_some_and(|it| it <= current);
-            // Without a progress notification, assume that the watch is behind as long as rounds
-            // keep receiving old events.
-            let is_behind = self.watcher.has_pending_events(current).unwrap_or(has_received);
+            let is_behind = self.is_behind(current);
             // A member can need seconds for its first events. Wait for them, or repeated short runs
             // would never get any.
             let is_stalled = !has_received && self.commands.is_empty() && !self.has_burst();
@@ -148,6 +160,13 @@ impl Watches<'_> {
             }
             is_first = false;
         }
+    }
+
+    /// Whether events up to `revision` have not arrived yet. Without a progress notification, this
+    /// is assumed if the last round has received such events.
+    fn is_behind(&self, revision: i64) -> bool {
+        let has_received = self.oldest_received.is_some_and(|oldest| oldest <= revision);
+        self.watcher.has_pending_events(revision).unwrap_or(has_received)
     }
 
     /// How long a resync waits for a member. It is not interrupted, so with `--timeout` it must

@@ -47,6 +47,8 @@ pub struct Watcher {
     all: Connection,
     connection: Connection,
     cluster: Option<u64>,
+    /// The cluster's revision in the first response that had one; 0 until then.
+    start_revision: i64,
     /// The furthest cluster position seen so far.
     furthest: Position,
     /// Set if the member may be behind `furthest`: it lags, or the cluster was restored from a
@@ -127,6 +129,7 @@ impl Watcher {
             all: connection.clone(),
             connection,
             cluster: None,
+            start_revision: 0,
             furthest: Position::default(),
             needs_rollback_check: false,
             is_rolled_back: false,

@@ -17,8 +17,16 @@ impl Watcher {
         self.ready.drain(..)
     }
 
+    /// The cluster's revision when the first watch was created; 0 if it is not known yet.
+    pub fn start_revision(&self) -> i64 {
+        self.start_revision
+    }
+
     /// Handles one response. An error means that the stream is unusable.
     pub(super) fn handle(&mut self, response: WatchResponse) -> Result<(), CallError> {
+        if self.start_revision == 0 {
+            self.start_revision = response.header.unwrap_or_default().revision;
+        }
         if response.created {
             return match self.requested.take() {
                 Some(number) => self.confirm(number, response),

@@ -65,6 +65,23 @@ fn endless_log_line_or_output_of_a_program_is_refused() {
 }
 
 #[test]
+#[ignore = "slow: size"]
+fn endless_requests_are_refused_before_the_memory_runs_out() {
+    for (input, line, limit) in [
+        ("echo; yes 'get a'", "txn", "the transaction has more than 1000000 words"),
+        ("yes 'ver(\"a\") = 1'", "txn", "the transaction has more than 1000000 words"),
+        ("echo; yes a | head -n 40000000 | tr '\\n' ' '; echo", "txn", "the line has more than"),
+        ("echo '{\"success\": ['; yes '{\"get\": {\"key\": \"a\"}},'", "txn --file -", "256 MiB"),
+        ("yes", "put k", "256 MiB"),
+    ] {
+        let script = format!(r#"{{ {input}; }} | (ulimit -v 1500000; exec "$@")"#);
+        let program = tool(SERVERS.newest(), words(line)).started_by(&["sh", "-c", &script, "sh"]);
+        let refused = program.run().expect(2);
+        assert!(refused.stderr_text().contains(limit), "{refused}");
+    }
+}
+
+#[test]
 fn huge_cursor_file_is_refused_and_kept() {
     let path = file("huge-cursor", "");
     File::create(&path).unwrap().set_len(3 << 30).unwrap();

@@ -4,7 +4,7 @@ use super::Site;
 use crate::support::{Terminal, count_keys, put, tool, words};
 
 #[test]
-fn range_between_two_keys_is_refused_or_named() {
+fn range_between_two_keys_needs_a_flag() {
     let site = Site::start(&[]);
     site.write("success", "\ndel a z\n");
     site.write("failure", "mod(\"m\") = \"0\"\n\n\ndel a z\n");
@@ -15,8 +15,8 @@ fn range_between_two_keys_is_refused_or_named() {
     for (line, code, message, left) in [
         ("del a z", 2, "needs --range", 1),
         ("del a z --range", 0, "", 0),
-        ("txn --file success", 0, "line 2: del with two keys", 0),
-        ("txn --file failure", 5, "from 'a' up to 'z'", 0),
+        ("txn --file success", 2, "line 2: del with two keys", 1),
+        ("txn --file failure", 2, "from 'a' up to 'z'", 1),
         ("txn --file meant", 0, "", 0),
         ("txn --file json", 0, "", 0),
         ("txn --file all", 2, "needs --all", 1),

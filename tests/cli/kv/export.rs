@@ -339,9 +339,8 @@ fn file_name_as_the_prefix_is_refused() {
         let command = format!("etcdtool export --prefix {prefix} keys.jsonl");
         assert!(refused.stderr_text().contains(&command), "{refused}");
     }
+    export("a --prefix keys.json").expect(2);
     assert_eq!(folder.path().read_dir().unwrap().count(), 0);
-    let warned = export("a --prefix keys.json").expect(0);
-    assert!(warned.stderr_text().contains("file name"), "{warned}");
     run(server, "put stored.jsonl x").expect(0);
     for line in ["b --prefix stored.jsonl", "c --prefix none", "d.jsonl --prefix none.jsonl"] {
         assert_eq!(export(line).expect(0).stderr_text(), "");

@@ -55,11 +55,3 @@ fn hint_for_the_second_cluster_does_not_name_the_settings_of_the_first() {
         assert!(!failed.stderr_text().contains("ETCDTOOL_ENDPOINTS"), "{failed}");
     }
 }
-
-#[test]
-fn copy_warns_of_destination_flags_without_a_destination() {
-    let source = cluster();
-    put(&source, "a/1", "1");
-    let copied = run(&source, "copy a/ b/ --dest-user reader").expect(0);
-    assert!(copied.stderr_text().contains("--dest-user has no effect without --to"), "{copied}");
-}

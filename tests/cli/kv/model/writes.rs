@@ -142,7 +142,7 @@ fn transfer(model: &mut Model, command: &str) {
     if keys.is_empty() || keys.len() > 400 {
         return;
     }
-    let line = format!("{command} @ @ -o json");
+    let line = format!("{command} @ @ --prefix --force -o json");
     let planned = model.read(&format!("{line} --dry-run"), &[from, to]);
     let (planned, mut new) = (planned.expect(0).json(), 0);
     for (key, entry) in keys {

@@ -97,7 +97,6 @@ fn warnings_come_before_the_prompt() {
     let mirror = format!("{MIRROR} --once");
     #[rustfmt::skip]
     let cases = [
-        ("copy @src/ @dst/ --to DESTINATION", "Overwrite 3 keys?", "without their lease in the other"),
         ("copy @src/ @dst/", "Overwrite 3 keys?", "begin to expire"),
         ("rename @src/ @dst/ --overwrite", "Rename 4 keys, overwriting 3?", "begin to expire"),
         ("import tree.yaml --prefix @dst/", "Overwrite 2 keys?", "--prefix leaves out 1 key"),

@@ -9,7 +9,7 @@ use rustix::process::Signal;
 use super::Followed;
 use super::reading::Copied;
 use crate::recovery::assert_ends;
-use crate::support::{Finished, Terminal, offline_line, wait_for};
+use crate::support::{Finished, offline_line, wait_for};
 
 const KEY: &str = "/registry/configmaps/shop/a";
 
@@ -154,7 +154,7 @@ fn compacted_revision_is_that_of_the_present_timeline() {
 }
 
 #[test]
-fn time_without_a_zone_is_confirmed_where_the_machine_has_another() {
+fn time_without_a_zone_is_refused_for_a_write_where_the_machine_has_another() {
     let it = Followed::start();
     it.write("put k saved");
     it.run("backup create b").expect(0);
@@ -163,15 +163,21 @@ fn time_without_a_zone_is_confirmed_where_the_machine_has_another() {
     let in_zone = |line: &str| it.tool(line).env("TZ", "CET-1");
     let (utc, local) = (format!("{day}T14:02:00Z"), format!("{day}T14:02:00+01:00"));
     let revert = format!("revert k --backups b --at {day}T14:02");
-    for line in [&revert, &format!("backup restore b --at {day}T14:02")] {
-        let mut terminal = Terminal::start(in_zone(line));
-        let shown = terminal.wait_for("[y/N] ");
-        terminal.type_line("n");
-        let (_, code) = terminal.end();
-        assert!(code != 0 && shown.contains(&utc) && shown.contains(&local), "{shown}");
+    for line in [
+        format!("{revert} --yes"),
+        format!("{revert} --dry-run"),
+        format!("undelete k --backups b --at {day}T14:02"),
+        format!("backup restore b --at {day}T14:02"),
+    ] {
+        assert_ends(in_zone(&line).run(), 2, &[&utc, &local]);
     }
     assert_shows(it.run("get k"), "current", "saved");
-    assert_ends(in_zone(&format!("{revert} --quiet")).run(), 0, &[&utc, &local]);
+    let get = format!("get k --backups b --at {day}T14:02");
+    assert_ends(in_zone(&get).run(), 0, &[&utc, &local]);
+    // A date without a time of day only gets the warning.
+    let date = format!("revert k --backups b --at {day} --dry-run");
+    assert_ends(in_zone(&date).run(), 0, &["not as local time"]);
+    assert_ends(in_zone(&format!("{revert}Z")).run(), 0, &[&utc]);
     assert_shows(it.run("get k"), "saved", "current");
     let read = in_zone(&format!("get k --backups b --at {day}T14:02local")).run();
     let read = assert_ends(read, 0, &[&format!("{day}T13:02:00Z")]);
@@ -180,12 +186,12 @@ fn time_without_a_zone_is_confirmed_where_the_machine_has_another() {
 }
 
 #[test]
-fn zone_without_rules_gives_a_warning_and_no_local_time() {
+fn zone_without_rules_needs_an_offset() {
     let it = Copied::new();
     let run = |time: &str| {
         let program = offline_line(&format!("backup restore b --at 2026-12-25T14:02{time}"));
         program.env("TZ", "Nowhere/Town").in_folder(&it.0.path("")).run()
     };
-    assert_ends(run(""), 4, &["rules are missing"]);
+    assert_ends(run(""), 2, &["rules are missing"]);
     assert_ends(run("local"), 2, &["specify an offset"]);
 }

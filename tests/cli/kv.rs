@@ -25,6 +25,7 @@ mod moved_secrets;
 mod previews;
 mod put;
 mod quota;
+mod readings;
 mod recorded;
 mod rename;
 mod revert;

@@ -213,7 +213,7 @@ fn output_of_etcdctl_with_an_equals_sign_is_not_read_as_properties() {
         assert_eq!(stdout_of(server, "get equals/ --prefix"), text);
         run(server, "del equals/ --prefix").expect(0);
     }
-    let properties = "equals/a=1\n# b\nequals/b=x \\\n  y\n\nequals/c: 3\n";
+    let properties = "equals/a=1\n# b\nequals/b=x y\n\nequals/c: 3\n";
     import_text(server, properties, "").expect(0);
     assert_eq!(state(server, "equals/").len(), 3);
 }

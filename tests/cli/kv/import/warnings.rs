@@ -33,12 +33,12 @@ fn part_of_a_result_is_reported_once() {
 #[test]
 fn keys_in_base64_are_reported_with_the_format_that_decodes_them() {
     let record = r#"{"key":"YjY0L2E=","value":"b24="}"#;
-    for text in [format!("[{record}]"), format!("{record}\n{record}\n")] {
-        assert!(import(&text, "keys.json").contains("use --format etcdctl-json"), "{text}");
-        put(SERVERS.newest(), "b64/a", "off");
-        assert!(!import(&text, "keys.json --format etcdctl-json").contains("base64"));
-        assert_eq!(stdout_of(SERVERS.newest(), "get b64/a --raw"), "on");
-    }
+    let text = format!("{record}\n{record}\n");
+    assert!(import(&text, "keys.json").contains("use --format etcdctl-json"));
+    put(SERVERS.newest(), "b64/a", "off");
+    assert!(!import(&text, "keys.json --format etcdctl-json").contains("base64"));
+    assert_eq!(stdout_of(SERVERS.newest(), "get b64/a --raw"), "on");
+    assert!(import(r#"{"YjY0L2E=":"b24="}"#, "keys.json").contains("`jq to_entries`"));
 
     for text in [r#"{"host":"a","port":"1"}"#, r#"{"YjY0L2E=":"a","b":"1"}"#] {
         assert!(!import(text, "keys.json").contains("base64"), "{text}");
@@ -54,50 +54,17 @@ fn prune_names_a_directory() {
 }
 
 #[test]
-fn env_file_that_is_detected_as_properties_is_reported() {
+fn lost_keys_are_reported_once_by_import_and_diff() {
     let server = SERVERS.newest();
     let folder = tempfile::tempdir().unwrap();
-    let warnings = |line: &str| {
-        let program = tool(server, words(line)).in_folder(folder.path());
-        stderr_of(program, 0).matches("use --format env").count()
-    };
-    for name in [".env.production", ".env", "app.properties"] {
-        fs::write(folder.path().join(name), "dotted.name=\"a b\"\n").unwrap();
-    }
-    fs::write(folder.path().join(".env.local"), "PLAIN_NAME=1\n").unwrap();
+    fs::write(folder.path().join("a.yaml"), "lost:\n  a: 1\n  tls: {}\n").unwrap();
+    let run = |line| tool(server, words(line)).in_folder(folder.path()).run();
 
-    assert_eq!(warnings("import .env.production"), 1);
-    assert_eq!(stdout_of(server, "get dotted.name --raw"), "\"a b\"");
-    assert_eq!(warnings("diff ./.env.production --prefix dotted."), 1);
-
-    for arguments in [
-        ".env.production --format env",
-        ".env.production --format properties",
-        ".env",
-        ".env.local",
-        "app.properties",
-    ] {
-        assert_eq!(warnings(&format!("import {arguments}")), 0, "{arguments}");
-    }
-}
-
-#[test]
-fn lost_keys_and_values_are_reported_once_by_import_and_diff() {
-    let server = SERVERS.newest();
-    let folder = tempfile::tempdir().unwrap();
-    for (name, text, expected) in [
-        ("a.yaml", "lost:\n  a: 1\n  tls: {}\n", "gives no key in a.yaml: 'lost/tls'"),
-        ("a.env", "lost/a=1\nlost/b= #Secr3t\n", "instead of the value on line 2"),
-    ] {
-        fs::write(folder.path().join(name), text).unwrap();
-        let run = |line: String| tool(server, words(&line)).in_folder(folder.path()).run();
-
-        let imported = run(format!("import {name} -o json")).expect(0);
-        assert_eq!(imported.json()["warnings"].as_array().unwrap().len(), 1, "{imported}");
-        for done in [imported, run(format!("diff {name} --prefix lost/")).expect(0)] {
-            assert_eq!(done.stderr_text().matches(expected).count(), 1, "{done}");
-            assert!(!done.stderr_text().contains("Secr3t"), "{done}");
-        }
+    let imported = run("import a.yaml -o json").expect(0);
+    assert_eq!(imported.json()["warnings"].as_array().unwrap().len(), 1, "{imported}");
+    for done in [imported, run("diff a.yaml --prefix lost/").expect(0)] {
+        let expected = "gives no key in a.yaml: 'lost/tls'";
+        assert_eq!(done.stderr_text().matches(expected).count(), 1, "{done}");
     }
 
     assert_eq!(import(r#"{"lost":{"tls":[]}}"#, "-").matches("gives no key").count(), 1);

@@ -16,7 +16,8 @@ pub fn shell_bytes(bytes: &[u8]) -> String {
     let is_plain = |c: char| is_printable(c) || cfg!(windows) && !c.is_control();
     match str::from_utf8(bytes) {
         Ok(text) if text.chars().all(is_plain) => shell_word(text).into_owned(),
-        _ => format!("$'{}'", bytes.escape_ascii()),
+        // dash does not know this notation and would end the word at `\'`, so write a quote in hex.
+        _ => format!("$'{}'", bytes.escape_ascii().to_string().replace(r"\'", r"\x27")),
     }
 }
 
@@ -26,7 +27,20 @@ pub fn unix_word(text: &str) -> Cow<'_, str> {
     if !text.is_empty() && text.bytes().all(is_plain) {
         return text.into();
     }
-    format!("'{}'", text.replace('\'', r"'\''")).into()
+
+    let mut word = String::from("'");
+    let mut characters = text.chars().peekable();
+    while let Some(character) = characters.next() {
+        match (character, characters.peek()) {
+            ('\'', _) => word.push_str(r"'\''"),
+            // fish reads `\\` and `\'` as escapes even inside single quotes, so put this backslash
+            // outside of them.
+            ('\\', None | Some('\\' | '\'')) => word.push_str(r"'\\'"),
+            _ => word.push(character),
+        }
+    }
+    word.push('\'');
+    word.into()
 }
 
 /// The text as one word for PowerShell and cmd. Only PowerShell understands it if it has `$` or a
@@ -61,7 +75,7 @@ mod tests {
             ("a b", "'a b'", "\"a b\""),
             ("a,b", "a,b", "\"a,b\""),
             (r"C:\x.db", r"'C:\x.db'", r"C:\x.db"),
-            (r"C:\my files\", r"'C:\my files\'", "\"C:\\my files\\\\\""),
+            (r"C:\my files\", r"'C:\my files'\\''", "\"C:\\my files\\\\\""),
             ("it's", r"'it'\''s'", "\"it's\""),
             ("say \"hi\"", "'say \"hi\"'", "\"say \"\"hi\"\"\""),
             ("$5 isn't", r"'$5 isn'\''t'", "'$5 isn''t'"),

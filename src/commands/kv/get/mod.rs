@@ -144,7 +144,7 @@ impl GetArgs {
         // them.
         let needs_values = self.filter.needs_values() || (self.keys_only && shows_fields);
         Ok(GetRequest {
-            limit: if is_filtered || counts_here { 0 } else { request.limit },
+            limit: if is_filtered || self.count_only { 0 } else { request.limit },
             sort: request.sort.explicit(),
             keys_only: (self.keys_only || counts_here) && !needs_values,
             count_only: self.count_only && !counts_here,
@@ -316,7 +316,9 @@ async fn start_scan(
     let first = parts.into_iter().next().unwrap_or_default();
     let scan = Scan::start(source.clone(), first, options).await?;
     let scan = scan.followed_by(source.clone(), rest, options);
-    Ok(scan.filtered(&args.filter.patterns(), args.limit))
+    // The server's count ignores the limit, so a count of filtered keys does, too.
+    let limit = if args.count_only { 0 } else { args.limit };
+    Ok(scan.filtered(&args.filter.patterns(), limit))
 }
 
 /// Prints the keys as entries or as a table for a person, and otherwise in the requested format.

@@ -185,3 +185,15 @@ fn undo_command_restores_a_key_with_a_nul() {
     let values = run(server, "get nul/ --prefix --print-value-only").expect(0);
     assert_eq!(values.stdout_text(), "gone\nkept\n");
 }
+
+#[test]
+fn dry_run_shows_the_leases() {
+    SERVERS.each(|server| {
+        run(server, "lease grant 600 --id 1ea5e").expect(0);
+        run(server, "put shown/leased secret --lease 1ea5e").expect(0);
+        for format in ["json", "jsonl", "table"] {
+            let shown = stdout_of(server, &format!("del shown/ --prefix --dry-run -o {format}"));
+            assert!(shown.contains("1ea5e") && !shown.contains("secret"), "{shown}");
+        }
+    });
+}

@@ -380,7 +380,9 @@ async fn dry_run(
     printer.check::<GetOutput>()?;
     args.conditions.check(request.range.key(), "deleted", cx).await?;
     let request = GetRequest {
-        keys_only: !args.filter.needs_values(),
+        // Fetch the values if leases are shown, because etcd 3.7 returns leases only together with
+        // them.
+        keys_only: !args.filter.needs_values() && !printer.shows_fields(),
         ..GetRequest::of(request.range.clone())
     };
     let options = ScanOptions::new(cx.command_timeout());

@@ -55,6 +55,38 @@ fn one_undelete_restores_the_keys_of_all_batches() {
 }
 
 #[test]
+fn last_transaction_has_more_than_one_key() {
+    let server = Cluster::start(&newest(), 1, &[]);
+    for keys in [129, 257] {
+        let prefix = format!("{keys}/");
+        fill(&server, &prefix, keys);
+        run(&server, &format!("del {prefix} --prefix --batched")).expect(0);
+        run(&server, &format!("undelete {prefix} --prefix")).expect(0);
+        assert_eq!(count_keys(&server, &prefix), keys as u64);
+    }
+}
+
+#[test]
+fn failed_deletion_counts_deleted_keys() {
+    let server = SERVERS.newest();
+    fill(server, "failing/", 200);
+    let member = server.endpoints[0].trim_start_matches("http://").to_owned();
+    let proxy = grpc_proxy::start(move |call| {
+        let member = member.clone();
+        async move {
+            if call.text().contains("/Txn") && call.text().contains("failing/000000") {
+                return call.refuse(2, "broken");
+            }
+            call.forward(TcpStream::connect(member).await?, Duration::ZERO).await
+        }
+    });
+    let failed = run(server, &format!("del failing/ --prefix --batched --endpoints {proxy}"));
+    for text in ["keys deleted: 128", "to delete the others"] {
+        assert!(failed.code != 0 && failed.stderr_text().contains(text), "{failed}");
+    }
+}
+
+#[test]
 fn every_key_still_needs_all() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     fill(&cluster, "", 3);

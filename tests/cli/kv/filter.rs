@@ -5,8 +5,8 @@ use std::time::Duration;
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, Running, Servers, SlowProxy, Terminal, count_keys, newest, offline_line, put, run,
-    stdout_of, tool, wait_for, words, write_keys,
+    Cluster, Program, Running, Servers, SlowProxy, Terminal, count_keys, newest, offline_line, put,
+    run, skip, stdout_of, tool, wait_for, words, write_keys,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -183,8 +183,47 @@ fn interrupted_del_prints_its_undo() {
     let (code, _, stderr) = running.signal(Signal::INT);
     assert_eq!(code, 130, "{stderr}");
     let (_, undo) = stderr.split_once("undo: etcdtool ").unwrap();
+    run(&server, &format!("{} --dry-run", undo.lines().next().unwrap())).expect(0);
+    // A last transaction with a single key would make the deletion's beginning unclear.
+    run(&server, "undelete halt/ --prefix --dry-run").expect(0);
     run(&server, undo.lines().next().unwrap()).expect(0);
     assert_eq!(count_keys(&server, "halt/"), 4_000);
+}
+
+#[test]
+fn limit_does_not_cap_a_count() {
+    let server = SERVERS.newest();
+    fill(server, "capped/");
+    for filter in ["", "--match capped/**", "--grep .", "--min-mod-rev 1"] {
+        let line = format!("get capped/ --prefix --count-only {filter}");
+        let count = stdout_of(server, &line);
+        assert_eq!(stdout_of(server, &format!("{line} --limit 1")), count, "{filter}");
+    }
+}
+
+#[test]
+#[ignore = "needs: dash, fish and zsh"]
+fn no_shell_runs_a_part_of_a_key_in_the_undo_command() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    let shells = ["bash", "dash", "fish", "zsh"];
+    if shells.iter().any(|shell| Program::new("env", [shell, "-c", "true"]).run().code != 0) {
+        skip("needs dash, fish and zsh");
+    }
+    for key in ["shell/\t';touch ran;#", r"shell/\';touch ran;#", r"shell/\\a\"] {
+        tool(server, ["put", key, "x"]).run().expect(0);
+        let deleted = run(server, "del shell/ --prefix --batched").expect(0);
+        let arguments = deleted.stderr_text().strip_prefix("undo: etcdtool ").unwrap();
+        for shell in shells {
+            let line = format!("printf '%s\\n' {arguments}");
+            let printed = Program::new(shell, ["-c", &line]).in_folder(folder.path()).run();
+            assert!(!folder.path().join("ran").exists(), "{printed}");
+            // Only bash and zsh have a notation for control characters.
+            if !key.contains('\t') || ["bash", "zsh"].contains(&shell) {
+                assert_eq!(printed.stdout_text().lines().last(), Some(key), "{printed}");
+            }
+        }
+    }
 }
 
 #[test]

@@ -167,9 +167,7 @@ impl<T: Send + 'static> BulkWriter<T> {
         if keys.any(|key| self.is_writing(key)) {
             self.finish().await?;
         }
-        if !self.next.batch.is_empty() && !self.has_room(&entry) {
-            self.send().await?;
-        }
+        self.make_room(entry).await?;
         for write in entry.writes {
             let hash = self.hash(write.key());
             self.busy.insert(hash);
@@ -178,6 +176,22 @@ impl<T: Send + 'static> BulkWriter<T> {
         self.next.batch.add(entry.conditions, entry.writes);
         self.next.tags.push(tag);
         Ok(())
+    }
+
+    /// Sends the collected entries unless `entry` fits into their transaction.
+    pub async fn make_room(&mut self, entry: Entry<'_>) -> Result<()> {
+        if !self.next.batch.is_empty() && !self.has_room(&entry) {
+            self.send().await?;
+        }
+        Ok(())
+    }
+
+    /// Drops the entries that were not sent yet. They get no result.
+    pub fn discard_unsent(&mut self) {
+        let unsent = std::mem::replace(&mut self.next, Transaction::new(&self.options.guard));
+        for hash in &unsent.hashes {
+            self.busy.remove(hash);
+        }
     }
 
     /// Whether a write to this key is still pending.

@@ -3,7 +3,7 @@
 
 use etcd_client::proto::{PbDeleteResponse, PbResponseHeader};
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, Unit, counted};
+use etcdtool_client::base::{Outcome, Progress, Unit, counted};
 use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget, GetRequest, Write};
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
@@ -66,20 +66,7 @@ async fn delete(
     let progress = cx.reporter().progress("deleting", Some(selected.len() as u64), Unit::Items);
     let options = BulkOptions { stop: Some(stop.clone()), ..BulkOptions::default() };
     let mut writer = BulkWriter::new(connection.clone(), options);
-    let mut written = Ok(());
-    // `arrange_for_deletion` needs the first transaction to finish before the others are sent,
-    // which the writer ensures.
-    for (index, unchanged) in selected.iter().enumerate() {
-        let entry = Entry {
-            conditions: std::slice::from_ref(unchanged),
-            writes: &[Write::Delete { key: &unchanged.key }],
-        };
-        written = writer.write(entry, index).await;
-        if written.is_err() || *stop.borrow() {
-            break;
-        }
-        progress.advance(1);
-    }
+    let written = send_deletions(&selected, &mut writer, &stop, &progress).await;
     let written = written.and(writer.finish().await);
     drop(progress);
 
@@ -110,7 +97,7 @@ async fn delete(
         // After a signal the writer stops waiting for the cluster, so report the interruption
         // instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
-        written => written.map_err(|error| error.after_writing(deleted))?,
+        written => written.map_err(|error| error.after_deleting(deleted))?,
     }
 
     if is_stopped {
@@ -132,6 +119,33 @@ async fn delete(
         deleted: i64::try_from(deleted).unwrap_or(i64::MAX),
         prev_kvs: Vec::new(),
     }))
+}
+
+/// Passes the deletions to the writer, so that no transaction after the first has a single key.
+/// One key has no order, so `undelete` could not recognize it as a part of this deletion.
+async fn send_deletions(
+    selected: &[Compare],
+    writer: &mut BulkWriter<usize>,
+    stop: &Stop,
+    progress: &Progress,
+) -> Result<()> {
+    // `arrange_for_deletion` needs the first transaction to finish before the others are sent,
+    // which the writer ensures.
+    for (index, unchanged) in selected.iter().enumerate() {
+        let deletion = Write::Delete { key: &unchanged.key };
+        if let Some(last_two @ [_, last]) = selected.get(index..) {
+            let writes = &[deletion, Write::Delete { key: &last.key }];
+            writer.make_room(Entry { conditions: last_two, writes }).await?;
+        }
+        let entry = Entry { conditions: std::slice::from_ref(unchanged), writes: &[deletion] };
+        writer.write(entry, index).await?;
+        if *stop.borrow() {
+            writer.discard_unsent();
+            break;
+        }
+        progress.advance(1);
+    }
+    Ok(())
 }
 
 /// Counts the keys of these conditions that still exist.

@@ -266,6 +266,16 @@ impl Error {
     /// changed.
     #[must_use]
     pub fn after_writing(self, keys: u64) -> Self {
+        self.after_changing(keys, "write", "written")
+    }
+
+    /// Like [`Error::after_writing`], for work that deletes keys.
+    #[must_use]
+    pub fn after_deleting(self, keys: u64) -> Self {
+        self.after_changing(keys, "delete", "deleted")
+    }
+
+    fn after_changing(self, keys: u64, verb: &str, done: &str) -> Self {
         if (self.kind() == Kind::Usage || self.is(ServerError::Kine)) && keys == 0 {
             // Do not suggest running the command again, because it would fail the same way.
             return self;
@@ -274,11 +284,11 @@ impl Error {
             // Replace the usual "check before you try again" hint, because a rerun finishes the
             // work.
             return self.hint(format!(
-                "keys written: {keys}, perhaps more, which can also arrive later; run the command again to write the others, which --dry-run counts"
+                "keys {done}: {keys}, perhaps more, which can also arrive later; run the command again to {verb} the others, which --dry-run counts"
             ));
         }
         let more = if self.may_have_written() { ", perhaps more" } else { "" };
-        let far = format!("keys written: {keys}{more}; run the command again to write the others");
+        let far = format!("keys {done}: {keys}{more}; run the command again to {verb} the others");
         let hint = match self.hint_message() {
             Some(advice) => message!("{}; {far}", advice),
             None => far.into(),

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use etcdtool_client::base::files::compressor;
-use etcdtool_client::base::{Progress, Reporter, counted, to_hex};
+use etcdtool_client::base::{Progress, Reporter, to_hex};
 use etcdtool_client::kv::Chunk;
 use etcdtool_client::{Error, Result};
 use ring::digest::{SHA256, digest};
@@ -21,6 +21,17 @@ pub struct Exported {
     pub written: Written,
     /// The size of the file in bytes, after compression.
     pub size: u64,
+    /// The number of keys with a lease that a tree has left out.
+    pub left_out: u64,
+}
+
+/// How to write a tree, which cannot hold leases.
+#[derive(Clone, Copy, Debug)]
+pub struct TreeExport {
+    pub syntax: TreeSyntax,
+    /// Whether keys with a lease are written without it. Otherwise they are left out, because an
+    /// import would make them permanent.
+    pub drops_leases: bool,
 }
 
 /// Whether the file extension calls for compression.
@@ -85,33 +96,28 @@ pub async fn export_in_thread(
 /// is the file name.
 pub async fn export_tree(
     scan: &mut Scan,
-    syntax: TreeSyntax,
+    options: TreeExport,
     name: &Path,
     progress: &Progress,
-    reporter: &Reporter,
     mut write: impl FnMut(&[u8]) -> Result<()>,
 ) -> Result<Exported> {
-    let mut tree = TreeWriter::new(syntax);
-    let mut leased = 0_u64;
+    let mut tree = TreeWriter::new(options.syntax);
+    let mut left_out = 0;
     while let Some(held) = scan.next_held().await? {
         for pair in held.chunk.pairs() {
             let pair = pair?;
-            leased += u64::from(pair.lease != 0);
-            tree.add(pair)?;
+            if pair.lease == 0 || options.drops_leases {
+                tree.add(pair)?;
+            } else {
+                left_out += 1;
+            }
         }
         progress.advance(held.read);
     }
 
     let mut bytes = tree.finish(name)?.into_bytes();
-    if leased > 0 {
-        let keys = counted(leased, "key has", "keys have");
-        reporter.warn(&format!(
-            "{keys} a lease, which a tree does not store: importing it removes the lease; --skip-leased leaves such keys out"
-        ));
-    }
-
     let written = Written {
-        keys: scan.keys() as u64,
+        keys: scan.keys() as u64 - left_out,
         bytes: bytes.len() as u64,
         sha256: to_hex(digest(&SHA256, &bytes).as_ref()),
     };
@@ -123,7 +129,7 @@ pub async fn export_tree(
     }
     write(&bytes)?;
     let size = bytes.len() as u64;
-    Ok(Exported { written, size })
+    Ok(Exported { written, size, left_out })
 }
 
 struct Encoder<W> {
@@ -179,7 +185,7 @@ impl<W: FnMut(&[u8]) -> Result<()>> Encoder<W> {
         }
         (self.write)(&last)?;
         let size = self.size + last.len() as u64;
-        Ok(Exported { written, size })
+        Ok(Exported { written, size, left_out: 0 })
     }
 }
 

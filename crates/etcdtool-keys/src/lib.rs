@@ -50,7 +50,7 @@ mod write_checksum;
 
 pub use counted_keys::CountedKeys;
 pub use existing_file::describe as describe_file;
-pub use export::{Exported, export, export_in_thread, export_tree, is_compressed};
+pub use export::{Exported, TreeExport, export, export_in_thread, export_tree, is_compressed};
 pub use key_file::{KeyFile, Purpose};
 pub use lookup::read_keys;
 pub use notice::Notice;

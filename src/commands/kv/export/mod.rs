@@ -2,6 +2,7 @@
 
 mod format;
 mod jobs;
+mod leases;
 pub mod output;
 mod swapped;
 
@@ -21,10 +22,11 @@ use etcdtool_client::{Error, Result};
 use etcdtool_cluster::alarms::alarms;
 use etcdtool_cluster::corruption::compare_members;
 use etcdtool_keys::past::State;
-use etcdtool_keys::records::{FilePart, Header, TreeSyntax, is_yaml_name, unsupported_export_name};
-use etcdtool_keys::{Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions};
+use etcdtool_keys::records::{FilePart, Header, is_yaml_name, unsupported_export_name};
+use etcdtool_keys::{Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions, TreeExport};
 
 use self::format::ExportFormat;
+use self::leases::{LeaseChoice, check_left_out};
 use self::output::ExportOutput;
 use super::shared::reading;
 use crate::commands::shared::overwrite::{Content, OverwriteOptions};
@@ -45,7 +47,10 @@ Examples:
 
 All keys are as of one revision; exit code 1 if it is compacted during the export. FILE appears
 only once it is complete, and only its owner may read it. Its last line has the number of keys, so
-that an incomplete copy is detected.";
+that an incomplete copy is detected.
+
+A tree cannot hold leases, so it leaves out keys that have one: exit code 5, unless --skip-leased or
+--leases drop is given.";
 
 /// The file name to assume when verifying a tree for standard output. It also serves for JSON,
 /// which `import` reads the same way.
@@ -68,6 +73,9 @@ pub struct ExportArgs {
     /// Leave out keys that have a lease
     #[arg(long)]
     skip_leased: bool,
+    /// With drop, write keys that have a lease to a tree, without the lease
+    #[arg(long, value_name = "WHAT", value_enum, conflicts_with = "skip_leased")]
+    leases: Option<LeaseChoice>,
     /// Format of the file [default: yaml for .yaml and .yml, else jsonl]
     ///
     /// yaml and json write a tree of at most 64 MiB, without leases and revisions.
@@ -124,7 +132,13 @@ pub fn check_name(file: &Path) -> Result<()> {
 }
 
 pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let tree = format::choose(args.format, args.file(), printer)?.tree();
+    let syntax = format::choose(args.format, args.file(), printer)?.tree();
+    let drops_leases = args.leases == Some(LeaseChoice::Drop);
+    if drops_leases && syntax.is_none() {
+        return Err(Error::usage("--leases drop is only for a tree: JSON lines keep the leases")
+            .hint("remove it here, and pass it to the import"));
+    }
+    let tree = syntax.map(|syntax| TreeExport { syntax, drops_leases });
     if tree.is_some() && args.jobs > 1 {
         return Err(Error::usage("a tree is one file: remove --jobs"));
     }
@@ -169,7 +183,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
 async fn export(
     args: &ExportArgs,
     state: State,
-    tree: Option<TreeSyntax>,
+    tree: Option<TreeExport>,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<()> {
@@ -195,11 +209,13 @@ async fn export(
             readable_size(exported.size),
             header.revision
         ));
-        return Ok(());
+        return check_left_out(exported.left_out);
     };
 
     printer.check::<ExportOutput>()?;
-    printer.print(&work.write(file, args.overwrite, cx).await?)
+    let written = work.write(file, args.overwrite, cx).await?;
+    printer.print(&written)?;
+    check_left_out(written.left_out)
 }
 
 /// The keys to export into one file, and the file's format.
@@ -208,8 +224,8 @@ pub struct Work {
     pub request: GetRequest,
     pub filter: KeyFilter,
     pub part: Option<FilePart>,
-    /// The syntax of a tree export; `None` for JSON lines.
-    pub tree: Option<TreeSyntax>,
+    /// `None` for JSON lines.
+    pub tree: Option<TreeExport>,
 }
 
 impl Work {
@@ -268,9 +284,8 @@ impl Work {
         let is_compressed = etcdtool_keys::is_compressed(name);
         let (mut scan, header) = self.start(cx).await?;
         let exported = match tree {
-            Some(syntax) => {
-                etcdtool_keys::export_tree(&mut scan, syntax, name, progress, cx.reporter(), write)
-                    .await?
+            Some(tree) => {
+                etcdtool_keys::export_tree(&mut scan, tree, name, progress, write).await?
             }
             None => {
                 etcdtool_keys::export(

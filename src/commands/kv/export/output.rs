@@ -28,6 +28,9 @@ pub struct ExportOutput {
     /// SHA-256 of all lines except the last, in hex. The last line has it as well. For a tree, it
     /// covers all lines.
     sha256: String,
+    /// The number of keys with a lease that a tree has left out.
+    #[serde(skip)]
+    pub left_out: u64,
 }
 
 /// The output of `export --jobs`.
@@ -49,6 +52,7 @@ impl ExportOutput {
             size: exported.size,
             uncompressed_size: exported.written.bytes,
             sha256: exported.written.sha256,
+            left_out: exported.left_out,
         }
     }
 }

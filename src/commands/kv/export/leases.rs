@@ -1,0 +1,25 @@
+//! Keys with a lease in a format that cannot hold leases.
+
+use clap::ValueEnum;
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::{Suggestion, counted, message};
+use etcdtool_client::{Error, Result};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(super) enum LeaseChoice {
+    /// Write the keys without their lease, so that an import makes them permanent
+    Drop,
+}
+
+/// Fails if the finished export lacks keys because of their lease.
+pub(super) fn check_left_out(keys: u64) -> Result<()> {
+    if keys == 0 {
+        return Ok(());
+    }
+    let keys = counted(keys, "key", "keys");
+    let message = format!("left out {keys} with a lease, because a tree cannot hold leases");
+    Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
+        "add --skip-leased to accept that, and pass it to `{}`, too; --leases drop exports such keys, and an import then makes them permanent",
+        Suggestion::on_cluster("diff")
+    )))
+}

@@ -14,8 +14,12 @@ pub use read::last_deletion;
 
 use etcdtool_client::kv::OPERATIONS;
 
-/// The maximum number of revisions between two transactions of one command.
+/// Any two transactions with at most this many revisions between them may belong to one command.
 const MAX_GAP: i64 = 100;
+/// The limit for two marked transactions, which a busy cluster can separate much further.
+const MAX_MARKED_GAP: i64 = 10_000;
+/// A transaction with fewer keys is probably a whole command, or has its key order by chance.
+const MIN_KEYS_BEFORE_LONG_GAP: usize = 8;
 /// A transaction with more key bytes than this may have hit the request size limit, since each key
 /// also has a condition.
 const MANY_BYTES: usize = 256 << 10;
@@ -70,6 +74,22 @@ impl Deleted {
         repeated.count() * 2 > other.keys.len()
     }
 
+    /// Whether this transaction is so close before `next` that both may belong to one command,
+    /// whatever their key order.
+    fn is_close_to(&self, next: &Self) -> bool {
+        next.revision - self.revision <= MAX_GAP
+            && self.keys.len().max(next.keys.len()) <= OPERATIONS
+    }
+
+    /// Whether `next` may continue this transaction's command after many writes of other clients.
+    /// Only a command's last transaction is smaller than the others.
+    fn may_continue_after_gap(&self, next: &Self) -> bool {
+        next.revision - self.revision <= MAX_MARKED_GAP
+            && self.is_marked()
+            && next.is_continuation()
+            && self.keys.len() >= next.keys.len().max(MIN_KEYS_BEFORE_LONG_GAP)
+    }
+
     /// Whether all keys sort before all of `other`'s keys.
     fn is_below(&self, other: &Self) -> bool {
         self.keys.iter().max() < other.keys.iter().min()
@@ -82,7 +102,7 @@ fn is_descending(keys: &[Vec<u8>]) -> bool {
 
 pub enum LastDeletion {
     None,
-    /// Only leased keys were deleted, most recently at this revision.
+    /// Only leased keys were deleted. Holds the first revision of the last such deletion.
     OnlyWithLease(i64),
     /// The revisions from `earliest` to `last` may be the work of one command, or of several.
     Unclear {
@@ -114,32 +134,32 @@ pub struct PreviousDeletion {
 /// Finds the last deletion among `deletions` (oldest first). Also returns the earliest revision
 /// that could change the result, which is 0 if no deliberate deletion was found.
 pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion, i64) {
-    // Reported only if no deletion is deliberate, in which case the last one had leased keys.
-    let last_with_lease = deletions.last().map(|deleted| deleted.revision);
+    if !deletions.iter().any(|deleted| deleted.is_deliberate) {
+        return (last_with_lease(&deletions), 0);
+    }
     drop_expiries(&mut deletions);
-    let may_be_one_command = |one: &Deleted, next: &Deleted| {
-        next.revision - one.revision <= MAX_GAP && one.keys.len().max(next.keys.len()) <= OPERATIONS
-    };
-    let recent = deletions.chunk_by(may_be_one_command).next_back().unwrap_or_default();
+    let recent = recent_deletions(&deletions);
     let (parts, is_clear) = parts_of_last(recent);
     let (Some(first), Some(last)) = (parts.first(), parts.last()) else {
-        let found = last_with_lease.map_or(LastDeletion::None, LastDeletion::OnlyWithLease);
-        return (found, 0);
+        return (LastDeletion::None, 0);
     };
 
     let earliest = first.revision;
     let latest = last.revision;
     // The oldest remaining part continues a command, and the compaction is close enough to have
     // removed the parts before it.
+    let is_large = first.keys.len() >= MIN_KEYS_BEFORE_LONG_GAP;
     let is_start_compacted = compacted > 0
-        && earliest - compacted <= MAX_GAP
+        && earliest - compacted <= if is_large { MAX_MARKED_GAP } else { MAX_GAP }
         && first.is_continuation()
         && (first.is_full() || !is_clear);
 
     // If the start is uncertain, the result also depends on the earlier transactions.
     let is_start_known = is_clear && !first.is_continuation();
     let oldest_relevant = if is_start_known { first } else { recent.first().unwrap_or(first) };
-    let depends_on = oldest_relevant.revision - MAX_GAP;
+    let lacks_beginning = !is_start_known && oldest_continuation(recent).is_some();
+    let gap = if lacks_beginning { MAX_MARKED_GAP } else { MAX_GAP };
+    let depends_on = oldest_relevant.revision - gap;
 
     let found = if is_start_compacted {
         LastDeletion::Compacted(earliest)
@@ -155,13 +175,56 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     (found, depends_on)
 }
 
+/// The result for a history in which only keys with a lease were deleted.
+fn last_with_lease(deletions: &[Deleted]) -> LastDeletion {
+    let (parts, _) = parts_of_last(recent_deletions(deletions));
+    // Expiries of equal size look like the parts of an unmarked command, so join only marked ones.
+    let first = parts.first().filter(|first| first.is_marked()).or(parts.last());
+    first.map_or(LastDeletion::None, |first| LastDeletion::OnlyWithLease(first.revision))
+}
+
 /// Removes the deletions that are probably lease expiries. One with the key order of a filtered
-/// `del` stays if a deliberate deletion follows, because both can be parts of one command.
+/// `del` stays if it precedes or continues a deliberate deletion, because both can be parts of one
+/// command.
 fn drop_expiries(deletions: &mut Vec<Deleted>) {
-    while deletions.last().is_some_and(|deleted| !deleted.is_deliberate) {
-        deletions.pop();
-    }
     deletions.retain(|deleted| deleted.is_deliberate || deleted.is_marked());
+    let mut last = deletions.iter().rposition(|deleted| deleted.is_deliberate).unwrap_or(0);
+    while let Some([one, next, ..]) = deletions.get(last..)
+        && one.is_marked()
+        && next.is_continuation()
+        && (one.is_close_to(next) || one.may_continue_after_gap(next))
+    {
+        last += 1;
+    }
+    deletions.truncate(last + 1);
+}
+
+/// The last deletions, back to the earliest one that may belong to the same command as the last.
+fn recent_deletions(deletions: &[Deleted]) -> &[Deleted] {
+    let mut start = deletions.len();
+    let mut candidates = deletions;
+    while let Some(run) = candidates.chunk_by(Deleted::is_close_to).next_back() {
+        start = candidates.len() - run.len();
+        let Some(next) = oldest_continuation(run) else {
+            break;
+        };
+
+        // Look past other clients' deletions in the gap, but not past another command's beginning.
+        let earlier = candidates.split_at(start).0;
+        let is_joined = |one: &Deleted| one.may_continue_after_gap(next);
+        let found =
+            earlier.iter().enumerate().rfind(|(_, one)| is_joined(one) || one.is_beginning());
+        match found {
+            Some((index, one)) if is_joined(one) => candidates = earlier.split_at(index + 1).0,
+            _ => break,
+        }
+    }
+    deletions.split_at(start).1
+}
+
+/// The oldest marked transaction, if its command began before it.
+fn oldest_continuation(deletions: &[Deleted]) -> Option<&Deleted> {
+    deletions.iter().find(|deleted| deleted.is_marked()).filter(|oldest| oldest.is_continuation())
 }
 
 /// The last run of `earlier` with consecutive revisions. `last_keys` are the keys of the deletion
@@ -389,6 +452,38 @@ mod tests {
     }
 
     #[test]
+    fn marked_transaction_is_followed_over_a_long_gap() {
+        for (earlier, gap, last, is_joined) in [
+            ("yzxwvuts", 10_000, "ba", true),
+            ("yzxwvuts", 10_000, "hgfedcba", true),
+            ("yzxwvuts", 10_001, "ba", false),
+            ("yzxwvuts", 101, "ihgfedcba", false),
+            ("yzxwvut", 101, "ba", false),
+            ("yzxwvut", 100, "ba", true),
+            ("stuvwxyz", 101, "ba", false),
+            ("yzxwvuts", 101, "bca", false),
+        ] {
+            let deletion = clear_deletion(vec![deleted(10, earlier), deleted(10 + gap, last)]);
+            assert_eq!(deletion.revisions.0 == 10, is_joined, "{earlier} {gap} {last}");
+        }
+    }
+
+    #[test]
+    fn deletion_of_another_client_in_a_long_gap_does_not_hide_the_beginning() {
+        let history = vec![deleted(10, "yzxwvuts"), deleted(500, "m"), deleted(1000, "ba")];
+        assert!(matches!(find(history, 0).0, LastDeletion::Unclear { earliest: 10, last: 1000 }));
+    }
+
+    #[test]
+    fn transactions_with_only_leased_keys_belong_to_their_deletion() {
+        let leased = |revision, keys| Deleted { is_deliberate: false, ..deleted(revision, keys) };
+        let mixed = clear_deletion(vec![deleted(10, "efd"), leased(11, "cba")]);
+        assert_eq!(mixed.revisions, (10, 11));
+        let (found, _) = find(vec![leased(9, "x"), leased(10, "efd"), leased(11, "cba")], 0);
+        assert!(matches!(found, LastDeletion::OnlyWithLease(10)));
+    }
+
+    #[test]
     fn much_earlier_transactions_are_offered_as_the_previous_deletion() {
         let history =
             vec![deleted(5, "x"), deleted(10, "ghf"), deleted(11, "ed"), deleted(500, "ba")];
@@ -431,6 +526,6 @@ mod tests {
     fn search_reads_further_back_if_the_beginning_is_missing() {
         let needed_revision = |last| find(vec![deleted(950, "a"), deleted(1000, last)], 0).1;
         assert_eq!(needed_revision("cdb"), 1000 - MAX_GAP);
-        assert_eq!(needed_revision("dcb"), 950 - MAX_GAP);
+        assert_eq!(needed_revision("dcb"), 950 - MAX_MARKED_GAP);
     }
 }

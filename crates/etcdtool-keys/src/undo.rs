@@ -57,6 +57,7 @@ pub async fn find_saved_undo(
     let timeout = access.connector.settings().command_timeout;
     let start = Start { at: None, revision: first, selects: true };
     let chosen = Box::pin(ChosenTimeline::find(backups, start, access)).await?;
+    access.refuse_other_cluster(chosen.backups.cluster).await?;
 
     let progress = || access.storage.reporter().progress("searching", None, Unit::Items);
     if chosen.is_live {

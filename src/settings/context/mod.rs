@@ -115,7 +115,7 @@ impl Context {
     }
 
     pub fn access(&self) -> Access<'_> {
-        Access { connector: self.connector(), storage: self.storage() }
+        Access { connector: self.connector(), storage: self.storage(), cluster_guard: None }
     }
 
     /// Whether both standard input and stderr are terminals.

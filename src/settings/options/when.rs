@@ -97,7 +97,7 @@ impl WhenOptions {
         let revision = self.rev.map(|revision| revision.max(0));
         self.time.given().or(match (self.from.clone(), revision) {
             (Some(address), revision) => {
-                let cluster = self.time.timeline.cluster_id;
+                let cluster = self.cluster_id();
                 Some(When::Snapshot { address, cluster, revision: revision.unwrap_or(0) })
             }
             (None, revision) => revision.map(|revision| self.time.revision(revision)),
@@ -106,6 +106,11 @@ impl WhenOptions {
 
     pub fn get(&self) -> When {
         self.given().unwrap_or(When::NOW)
+    }
+
+    /// The cluster that `--cluster-id` names.
+    pub fn cluster_id(&self) -> Option<u64> {
+        self.time.timeline.cluster_id
     }
 
     /// These options with `revision` in place of the selected revision or time.

@@ -15,18 +15,34 @@ fn directory_of_backups_is_matched_with_the_connected_cluster() {
     let directory = staging.folder.path().display();
     let created = staging.run("backup create . -o json").expect(0).json();
     let file = format!("{directory}/{}", created["name"].as_str().unwrap());
-    production.expect(&format!("revert db --dry-run --from {file}"), 0, "are of cluster");
+    let header = staging.run("get db -o json").json()["header"].clone();
+    let selected = format!("--cluster-id {}", header["cluster_id"].as_str().unwrap());
+    let revision = put(&staging.cluster, "later", "v") - 1;
     let sources = [format!("--from {directory}"), format!("--backups {directory} --at now")];
-    for source in &sources {
-        for command in ["revert db --dry-run", "undelete db --dry-run", "kube restore ns/shop"] {
+    let single_file = format!("--from {file}");
+    for source in sources.iter().chain([&single_file]) {
+        for command in ["undelete db --dry-run", "kube restore ns/shop"] {
             production.expect(&format!("{command} {source}"), 0, "the backups are of cluster");
+        }
+        for (flags, code, message) in [
+            ("--yes", 5, selected.as_str()),
+            ("--dry-run", 5, "the backups are of cluster"),
+            ("--dry-run --force", 0, "the backups are of cluster"),
+            (&format!("--dry-run {selected}"), 0, "the backups are of cluster"),
+        ] {
+            production.expect(&format!("revert db {source} {flags}"), code, message);
         }
         staging.expect(&format!("revert db {source}"), 0, "");
     }
+    let compacted = put(&production.cluster, "later", "v");
+    production.run(&format!("compaction {compacted} --yes")).expect(0);
+    for flag in ["--rev", "--changes"] {
+        let line = format!("revert db {flag} {revision} --backups {directory}");
+        production.expect(&line, 5, &selected);
+    }
+    assert_eq!(stdout_of(&production.cluster, "get db --raw"), "production");
 
     production.run(&format!("backup create {directory}")).expect(0);
-    let header = staging.run("get db -o json").json()["header"].clone();
-    let selected = format!("--cluster-id {}", header["cluster_id"].as_str().unwrap());
     for source in &sources {
         for (flag, value) in [(selected.as_str(), "staging"), ("--yes", "production")] {
             production.run(&format!("revert db {source} {flag}")).expect(0);

@@ -153,10 +153,15 @@ impl Model {
     }
 
     /// Expects the key in an earlier state. If its lease has ended, it keeps the current one.
-    fn restore(&mut self, key: &[u8], (value, lease): &data::Entry) {
+    /// Returns false if it has none, and is therefore left out although it has another value.
+    fn restore(&mut self, key: &[u8], (value, lease): &data::Entry) -> bool {
         let current = self.now.get(key).map_or(0, |(_, lease)| *lease);
         let has_ended = *lease != 0 && !self.leases.contains(lease);
+        if has_ended && current == 0 {
+            return self.now.get(key).is_some_and(|(current, _)| current == value);
+        }
         let lease = if has_ended { current } else { *lease };
         self.now.insert(key.to_vec(), (value.clone(), lease));
+        true
     }
 }

@@ -57,6 +57,7 @@ fn undelete_output() {
         $ undelete app/ --prefix --rev 5 --ended-leases renew --quiet
         $ undelete app/ --prefix --from old.db --ended-leases renew --dry-run
         $ undelete app/ --prefix --from old.db
+        $ undelete app/ --prefix --from old.db --ended-leases permanent
         $ get app/ --prefix
         ",
     );
@@ -96,6 +97,7 @@ fn undelete_from_a_log_output() {
         del jobs/a
         del tasks/b
         $ undelete app/ --prefix --from cut --wal --dry-run
+        $ undelete app/ --prefix --from cut --wal --dry-run --force
         $ undelete app/ --prefix --from cut --wal --certain
         $ undelete jobs/ --prefix --from cut --wal
         $ undelete tasks/ --prefix --from cut --wal --dry-run

@@ -1,13 +1,16 @@
 //! `undelete`: finding the last deletion, and restoring its keys.
 
+use std::time::Duration;
+
 use age::secrecy::ExposeSecret;
 use serde_json::json;
+use tokio::net::TcpStream;
 
 use super::revert::{SERVERS, content};
-use crate::recovery::Logged;
+use crate::recovery::{Logged, assert_ends};
 use crate::support::{
-    Cluster, count_keys, deployments, file, newest, put, run, stdout_of, write_keys,
-    write_revisions,
+    Cluster, Terminal, count_keys, deployments, file, grpc_proxy, newest, offline_line, put, run,
+    stdout_of, tool, words, write_keys, write_revisions,
 };
 
 #[test]
@@ -161,4 +164,129 @@ fn undelete_fails_if_the_key_stays_missing() {
         let missing = run(server, &format!("undelete {line}")).expect(4);
         assert!(missing.stderr_text().contains(message), "{missing}");
     }
+}
+
+#[test]
+#[ignore = "slow: many revisions"]
+fn deletion_is_restored_whole_after_many_writes_between_its_transactions() {
+    let server = &Cluster::start(&newest(), 1, &[]);
+    write_keys(server, (10..30).map(|number| format!("gap/{number}").into_bytes()), b"v");
+    // These are the transactions of `del --batched` with a limit of 10 operations.
+    let delete = |numbers: &[u32]| {
+        let requests = numbers.iter().map(|number| format!("del gap/{number}\n"));
+        let script = format!("\n{}\n\n", String::from_iter(requests));
+        tool(server, ["txn"]).stdin(script).run().expect(0);
+    };
+    delete(&[28, 29, 27, 26, 25, 24, 23, 22, 21, 20]);
+    // The first search covers fewer revisions.
+    write_revisions(server, "other", 1100);
+    delete(&[19, 18, 17, 16, 15, 14, 13, 12, 11, 10]);
+    run(server, "undelete gap/ --prefix").expect(0);
+    assert_eq!(count_keys(server, "gap/"), 20);
+}
+
+#[test]
+fn hint_for_keys_with_a_lease_names_the_first_transaction() {
+    let server = &Cluster::start(&newest(), 1, &[]);
+    run(server, "lease grant 600 --id 5").expect(0);
+    let records = (0..300).map(|n| format!(r#"{{"key":"e/{n}","value":"x","lease":"5"}}"#) + "\n");
+    let import = tool(server, words("import - --leases keep"));
+    import.stdin(String::from_iter(records)).run().expect(0);
+    run(server, "del e/ --prefix --batched").expect(0);
+
+    let hinted = assert_ends(run(server, "undelete e/ --prefix"), 4, &["--ended-leases permanent"]);
+    let (_, advice) = hinted.stderr_text().split_once("--rev ").unwrap();
+    let (revision, _) = advice.split_once(' ').unwrap();
+    run(server, &format!("undelete e/ --prefix --rev {revision}")).expect(0);
+    assert_eq!(count_keys(server, "e/"), 300);
+}
+
+#[test]
+fn no_key_with_a_lease_becomes_permanent_or_is_left_out_silently() {
+    let logged = Logged::start(&newest());
+    for line in ["lease grant 600 --id 5", "put app/lock me --lease 5", "put app/k v"] {
+        logged.run(line);
+    }
+    logged.run("snapshot save old.db");
+    let check = |line: &str, code: i32, keys: &str| {
+        logged.run("del app/ --prefix");
+        logged.tool(&format!("{line} --dry-run")).run().expect(code);
+        let hints: &[&str] = if code == 5 { &["--ended-leases skip", "permanent"] } else { &[] };
+        assert_ends(logged.tool(line).run(), code, hints);
+        assert_eq!(content(&logged.server, "app/"), keys, "{line}");
+    };
+    let (one, both) = ("app/k v ", "app/k v app/lock me ");
+
+    // The keys exist in revision 3, and revision 4 deletes them.
+    check("undelete app/ --prefix", 5, one);
+    check("undelete app/ --prefix --rev 3", 0, both);
+    check("undelete app/ --prefix --ended-leases skip", 0, one);
+    logged.run("lease revoke 5");
+    for command in ["undelete", "revert"] {
+        for (arguments, code, keys) in [
+            ("app/ --prefix --rev 3", 0, one),
+            ("app/ --prefix --from old.db", 5, one),
+            ("app/ --prefix --from old.db --ended-leases skip", 0, one),
+            ("app/ --prefix --from old.db --ended-leases permanent", 0, both),
+            ("app/l --prefix --rev 3", 5, ""),
+            ("app/l --prefix --rev 3 --ended-leases skip", 0, ""),
+            ("app/lock --rev 3", 0, "app/lock me "),
+        ] {
+            check(&format!("{command} {arguments}"), code, keys);
+        }
+    }
+    logged.run("revert app/ --prefix --from old.db");
+
+    logged.run("lease grant 600 --id 6");
+    let deletion = logged.run("put gone x --lease 6 -o json").json()["header"]["revision"].clone();
+    logged.run("del gone");
+    logged.run("lease revoke 6");
+    let undo = format!("revert gone --changes {}", deletion.as_i64().unwrap() + 1);
+    for (flag, code) in [("", 5), ("--ended-leases skip", 0), ("--ended-leases permanent", 2)] {
+        logged.tool(&format!("{undo} {flag}")).run().expect(code);
+    }
+}
+
+#[test]
+fn lease_that_ends_during_the_prompt_is_no_failure() {
+    let server = SERVERS.newest();
+    run(server, "lease grant 600 --id e1").expect(0);
+    run(server, "put ending/deleted old --lease e1").expect(0);
+    run(server, "put ending/changed old --lease e1").expect(0);
+    let before = put(server, "ending/permanent", "old");
+    run(server, "del ending/deleted").expect(0);
+    run(server, "put ending/changed new --lease e1").expect(0);
+    run(server, "put ending/permanent new --lease e1").expect(0);
+
+    let line = format!("revert ending/ --prefix --rev {before}");
+    let mut terminal = Terminal::start(tool(server, words(&line)));
+    terminal.wait_for("[y/N] ");
+    run(server, "lease revoke e1 --yes").expect(0);
+    terminal.type_line("y");
+    let (shown, code) = terminal.end();
+    assert!(code == 0 && shown.contains("leaving out 2 keys"), "{shown}");
+    assert_eq!(content(server, "ending/"), "ending/permanent old ");
+}
+
+#[test]
+fn lease_that_ends_just_before_the_write_is_no_failure() {
+    let server = SERVERS.newest();
+    run(server, "lease grant 600 --id e2").expect(0);
+    run(server, "put late/lock holder --lease e2").expect(0);
+    let before = put(server, "late/other", "old");
+    run(server, "del late/ --prefix").expect(0);
+
+    let member = server.endpoints[0].trim_start_matches("http://").to_owned();
+    let proxy = grpc_proxy::start(move |call| {
+        let member = member.clone();
+        async move {
+            if call.text().contains("holder") {
+                offline_line(&format!("lease revoke e2 --endpoints {member}")).run();
+            }
+            call.forward(TcpStream::connect(member).await?, Duration::ZERO).await
+        }
+    });
+    let line = format!("undelete late/ --prefix --rev {before} --endpoints {proxy}");
+    assert_ends(run(server, &line), 0, &["leaving out 1 key"]);
+    assert_eq!(content(server, "late/"), "late/other old ");
 }

@@ -85,7 +85,9 @@ fn check_later_alarm(logged: &Logged) {
     alarm(logged, AlarmAction::Activate);
     logged.flush();
     let line = "undelete k --from flushed.db --wal --wal-dir before/member/wal --dry-run";
-    let likely = assert_ends(logged.tool(line).run(), 0, &["does not decide the value of 1 key"]);
+    assert_ends(logged.tool(line).run(), 5, &["left out 1 key whose value is uncertain"]);
+    let forced = logged.tool(&format!("{line} --force"));
+    let likely = assert_ends(forced.run(), 0, &["does not decide the value of 1 key"]);
     assert!(likely.stdout_text().contains("+applied"), "{likely}");
     let certain = logged.run(&format!("{line} --certain"));
     assert!(!certain.stdout_text().contains("+applied"), "{certain}");
@@ -141,7 +143,7 @@ fn requests_that_may_lack_a_permission_are_reported() {
     let refuse = |line: &str| logged.tool(line).run().expect(7);
     let undelete = |text: &str| {
         as_root("snapshot save flushed.db --yes");
-        let undelete = as_root("undelete app/ --prefix --from m1 --wal --dry-run --quiet");
+        let undelete = as_root("undelete app/ --prefix --from m1 --wal --force --dry-run --quiet");
         assert_ends(undelete, 0, &[text]);
     };
     refuse("auth disable --user bob:secret");

@@ -30,13 +30,17 @@ fn undecided_keys_are_listed_until_a_backup_decides_them() {
         (keys(&logged, "app/"), finished)
     };
 
-    let (found, guessed) = undelete("", &["the value of 1 key: app/old", "can be missing"]);
+    let skipping = logged.tool("undelete app/ --prefix --from cut --wal --yes");
+    assert_ends(skipping.run(), 5, &["left out 1 key", "--certain", "--force"]);
+    assert_eq!(keys(&logged, "app/"), "app/new value");
+    let (found, guessed) = undelete("--force", &["the value of 1 key: app/old", "can be missing"]);
     assert_eq!(found, "app/new value app/old refused");
     let candidates = &guessed.json()["undecided"][0]["candidates"];
     assert_eq!(candidates[0]["value"], "refused");
     assert_eq!(candidates[1], json!({"exists": true, "index": null, "lease": null}));
     assert_eq!(undelete("--certain", &["leaving out"]).0, "app/new value");
-    let (found, _) = undelete("--base gap.db", &["between them are missing", "1 key: app/old"]);
+    let (found, _) =
+        undelete("--base gap.db --force", &["between them are missing", "1 key: app/old"]);
     assert_eq!(found, "app/new value app/old true");
     let (found, exact) = undelete("--base base.db", &[]);
     assert_eq!(found, "app/new value app/old true app/untouched value");
@@ -83,7 +87,9 @@ fn keys_whose_lease_has_ended_are_skipped_or_renewed() {
     };
     let lease = || logged.run("get app/lock -o json").json()["kvs"][0]["lease"].clone();
 
-    assert_ends(undelete("--from old.db").run(), 0, &["do not expire"]);
+    assert_ends(undelete("--from old.db").run(), 5, &["--ended-leases permanent"]);
+    assert_eq!(keys(&logged, "app/"), "app/k v");
+    assert_ends(undelete("--from old.db --ended-leases permanent").run(), 0, &["do not expire"]);
     assert!(lease().is_null());
     assert_ends(undelete("--from old.db --ended-leases skip").run(), 0, &["leaving out 1 key"]);
     assert_eq!(keys(&logged, "app/"), "app/k v");
@@ -94,7 +100,8 @@ fn keys_whose_lease_has_ended_are_skipped_or_renewed() {
         let shown = logged.run(&format!("lease timetolive {}", lease().as_str().unwrap()));
         assert!(shown.stdout_text().contains("TTL(600s)"), "{shown}");
     }
-    let mut terminal = Terminal::start(undelete("--from old.db"));
+    logged.run("del app/lock");
+    let mut terminal = Terminal::start(logged.tool("undelete app/lock --from old.db"));
     terminal.wait_for("never to expire? [y/N]");
     terminal.type_line("");
     assert_eq!(terminal.end().1, 0);

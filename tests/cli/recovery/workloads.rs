@@ -178,7 +178,8 @@ async fn write(logged: &Logged, has_leader: bool) -> ([i64; 5], Vec<Event>) {
 /// undecided ones.
 fn restored(logged: &Logged, flags: &str) -> (Keys, BTreeMap<String, Vec<serde_json::Value>>) {
     logged.run("del '' --prefix --all --yes");
-    let output = logged.run(&format!("undelete '' --prefix {flags} -o json")).json();
+    let line = format!("undelete '' --prefix {flags} --force --ended-leases permanent -o json");
+    let output = logged.run(&line).json();
     crate::schema::check("undelete", &output);
     let text = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
     let keys = logged.run("get '' --prefix -o json").json();

@@ -1,6 +1,6 @@
 //! Restores earlier states of keys, except for keys that were changed since.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::hash::BuildHasher;
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use super::stats::{ImportStats, LineProblem};
 use super::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
 use crate::bulk::{BulkOptions, Stop};
 use crate::diff::KeyDifference;
-use crate::expiry::LeaseChanges;
+use crate::expiry::{LeaseChanges, missing_leases};
 use crate::lookup::without_duplicates;
 
 /// The number of keys that are read together.
@@ -162,17 +162,47 @@ impl Revert {
         written.and(finished)
     }
 
-    /// Restores each key to its `old` state, provided that it still has its `new` state.
+    /// Restores each key to its `old` state, provided that it still has its `new` state. Skips a
+    /// key whose old lease ends in the meantime, because the key would have expired with it.
     pub async fn restore(
         &mut self,
         differences: Vec<KeyDifference>,
         stop: &mut Stop,
         progress: &Progress,
     ) -> Result<()> {
-        let undoables = differences.into_iter().map(Undoable::from).collect();
-        let written = self.write(undoables, stop, progress).await;
+        let written = async {
+            let mut rest = differences.into_iter().map(Undoable::from);
+            while rest.len() > 0 && !*stop.borrow() {
+                let mut part = rest.by_ref().take(MAX_PART).collect();
+                self.skip_ended_leases(&mut part, progress).await;
+                self.write(part, stop, progress).await?;
+            }
+            Ok(())
+        }
+        .await;
         let finished = self.writer.finish().await;
         written.and(finished)
+    }
+
+    /// Adjusts the writes to the leases that have ended since they were planned.
+    async fn skip_ended_leases(&mut self, undoables: &mut Vec<Undoable>, progress: &Progress) {
+        let mut leases = HashSet::new();
+        for undoable in undoables.iter().filter(|undoable| undoable.old.is_some()) {
+            leases.extend(undoable.old.iter().chain(&undoable.new).map(|state| state.lease));
+        }
+        leases.remove(&0);
+        // If a lookup fails, assume that the leases exist, and leave the decision to the writes.
+        let ended = missing_leases(leases, &self.writer.connection).await.unwrap_or_default();
+
+        let planned = undoables.len();
+        undoables.retain_mut(|undoable| {
+            // An expiry is no change by another client, so expect the key to be gone.
+            undoable.new.take_if(|new| ended.contains(&new.lease));
+            undoable.old.as_ref().is_none_or(|old| !ended.contains(&old.lease))
+        });
+        let skipped = (planned - undoables.len()) as u64;
+        self.writer.stats.skipped += skipped;
+        progress.advance(skipped);
     }
 
     /// Treats an old state whose lease has expired as absent, because the key would be gone by now.

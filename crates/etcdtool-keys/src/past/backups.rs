@@ -8,7 +8,7 @@ use etcdtool_backups::catalog::{
 use etcdtool_backups::changes::{ChangeListing, Changes, Selection};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::typed_time::TypedTime;
-use etcdtool_client::base::{Reporter, Suggestion, counted, message, shell_word, time};
+use etcdtool_client::base::{Refusal, Reporter, Suggestion, counted, message, shell_word, time};
 use etcdtool_client::cluster::{self, Listing, Position};
 use etcdtool_client::{Connection, Error, Result, maintenance};
 
@@ -322,6 +322,29 @@ impl Access<'_> {
     /// beforehand can take long.
     pub(super) async fn current_cluster(&self) -> Result<CurrentCluster> {
         CurrentCluster::ask(&self.connector.endless_connection().with_command_timeout()).await
+    }
+
+    /// Applies the [`Access::cluster_guard`] to backups of the cluster `own`.
+    pub(crate) async fn refuse_other_cluster(&self, own: u64) -> Result<()> {
+        let Some(guard) = self.cluster_guard.filter(|guard| guard.allowed != Some(own)) else {
+            return Ok(());
+        };
+        let reporter = self.storage.reporter();
+        let current = match self.current_cluster().await {
+            Ok(current) => current,
+            Err(error) if error.kind() == Kind::Unreachable => return Err(error),
+            Err(error) => {
+                reporter.warn_of_failed_check("the backups are of this cluster", &error);
+                return Ok(());
+            }
+        };
+        let Err(other) = current.check_is(own) else {
+            return Ok(());
+        };
+        let remedy = format!(
+            "use this cluster's backups, or add --cluster-id {own:x} if it was restored from that cluster"
+        );
+        Refusal::new(other.message(), remedy).unless_forced(guard.is_forced, reporter)
     }
 }
 

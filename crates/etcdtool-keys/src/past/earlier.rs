@@ -7,7 +7,7 @@ use etcdtool_client::base::Progress;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::{Connection, Result};
 
-use super::restoration::take_unleased;
+use super::restoration::{LeftOut, take_unleased};
 use crate::diff::KeyDifference;
 use crate::expiry::missing_leases;
 use crate::{KeySource, SortedKeys};
@@ -76,6 +76,14 @@ pub(crate) async fn ended_leases(
         .filter(|it| *it != 0)
         .collect();
     missing_leases(leases, cluster).await
+}
+
+/// Counts the keys by whether their old lease still exists.
+pub async fn count_by_lease(keys: &[KeyDifference], cluster: &Connection) -> Result<LeftOut> {
+    let leases = ended_leases(keys.iter(), cluster).await?;
+    let states = keys.iter().filter_map(|key| key.old.as_ref());
+    let ended = states.filter(|old| leases.contains(&old.lease)).count();
+    Ok(LeftOut { alive: keys.len() - ended, ended })
 }
 
 /// Checks which of the old leases have ended, and passes them to `take_unleased`.

@@ -87,6 +87,17 @@ pub enum When {
 pub struct Access<'a> {
     pub connector: &'a Connector,
     pub storage: Storage,
+    /// Set by a command that overwrites keys, to refuse the backups of another cluster. Otherwise
+    /// they only cause a warning.
+    pub cluster_guard: Option<ClusterGuard>,
+}
+
+/// The flags that let a command overwrite keys from another cluster's backups.
+#[derive(Clone, Copy)]
+pub struct ClusterGuard {
+    /// The cluster that `--cluster-id` names.
+    pub allowed: Option<u64>,
+    pub is_forced: bool,
 }
 
 /// An opened [`When`]: the source to read its keys from.
@@ -181,7 +192,7 @@ impl Access<'_> {
     /// ignores `--quiet`.
     fn warn(&self, message: &str, purpose: Purpose) {
         match purpose {
-            Purpose::Restore => self.storage.reporter().warn_always(message),
+            Purpose::Restore => self.storage.reporter().warn_always_once(message),
             Purpose::Show | Purpose::History => self.storage.reporter().warn(message),
         }
     }

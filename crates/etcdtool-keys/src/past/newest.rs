@@ -19,9 +19,15 @@ pub(super) async fn to_restore(
     mut cluster: Option<u64>,
     access: &Access<'_>,
 ) -> Result<Snapshot> {
-    let catalog = match find_origin(address, cluster, &access.storage) {
+    let file = address.as_written().file_name().and_then(|it| it.to_str());
+    let cluster_in_name = file.and_then(BackupName::of_argument).map(|name| name.cluster);
+    // A file name with the same ID confirms `--cluster-id`, so do not warn that it is unchecked.
+    let unchecked = cluster.filter(|id| Some(*id) != cluster_in_name);
+    let catalog = match find_origin(address, unchecked, &access.storage) {
         Origin::Snapshot(snapshot) => {
-            warn_of_cluster_in_name(address, access).await;
+            if let Some(own) = cluster_in_name {
+                check_cluster_in_name(own, access).await?;
+            }
             return Ok(*snapshot);
         }
         Origin::Location(location) => Catalog::read(&location)?,
@@ -41,6 +47,7 @@ pub(super) async fn to_restore(
 
     let catalog = all.catalog.clone().of_cluster(cluster);
     let (name, snapshot) = newest_backup(&catalog, &all.listing, &access.storage)?;
+    access.refuse_other_cluster(name.cluster).await?;
     let own = all.of(name.cluster);
     if let Some(known) = own.known_times.times().iter().find(|it| it.name == name) {
         warn_of_other_timeline(&own, known, Purpose::Restore, access).await;
@@ -48,13 +55,13 @@ pub(super) async fn to_restore(
     Ok(snapshot)
 }
 
-/// Warns if a single snapshot has the name of another cluster's backup.
-async fn warn_of_cluster_in_name(address: &Address, access: &Access<'_>) {
-    let file = address.as_written().file_name().and_then(|it| it.to_str());
-    if let Some(name) = file.and_then(BackupName::of_argument)
-        && let Ok(current) = access.current_cluster().await
-        && let Err(other) = current.check_is(name.cluster)
+/// Refuses or warns if the cluster `own`, which a single snapshot has in its name, is another one.
+async fn check_cluster_in_name(own: u64, access: &Access<'_>) -> Result<()> {
+    access.refuse_other_cluster(own).await?;
+    if let Ok(current) = access.current_cluster().await
+        && let Err(other) = current.check_is(own)
     {
         access.warn(other.message(), Purpose::Restore);
     }
+    Ok(())
 }

@@ -158,6 +158,8 @@ impl Request<'_> {
             return Err(all.undecided(current.err()));
         };
 
+        self.access.refuse_other_cluster(cluster).await?;
+
         let other_clusters_hint =
             all.choices(|it| all.named.is_none() && it != cluster && clusters.contains(&it));
         let own = all.of(cluster);

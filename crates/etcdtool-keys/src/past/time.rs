@@ -74,6 +74,7 @@ pub(super) async fn resolve(
         ..RouteTarget::default()
     };
     let own = all.of(choose_cluster(&all, at, purpose, access).await?);
+    access.refuse_other_cluster(own.cluster).await?;
 
     let reporter = access.storage.reporter();
     let route = own.changes.route(target)?;

@@ -1,9 +1,10 @@
 //! `revert --changes`: undoes the writes of the given revisions, and keeps all others.
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, Unit, counted, message};
+use etcdtool_client::base::{Outcome, Suggestion, Unit, counted, message};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::past::restoration::Restoration;
+use etcdtool_keys::past::Access;
+use etcdtool_keys::past::restoration::{EndedLeases, LeftOut, Restoration};
 use etcdtool_keys::past::revert::history_hint;
 use etcdtool_keys::undo::{find_saved_undo, find_undo};
 use etcdtool_keys::{Revisions, WriteChecksum};
@@ -16,14 +17,18 @@ pub(super) async fn run(
     options: &RestoreOptions,
     revisions: &Revisions,
     checksum: Option<WriteChecksum>,
+    access: &Access<'_>,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
+    if options.ended_leases.is_some_and(|choice| choice != EndedLeases::Skip) {
+        return Err(Error::usage("--changes supports only --ended-leases skip"));
+    }
     let cluster = cx.endless_connection();
     let range = options.range();
     let undo = match options.when.time.backups() {
         Some(backups) => {
-            Box::pin(find_saved_undo(&backups, &range, revisions, checksum, &cx.access())).await?
+            Box::pin(find_saved_undo(&backups, &range, revisions, checksum, access)).await?
         }
         None => {
             let progress = cx.reporter().progress("searching", None, Unit::Items);
@@ -43,10 +48,19 @@ pub(super) async fn run(
         ));
     }
 
-    let restoration = Restoration {
+    let mut restoration = Restoration {
         differences: undo.differences,
         conflicts: undo.conflicts,
+        left_out: LeftOut { alive: 0, ended: undo.expired },
         ..Restoration::default()
     };
+    // Replace the hint, because --changes cannot restore such keys.
+    restoration.incomplete = restoration.lease_error(options.ended_leases, true).map(|error| {
+        error.hint(message!(
+            "--ended-leases skip accepts that; `{}` with --rev {} --ended-leases permanent restores missing keys, which then never expire",
+            Suggestion::on_cluster("undelete"),
+            (revisions.first() - 1).to_string()
+        ))
+    });
     restore(options, restoration, None, cx, printer).await
 }

@@ -9,7 +9,8 @@ use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::kv::GetRequest;
 use etcdtool_keys::past::restoration::Restoration;
-use etcdtool_keys::past::{When, revert};
+use etcdtool_keys::past::revert::Emptying;
+use etcdtool_keys::past::{Access, ClusterGuard, When, revert};
 use etcdtool_keys::{Revisions, WriteChecksum};
 
 use self::restore::{RestoreOptions, restore};
@@ -31,7 +32,11 @@ Examples:
 
 Keys that did not exist in that state are deleted. Each key is written only if it is unchanged since
 the preview: exit code 5 if a key was left out for that. Keys get their earlier lease, or keep the
-current one if that has ended; without one, --ended-leases decides.
+current one if that has ended; without one, --ended-leases decides. With --prefix, it leaves such keys
+out by default: exit code 5 if the state is from a file, or if nothing else is written.
+
+Exit code 5, before any write, for another cluster's backups unless --cluster-id names that cluster,
+and for a snapshot that has no key with the prefix.
 
 --changes restores only keys that have no write after these revisions: exit code 5 if a key was left
 out for that. A key whose earlier lease has ended counts as deleted. With --backups, the revisions
@@ -49,19 +54,24 @@ pub struct RevertArgs {
     #[command(flatten)]
     options: RestoreOptions,
     /// Undo only the writes of REVISIONS, such as 12-14,17
-    #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from", "ended_leases"])]
+    #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from"])]
     changes: Option<Revisions>,
     /// Write nothing unless the writes of --changes have the checksum HEX
     #[arg(long, value_name = "HEX", requires = "changes", conflicts_with_all = ["rev", "at", "from"])]
     checksum: Option<WriteChecksum>,
+    /// Revert even to another cluster's backup, or to a snapshot without the prefix
+    #[arg(long)]
+    force: bool,
 }
 
 pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
     let options = &args.options;
     let range = args.options.range();
+    let guard = ClusterGuard { allowed: options.when.cluster_id(), is_forced: args.force };
+    let access = Access { cluster_guard: Some(guard), ..cx.access() };
     if let Some(revisions) = &args.changes {
-        return changes::run(options, revisions, args.checksum, cx, printer).await;
+        return changes::run(options, revisions, args.checksum, &access, cx, printer).await;
     }
 
     let (when, last) = match options.when.given() {
@@ -74,10 +84,18 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
         }
     };
 
-    let state = options.open(&when, cx).await?;
+    let state = options.open(&when, &access, cx).await?;
     let changes = options.changes(&state, cx).await?;
     revert::check_changes(&range, &changes, last)?;
-    let risk = revert::emptying_warning(&range, &changes, state.keys.address().is_some());
+    let is_from_file = state.keys.address().is_some();
+    let risk = match revert::find_emptying(&range, &changes, is_from_file) {
+        Some(Emptying::Refused(refusal)) => {
+            refusal.unless_forced(args.force, cx.reporter())?;
+            None
+        }
+        Some(Emptying::Suspicious(warning)) => Some(warning),
+        None => None,
+    };
     let differences = changes.differences;
     if differences.is_empty() {
         cx.reporter().status("no key differs from that state");
@@ -86,7 +104,7 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
 
     let is_change_of_lease = last.is_some() && revert::has_same_values(&differences);
-    let restoration = options.plan(differences, &state, cx).await?;
+    let restoration = options.plan(differences, &[], &state, cx).await?;
     if is_change_of_lease {
         revert::check_restores_lease(&restoration)?;
     }

@@ -11,15 +11,15 @@ use etcdtool_client::base::{Outcome, Unit, counted, time};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::lease::grant_lease;
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::Purpose;
 use etcdtool_keys::bulk::{BulkOptions, Stop};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::import::Revert;
-use etcdtool_keys::past::earlier::{Changes, changes_since, replace_ended_leases};
+use etcdtool_keys::past::earlier::{Changes, changes_since, count_by_lease, replace_ended_leases};
 use etcdtool_keys::past::restoration::{self, EndedLeases, Restoration};
 use etcdtool_keys::past::revert::mention_snapshot;
-use etcdtool_keys::past::{State, When};
+use etcdtool_keys::past::{Access, State, When};
+use etcdtool_keys::{KeySource, Purpose};
 use tokio::sync::watch;
 
 use crate::commands::kv::import::{RestoredKeys, report_notices, report_restored, start_undo_log};
@@ -46,10 +46,11 @@ pub(crate) struct RestoreOptions {
     /// Save the current state of the keys to FILE; importing FILE undoes the command
     #[arg(long, value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
     undo: Option<PathBuf>,
-    /// What to do with keys whose lease has ended [default: ask, or else permanent]
+    /// What to do with keys whose lease has ended [default with --prefix: skip]
     ///
     /// skip leaves them out. renew grants a lease with the old TTL, which only a snapshot or a
-    /// write-ahead log has. permanent writes them without a lease.
+    /// write-ahead log has. permanent writes them without a lease. For a single key, the default is
+    /// to ask on a terminal, and otherwise permanent.
     #[arg(long, value_name = "ACTION")]
     pub(crate) ended_leases: Option<EndedLeases>,
     #[command(flatten)]
@@ -63,11 +64,16 @@ impl RestoreOptions {
     }
 
     /// Opens the earlier state of the keys.
-    pub(crate) async fn open(&self, when: &When, cx: &Context) -> Result<State> {
+    pub(crate) async fn open(
+        &self,
+        when: &When,
+        access: &Access<'_>,
+        cx: &Context,
+    ) -> Result<State> {
         if self.when.from == Some(Address::Stdin) {
             cx.expect_snapshot();
         }
-        when.open(&self.range(), Purpose::Restore, &cx.access()).await
+        when.open(&self.range(), Purpose::Restore, access).await
     }
 
     /// The keys whose earlier state differs from the current one.
@@ -85,27 +91,37 @@ impl RestoreOptions {
         changes.map_err(mention_snapshot)
     }
 
-    /// Plans writing the old values, which come from `state`. On a terminal, asks what to do with
-    /// keys whose lease has ended.
+    /// Plans writing the old values, which come from `state`. `leased` are the keys that the caller
+    /// has left out for their lease. On a terminal, asks about a single key whose lease has ended.
     pub(crate) async fn plan(
         &self,
         mut differences: Vec<KeyDifference>,
+        leased: &[KeyDifference],
         state: &State,
         cx: &Context,
     ) -> Result<Restoration> {
-        let unleased = replace_ended_leases(&mut differences, &cx.endless_connection()).await?;
+        let cluster = cx.endless_connection();
+        let unleased = replace_ended_leases(&mut differences, &cluster).await?;
         let must_ask = !unleased.is_empty() && cx.must_ask(self.guard) && !self.guard.dry_run;
-        let choice = match self.ended_leases {
-            Some(choice) => choice,
-            None if must_ask => ask_about_leases(&unleased, cx)?,
-            None => EndedLeases::Permanent,
+        let chosen = match self.ended_leases {
+            None if must_ask && !self.prefix => Some(ask_about_leases(&unleased, cx)?),
+            given => given,
         };
+        let default = if self.prefix { EndedLeases::Skip } else { EndedLeases::Permanent };
+        let choice = chosen.unwrap_or(default);
         let ttls = if choice == EndedLeases::Renew && !unleased.is_empty() {
             state.ttls()?
         } else {
             HashMap::new()
         };
-        Ok(restoration::plan(differences, unleased, choice, &ttls))
+
+        let mut restoration = restoration::plan(differences, unleased, choice, &ttls);
+        let skipped = count_by_lease(leased, &cluster).await?;
+        restoration.left_out.alive += skipped.alive;
+        restoration.left_out.ended += skipped.ended;
+        let is_own_history = matches!(state.keys, KeySource::Cluster(_));
+        restoration.incomplete = restoration.lease_error(chosen, is_own_history);
+        Ok(restoration)
     }
 }
 
@@ -144,6 +160,7 @@ pub(crate) async fn restore(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
+    let complete = restoration.incomplete.take().map_or(Ok(()), Err);
     let differences = &restoration.differences;
     report_notices(&restoration.notice, cx);
     let has_warned = !cx.reporter().warnings().is_empty();
@@ -152,7 +169,7 @@ pub(crate) async fn restore(
     if options.guard.dry_run {
         announce(&restoration, cx);
         show(restoration, undecided.as_deref(), cx, printer)?;
-        return Ok(Outcome::DONE);
+        return complete.map(|()| Outcome::DONE);
     }
 
     // A time without a zone may mean a different day than the user intended, so confirm even a
@@ -187,7 +204,12 @@ pub(crate) async fn restore(
     renew_leases(&mut restoration, cx).await?;
     let (stopper, stop) = watch::channel(false);
     let work = write(options, restoration, undecided, cx, printer, stop);
-    run_until_signal(Box::pin(work), stopper, cx).await
+    let outcome = run_until_signal(Box::pin(work), stopper, cx).await?;
+    // After a signal, keep the signal's exit code.
+    if outcome == Outcome::DONE {
+        complete?;
+    }
+    Ok(outcome)
 }
 
 /// Reports the conflicts and the effects on leases, in a preview or before the prompt.
@@ -256,6 +278,10 @@ async fn write(
     revert.add_conflicts(&restoration.conflicts);
     let written = revert.restore(differences, &mut stop, &progress).await;
     drop(progress);
+    if revert.stats().skipped > 0 {
+        let keys = counted(revert.stats().skipped, "key", "keys");
+        cx.reporter().warn(&format!("leaving out {keys} whose lease has ended during the command"));
+    }
     let is_stopped = *stop.borrow();
     report_restored(written, revert.stats(), is_stopped, keys, cx, printer)
 }

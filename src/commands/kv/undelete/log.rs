@@ -11,7 +11,9 @@ use etcdtool_keys::Notice;
 use etcdtool_keys::past::When;
 use etcdtool_keys::past::deletion::Deletion;
 use etcdtool_keys::past::restoration::Restoration;
-use etcdtool_keys::past::undelete::log::{LOG, LogState, check_is_last, plan, refusal_warning};
+use etcdtool_keys::past::undelete::log::{
+    LOG, LogState, check_is_last, plan, refusal_warning, undecided_error,
+};
 use etcdtool_keys::past::undelete::{accept, recreated};
 use etcdtool_keys::past::wal::{Doubts, LoggedHistory, WriteAheadLog};
 
@@ -41,7 +43,7 @@ pub(super) async fn run(
         last_incomplete = incomplete;
     }
 
-    let state = options.open(&When::entry(log, index), cx).await?;
+    let state = options.open(&When::entry(log, index), &cx.access(), cx).await?;
     let no_doubts = Doubts::default();
     let facts = LogState {
         index,
@@ -51,15 +53,18 @@ pub(super) async fn run(
         last_incomplete,
         extent: log.log().describe(),
     };
-    let (plan, undecided) = plan(&args.selection(), facts, args.wal.certain)?;
+    let (plan, undecided) = plan(&args.selection(), facts, !args.force)?;
     report_notices(&plan.notices, cx);
 
-    let restoration = Restoration {
+    let mut restoration = Restoration {
         // Suggest no command, because `revert` cannot read a write-ahead log.
         risk: recreated::describe(&plan.recreated.keys).map(Notice::Risk),
         recreated: Some(plan.recreated.keys),
-        ..options.plan(plan.differences, &state, cx).await?
+        ..options.plan(plan.differences, &plan.leased, &state, cx).await?
     };
+    if !args.force && !args.wal.certain {
+        restoration.incomplete = undecided_error(undecided.len()).or(restoration.incomplete);
+    }
     let undecided = undecided
         .into_iter()
         .map(|(key, undecided)| UndecidedKey::new(key, &undecided.candidates))
@@ -84,7 +89,7 @@ async fn find_deletion(
     // A copied log or a stopped member's log is soon out of date, so check that this deletion is
     // still the last one.
     if has_later_entries(log.log(), cx).await? {
-        let state = args.options.open(&When::entry(log, end), cx).await?;
+        let state = args.options.open(&When::entry(log, end), &cx.access(), cx).await?;
         let differences = args.options.changes(&state, cx).await?.differences;
         let doubts = state.doubts.unwrap_or_default();
         report_notices(&check_is_last(&deletion, end, &differences, &doubts)?, cx);

@@ -27,16 +27,20 @@ Examples:
   etcdtool undelete config
   etcdtool undelete app/ --prefix --dry-run
   etcdtool undelete app/ --prefix --rev 4711          # keys that existed then
-  etcdtool undelete app/ --prefix --from backup.db --ended-leases skip
+  etcdtool undelete app/ --prefix --from backup.db
   etcdtool undelete app/ --prefix --at '2 hours ago' --backups /var/backups/etcd
   etcdtool undelete app/ --prefix --from /var/lib/etcd --wal   # no snapshot
   etcdtool undelete app/ --prefix --from /var/lib/etcd --wal --base backup.db
 
 By default it restores the keys that the last deletion has removed; exit code 5 if it is not clear
 where that began. To find it, the member reads its revisions back to there, and delays writes
-meanwhile. With --prefix, keys of that deletion with a lease are left out: most of them have expired.
-A chosen revision, time or snapshot includes them: see --ended-leases. Existing keys are not changed.
-Exit code 4 if the history, the revision or the snapshot does not have the keys.";
+meanwhile. Existing keys are not changed. Exit code 4 if the history, the revision or the snapshot
+does not have the keys.
+
+With --prefix, keys of the last deletion that had a lease are left out. A chosen revision, time or
+snapshot includes those whose lease still exists. Exit code 5 if a key is left out for its lease,
+unless --ended-leases skip is given, or the cluster's history shows that the lease has ended and
+other keys are restored. With --wal, uncertain keys are left out: exit code 5 without --certain.";
 
 /// Restore deleted keys
 ///
@@ -51,6 +55,9 @@ pub struct UndeleteArgs {
     wal: WalOptions,
     #[command(flatten)]
     filter: FilterOptions,
+    /// With --wal, write the most likely value of uncertain keys
+    #[arg(long, requires = "wal", conflicts_with_all = ["certain", "rev", "backups"])]
+    force: bool,
 }
 
 impl UndeleteArgs {
@@ -79,7 +86,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
             (When::Cluster { revision }, Some(deletion))
         }
     };
-    let state = options.open(&when, cx).await?;
+    let state = options.open(&when, &cx.access(), cx).await?;
     let changes = options.changes(&state, cx).await?;
     if undelete::lacks_keys(&range, &changes) {
         return Err(nothing_to_restore(options, state, cx).await);
@@ -96,7 +103,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     let restoration = Restoration {
         risk: recreated_warning(&plan.recreated, &source, cx),
         recreated: Some(plan.recreated.keys),
-        ..options.plan(plan.differences, &state, cx).await?
+        ..options.plan(plan.differences, &plan.leased, &state, cx).await?
     };
     restore(options, restoration, None, cx, printer).await
 }

@@ -85,7 +85,9 @@ pub(super) fn record(key: &[u8], value: &[u8]) -> String {
 }
 
 pub(super) fn json_lines(finished: &Finished) -> Vec<Value> {
-    assert_eq!(finished.code, 0, "{finished}");
+    // A preview that leaves out keys with a lease still prints the others.
+    let has_left_out = finished.code == 5 && finished.stderr_text().contains("--ended-leases");
+    assert!(finished.code == 0 || has_left_out, "{finished}");
     let lines = finished.stdout_text().lines();
     lines.map(|it| serde_json::from_str(it).unwrap()).collect()
 }

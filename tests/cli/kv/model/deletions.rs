@@ -31,9 +31,7 @@ pub(super) fn of_many_keys(model: &mut Model) {
     writes::write(model, expiring, b"on".to_vec(), 7);
     let revoked = writes::revoke(model, 7);
     model.check(&revoked);
-    // Only a last transaction with a single key has no mark.
-    let is_clear = undelete(model, prefix, &deleted);
-    assert!(is_clear || deleted.len() % 128 == 1);
+    assert!(undelete(model, prefix, &deleted));
     delete(model, prefix, filter);
 }
 
@@ -61,10 +59,12 @@ fn undelete(model: &mut Model, prefix: &[u8], deleted: &State) -> bool {
     let planned = model.read("undelete @ --prefix --dry-run -o jsonl", &[prefix]);
     let finished = model.run("undelete @ --prefix", &[prefix], b"");
     assert_eq!(planned.code, finished.code, "{planned}{finished}");
-    if finished.code != 5 {
+    if !finished.stderr_text().contains("may have begun before") {
+        // The leases of the deleted keys still exist, so leaving those keys out is a failure.
+        let code = if expected.len() < deleted.len() { 5 } else { 0 };
         assert!(printed_state(&planned).keys().eq(expected.keys()), "{planned}");
         model.now.extend(expected);
-        model.check(&finished.expect(0));
+        model.check(&finished.expect(code));
         return true;
     }
     model.check(&finished);
@@ -91,17 +91,22 @@ pub(super) fn undelete_at(model: &mut Model) {
 
 fn restore_missing(model: &mut Model, prefix: &[u8], revision: i64, then: &State) {
     let then = below(then, prefix);
-    let code = if revision < model.compacted {
+    let mut code = if revision < model.compacted {
         1
     } else if then.is_empty() {
         4
     } else {
         0
     };
+    let keys_before = model.now.len();
+    let mut is_complete = true;
     for (key, entry) in &then {
         if code == 0 && !model.now.contains_key(key) {
-            model.restore(key, entry);
+            is_complete &= model.restore(key, entry);
         }
+    }
+    if !is_complete && model.now.len() == keys_before {
+        code = 5;
     }
     let line = format!("undelete @ --prefix --rev {revision}");
     let finished = model.run(&line, &[prefix], b"").expect(code);

@@ -176,10 +176,13 @@ fn revert_to(model: &mut Model, prefix: &[u8], revision: i64) {
     let (before, then) = (model.now.clone(), below(&model.past[&revision], prefix));
     let is_kept = |key: &Vec<u8>| !key.starts_with(prefix) || then.contains_key(key);
     model.now.retain(|key, _| is_kept(key));
+    let mut is_complete = true;
     for (key, entry) in &then {
-        model.restore(key, entry);
+        is_complete &= model.restore(key, entry);
     }
-    let done = model.run(&line, &[prefix], b"").expect(0);
+    let code = if is_complete || model.now != before { 0 } else { 5 };
+    let done = model.run(&line, &[prefix], b"").expect(code);
+    assert_eq!(planned.code, code, "{planned}");
     model.check(&done);
     let planned = json_lines(&planned);
     let planned: Vec<_> = planned.iter().map(|it| bytes(it, "key").unwrap()).collect();

@@ -6,7 +6,9 @@ mod tests;
 use std::collections::{HashMap, HashSet};
 
 use clap::ValueEnum;
+use etcdtool_client::Error;
 use etcdtool_client::base::counted;
+use etcdtool_client::base::error::Kind;
 
 use crate::Notice;
 use crate::diff::KeyDifference;
@@ -35,6 +37,45 @@ pub struct Restoration {
     pub notice: Option<Notice>,
     /// A warning that never causes a prompt.
     pub risk: Option<Notice>,
+    /// The keys that are left out because of their lease.
+    pub left_out: LeftOut,
+    /// The error to end with after the other keys are written or shown, because keys are left out.
+    pub incomplete: Option<Error>,
+}
+
+/// The numbers of keys that are left out because of their earlier lease.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LeftOut {
+    /// The cluster has the lease. Only `undelete` of the last deletion leaves such keys out.
+    pub alive: usize,
+    /// The cluster does not have the lease.
+    pub ended: usize,
+}
+
+impl Restoration {
+    /// The error for the keys in `left_out`; `None` if the user has chosen to skip them, or if they
+    /// would have expired anyway and other keys are restored. Only the cluster's own history proves
+    /// that, because a lease in a file can still be alive in another cluster.
+    pub fn lease_error(&self, choice: Option<EndedLeases>, is_own_history: bool) -> Option<Error> {
+        let LeftOut { alive, ended } = self.left_out;
+        if alive + ended == 0 || choice == Some(EndedLeases::Skip) {
+            return None;
+        }
+
+        let keys = counted(alive + ended, "key", "keys");
+        let message = if alive > 0 {
+            format!("left out {keys} with a lease")
+        } else if !is_own_history {
+            format!("left out {keys} whose lease does not exist in this cluster")
+        } else if self.differences.is_empty() {
+            format!("nothing to restore except {keys} whose lease has ended")
+        } else {
+            return None;
+        };
+        Some(Error::new(Kind::ConditionNotMet, message).hint(
+            "--ended-leases skip accepts that; --ended-leases permanent restores such keys, and they never expire if their lease has ended",
+        ))
+    }
 }
 
 /// Handles keys whose old lease is in `ended`. A key that differs only by that lease is dropped. A
@@ -91,7 +132,9 @@ pub fn plan(
         }
         EndedLeases::Skip => {
             unleased.clear();
-            let message = format!("leaving out {keys} whose lease has ended");
+            let message = format!(
+                "leaving out {keys} whose lease has ended; --ended-leases permanent restores such keys"
+            );
             Some(Notice::Warning(message))
         }
         EndedLeases::Renew => {
@@ -110,7 +153,8 @@ pub fn plan(
         }
     };
 
+    let left_out = LeftOut { alive: 0, ended: total - unleased.len() };
     differences.extend(unleased);
     differences.sort_by(|one, other| one.key().cmp(other.key()));
-    Restoration { differences, renewals, notice, ..Restoration::default() }
+    Restoration { differences, renewals, notice, left_out, ..Restoration::default() }
 }

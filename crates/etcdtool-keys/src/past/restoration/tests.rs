@@ -41,8 +41,26 @@ fn permanent_keys_have_no_lease_and_stay_in_order() {
 fn skipped_keys_are_counted() {
     let plan = restore(KEYS, EndedLeases::Skip);
     assert_eq!(plan.differences, differences(&["b x -"]));
-    let warning = "leaving out 3 keys whose lease has ended";
-    assert_eq!(plan.notice, Some(Notice::Warning(warning.into())));
+    assert_eq!(plan.left_out, LeftOut { alive: 0, ended: 3 });
+    assert!(matches!(plan.notice, Some(Notice::Warning(text)) if text.contains("out 3 keys")));
+}
+
+#[test]
+fn leaving_out_keys_fails_unless_it_was_chosen_or_they_have_expired() {
+    for (alive, ended, writes, is_own_history, fails) in [
+        (0, 0, &[][..], false, false),
+        (0, 1, &["a x -"], true, false),
+        (0, 1, &[], true, true),
+        (0, 1, &["a x -"], false, true),
+        (1, 0, &["a x -"], true, true),
+    ] {
+        let left_out = LeftOut { alive, ended };
+        let plan = Restoration { differences: differences(writes), left_out, ..Default::default() };
+        for choice in [None, Some(EndedLeases::Renew)] {
+            assert_eq!(plan.lease_error(choice, is_own_history).is_some(), fails, "{plan:?}");
+        }
+        assert!(plan.lease_error(Some(EndedLeases::Skip), is_own_history).is_none());
+    }
 }
 
 #[test]

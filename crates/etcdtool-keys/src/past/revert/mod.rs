@@ -7,7 +7,7 @@ mod tests;
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Kind, ServerError};
-use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
+use etcdtool_client::base::{Message, Refusal, Suggestion, counted, message, printable};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 
@@ -159,17 +159,32 @@ fn empties_range(changes: &Changes) -> bool {
     empties_target(keys_then as u64, Some(keys_now as u64))
 }
 
-/// The warning for an earlier state without any of the keys. Undoing the creation of a single key
-/// from the cluster's own history is ordinary, so it gets none.
-pub fn emptying_warning(range: &KeyRange, changes: &Changes, is_from_file: bool) -> Option<Notice> {
+/// The verdict on an earlier state that has none of the keys.
+pub enum Emptying {
+    /// A snapshot without any key of a prefix is usually the wrong one.
+    Refused(Refusal),
+    /// The user may also want to undo the creation of the keys.
+    Suspicious(Notice),
+}
+
+/// Judges an earlier state that has none of the keys. Undoing the creation of a single key from the
+/// cluster's own history is ordinary, so it gets no verdict.
+pub fn find_emptying(range: &KeyRange, changes: &Changes, is_from_file: bool) -> Option<Emptying> {
     if !empties_range(changes) || (range.is_single() && !is_from_file) {
         return None;
     }
     let key = printable(range.key());
     let keys = counted(changes.keys.1, "key", "keys");
-    Some(Notice::Risk(format!(
-        "the earlier state has nothing at '{key}', so reverting only deletes {keys}: check that the state is not too old"
-    )))
+    let danger =
+        format!("the earlier state has nothing at '{key}', so reverting only deletes {keys}");
+    if is_from_file && !range.is_single() {
+        let del = Suggestion::on_cluster("del").operand(range.key()).words("--prefix");
+        let remedy =
+            message!("choose a snapshot that has these keys, or delete them with `{}`", del);
+        return Some(Emptying::Refused(Refusal::new(danger, remedy)));
+    }
+    let warning = format!("{danger}: check that the state is not too old");
+    Some(Emptying::Suspicious(Notice::Risk(warning)))
 }
 
 /// Whether the keys differ only by their leases.

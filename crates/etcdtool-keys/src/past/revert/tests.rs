@@ -110,16 +110,15 @@ fn store_is_not_emptied() {
 }
 
 #[test]
-fn only_deleting_gets_a_warning_unless_it_undoes_the_creation_of_a_key() {
-    let warns = |range, lines, is_from_file| {
-        emptying_warning(range, &changes(lines), is_from_file).is_some()
-    };
+fn only_deleting_is_refused_for_a_prefix_from_a_file() {
+    let judge = |range, lines, is_from_file| find_emptying(range, &changes(lines), is_from_file);
     let (prefix, key) = (KeyRange::prefix("a"), KeyRange::single("a"));
 
-    assert!(warns(&prefix, &["a - 1"], false));
-    assert!(warns(&key, &["a - 1"], true));
-    assert!(!warns(&key, &["a - 1"], false));
-    assert!(!warns(&prefix, &["a 0 1", "ab - 1"], true));
+    assert!(matches!(judge(&prefix, &["a - 1"], true), Some(Emptying::Refused(_))));
+    assert!(matches!(judge(&prefix, &["a - 1"], false), Some(Emptying::Suspicious(_))));
+    assert!(matches!(judge(&key, &["a - 1"], true), Some(Emptying::Suspicious(_))));
+    assert!(judge(&key, &["a - 1"], false).is_none());
+    assert!(judge(&prefix, &["a 0 1", "ab - 1"], true).is_none());
 }
 
 #[test]

@@ -147,6 +147,18 @@ pub fn plan<'a>(
     Ok((plan, selected))
 }
 
+/// The error for uncertain keys that are left out although no flag has chosen that.
+pub fn undecided_error(keys: usize) -> Option<Error> {
+    if keys == 0 {
+        return None;
+    }
+    let keys = counted(keys, "key", "keys");
+    let message = format!("left out {keys} whose value is uncertain in the write-ahead log");
+    Some(Error::new(Kind::ConditionNotMet, message).hint(
+        "--base FILE can resolve such keys from a snapshot, and --certain accepts that they are left out; to write the most likely values, add --force",
+    ))
+}
+
 /// Whether the filter accepts the key with one of its possible values.
 fn may_be_selected(selection: &Selection, key: &[u8], undecided: &Undecided) -> bool {
     let accepts = |value: &[u8]| selection.filter.accepts(&Pair { key, value, ..Pair::default() });
@@ -178,7 +190,7 @@ fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> V
     }
     if !undecided.is_empty() {
         notices.push(Notice::Status(
-            "-o json lists the candidates of these keys; --base FILE uses a snapshot to resolve more of them, and --certain restores only keys whose value is certain".to_owned(),
+            "-o json lists the candidates of these keys; --base FILE uses a snapshot to resolve more of them".to_owned(),
         ));
     }
     notices

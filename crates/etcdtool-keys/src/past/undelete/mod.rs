@@ -39,6 +39,8 @@ pub struct UndeletePlan {
     pub differences: Vec<KeyDifference>,
     /// The keys that are left out because they were created again with another value.
     pub recreated: Recreated,
+    /// The keys of the last deletion that are left out because they had a lease.
+    pub leased: Vec<KeyDifference>,
     pub notices: Vec<Notice>,
 }
 
@@ -91,11 +93,11 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
         LastDeletion::OnlyWithLease(revision) => (
             Kind::NotFound,
             format!(
-                "only keys with a lease were deleted with the prefix '{}', last in {step} {revision}",
+                "only keys with a lease were deleted with the prefix '{}'; the last deletion began in {step} {revision}",
                 printable(range.key())
             ),
             format!(
-                "most of them have expired; {flag} {} restores the keys deleted in that {step}",
+                "most of them have expired; {flag} {} restores those whose lease still exists, and with --ended-leases permanent the others, too",
                 revision - 1
             ),
         ),
@@ -168,24 +170,24 @@ pub fn plan(
         _ => false,
     });
 
-    let missing = differences.len();
-    if missing == 0 {
+    if differences.is_empty() {
         let selected = if filter.is_empty() { "" } else { "selected " };
         let message = format!("no {selected}key of that state is missing");
         notices.push(Notice::Status(message));
     }
 
     // Skip leased keys, because they belong to a running process such as a lock holder.
-    if deletion.is_some() && !selection.asks_for_leased_keys() {
-        differences.retain(|key| key.old.as_ref().is_none_or(|old| old.lease == 0));
-    }
-    if differences.len() < missing {
-        let keys = counted(missing - differences.len(), "key", "keys");
+    let skips_leased = deletion.is_some() && !selection.asks_for_leased_keys();
+    let (leased, differences): (Vec<_>, Vec<_>) = differences
+        .into_iter()
+        .partition(|key| skips_leased && key.old.as_ref().is_some_and(|old| old.lease != 0));
+    if !leased.is_empty() {
+        let keys = counted(leased.len(), "key", "keys");
         notices.push(Notice::Warning(format!(
-            "leaving out {keys} with a lease: {state_flag} restores all missing keys"
+            "leaving out {keys} with a lease: {state_flag} --ended-leases permanent restores all missing keys"
         )));
     }
-    UndeletePlan { differences, recreated, notices }
+    UndeletePlan { differences, recreated, leased, notices }
 }
 
 /// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores

@@ -84,7 +84,7 @@ fn deletion_of_a_prefix_returns_keys_with_a_lease_only_on_request() {
     let with = |ended_leases| Selection { ended_leases, ..all_keys() };
     for choice in [None, Some(EndedLeases::Skip)] {
         let plan = undelete(&with(choice), &keys, Some(&last));
-        let warning = "leaving out 1 key with a lease: --rev 9 restores all missing keys";
+        let warning = "leaving out 1 key with a lease: --rev 9 --ended-leases permanent restores all missing keys";
         assert_eq!(restored(&plan), "b");
         assert_eq!(plan.notices, [Notice::Warning(warning.into())]);
     }
@@ -118,7 +118,7 @@ fn only_a_clear_deletion_is_accepted() {
     let cases = [
         (LastDeletion::Unclear { earliest, last }, ConditionNotMet, "--rev 9 restores its keys; if it is revision 12 alone, --rev 11 does"),
         (LastDeletion::Compacted(10), ConditionNotMet, "--rev 9 the remaining ones"),
-        (LastDeletion::OnlyWithLease(10), NotFound, "--rev 9 restores the keys deleted in that revision"),
+        (LastDeletion::OnlyWithLease(10), NotFound, "--rev 9 restores those whose lease still exists"),
         (LastDeletion::None, NotFound, "the history has no deletion of keys with the prefix 'a/'"),
     ];
     for (found, kind, text) in cases {

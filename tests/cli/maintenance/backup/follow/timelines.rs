@@ -76,7 +76,7 @@ fn name_of_a_backup_selects_that_backup() {
     it.member.restart_as_other_cluster();
     it.write("put release other");
     let other = it.back_up("");
-    let reverted = it.run(&format!("revert release --at {first} --backups b"));
+    let reverted = it.run(&format!("revert release --at {first} --backups b --force"));
     assert_ends(reverted, 0, &["the backups are of cluster"]);
     assert_eq!(it.value("release"), "v1");
     assert_eq!(it.restored("release", &format!("--at {other}")), "other");

@@ -170,6 +170,7 @@ impl Revert {
         stop: &mut Stop,
         progress: &Progress,
     ) -> Result<()> {
+        self.writer.skips_ended_leases = true;
         let written = async {
             let mut rest = differences.into_iter().map(Undoable::from);
             while rest.len() > 0 && !*stop.borrow() {

@@ -30,36 +30,36 @@ const SOURCES: [&str; 7] = [
 enum Expected {
     /// It shows the value of the backup.
     Saved,
-    /// It shows the changed value, because it reads a single key and no checksum.
-    Changed,
     /// It shows the value of the other cluster, with a warning.
     Foreign,
+    /// It refuses the backup of the other cluster.
+    Refused,
     /// It refuses the backup for its checksum.
     Damaged,
     /// The command has no such source.
     Usage,
 }
 
-use Expected::{Changed, Damaged, Foreign, Saved, Usage};
+use Expected::{Damaged, Foreign, Refused, Saved, Usage};
 
-const ONE_KEY: [Expected; 7] = [Saved, Saved, Changed, Saved, Changed, Foreign, Usage];
-const MANY_KEYS: [Expected; 7] = [Saved, Saved, Damaged, Saved, Damaged, Foreign, Usage];
+const SHOWN: [Expected; 7] = [Saved, Saved, Damaged, Saved, Damaged, Foreign, Usage];
+const REVERTED: [Expected; 7] = [Saved, Saved, Damaged, Saved, Damaged, Refused, Usage];
 const WRITTEN: [Expected; 7] = [Saved, Saved, Damaged, Saved, Damaged, Foreign, Saved];
 
 /// The command, the text that shows the key if the output has no values, and the result for each of
 /// [`SOURCES`].
 #[rustfmt::skip]
 const COMMANDS: &[(&str, Option<&str>, [Expected; 7])] = &[
-    ("get KEY",                   None,             ONE_KEY),
-    ("kube get cm/a -n shop",     None,             ONE_KEY),
-    ("get PREFIX --prefix",       None,             MANY_KEYS),
-    ("export --prefix PREFIX",    None,             MANY_KEYS),
-    ("kube get cm -A -o yaml",    None,             MANY_KEYS),
-    ("count PREFIX --prefix",     Some("1"),        MANY_KEYS),
-    ("ls PREFIX",                 Some("shop/"),    MANY_KEYS),
-    ("tree PREFIX",               Some("shop"),     MANY_KEYS),
-    ("du PREFIX",                 Some("shop/"),    MANY_KEYS),
-    ("revert KEY --dry-run",      None,             MANY_KEYS),
+    ("get KEY",                   None,             SHOWN),
+    ("kube get cm/a -n shop",     None,             SHOWN),
+    ("get PREFIX --prefix",       None,             SHOWN),
+    ("export --prefix PREFIX",    None,             SHOWN),
+    ("kube get cm -A -o yaml",    None,             SHOWN),
+    ("count PREFIX --prefix",     Some("1"),        SHOWN),
+    ("ls PREFIX",                 Some("shop/"),    SHOWN),
+    ("tree PREFIX",               Some("shop"),     SHOWN),
+    ("du PREFIX",                 Some("shop/"),    SHOWN),
+    ("revert KEY --dry-run",      None,             REVERTED),
     ("undelete KEY --dry-run",    None,             WRITTEN),
     ("kube restore cm/a -n shop", None,             WRITTEN),
 ];
@@ -156,7 +156,7 @@ fn each_command_has_each_source_with_the_checks_of_its_purpose() {
             let line = format!("{command} {source}");
             match expected {
                 Saved => check(&line, 0, &[shown.unwrap_or(SAVED)], FOREIGN),
-                Changed => check(&line, 0, &[CHANGED], SAVED),
+                Refused => check(&line, 5, &[OTHER], FOREIGN),
                 Foreign => check(&line, 0, &[shown.unwrap_or(FOREIGN), OTHER], SAVED),
                 Damaged => check(&line, 6, &[WRONG], CHANGED),
                 Usage => check(&line, 2, &["--wal"], SAVED),

@@ -10,7 +10,7 @@ use crate::past::backups::Backups;
 use crate::past::earlier::{changes_since, ended_leases};
 use crate::past::history::{ChosenTimeline, Start, each_change_in};
 use crate::past::revert::changes::{Undo, WrittenKeys};
-use crate::{History, KeyFile, Purpose, Revisions, WriteChecksum, count_keys};
+use crate::{History, KeyFile, Revisions, WriteChecksum, count_keys};
 
 /// Plans the undo of `revisions`. Fails if their writes do not match the `expected` checksum. The
 /// connection must have no deadline.
@@ -71,8 +71,7 @@ pub async fn find_saved_undo(
         }
     }
 
-    let file =
-        KeyFile::new(chosen.database(first, revisions.last(), &access.storage)?, Purpose::Restore);
+    let file = KeyFile::new(chosen.database(first, revisions.last(), &access.storage)?);
     let mut keys = WrittenKeys::new(revisions);
     each_change_in(&file, range, |event| keys.add(&event))?;
     keys.check(0, expected)?;

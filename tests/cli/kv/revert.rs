@@ -244,7 +244,7 @@ fn values_of_a_damaged_backup_are_not_written() {
     run(server, "del damaged/gone").expect(0);
     run(server, "put damaged/there later").expect(0);
     let before = content(server, "damaged/");
-    for line in ["undelete damaged/gone", "revert damaged/there"] {
+    for line in ["get damaged/gone", "undelete damaged/gone", "revert damaged/there"] {
         let from = ["--from", file.to_str().unwrap()];
         let refused = tool(server, words(line).chain(from)).run().expect(6);
         assert!(refused.stderr_text().contains("checksum"), "{refused}");
@@ -269,4 +269,18 @@ fn revert_restores_the_lease() {
     let second = lease();
     run(server, &format!("revert ttl --rev {with}")).expect(0);
     assert_eq!((content(server, "ttl"), lease()), ("ttl v ".into(), second));
+}
+
+#[test]
+fn snapshot_without_a_key_of_the_prefix_is_refused() {
+    let server = SERVERS.newest();
+    let backup = file("without-prefix.db", "");
+    run(server, &format!("snapshot save {} --yes", backup.display())).expect(0);
+    put(server, "younger/a", "v");
+    let line = format!("revert younger/ --prefix --from {}", backup.display());
+    for (flag, code, left) in [("--dry-run", 5, 1), ("--yes", 5, 1), ("--force", 0, 0)] {
+        let ended = run(server, &format!("{line} {flag}")).expect(code);
+        assert!(ended.stderr_text().contains("only deletes 1 key"), "{ended}");
+        assert_eq!(count_keys(server, "younger/"), left);
+    }
 }

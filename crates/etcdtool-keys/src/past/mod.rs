@@ -9,7 +9,7 @@
 //! | `WhenOptions`, `WalOptions` | `settings/options/when.rs` of etcdtool | the flags `--rev`, `--from`, `--at`, `--backups`, `--wal`, `--wal-dir`, `--base` and `--until-index` |
 //! | [`When`] | here | what the flags mean, with a variant for each source. `open` returns a `State`: a `KeySource`, and the revision to ask it for |
 //! | `LoggedHistory` | `wal/` | a write-ahead log with its start. `model/` of etcd-files applies its requests; the `State` then has `Doubts`, and `KeyRules` add what Kubernetes shows about a key |
-//! | `Purpose` | `key_file.rs` | whether the keys are shown, compared in a history or written to a cluster, which decides whether a checksum is verified |
+//! | `Purpose` | here | whether the keys are shown or written to a cluster, which decides how the backups' cluster is chosen and checked |
 //! | `Address` | `address.rs` of etcdtool-backups | a file, standard input or an object; made once from an argument |
 //! | `Snapshot` | `snapshot/` of etcdtool-backups | the database at an address. `read` fails for damage; `inspect` returns the damage |
 //! | `Catalog`, `KnownTimes` | `catalog/` of etcdtool-backups | the backups of a location, and the rules that choose one |
@@ -49,7 +49,7 @@ use etcdtool_client::{Connector, Result};
 
 use self::backups::Backups;
 use self::wal::{Doubts, KeyRules, LoggedHistory};
-use crate::{KeyFile, KeySource, Purpose};
+use crate::{KeyFile, KeySource};
 
 /// Which state of the keys a command should read. Revision 0 means the latest.
 #[derive(Clone)]
@@ -81,6 +81,14 @@ pub enum When {
         index: u64,
         rules: Option<Arc<dyn KeyRules>>,
     },
+}
+
+/// Why an earlier state is read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    Show,
+    /// The keys will be written to a cluster.
+    Restore,
 }
 
 /// Access to the cluster and to backup storage.
@@ -152,10 +160,10 @@ impl When {
             }
             Self::Snapshot { address, cluster, revision } if purpose == Purpose::Restore => {
                 let snapshot = Box::pin(newest::to_restore(address, *cluster, access)).await?;
-                (KeyFile::new(snapshot, purpose).into(), *revision, None)
+                (KeyFile::new(snapshot).into(), *revision, None)
             }
             Self::Snapshot { address, cluster, revision } => {
-                (access.file_or_newest_backup(address, *cluster, purpose), *revision, None)
+                (access.file_or_newest_backup(address, *cluster), *revision, None)
             }
             Self::Time { at, backups } => {
                 if let Some(warning) = &at.warning {
@@ -165,7 +173,7 @@ impl When {
                 let known = Box::pin(time::resolve(at.seconds, &backups, purpose, access)).await?;
                 match known {
                     // `resolve` has already checked the cluster of this backup.
-                    Self::Snapshot { address, .. } => (access.file(&address, purpose), 0, None),
+                    Self::Snapshot { address, .. } => (access.file(&address), 0, None),
                     known => return Box::pin(known.open(range, purpose, access)).await,
                 }
             }
@@ -176,7 +184,7 @@ impl When {
             }
             Self::Changes(route) => {
                 let snapshot = route.open(u64::MAX, Damage::Report, &access.storage)?;
-                (KeyFile::new(snapshot, purpose).into(), 0, None)
+                (KeyFile::new(snapshot).into(), 0, None)
             }
             Self::Wal { log, index, rules } => {
                 let (keys, doubts) = log.keys_at(range, *index, rules.as_deref())?;
@@ -193,29 +201,24 @@ impl Access<'_> {
     fn warn(&self, message: &str, purpose: Purpose) {
         match purpose {
             Purpose::Restore => self.storage.reporter().warn_always_once(message),
-            Purpose::Show | Purpose::History => self.storage.reporter().warn(message),
+            Purpose::Show => self.storage.reporter().warn(message),
         }
     }
 
     /// The keys of a snapshot, which is not read yet.
-    pub fn file(&self, address: &Address, purpose: Purpose) -> KeySource {
-        KeyFile::new(Snapshot::new(address, &self.storage), purpose).into()
+    pub fn file(&self, address: &Address) -> KeySource {
+        KeyFile::new(Snapshot::new(address, &self.storage)).into()
     }
 
     /// The keys of a snapshot, or of a location's newest backup, without asking the live cluster.
-    pub fn file_or_newest_backup(
-        &self,
-        address: &Address,
-        cluster: Option<u64>,
-        purpose: Purpose,
-    ) -> KeySource {
-        KeyFile::new(snapshot_or_newest_backup(address, cluster, &self.storage), purpose).into()
+    pub fn file_or_newest_backup(&self, address: &Address, cluster: Option<u64>) -> KeySource {
+        KeyFile::new(snapshot_or_newest_backup(address, cluster, &self.storage)).into()
     }
 
     /// The snapshot at `address` if one is given, otherwise the cluster.
     pub fn file_or_cluster(&self, address: Option<&Address>) -> KeySource {
         match address {
-            Some(address) => self.file_or_newest_backup(address, None, Purpose::Show),
+            Some(address) => self.file_or_newest_backup(address, None),
             None => self.connector.endless_connection().into(),
         }
     }

@@ -60,7 +60,7 @@ impl Request<'_> {
     async fn ask_briefly(&self) -> Result<CurrentCluster> {
         match self.purpose {
             Purpose::Restore => self.access.current_cluster().await,
-            Purpose::Show | Purpose::History => CurrentCluster::ask(&self.brief_connection()).await,
+            Purpose::Show => CurrentCluster::ask(&self.brief_connection()).await,
         }
     }
 
@@ -183,7 +183,7 @@ impl Request<'_> {
         }
 
         all.name_timelines(known, Selection::File, self.access.storage.reporter());
-        Ok(KeyFile::new(snapshot, self.purpose).into())
+        Ok(KeyFile::new(snapshot).into())
     }
 
     /// The cluster that has the revision, if there is only one. Change files count first, because

@@ -31,7 +31,7 @@ pub(super) async fn choose_cluster(
     let id = current.as_ref().ok().map(|it| it.id);
     let chosen = match purpose {
         Purpose::Restore => id.filter(|id| all.spans.iter().any(|it| it.cluster == *id)),
-        Purpose::Show | Purpose::History => cluster_at(&all.spans, id, Some(at)),
+        Purpose::Show => cluster_at(&all.spans, id, Some(at)),
     };
     let chosen = chosen.ok_or_else(|| all.undecided(current.err()))?;
     if Some(chosen) != id {
@@ -113,10 +113,8 @@ pub(super) async fn warn_of_other_timeline(
     let connector = access.connector;
     let connection = match purpose {
         Purpose::Restore => connector.endless_connection().with_command_timeout(),
-        Purpose::Show | Purpose::History => {
-            Connection::silent(connector.settings(), connector.reporter())
-                .with_capped_timeout(BRIEFLY)
-        }
+        Purpose::Show => Connection::silent(connector.settings(), connector.reporter())
+            .with_capped_timeout(BRIEFLY),
     };
     if let Ok(current) = CurrentCluster::ask(&connection).await
         && let Err(other) = own.check_timeline(known, &current)

@@ -181,7 +181,7 @@ fn each_command_reports_each_kind_of_damage() {
             assert!(failed.to_string().to_lowercase().contains(reason), "{failed}");
         }
     }
-    scene.run("get app/a --from value.db").expect(0);
+    scene.run("get app/a --from value.db").expect(6);
 }
 
 #[test]

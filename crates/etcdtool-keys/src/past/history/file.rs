@@ -19,7 +19,7 @@ pub fn each_change_in(
     mut handle: impl FnMut(Event) -> Result<()>,
 ) -> Result<()> {
     let path = file.snapshot().path();
-    let content = file.verified(range)?;
+    let content = file.verified()?;
 
     let mut read = || {
         let backend = Backend::parse(&content)?;

@@ -9,14 +9,13 @@ use std::ops::RangeInclusive;
 
 use bytes::Bytes;
 use etcd_files::Backend;
-use etcdtool_backups::snapshot::Snapshot;
+use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::Result;
 use etcdtool_client::kv::{KeyRange, KeyValue};
 use etcdtool_client::watch::{DELETE, Event, PUT};
 
 use super::History;
 use super::file::key_value;
-use crate::Purpose;
 
 /// The merged changes. All are kept in memory, sorted by revision.
 pub struct SavedHistory {
@@ -150,7 +149,7 @@ fn by_revision(
 
 impl Period {
     fn read(snapshot: &Snapshot, range: &KeyRange) -> Result<Self> {
-        snapshot.read(Purpose::History.verify(range), |backend: &Backend<'_>| {
+        snapshot.read(Verify::Checksum, |backend: &Backend<'_>| {
             let mut changes = Vec::new();
             for record in backend.records() {
                 let record = record?;

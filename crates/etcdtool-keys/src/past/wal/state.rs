@@ -13,7 +13,7 @@ use etcdtool_client::{Error, Result};
 use super::history::{AtBackup, may_lack};
 use super::{Doubt, LoggedHistory, LoggedWrite};
 use crate::past::deletion::{self, Deleted, LastDeletion};
-use crate::{KeyFile, KeySource, Purpose};
+use crate::{KeyFile, KeySource};
 
 /// What the log cannot determine about the keys at an entry.
 #[derive(Default)]
@@ -278,7 +278,7 @@ impl LoggedHistory {
         let file = database.finish().map_err(unwritable)?;
         let log = self.log();
         let snapshot = Snapshot::of_file(&log.path, file, &log.reporter);
-        Ok(KeyFile::new(snapshot, Purpose::Show).into())
+        Ok(KeyFile::new(snapshot).into())
     }
 }
 

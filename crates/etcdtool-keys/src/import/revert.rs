@@ -118,12 +118,6 @@ impl Revert {
         }
     }
 
-    /// Continues counting from `stats`, the results of earlier writes.
-    pub(super) fn continuing(mut self, stats: ImportStats) -> Self {
-        self.writer.stats = stats;
-        self
-    }
-
     pub fn stats(&self) -> &ImportStats {
         &self.writer.stats
     }

@@ -22,32 +22,9 @@ use prost::Message;
 /// The size of a [`Chunk`] in bytes.
 const CHUNK: usize = 256 << 10;
 
-/// Why keys are read from a file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Purpose {
-    Show,
-    /// The keys are compared across files, where a corrupted byte would look like a write.
-    History,
-    /// The keys will be written to a cluster.
-    Restore,
-}
-
-impl Purpose {
-    /// How thoroughly to verify the file. Showing a single key skips the checksum, because
-    /// verifying takes far longer than the read, and a corrupted value does no harm when it is only
-    /// displayed.
-    pub fn verify(self, range: &KeyRange) -> Verify {
-        match self {
-            Self::Show if range.is_single() => Verify::PagesRead,
-            Self::Show | Self::History | Self::Restore => Verify::Checksum,
-        }
-    }
-}
-
 /// A file that is read instead of a cluster.
 pub struct KeyFile {
     snapshot: Snapshot,
-    purpose: Purpose,
     /// Cached, because commands request parts of the same range several times.
     opened: Mutex<Option<Arc<Opened>>>,
 }
@@ -80,18 +57,17 @@ pub struct Found {
 
 impl KeyFile {
     /// Creates the source without reading the file yet.
-    pub fn new(snapshot: Snapshot, purpose: Purpose) -> Self {
-        Self { snapshot, purpose, opened: Mutex::default() }
+    pub fn new(snapshot: Snapshot) -> Self {
+        Self { snapshot, opened: Mutex::default() }
     }
 
     pub fn snapshot(&self) -> &Snapshot {
         &self.snapshot
     }
 
-    /// Verifies the file as a request for `range` would, and returns its bytes.
-    pub(crate) fn verified(&self, range: &KeyRange) -> Result<Arc<MappedFile>> {
-        let verify = self.purpose.verify(range);
-        let inspected = self.snapshot.inspect(verify, |_: &Backend<'_>| Ok(()))?;
+    /// Verifies the file, and returns its bytes.
+    pub(crate) fn verified(&self) -> Result<Arc<MappedFile>> {
+        let inspected = self.snapshot.inspect(Verify::Checksum, |_: &Backend<'_>| Ok(()))?;
         Ok(inspected.sound()?.0)
     }
 
@@ -134,7 +110,7 @@ impl KeyFile {
             latest: revision,
             index,
         };
-        Self { snapshot, purpose: Purpose::Show, opened: Mutex::new(Some(Arc::new(opened))) }
+        Self { snapshot, opened: Mutex::new(Some(Arc::new(opened))) }
     }
 
     /// Finds the requested keys. Reuses the index from the previous request if that covers them.
@@ -164,7 +140,7 @@ impl KeyFile {
             let latest = backend.revision()?;
             Ok((backend.database().transaction(), compacted, latest, index))
         };
-        let inspected = self.snapshot.inspect(self.purpose.verify(range), read)?;
+        let inspected = self.snapshot.inspect(Verify::Checksum, read)?;
         let (file, (transaction, compacted, latest, index)) = inspected.sound()?;
         if revision > latest || (revision > 0 && revision < compacted) {
             let message = format!("{} has no revision {revision}", self.snapshot.path().display());

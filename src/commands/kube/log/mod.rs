@@ -13,8 +13,8 @@ use etcdtool_client::base::typed_time::TypedTime;
 use etcdtool_client::base::{Outcome, counted, time};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
+use etcdtool_keys::KeySource;
 use etcdtool_keys::past::wal::Entries;
-use etcdtool_keys::{KeySource, Purpose};
 use etcdtool_kubernetes::history::{self, History};
 use etcdtool_kubernetes::{ObjectReader, Selected, wal};
 use kube_objects::{Object, ObjectName, author, changes, managers, unknown_changes};
@@ -110,11 +110,9 @@ pub(super) async fn run(
             let source = match saved {
                 Some(saved) => saved.latest(cx)?,
                 None => match args.source.file() {
-                    Some(address) => cx.access().file_or_newest_backup(
-                        address,
-                        args.timeline.cluster_id,
-                        Purpose::Show,
-                    ),
+                    Some(address) => {
+                        cx.access().file_or_newest_backup(address, args.timeline.cluster_id)
+                    }
                     None => cx.endless_connection().into(),
                 },
             };
@@ -278,7 +276,7 @@ impl KubeLogArgs {
                 history::add_events(&mut versions, &events.events, reader)?;
                 receipts = events.receipts;
                 for file in saved.snapshots(is_whole, events.has_damage) {
-                    let source = cx.access().file(file, Purpose::History);
+                    let source = cx.access().file(file);
                     match async { self.open(source, cx).await?.get(key).await }.await {
                         Ok(Some(object)) => history::add(&mut versions, object)?,
                         Ok(None) => {}

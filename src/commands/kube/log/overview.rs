@@ -5,7 +5,6 @@ use std::collections::HashSet;
 
 use etcdtool_backups::changes::{Lineage, Receipt};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::Purpose;
 use etcdtool_kubernetes::history::{self, ObjectWrite};
 use etcdtool_kubernetes::{ObjectReader, Selected, StoredObject};
 use kube_objects::{LeftOut, ObjectName, managers};
@@ -78,7 +77,7 @@ async fn saved_changes(
         let error = Error::usage("--backups needs one object, or the changes of `backup follow`");
         return Err(error.hint("for example: cm/settings -n shop"));
     };
-    let source = cx.access().file(snapshot, Purpose::History);
+    let source = cx.access().file(snapshot);
     let start = args.open(source, cx).await?;
     Ok(Some((lineage, start)))
 }

@@ -8,7 +8,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::past::backups::{BEFORE_RESTORE, Backups, warn_of_left_out};
 use etcdtool_keys::past::history::{ChosenTimeline, Start};
-use etcdtool_keys::{KeyFile, KeySource, Purpose};
+use etcdtool_keys::{KeyFile, KeySource};
 
 use crate::settings::context::Context;
 
@@ -70,7 +70,7 @@ impl Saved {
             match route.and_then(|it| {
                 it.map(|it| it.open(u64::MAX, Damage::Report, &cx.storage())).transpose()
             }) {
-                Ok(Some(built)) => return Ok(KeyFile::new(built, Purpose::History).into()),
+                Ok(Some(built)) => return Ok(KeyFile::new(built).into()),
                 // Ignore a gap here, because it is reported when the changes are read.
                 Err(error) if !matches!(error.kind(), Kind::NotFound | Kind::Unhealthy) => {
                     return Err(error);
@@ -81,7 +81,7 @@ impl Saved {
         let newest = newest.and_then(|it| it.snapshot.as_ref());
         let missing =
             || Error::new(Kind::NotFound, "the backups have no snapshot of this timeline");
-        Ok(cx.access().file(newest.ok_or_else(missing)?, Purpose::History))
+        Ok(cx.access().file(newest.ok_or_else(missing)?))
     }
 
     /// The snapshots needed for the versions since the start. If the change files are complete, the

@@ -110,7 +110,7 @@ impl Compared {
             let pipe = Pipe::read(input.open(&name)?, PIPE_SAMPLE, &name)?;
             if !is_text_pipe(&pipe) {
                 let snapshot = Snapshot::of_stream(address, pipe.reader(), &cx.storage())?;
-                let keys = KeyFile::new(snapshot, Purpose::Show).into();
+                let keys = KeyFile::new(snapshot).into();
                 return Ok(DiffSide::Stored(DiffSource { keys, prefix, revision: 0 }));
             }
             input = Input::Stream(pipe.reader());

@@ -11,13 +11,13 @@ use etcdtool_backups::snapshot::open::is_snapshot;
 use etcdtool_client::base::{Progress, Unit, counted};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
+use etcdtool_keys::KeySource;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{
     Feed, FileLists, ImportOptions, Input, Inspected, OverriddenRecords, Pipe, ReplacedLists,
     file_notice, inspect,
 };
 use etcdtool_keys::records::{ReadOptions, RecordFormat, STDIN};
-use etcdtool_keys::{KeySource, Purpose};
 
 use super::ImportArgs;
 use super::report::{report_notices, report_problems, report_repeated};
@@ -73,7 +73,7 @@ impl ImportSource {
             };
             let address = Address::new(path);
             if is_snapshot(&address, &cx.storage()) {
-                let keys = cx.access().file(&address, Purpose::Restore);
+                let keys = cx.access().file(&address);
                 source.snapshot = Some((keys, KeyRange::prefix(bytes_of(&args.prefix))));
             }
             sources.push(source);

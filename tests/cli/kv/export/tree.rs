@@ -143,3 +143,28 @@ fn endless_value_is_refused() {
         assert!(refused.contains("a value is longer than 64 MiB"), "{refused}");
     }
 }
+
+#[test]
+fn keys_with_a_lease_are_left_out_unless_the_lease_is_dropped() {
+    let server = SERVERS.newest();
+    let folder = tempfile::tempdir().unwrap();
+    put(server, "locked/color", "blue");
+    run(server, "put locked/lock me --ttl 600").expect(0);
+    for (flag, code, has_lock) in
+        [("", 5, false), ("--skip-leased", 0, false), ("--leases drop", 0, true)]
+    {
+        let line = format!("export --prefix locked/ --format yaml {flag}");
+        let printed = run(server, &line).expect(code);
+        let tree = printed.stdout_text();
+        assert!(tree.contains("blue") && tree.contains("lock: me") == has_lock, "{printed}");
+        for text in ["--skip-leased", "--leases drop", "diff"] {
+            assert_eq!(printed.stderr_text().contains(text), code == 5, "{printed}");
+        }
+
+        let export = tool(server, words(&line).chain(["locked.yaml", "-o", "json"]));
+        let saved = export.in_folder(folder.path()).run().expect(code);
+        assert_eq!(saved.json()["keys"], 1 + u64::from(has_lock));
+        assert_eq!(std::fs::read_to_string(folder.path().join("locked.yaml")).unwrap(), tree);
+    }
+    run(server, "export --prefix locked/ --leases drop").expect(2);
+}

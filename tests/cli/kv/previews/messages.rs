@@ -149,7 +149,7 @@ fn mirror_says_that_it_resumes_without_a_comparison() {
 }
 
 #[test]
-fn mirror_is_previewed_although_its_checkpoint_may_not_be_read() {
+fn preview_of_a_mirror_fails_if_its_checkpoint_may_not_be_read() {
     let destination = Cluster::start(&newest(), 1, &["--auth"]);
     for line in [
         "role add reader",
@@ -161,21 +161,19 @@ fn mirror_is_previewed_although_its_checkpoint_may_not_be_read() {
     let to = format!("{} --dest-user reader:secret", destination.endpoints[0]);
     let site = Site::new("denied/", false);
     let line = format!("mirror {to} --prefix @ --once --dry-run --quiet");
-    let preview = site.run(&format!("{line} --checkpoint-key own")).expect(0);
-    assert_reports(&preview, "warning: the mirror would not start");
+    site.run(&format!("{line} --checkpoint-key own")).expect(7);
     site.run(&line).expect(7);
 }
 
 #[test]
-fn mirror_warns_of_a_checkpoint_that_its_run_refuses() {
+fn preview_of_a_mirror_fails_at_a_checkpoint_that_its_run_refuses() {
     let site = Site::new("refused/", false);
     site.write("text", "no checkpoint");
     for (flag, code) in
         [("file text", 2), ("file missing/file", 2), ("file .", 2), ("key @src/a", 5)]
     {
         let mirror = format!("{MIRROR} --once --checkpoint-{flag}");
-        let preview = site.run(&format!("{mirror} --dry-run")).expect(0);
-        assert_reports(&preview, "warning: the mirror would not start");
+        site.run(&format!("{mirror} --dry-run")).expect(code);
         site.run(&mirror).expect(code);
     }
 }
@@ -209,7 +207,7 @@ fn mirror_announces_no_deletions_after_a_restore_of_its_source() {
         source.tool(words(line)).run().expect(0);
     }
 
-    assert_reports(&mirror(&source, "--prune --dry-run").expect(0), "would not start");
+    assert_reports(&mirror(&source, "--prune --dry-run").expect(5), "the source lacks changes");
     mirror(&source, "--prune").expect(5);
     assert_eq!(mirror(&source, "--dry-run -o json").expect(0).json()["deletes"], 0);
     mirror(&source, "").expect(0);

@@ -30,17 +30,16 @@ impl ContinuousMirror {
     }
 
     /// Reports a restored destination and a key that cannot be mirrored, and refuses to prune with
-    /// an empty source. A preview has no checkpoint if it could not read one.
-    pub(super) async fn check_start(&self, checkpoint: Option<&Checkpoint>) -> Result<()> {
-        if checkpoint.is_some_and(Checkpoint::is_destination_restored) {
+    /// an empty source.
+    pub(super) async fn check_start(&self, checkpoint: &Checkpoint) -> Result<()> {
+        if checkpoint.is_destination_restored() {
             self.reporter.status(
                 "the destination lacks mirrored changes, probably because it was restored from a snapshot: comparing all keys",
             );
         }
         self.report_emptied_key().await?;
 
-        let is_first_copy = checkpoint.is_none_or(|checkpoint| checkpoint.data().revision == 0);
-        if self.options.prune && is_first_copy {
+        if self.options.prune && checkpoint.data().revision == 0 {
             self.refuse_empty_source().await?;
         }
         Ok(())

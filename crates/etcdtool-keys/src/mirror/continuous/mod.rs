@@ -133,7 +133,7 @@ impl ContinuousMirror {
         let mut checkpoint = self.read_checkpoint(source_cluster).await?;
         // Check before the claim, because a checkpoint of the wrong source would block the right
         // one.
-        self.check_start(Some(&checkpoint)).await?;
+        self.check_start(&checkpoint).await?;
         checkpoint.claim().await?;
         self.check_source(&mut checkpoint, source).await?;
         Ok(checkpoint)

@@ -115,7 +115,8 @@ fn stopped_watch_and_mirror_notice_the_way_back_also_after_a_compaction() {
     let pruning = format!("{mirror} --prune");
     assert_ends(it.run(&pruning), 5, &["--prune would delete"]);
     assert_eq!(count_keys(&copy, "app/order"), 1);
-    assert_ends(it.run(&mirror), 0, &["comparing all keys"]);
+    assert_ends(it.run(&mirror), 5, &["would be overwritten"]);
+    assert_ends(it.run(&format!("{mirror} --force")), 0, &["comparing all keys"]);
     it.run(&pruning).expect(0);
 }
 

@@ -78,6 +78,9 @@ pub struct MirrorArgs {
     /// Delete keys that only the destination has; compares all keys at each start
     #[arg(long)]
     prune: bool,
+    /// Go ahead although the direction, the source or a prefix looks wrong
+    #[arg(long)]
+    force: bool,
     /// Maximum number of changes per transaction [default: limit of the destination]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     max_changes: Option<u32>,
@@ -130,6 +133,7 @@ impl MirrorArgs {
         Ok(MirrorOptions {
             rewrite: PrefixRewrite::new(prefix, to),
             prune: self.prune,
+            force: self.force,
             once: self.once,
             checkpoint,
             max_changes: self.max_changes.map(|most| most as usize),
@@ -173,9 +177,14 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
 
     if args.guard.dry_run {
         printer.check::<Differences>()?;
-        // Only warn after a failure, because the comparison can work without this check.
-        if let Err(error) = mirror.warn_of_reverse_mirror().await {
-            cx.reporter().warn_of_failed_check("a mirror runs in the opposite direction", &error);
+        match mirror.wrong_direction().await {
+            Ok(Some(refusal)) => refusal.unless_forced(args.force, cx.reporter())?,
+            Ok(None) => {}
+            // Only warn, because a run would wait for the cluster instead of failing.
+            Err(error) => {
+                let check = "a mirror runs in the opposite direction";
+                cx.reporter().warn_of_failed_check(check, &error);
+            }
         }
         let differences = mirror.preview().await?;
         expiry::report(&differences.lease_changes, cx);
@@ -194,7 +203,9 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
 
     let is_plain_number = args.once && !printer.audience().is_person();
     let show = printer.stream::<MirrorOutput>()?;
-    mirror.warn_of_reverse_mirror().await?;
+    if let Some(refusal) = mirror.wrong_direction().await? {
+        refusal.unless_forced(args.force, cx.reporter())?;
+    }
     destination.confirm("mirroring").await?;
     if cx.must_ask(args.guard) {
         ask(&mirror, cx).await?;
@@ -228,6 +239,7 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
         return Ok(());
     }
 
+    mirror.record_restored_source().await?;
     let Differences { changed, extra, lease_changes, .. } = mirror.preview().await?;
     let overwrites = is_first_start && changed > 1;
     let deletes = prune && extra > 0;

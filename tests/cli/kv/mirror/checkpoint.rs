@@ -170,31 +170,20 @@ fn mirror_prune_keeps_other_checkpoints() {
     assert_eq!(names.stdout_text(), "marks/a\nmarks/b\n");
 }
 
-/// Two mirrors in opposite directions would copy each other's keys without end.
 #[test]
-fn mirror_warns_about_one_in_the_opposite_direction() {
+fn mirror_in_the_opposite_direction_is_refused() {
     let (source, destination) = (cluster(), cluster());
-    run(&source, "put k/a/x 1").expect(0);
+    run(&source, "put k/a/x old").expect(0);
     once(&source, &destination, "--prefix k/").expect(0);
-    let stderr_of_mirror = |prefix: &str| {
-        let url = source.endpoints[0].as_str();
-        let mirror = tool(&destination, ["mirror", "--prefix", prefix, url]);
-        let mut mirror = Running::start(mirror);
-        let mut stderr = String::new();
-        while !stderr.contains("are copied") {
-            let line = mirror.stderr_line();
-            assert!(!line.is_empty(), "{stderr}");
-            stderr.extend([line.as_str(), "\n"]);
-        }
-        stderr
-    };
-    let stderr = stderr_of_mirror("k/a/");
-    let key = key_to_delete(&stderr);
-    assert!(!stderr_of_mirror("l/").contains("back and forth"));
-    // Without the checkpoint there is no warning.
-    let removed = run(&destination, &format!("del {key}"));
+    run(&source, "put k/a/x new").expect(0);
+
+    let refused = once(&destination, &source, "--prefix k/a/ --yes").expect(5);
+    assert_eq!(keys(&source, "k/")["k/a/x"].value, "new");
+    once(&destination, &source, "--prefix l/").expect(0);
+
+    let removed = run(&destination, &format!("del {}", key_to_delete(refused.stderr_text())));
     assert_eq!(removed.stdout_text(), "1\n");
-    assert!(!stderr_of_mirror("k/").contains("back and forth"));
+    once(&destination, &source, "--prefix k/").expect(0);
 }
 
 /// Keys below the reserved prefix for checkpoints are not copied.

@@ -143,7 +143,7 @@ fn mirror_prune_compares_all_keys_at_each_start() {
 
 /// The source starts without data but with the same cluster ID.
 #[test]
-fn mirror_compares_all_keys_after_a_restore_of_the_source() {
+fn mirror_refuses_a_restored_source_until_it_is_forced() {
     let (mut source, destination) = (Member::start(&newest(), &[]), cluster());
     let words = ["mirror", "--prefix", "k/", "--once", &destination.endpoints[0]];
     let mirror = |source: &Member, names: &[&str]| {
@@ -164,7 +164,12 @@ fn mirror_compares_all_keys_after_a_restore_of_the_source() {
             source.tool(["put", "other", &key.to_string()]).run().expect(0);
         }
     }
-    let finished = mirror(&source, &["k/e"]);
+    source.tool(["put", "k/a", "0"]).run().expect(0);
+    source.tool(words).run().expect(5);
+    assert_eq!(keys(&destination, "k/")["k/a"].value, "1");
+
+    let finished = source.tool(words.into_iter().chain(["--force"])).run().expect(0);
+    mirror(&source, &["k/e"]);
     assert!(finished.stderr_text().contains("the source lacks changes"), "{finished}");
     let names = run(&destination, "get k/ --prefix --count-only").expect(0);
     assert_eq!(names.stdout_text(), "5\n");
@@ -177,11 +182,17 @@ fn running_mirror_notices_a_restore_of_the_source() {
     for key in ["k/a", "k/b", "k/c", "k/d"] {
         source.tool(["put", key, "1"]).run().expect(0);
     }
-    let words = ["mirror", "--prefix=k/", destination.endpoints[0].as_str()];
-    let mut mirror = Running::start(source.tool(words));
-    mirror.wait_for_stderr("all keys as of revision 5 are copied");
+    let url = destination.endpoints[0].as_str();
+    let [mut mirror, mut unforced] = ["--force", "--dest-prefix=l/"]
+        .map(|flag| Running::start(source.tool(["mirror", "--prefix=k/", flag, url])));
+    for mirror in [&mut mirror, &mut unforced] {
+        mirror.wait_for_stderr("all keys as of revision 5 are copied");
+    }
     source.restart_empty();
     source.tool(["put", "k/e", "1"]).run().expect(0);
+    assert_eq!(unforced.end().0, 5);
+    assert!(!keys(&destination, "l/").contains_key("l/e"));
+
     mirror.wait_for_stderr("the source lacks changes");
     mirror.wait_for_stderr("are copied");
     source.tool(["put", "k/f", "1"]).run().expect(0);
@@ -203,7 +214,7 @@ fn mirror_notices_a_restored_source_with_a_higher_revision() {
     };
     let once = |source: &Member| {
         let url = destination.endpoints[0].as_str();
-        let words = ["mirror", "--prefix=k/", "--once", url];
+        let words = ["mirror", "--prefix=k/", "--once", "--force", url];
         source.tool(words).run().expect(0)
     };
     put(&source, "k/a");

@@ -111,7 +111,7 @@ fn warnings_come_before_the_prompt() {
 }
 
 #[test]
-fn mirror_questions_its_direction_in_a_preview_and_before_the_prompt() {
+fn wrong_direction_of_a_mirror_is_refused_and_is_shown_before_a_forced_prompt() {
     let site = Site::new("back/", false);
     site.prepare(&format!("{MIRROR} --once; put @src/new 1"));
     let source = &site.clusters[0].endpoints[0];
@@ -119,11 +119,14 @@ fn mirror_questions_its_direction_in_a_preview_and_before_the_prompt() {
         "mirror {source} --endpoints DESTINATION --prefix @dst/ --dest-prefix @src/ --once --prune"
     );
 
-    let question = "is this the right direction?";
-    assert_reports(&site.run(&format!("{back} --dry-run")).expect(0), question);
-    let shown = site.before_prompt(&back, "Delete 1 key that only the destination has?");
-    assert!(shown.contains(question), "{shown}");
-    assert_eq!(site.run(&back).expect(0).stderr_text().matches(question).count(), 1);
+    let danger = "can overwrite the originals";
+    for flag in ["--dry-run", "--yes"] {
+        assert_reports(&site.run(&format!("{back} {flag}")).expect(5), danger);
+    }
+    let forced = format!("{back} --force");
+    let shown = site.before_prompt(&forced, "Delete 1 key that only the destination has?");
+    assert!(shown.contains(danger), "{shown}");
+    assert_eq!(site.run(&forced).expect(0).stderr_text().matches(danger).count(), 1);
 }
 
 #[test]
@@ -209,8 +212,9 @@ fn mirror_announces_no_deletions_after_a_restore_of_its_source() {
 
     assert_reports(&mirror(&source, "--prune --dry-run").expect(5), "the source lacks changes");
     mirror(&source, "--prune").expect(5);
-    assert_eq!(mirror(&source, "--dry-run -o json").expect(0).json()["deletes"], 0);
-    mirror(&source, "").expect(0);
+    mirror(&source, "--dry-run").expect(5);
+    assert_eq!(mirror(&source, "--force --dry-run -o json").expect(0).json()["deletes"], 0);
+    mirror(&source, "--force").expect(0);
     run(&destination, "get k/a --exit-code").expect(0);
 }
 

@@ -233,9 +233,8 @@ impl Checkpoint {
         self.data.last_writes = None;
     }
 
-    /// Records that the source was restored, so that every run with `--prune` fails until a run
-    /// without it has compared all keys. The source's revision alone would soon catch up and hide
-    /// the restore.
+    /// Records that the source was restored, so that every run fails until one has `--force`. The
+    /// source's revision alone would soon catch up and hide the restore.
     pub(super) async fn save_restored_source(&mut self) -> Result<()> {
         self.data.mark_source_restored();
         self.save(self.data.revision).await

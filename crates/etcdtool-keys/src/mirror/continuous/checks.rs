@@ -2,7 +2,7 @@
 
 use etcd_client::proto::PbRangeResponse;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::{Refusal, Suggestion, message};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Error, Result};
 
@@ -13,20 +13,25 @@ use crate::pruning::empties_target;
 use crate::retry::retry_unreachable;
 
 impl ContinuousMirror {
-    /// Warns if a mirror in the opposite direction exists, because the two would echo each other's
-    /// changes forever.
-    pub async fn warn_of_reverse_mirror(&self) -> Result<()> {
+    /// Looks for the checkpoint of a mirror in the opposite direction. The source then has only
+    /// copies, which can be older than the originals at the destination.
+    pub async fn wrong_direction(&self) -> Result<Option<Refusal>> {
         let destination = self.cluster_id(&self.destination).await;
         let destination = destination.map_err(|error| error.about("querying the destination"))?;
         let source = self.cluster(&self.source);
-        let reverse = source.reverse_mirror(destination, &self.options.rewrite);
-        if let Some(OtherMirror { key, description }) = reverse.await? {
-            self.reporter.warn(&message!(
-                "the source has been the destination of a mirror, {description}: is this the right direction? If that mirror is still running, the two will copy each change back and forth forever. If it is not, remove its checkpoint at the source: `{}`",
-                Suggestion::on_cluster("del").operand(key)
-            ));
-        }
-        Ok(())
+        let reverse = source.reverse_mirror(destination, &self.options.rewrite).await?;
+        let Some(OtherMirror { key, description }) = reverse else {
+            return Ok(None);
+        };
+
+        let danger = format!(
+            "the source has been the destination of a mirror, {description}: this direction can overwrite the originals with older copies"
+        );
+        let remedy = message!(
+            "swap the source and the destination; or, if this direction is right, stop the other mirror and delete its checkpoint at the source: `{}`",
+            Suggestion::on_cluster("del").operand(key)
+        );
+        Ok(Some(Refusal::new(danger, remedy)))
     }
 
     /// Reports a restored destination and a key that cannot be mirrored, and refuses to prune with
@@ -45,18 +50,24 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// Reports that the source was restored from a snapshot. Fails with `--prune`, which would
-    /// delete the keys that the snapshot lacks.
-    pub(super) fn report_restored_source(&self) -> Result<()> {
-        let message = "the source lacks changes that were mirrored, probably because it was restored from a snapshot";
-        if self.options.prune {
-            let message = format!("{message}: --prune would delete the keys that it lacks");
-            return Err(Error::new(Kind::ConditionNotMet, message).hint(
-                "run it without --prune, which compares all keys and deletes none; then --prune --dry-run counts the keys that only the destination has",
-            ));
-        }
-        self.reporter.status(&format!("{message}: comparing all keys"));
-        Ok(())
+    /// Refuses a source that was restored from a snapshot, because the destination may have the
+    /// only copy of the later changes.
+    pub(super) fn refuse_restored_source(&self) -> Result<()> {
+        let loss = if self.options.prune {
+            "--prune would delete the keys that it lacks, and newer values would be overwritten"
+        } else {
+            "newer values at the destination would be overwritten"
+        };
+        let danger = format!(
+            "the source lacks changes that were mirrored, probably because it was restored from a snapshot: {loss}"
+        );
+        let export =
+            self.at_destination("export").bytes([b"--prefix=", self.options.rewrite.to()].concat());
+        let remedy = message!(
+            "save the destination's keys first: `{}`",
+            export.words("newer.jsonl").render(&self.destination.destination_flags())
+        );
+        Refusal::new(danger, remedy).unless_forced(self.options.force, &self.reporter)
     }
 
     /// Fails if the destination holds keys mirrored from another cluster, which `--prune` would
@@ -102,13 +113,17 @@ impl ContinuousMirror {
     }
 
     /// Renders a `del` command with the destination's connection flags; the running command's own
-    /// flags select the source. Always includes `--endpoints`, because a context may have none, and
-    /// an environment variable would then select the source.
+    /// flags select the source.
     fn delete_at_destination(&self, key: &[u8], options: &'static str) -> String {
-        let command = Suggestion::on_cluster("--endpoints").without_endpoints();
-        let command = command.arg(self.destination.endpoint_list());
-        let command = command.words("del").operand(key).words(options);
+        let command = self.at_destination("del").operand(key).words(options);
         command.render(&self.destination.destination_flags())
+    }
+
+    /// Begins a command for the destination. Always includes `--endpoints`, because a context may
+    /// have none, and an environment variable would then select the source.
+    fn at_destination(&self, command: &'static str) -> Suggestion {
+        let flags = Suggestion::on_cluster("--endpoints").without_endpoints();
+        flags.arg(self.destination.endpoint_list()).words(command)
     }
 
     /// Reports the key that would be empty at the destination, if it exists.

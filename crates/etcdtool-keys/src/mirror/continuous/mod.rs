@@ -28,6 +28,8 @@ pub struct MirrorOptions {
     pub rewrite: PrefixRewrite,
     /// Whether to delete keys that exist only at the destination.
     pub prune: bool,
+    /// Whether a refusal is only a warning.
+    pub force: bool,
     /// Whether the mirror ends after the first comparison.
     pub once: bool,
     pub checkpoint: CheckpointLocation,
@@ -140,8 +142,8 @@ impl ContinuousMirror {
     }
 
     /// Returns whether the source was restored since the checkpoint or the `last` check. After a
-    /// restore, it fails with `--prune`, and otherwise resets the checkpoint so that all keys are
-    /// compared next.
+    /// restore, it fails, or with `--force` resets the checkpoint so that all keys are compared
+    /// next.
     async fn check_source(&self, checkpoint: &mut Checkpoint, last: &mut Position) -> Result<bool> {
         let source = self.source_position().await?;
         let is_restored =
@@ -192,14 +194,16 @@ impl ContinuousMirror {
         Ok(header.map_or(0, |header| header.cluster_id))
     }
 
-    /// Prepares to compare all keys after the source was restored from a snapshot. Fails with
-    /// `--prune`, which would delete the keys that the snapshot lacks.
+    /// Prepares to compare all keys after the source was restored from a snapshot. Fails without
+    /// `--force`.
     async fn accept_restored_source(&self, checkpoint: &mut Checkpoint) -> Result<()> {
         checkpoint.forget_write();
-        if self.options.prune {
+        if !self.options.force {
             checkpoint.save_restored_source().await?;
         }
-        self.report_restored_source()
+        self.refuse_restored_source()?;
+        self.reporter.status("comparing all keys");
+        Ok(())
     }
 
     /// Warns once that mirrored copies of leased keys do not expire.

@@ -14,6 +14,18 @@ impl ContinuousMirror {
         Ok(checkpoint.data().revision > 0 || checkpoint.is_destination_restored())
     }
 
+    /// Fails as a run would if the source was restored, and records that in the checkpoint. Call it
+    /// before the preview for a prompt, whose refusal would leave no record.
+    pub async fn record_restored_source(&self) -> Result<()> {
+        let mut checkpoint = self.read_checkpoint(self.source_cluster().await?).await?;
+        let source = self.source_position().await?;
+        if !self.options.force && self.is_source_restored(checkpoint.data(), &source).await? {
+            checkpoint.claim().await?;
+            self.accept_restored_source(&mut checkpoint).await?;
+        }
+        Ok(())
+    }
+
     /// Compares both clusters without writing anything. It warns and fails as a run would.
     pub async fn preview(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
@@ -55,7 +67,7 @@ impl ContinuousMirror {
             self.reporter.warn_of_failed_check("the source was restored from a snapshot", error);
         }
         if checked.unwrap_or(false) {
-            self.report_restored_source()?;
+            self.refuse_restored_source()?;
             return Ok(if self.options.prune { Delete::All } else { Delete::None });
         }
 

@@ -12,8 +12,9 @@ use serde::Serialize;
 
 use super::checkpoint::is_checkpoint;
 use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
-use crate::bulk::{BulkWriter, Entry, WriteResult};
+use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::expiry::LeaseChanges;
+use crate::past::deletion::arrange_for_deletion;
 use crate::{PrefixRewrite, ScanOptions, SortedKeys};
 
 /// The number of keys by difference.
@@ -73,6 +74,7 @@ pub(super) struct Comparison<'a> {
     /// file, where no checkpoint key guards the transactions, so a late copy of one could
     /// otherwise overwrite a newer value.
     pub(super) is_conditional: bool,
+    pub(super) bulk_options: BulkOptions,
     /// The newest write among the keys of the source.
     pub(super) newest: Arc<Mutex<Option<Witness>>>,
     pub(super) stats: &'a SharedStats,
@@ -123,6 +125,8 @@ impl Comparison<'_> {
         self.stats.see_source(revision);
         let mut differences = Differences { revision, ..Differences::default() };
 
+        let mut stale = Vec::new();
+
         loop {
             let next = keys.next().await?;
             if let (Some(new), old) = &next {
@@ -158,7 +162,10 @@ impl Comparison<'_> {
                         continue;
                     }
                     differences.removed += 1;
-                    Write::Delete { key }
+                    if bulk.is_some() {
+                        stale.push(key.clone());
+                    }
+                    continue;
                 }
             };
 
@@ -172,8 +179,30 @@ impl Comparison<'_> {
         if let Some(bulk) = bulk {
             bulk.finish().await.map_err(write_error)?;
             differences.unmet += self.count_results(bulk)?;
+            differences.unmet += self.delete(stale, bulk, keys.destination.revision()).await?;
         }
         Ok(differences)
+    }
+
+    /// Deletes the keys in the order by which `undelete` recognizes one deletion. Returns the
+    /// number of keys that have changed since `revision`.
+    async fn delete(
+        &self,
+        mut keys: Vec<Vec<u8>>,
+        bulk: &mut BulkWriter<WriteSize>,
+        revision: i64,
+    ) -> Result<u64> {
+        arrange_for_deletion(&mut keys);
+        // A new writer finishes its first transaction before it sends others, as that order needs.
+        *bulk = BulkWriter::new(self.destination.clone(), self.bulk_options.clone());
+
+        let mut unmet = 0;
+        for key in &keys {
+            self.write(bulk, Write::Delete { key }, revision).await?;
+            unmet += self.count_results(bulk)?;
+        }
+        bulk.finish().await.map_err(write_error)?;
+        Ok(unmet + self.count_results(bulk)?)
     }
 
     async fn open(&self) -> Result<BothKeys> {

@@ -121,6 +121,16 @@ fn mirror_prune_reports_deletions_and_warns_of_a_missing_slash() {
     assert!(!pruned.stderr_text().contains("warning"), "{pruned}");
 }
 
+#[test]
+fn undelete_restores_all_keys_that_a_mirror_has_pruned() {
+    let (source, destination) = (cluster(), cluster());
+    run(&source, "put app/150x 1").expect(0);
+    write_keys(&destination, (0..300).map(|number| format!("app/{number}").into()), b"1");
+    once(&source, &destination, "--prefix app/ --prune").expect(0);
+    run(&destination, "undelete app/ --prefix").expect(0);
+    assert_eq!(keys(&destination, "app/").len(), 301);
+}
+
 /// The key of the `etcdtool del` command in a message.
 fn key_to_delete(message: &str) -> &str {
     let (_, command) = message.split_once("del ").expect(message);

@@ -239,6 +239,7 @@ impl ContinuousMirror {
             rewrite: &self.options.rewrite,
             delete,
             is_conditional: false,
+            bulk_options: BulkOptions::default(),
             newest: Arc::default(),
             stats: &self.stats,
             progress: self.reporter.progress(activity, None, Unit::Items),
@@ -274,10 +275,11 @@ impl ContinuousMirror {
             options.repeats_lost = true;
             options.give_up_after = give_up_after;
         }
-        let mut bulk = BulkWriter::new(self.destination.clone(), options);
+        let mut bulk = BulkWriter::new(self.destination.clone(), options.clone());
 
         let comparison = Comparison {
             is_conditional: checkpoint.is_in_file(),
+            bulk_options: options,
             ..self.comparison(delete, "mirroring keys")
         };
         let compared = comparison.run_in(source, &mut bulk).await;

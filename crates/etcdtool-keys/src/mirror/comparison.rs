@@ -15,6 +15,7 @@ use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
 use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::expiry::LeaseChanges;
 use crate::past::deletion::arrange_for_deletion;
+use crate::pruning::{PrefixCheck, PrefixMistake};
 use crate::{PrefixRewrite, ScanOptions, SortedKeys};
 
 /// The number of keys by difference.
@@ -43,6 +44,9 @@ pub struct Differences {
     /// The keys at the destination that lose their own lease when they are overwritten.
     #[serde(skip)]
     pub lease_changes: LeaseChanges,
+    /// Set if a wrong prefix is the likely reason for the deletions of `--prune`.
+    #[serde(skip)]
+    pub(super) mistake: Option<PrefixMistake>,
 }
 
 impl Differences {
@@ -126,10 +130,12 @@ impl Comparison<'_> {
         let mut differences = Differences { revision, ..Differences::default() };
 
         let mut stale = Vec::new();
+        let mut prefixes = PrefixCheck::new(self.rewrite.from(), self.rewrite.to());
 
         loop {
             let next = keys.next().await?;
             if let (Some(new), old) = &next {
+                prefixes.add_source_key(&new.key);
                 let keeps_lease =
                     old.as_ref().is_some_and(|old| old.lease != 0 && old.value == new.value);
                 differences.leases_dropped += u64::from(new.lease != 0 && !keeps_lease);
@@ -162,6 +168,7 @@ impl Comparison<'_> {
                         continue;
                     }
                     differences.removed += 1;
+                    prefixes.add_deleted_key(key);
                     if bulk.is_some() {
                         stale.push(key.clone());
                     }
@@ -176,6 +183,12 @@ impl Comparison<'_> {
             }
         }
 
+        differences.mistake = prefixes.mistake().filter(|_| self.delete == Delete::All);
+        if let Some(mistake) = &differences.mistake
+            && bulk.is_some()
+        {
+            self.source.reporter().warn_always_once(&mistake.danger);
+        }
         if let Some(bulk) = bulk {
             bulk.finish().await.map_err(write_error)?;
             differences.unmet += self.count_results(bulk)?;

@@ -13,7 +13,7 @@ use std::time::Duration;
 use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcdtool_client::base::golang::duration;
-use etcdtool_client::base::{Outcome, counted, printable};
+use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Error, Result, is_transient};
 use etcdtool_keys::metrics_server::{Address, Server};
@@ -21,7 +21,6 @@ use etcdtool_keys::mirror::{
     CHECKPOINT_PREFIX, CheckpointFile, CheckpointLocation, ContinuousMirror, Differences,
     MirrorOptions, SharedStats,
 };
-use etcdtool_keys::pruning::reach_warning;
 use etcdtool_keys::{PrefixRewrite, retry_unreachable};
 
 use self::handshakes::FailedHandshakes;
@@ -160,12 +159,6 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     let destination = connect(settings, cx).await?;
     let source = cx.endless_connection();
     check(&source, &destination, &plan, args, cx).await?;
-    if plan.prune {
-        warn_of_missing_slash(&plan.rewrite, cx);
-        if let Some(warning) = reach_warning(plan.rewrite.from(), plan.rewrite.to()) {
-            cx.reporter().warn_always(&warning);
-        }
-    }
 
     let mirror = ContinuousMirror {
         source,
@@ -292,19 +285,4 @@ async fn check(
         return Err(destination::loop_error());
     }
     Ok(())
-}
-
-fn warn_of_missing_slash(rewrite: &PrefixRewrite, cx: &Context) {
-    let is_open = |prefix: &[u8]| prefix.last().is_some_and(|it| !it.is_ascii_punctuation());
-    let from = printable(rewrite.from());
-    let to = printable(rewrite.to());
-    if is_open(rewrite.to()) {
-        cx.reporter().warn(&format!(
-            "--prune can also delete keys outside of '{to}/': the prefix '{to}' does not end with a slash"
-        ));
-    } else if is_open(rewrite.from()) {
-        cx.reporter().warn(&format!(
-            "'{from}/a' would become '{to}/a', and --prune would delete '{to}a': the prefix '{from}' does not end with a slash"
-        ));
-    }
 }

@@ -107,18 +107,40 @@ fn mirror_prune_refuses_an_empty_source() {
 }
 
 #[test]
-fn mirror_prune_reports_deletions_and_warns_of_a_missing_slash() {
+fn mirror_prune_refuses_a_wrong_prefix_before_its_first_copy() {
     let (source, destination) = (cluster(), cluster());
     run(&source, "put app/a 1").expect(0);
-    run(&destination, "put app/extra 1").expect(0);
-    let planned = once(&source, &destination, "--prefix app --prune --dry-run").expect(0);
-    assert!(planned.stderr_text().contains("outside of 'app/'"), "{planned}");
-    let flags = "--prefix app --dest-prefix copy/ --prune --dry-run";
-    let planned = once(&source, &destination, flags).expect(0);
-    assert!(planned.stderr_text().contains("'copy//a'"), "{planned}");
+    for key in ["app/extra", "apple/a", "copy/a"] {
+        run(&destination, &format!("put {key} 1")).expect(0);
+    }
+
+    let before = keys(&destination, "");
+    for (prefixes, hint) in [
+        ("--prefix app", "use --prefix app/"),
+        ("--prefix app --dest-prefix copy/", "use --prefix app/ --dest-prefix copy/"),
+        ("--prefix app/ --dest-prefix copy", "use --prefix app/ --dest-prefix copy/"),
+        ("--prefix app/ --dest-prefix=", "use --prefix app/ --dest-prefix app/"),
+    ] {
+        for flag in ["--dry-run", "--yes"] {
+            let refused = once(&source, &destination, &format!("{prefixes} --prune {flag}"));
+            let refused = refused.expect(5);
+            assert!(refused.stderr_text().contains(hint), "{refused}");
+        }
+    }
+    assert_eq!(keys(&destination, ""), before);
+
+    // A missing slash is harmless if no key is deleted because of it.
+    once(&source, &destination, "--prefix app --dest-prefix new --prune").expect(0);
     let pruned = once(&source, &destination, "--prefix app/ --prune").expect(0);
     assert!(pruned.stderr_text().contains("deleted 1 key "), "{pruned}");
     assert!(!pruned.stderr_text().contains("warning"), "{pruned}");
+
+    for flag in ["--force", ""] {
+        run(&destination, "put apple/a 1").expect(0);
+        let pruned = once(&source, &destination, &format!("--prefix app --prune {flag}")).expect(0);
+        assert_eq!(pruned.stderr_text().matches("outside of 'app/'").count(), 1, "{pruned}");
+        assert!(keys(&destination, "apple/").is_empty());
+    }
 }
 
 #[test]

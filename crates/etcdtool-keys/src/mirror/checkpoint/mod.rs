@@ -213,6 +213,11 @@ impl Checkpoint {
         self.is_destination_restored
     }
 
+    /// Whether an earlier run has completed the first copy.
+    pub(super) fn is_started(&self) -> bool {
+        self.data.revision > 0 || self.is_destination_restored
+    }
+
     /// Saves the state of the source with the next checkpoint.
     pub(super) fn set_source(&mut self, source: &Position) {
         self.data.set_source(source);

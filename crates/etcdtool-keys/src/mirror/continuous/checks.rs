@@ -2,7 +2,7 @@
 
 use etcd_client::proto::PbRangeResponse;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Refusal, Suggestion, message};
+use etcdtool_client::base::{Refusal, Suggestion, message, shell_bytes};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Error, Result};
 
@@ -35,7 +35,7 @@ impl ContinuousMirror {
     }
 
     /// Reports a restored destination and a key that cannot be mirrored, and refuses to prune with
-    /// an empty source.
+    /// an empty source or a wrong prefix.
     pub(super) async fn check_start(&self, checkpoint: &Checkpoint) -> Result<()> {
         if checkpoint.is_destination_restored() {
             self.reporter.status(
@@ -47,7 +47,34 @@ impl ContinuousMirror {
         if self.options.prune && checkpoint.data().revision == 0 {
             self.refuse_empty_source().await?;
         }
+        // Later, the source may have deleted a neighbour on purpose, and the mirror must go on.
+        if self.options.prune && !checkpoint.is_started() {
+            self.refuse_wrong_prefix().await?;
+        }
         Ok(())
+    }
+
+    /// Refuses prefixes with which `--prune` would delete keys that the source does not cover.
+    async fn refuse_wrong_prefix(&self) -> Result<()> {
+        let (from, to) = (self.options.rewrite.from(), self.options.rewrite.to());
+        // Save the comparison if both are folders or whole stores, which leaves no room for error.
+        if (from.is_empty() || from.ends_with(b"/")) && to.ends_with(b"/")
+            || self.options.rewrite.is_empty()
+        {
+            return Ok(());
+        }
+        let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
+            self.compare(Delete::All).await
+        });
+        let Some(mistake) = compared.await?.mistake else {
+            return Ok(());
+        };
+
+        let mut remedy = format!("use --prefix {}", shell_bytes(&mistake.source_prefix));
+        if from != to {
+            remedy = format!("{remedy} --dest-prefix {}", shell_bytes(&mistake.target_prefix));
+        }
+        mistake.refusal(remedy).unless_forced(self.options.force, &self.reporter)
     }
 
     /// Refuses a source that was restored from a snapshot, because the destination may have the

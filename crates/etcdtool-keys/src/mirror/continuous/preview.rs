@@ -11,7 +11,7 @@ impl ContinuousMirror {
     /// Whether an earlier run has completed the first comparison.
     pub async fn is_started(&self) -> Result<bool> {
         let checkpoint = self.read_checkpoint(self.source_cluster().await?).await?;
-        Ok(checkpoint.data().revision > 0 || checkpoint.is_destination_restored())
+        Ok(checkpoint.is_started())
     }
 
     /// Fails as a run would if the source was restored, and records that in the checkpoint. Call it
@@ -50,6 +50,9 @@ impl ContinuousMirror {
             }
             compared => compared?,
         };
+        if let Some(mistake) = &differences.mistake {
+            self.reporter.warn_always_once(&mistake.danger);
+        }
         self.warn_of_leases(differences.leases_dropped);
         Ok(differences)
     }

@@ -44,6 +44,9 @@ pub struct Differences {
     /// The keys at the destination that lose their own lease when they are overwritten.
     #[serde(skip)]
     pub lease_changes: LeaseChanges,
+    /// The checkpoint's number of extra keys, if more remain after deletions may have been missed.
+    #[serde(skip)]
+    pub(super) earlier_extra: Option<u64>,
     /// Set if a wrong prefix is the likely reason for the deletions of `--prune`.
     #[serde(skip)]
     pub(super) mistake: Option<PrefixMistake>,

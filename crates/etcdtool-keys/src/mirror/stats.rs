@@ -38,8 +38,6 @@ pub struct MirrorStats {
     pub comparisons: u64,
     /// The number of keys that only the destination had after the last comparison.
     pub extra: Option<u64>,
-    /// Whether a compaction has hidden changes of the source since the last comparison.
-    pub(super) has_gap: bool,
     pub destination_reconnects: u64,
     /// When the oldest unwritten change arrived.
     pub behind_since: Option<Instant>,

@@ -191,6 +191,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
             cx.reporter()
                 .status(&format!("would delete {bound}{deleted}; {extra} only at the destination"));
         }
+        mirror.refuse_missed_deletions(&differences)?;
         return Ok(Outcome::DONE);
     }
 
@@ -205,23 +206,28 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
 
     cx.reporter().status(&format!("mirroring to {}", args.destination));
+    let mut differences = Differences::default();
     let work = Box::pin(async {
         tokio::select! {
-            ended = mirror.run() => ended,
+            ended = mirror.run() => ended.map(|found| differences = found),
             error = handshakes::lasting_error(&mirror, args.give_up_after), if args.once => Err(error),
         }
     });
     let shown = show_until_end(work, &counts, show, Mirroring::Continuous, is_plain_number, cx);
 
-    let Some(metrics) = metrics else {
-        return shown.await;
+    let outcome = match metrics {
+        None => shown.await?,
+        Some(metrics) => {
+            cx.reporter().status(&format!("metrics are at {}", metrics.url()));
+            let counts = Arc::clone(&counts);
+            tokio::select! {
+                outcome = shown => outcome?,
+                never = metrics.serve(move || counts.metrics()) => match never {},
+            }
+        }
     };
-    cx.reporter().status(&format!("metrics are at {}", metrics.url()));
-    let counts = Arc::clone(&counts);
-    tokio::select! {
-        outcome = shown => outcome,
-        never = metrics.serve(move || counts.metrics()) => match never {},
-    }
+    mirror.refuse_missed_deletions(&differences)?;
+    Ok(outcome)
 }
 
 /// Asks before the first start overwrites more than one key, and before --prune deletes keys.

@@ -53,7 +53,7 @@ fn mirror_deletes_only_keys_that_it_has_written() {
     run(&source, "del k/stays").expect(0);
     run(&source, "put k/new 1").expect(0);
     run(&source, "compact --latest").expect(0);
-    let finished = once(&source, &destination, "--prefix k/").expect(0);
+    let finished = once(&source, &destination, "--prefix k/").expect(5);
     assert!(finished.stderr_text().contains("2 keys exist only at the destination"), "{finished}");
 }
 

@@ -23,20 +23,45 @@ fn dry_run_counts_the_keys_that_a_run_deletes() {
 }
 
 #[test]
-fn deletion_that_a_compaction_hides_is_reported() {
+fn once_fails_if_more_extra_keys_remain_after_a_compaction() {
     let (source, destination) = (cluster(), cluster());
-    put(&source, "k/1", "1");
-    once(&source, &destination, "--prefix k/").expect(0);
-    run(&source, "del k/1").expect(0);
-    let revision = put(&source, "other", "1");
-    run(&source, &format!("compaction {revision}")).expect(0);
-    let dry_run = once(&source, &destination, "--prefix k/ --dry-run -o json").expect(0);
-    assert_eq!(dry_run.json()["deletes"], 0);
-    let mirrored = once(&source, &destination, "--prefix k/ -o json").expect(0);
-    assert_eq!(mirrored.json().as_array().unwrap().last().unwrap()["extra"], 1);
-    for ran in [dry_run, mirrored] {
-        assert!(ran.stderr_text().contains("deletions may have been missed"), "{ran}");
+    let mirror = |flags: &str| {
+        once(&source, &destination, &format!("--prefix k/ --checkpoint-key mark {flags}"))
+    };
+    let compact = || {
+        let revision = put(&source, "other", "1");
+        run(&source, &format!("compaction {revision}")).expect(0);
+    };
+    for key in ["k/1", "k/2"] {
+        put(&source, key, "1");
     }
+    mirror("").expect(0);
+    // The destination's own keys are no evidence, neither before nor after a compaction.
+    put(&destination, "k/own", "1");
+    mirror("").expect(0);
+    compact();
+    mirror("").expect(0);
+
+    run(&source, "del k/1").expect(0);
+    put(&source, "k/new", "1");
+    compact();
+    assert_eq!(mirror("--dry-run -o json").expect(5).json()["deletes"], 0);
+    let failed = mirror("-o json").expect(5);
+    assert_eq!(failed.json().as_array().unwrap().last().unwrap()["extra"], 2);
+    assert!(failed.stderr_text().contains("deletions may have been missed"), "{failed}");
+    assert!(keys(&destination, "k/").contains_key("k/new"));
+    mirror("--yes").expect(5);
+    mirror("--force").expect(0);
+    compact();
+    mirror("").expect(0);
+
+    // A checkpoint of 1.10.0 has no number to compare with.
+    let mark = keys(&destination, "mark")["mark"].value.replace(r#""extra":2,"#, "");
+    put(&destination, "mark", &mark);
+    run(&source, "del k/2").expect(0);
+    compact();
+    let warned = mirror("").expect(0);
+    assert!(warned.stderr_text().contains("warning: deletions may have been missed"), "{warned}");
 }
 
 #[test]

@@ -32,6 +32,12 @@ pub(in crate::mirror) struct CheckpointData {
     pub(super) source_surplus: Option<i64>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(in crate::mirror) last_writes: Option<Witness>,
+    /// The number of keys that only the destination had after the last accepted comparison.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(in crate::mirror) extra: Option<u64>,
+    /// Whether a compaction has hidden changes of the source since `extra` was counted.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(in crate::mirror) has_gap: bool,
     /// A random ID of the process that wrote this checkpoint. Together with `number`, it makes
     /// every checkpoint unique.
     run: String,
@@ -93,6 +99,8 @@ impl CheckpointData {
             source_term: 0,
             source_surplus: None,
             last_writes: None,
+            extra: None,
+            has_gap: false,
             run: format!("{:016x}", fastrand::u64(..)),
             number: 0,
             destination: None,
@@ -143,6 +151,8 @@ impl CheckpointData {
         self.source_term = other.source_term;
         self.source_surplus = other.source_surplus;
         self.last_writes.clone_from(&other.last_writes);
+        self.extra = other.extra;
+        self.has_gap = other.has_gap;
     }
 
     /// The position that the source must have reached, unless it was restored.

@@ -215,7 +215,7 @@ impl Checkpoint {
 
     /// Whether an earlier run has completed the first copy.
     pub(super) fn is_started(&self) -> bool {
-        self.data.revision > 0 || self.is_destination_restored
+        self.data.revision > 0 || self.data.extra.is_some() || self.is_destination_restored
     }
 
     /// Saves the state of the source with the next checkpoint.
@@ -232,6 +232,17 @@ impl Checkpoint {
     /// Records a newer write at the source, to be saved with the next checkpoint.
     pub(super) fn note_write(&mut self, write: Option<&Witness>) {
         Witness::note(&mut self.data.last_writes, write);
+    }
+
+    /// Records that a compaction has hidden changes, to be saved with the next checkpoint.
+    pub(super) fn note_gap(&mut self) {
+        self.data.has_gap = true;
+    }
+
+    /// Accepts this number of keys that only the destination has, with the next checkpoint.
+    pub(super) fn accept_extra(&mut self, keys: u64) {
+        self.data.extra = Some(keys);
+        self.data.has_gap = false;
     }
 
     pub(super) fn forget_write(&mut self) {

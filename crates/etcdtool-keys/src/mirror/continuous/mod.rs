@@ -2,6 +2,7 @@
 
 mod checks;
 mod following;
+mod missed;
 mod preview;
 
 use std::sync::Arc;
@@ -57,17 +58,6 @@ impl ContinuousMirror {
         }
     }
 
-    /// Warns of the keys that stay at the destination after a compaction has hidden changes of the
-    /// source.
-    fn warn_of_missed_deletions(&self, differences: &Differences) {
-        if differences.kept() > 0 {
-            let keys = counted(differences.kept(), "key exists", "keys exist");
-            self.reporter.warn(&format!(
-                "deletions may have been missed, because the source has compacted its history: {keys} only at the destination; --prune deletes such keys"
-            ));
-        }
-    }
-
     /// Mirrors until an error occurs, or until the first comparison is complete.
     pub async fn run(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
@@ -114,7 +104,7 @@ impl ContinuousMirror {
                 // restore first.
                 Gap::Compacted if self.check_source(&mut checkpoint, &mut source).await? => {}
                 Gap::Compacted => {
-                    self.stats.update(|stats| stats.has_gap = true);
+                    checkpoint.note_gap();
                     self.reporter.status(
                         "changes were compacted before they were mirrored: comparing all keys",
                     );
@@ -291,7 +281,7 @@ impl ContinuousMirror {
             comparison.count_after_error(&mut bulk);
         }
 
-        let differences = match compared {
+        let mut differences = match compared {
             Ok(None) => return Ok(None),
             Ok(Some(differences)) if differences.unmet > 0 => {
                 let message =
@@ -303,7 +293,7 @@ impl ContinuousMirror {
             // The checkpoint's revision was compacted, so we no longer know which keys this mirror
             // wrote. Start from scratch.
             Err(error) if error.is(ServerError::Compacted) && revision > 0 => {
-                self.stats.update(|stats| stats.has_gap = true);
+                checkpoint.note_gap();
                 checkpoint.save(0).await?;
                 return Ok(None);
             }
@@ -323,16 +313,17 @@ impl ContinuousMirror {
 
         let newest = comparison.newest_write().map(|write| write.read_at(differences.revision));
         checkpoint.note_write(source.usable_witness(newest.as_ref()));
+        let has_gap = checkpoint.data().has_gap;
+        differences.earlier_extra = self.exceeded_extra(checkpoint.data(), &differences);
+        if differences.earlier_extra.is_none() || self.options.force {
+            checkpoint.accept_extra(differences.kept());
+        }
         checkpoint.save(differences.revision).await?;
 
         let message = format!("all keys as of revision {} are copied", differences.revision);
         self.reporter.status(&message);
         self.warn_of_leases(differences.leases_dropped);
-        let has_gap = self.stats.get().has_gap;
-        self.stats.update(|stats| {
-            stats.has_gap = false;
-            stats.extra = Some(differences.kept());
-        });
+        self.stats.update(|stats| stats.extra = Some(differences.kept()));
         if has_gap {
             self.warn_of_missed_deletions(&differences);
         } else if differences.kept() > 0 {

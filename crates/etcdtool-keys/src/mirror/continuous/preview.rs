@@ -30,19 +30,18 @@ impl ContinuousMirror {
     pub async fn preview(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
         self.refuse_other_source(source_cluster).await?;
-        let checkpoint = self.read_checkpoint(source_cluster).await?;
+        let mut checkpoint = self.read_checkpoint(source_cluster).await?;
         self.check_start(&checkpoint).await?;
 
         let delete = self.planned_deletions(checkpoint.data()).await?;
-        let differences = match self.compare(delete).await {
+        let mut differences = match self.compare(delete).await {
             // A run would no longer know which keys the mirror wrote, and so would delete none.
             Err(error)
                 if error.is(ServerError::Compacted)
                     && matches!(delete, Delete::Mirrored { .. }) =>
             {
-                let differences = self.compare(Delete::None).await?;
-                self.warn_of_missed_deletions(&differences);
-                differences
+                checkpoint.note_gap();
+                self.compare(Delete::None).await?
             }
             // The source was restored from a snapshot, after which a run deletes nothing either.
             Err(error) if error.is(ServerError::FutureRevision) => {
@@ -50,6 +49,10 @@ impl ContinuousMirror {
             }
             compared => compared?,
         };
+        differences.earlier_extra = self.exceeded_extra(checkpoint.data(), &differences);
+        if checkpoint.data().has_gap {
+            self.warn_of_missed_deletions(&differences);
+        }
         if let Some(mistake) = &differences.mistake {
             self.reporter.warn_always_once(&mistake.danger);
         }

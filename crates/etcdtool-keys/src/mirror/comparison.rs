@@ -11,12 +11,16 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::checkpoint::is_checkpoint;
+use super::leases::{CONCURRENT_CALLS, Counterpart, Leases};
 use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
 use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::expiry::LeaseChanges;
 use crate::past::deletion::arrange_for_deletion;
 use crate::pruning::{PrefixCheck, PrefixMistake};
 use crate::{PrefixRewrite, ScanOptions, SortedKeys};
+
+/// The maximum size of the keys that wait for the grant of their leases, in bytes.
+const MAX_WAITING: usize = 4 << 20;
 
 /// The number of keys by difference.
 #[derive(Clone, Debug, Default, Serialize, JsonSchema)]
@@ -25,7 +29,7 @@ pub struct Differences {
     pub revision: i64,
     /// Number of keys that the destination lacks.
     pub new: u64,
-    /// Number of keys with another value at the destination.
+    /// Number of keys with another value or lease at the destination.
     pub changed: u64,
     /// Number of equal keys.
     pub equal: u64,
@@ -41,7 +45,7 @@ pub struct Differences {
     /// Number of keys that have a lease at the source but end up without one at the destination.
     #[serde(skip)]
     pub leases_dropped: u64,
-    /// The keys at the destination that lose their own lease when they are overwritten.
+    /// The keys at the destination that begin or cease to expire.
     #[serde(skip)]
     pub lease_changes: LeaseChanges,
     /// The checkpoint's number of extra keys, if more remain after deletions may have been missed.
@@ -76,6 +80,7 @@ pub(super) struct Comparison<'a> {
     pub(super) source: &'a Connection,
     pub(super) destination: &'a Connection,
     pub(super) rewrite: &'a PrefixRewrite,
+    pub(super) leases: &'a Leases,
     pub(super) delete: Delete,
     /// Whether to write a key only if it is unchanged since it was read. Set with a checkpoint
     /// file, where no checkpoint key guards the transactions, so a late copy of one could
@@ -91,6 +96,29 @@ pub(super) struct Comparison<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct WriteSize {
     is_put: bool,
+    bytes: usize,
+}
+
+impl WriteSize {
+    pub(super) fn of(write: &Write<'_>) -> Self {
+        Self { is_put: matches!(write, Write::Put { .. }), bytes: write.size() }
+    }
+
+    /// Counts the write as done.
+    pub(super) fn count(self, begins_transaction: bool, stats: &SharedStats) {
+        stats.update(|stats| {
+            stats.transactions += u64::from(begins_transaction);
+            stats.bytes += self.bytes as u64;
+            stats.puts += u64::from(self.is_put);
+            stats.deletes += u64::from(!self.is_put);
+        });
+    }
+}
+
+/// The keys that wait for the grant of their leases, so that many grants share a round trip.
+#[derive(Default)]
+struct Waiting {
+    keys: Vec<(PbKeyValue, Counterpart)>,
     bytes: usize,
 }
 
@@ -132,72 +160,128 @@ impl Comparison<'_> {
         self.stats.see_source(revision);
         let mut differences = Differences { revision, ..Differences::default() };
 
-        let mut stale = Vec::new();
         let mut prefixes = PrefixCheck::new(self.rewrite.from(), self.rewrite.to());
+        let mut waiting = Waiting::default();
+        let mut stale = Vec::new();
+        let read_at = keys.destination.revision();
 
         loop {
-            let next = keys.next().await?;
-            if let (Some(new), old) = &next {
-                prefixes.add_source_key(&new.key);
-                let keeps_lease =
-                    old.as_ref().is_some_and(|old| old.lease != 0 && old.value == new.value);
-                differences.leases_dropped += u64::from(new.lease != 0 && !keeps_lease);
-            }
-
-            let write = match &next {
+            match keys.next().await? {
                 (None, None) => break,
-                (Some(new), Some(old)) if new.value == old.value => {
-                    differences.equal += 1;
-                    continue;
-                }
-                (Some(PbKeyValue { key, value, .. }), old) => {
-                    match old {
-                        Some(_) => differences.changed += 1,
-                        None => differences.new += 1,
+                (Some(new), old) => {
+                    prefixes.add_source_key(&new.key);
+                    let lease = self.leases.ids.counterpart(new.lease);
+                    let is_equal = self.count(&new, old.as_ref(), lease, &mut differences);
+                    let Some(bulk) = &mut bulk else {
+                        continue;
+                    };
+
+                    self.leases.set_copy(&new.key, self.own_lease(old.as_ref()));
+                    if is_equal {
+                        continue;
                     }
-                    differences.lease_changes.add(key, old.as_ref().map(|old| old.lease), false);
-                    self.rewrite.warn_if_undecryptable(key, value, self.source.reporter());
-                    Write::Put { key, value, lease: 0 }
+                    if self.leases.note_use(lease.id) {
+                        let put = Write::Put { key: &new.key, value: &new.value, lease: lease.id };
+                        differences.unmet += self.write(bulk, put, read_at).await?;
+                        continue;
+                    }
+                    waiting.bytes += new.key.len() + new.value.len();
+                    waiting.keys.push((new, lease));
+                    if waiting.keys.len() >= CONCURRENT_CALLS || waiting.bytes >= MAX_WAITING {
+                        differences.unmet +=
+                            self.write_waiting(&mut waiting, bulk, read_at).await?;
+                    }
                 }
-                (None, Some(PbKeyValue { key, value, .. })) => {
-                    let is_mirrored = keys.was_mirrored(key).await?;
+                (None, Some(old)) => {
+                    let is_mirrored = keys.was_mirrored(&old.key).await?;
                     // Keep other mirrors' checkpoints. They can have any key, so recognize them by
                     // their value.
-                    if is_checkpoint(value) && !is_mirrored {
+                    if is_checkpoint(&old.value) && !is_mirrored {
                         continue;
                     }
+                    let is_deleted = is_mirrored || self.delete == Delete::All;
                     differences.extra += 1;
-                    if !is_mirrored && self.delete != Delete::All {
+                    if is_deleted {
+                        differences.removed += 1;
+                        prefixes.add_deleted_key(&old.key);
+                    }
+
+                    if bulk.is_none() {
                         continue;
                     }
-                    differences.removed += 1;
-                    prefixes.add_deleted_key(key);
-                    if bulk.is_some() {
-                        stale.push(key.clone());
+                    if is_deleted {
+                        self.leases.set_copy(&old.key, self.own_lease(Some(&old)));
+                        stale.push(old.key);
+                    } else {
+                        // The original is gone, so do not keep this copy from expiring.
+                        self.leases.set_copy(&old.key, 0);
                     }
-                    continue;
                 }
-            };
-
-            if let Some(bulk) = &mut bulk {
-                let revision = keys.destination.revision();
-                self.write(bulk, write, revision).await?;
-                differences.unmet += self.count_results(bulk)?;
             }
         }
 
         differences.mistake = prefixes.mistake().filter(|_| self.delete == Delete::All);
-        if let Some(mistake) = &differences.mistake
-            && bulk.is_some()
-        {
-            self.source.reporter().warn_always_once(&mistake.danger);
-        }
         if let Some(bulk) = bulk {
+            differences.unmet += self.write_waiting(&mut waiting, bulk, read_at).await?;
             bulk.finish().await.map_err(write_error)?;
             differences.unmet += self.count_results(bulk)?;
-            differences.unmet += self.delete(stale, bulk, keys.destination.revision()).await?;
+
+            if let Some(mistake) = &differences.mistake {
+                self.source.reporter().warn_always_once(&mistake.danger);
+            }
+            differences.unmet += self.delete(stale, bulk, read_at).await?;
         }
         Ok(differences)
+    }
+
+    /// Counts a key of the source whose copy should have `lease`. Returns whether the copy `old` is
+    /// equal to it.
+    fn count(
+        &self,
+        new: &PbKeyValue,
+        old: Option<&PbKeyValue>,
+        lease: Counterpart,
+        differences: &mut Differences,
+    ) -> bool {
+        let equal =
+            old.filter(|old| old.value == new.value && self.leases.ids.is_right(old.lease, lease));
+        let final_lease = equal.map_or(lease.id, |old| old.lease);
+        differences.leases_dropped += u64::from(new.lease != 0 && final_lease == 0);
+        if equal.is_some() {
+            differences.equal += 1;
+            return true;
+        }
+
+        match old {
+            Some(_) => differences.changed += 1,
+            None => differences.new += 1,
+        }
+        differences.lease_changes.add(&new.key, old.map(|old| old.lease), lease.id != 0);
+        self.rewrite.warn_if_undecryptable(&new.key, &new.value, self.source.reporter());
+        false
+    }
+
+    /// The copy's lease if it is a counterpart of this mirror, and otherwise 0.
+    fn own_lease(&self, copy: Option<&PbKeyValue>) -> i64 {
+        copy.map(|copy| copy.lease).filter(|id| self.leases.ids.is_own(*id)).unwrap_or(0)
+    }
+
+    /// Grants the leases of the waiting keys, and then passes each key to [`Self::write`].
+    async fn write_waiting(
+        &self,
+        waiting: &mut Waiting,
+        bulk: &mut BulkWriter<WriteSize>,
+        revision: i64,
+    ) -> Result<u64> {
+        let keys = std::mem::take(waiting).keys;
+        let wanted = keys.iter().map(|(_, lease)| *lease);
+        self.leases.grant(wanted, self.source.command_timeout()).await?;
+
+        let mut unmet = 0;
+        for (PbKeyValue { key, value, .. }, lease) in &keys {
+            unmet += self.write(bulk, Write::Put { key, value, lease: lease.id }, revision).await?;
+        }
+        Ok(unmet)
     }
 
     /// Deletes the keys in the order by which `undelete` recognizes one deletion. Returns the
@@ -214,8 +298,7 @@ impl Comparison<'_> {
 
         let mut unmet = 0;
         for key in &keys {
-            self.write(bulk, Write::Delete { key }, revision).await?;
-            unmet += self.count_results(bulk)?;
+            unmet += self.write(bulk, Write::Delete { key }, revision).await?;
         }
         bulk.finish().await.map_err(write_error)?;
         Ok(unmet + self.count_results(bulk)?)
@@ -234,28 +317,29 @@ impl Comparison<'_> {
                 mirrored.push(source(revision).await?);
             }
         }
-        let to = self.rewrite.to();
-        let destination = read(self.destination, PrefixRewrite::new(to, to), 0, None).await;
-        Ok(BothKeys {
-            source: current,
-            mirrored,
-            destination: destination.map_err(destination_error)?,
-        })
+        let destination = read_destination(self.destination, self.rewrite, 0).await?;
+        Ok(BothKeys { source: current, mirrored, destination })
     }
 
+    /// Adds a write. Returns the number of earlier writes whose condition did not hold.
     async fn write(
         &self,
         bulk: &mut BulkWriter<WriteSize>,
         write: Write<'_>,
         revision: i64,
-    ) -> Result<()> {
+    ) -> Result<u64> {
         let unchanged = [Compare::unchanged_since(write.key(), revision)];
         let entry = Entry {
             conditions: if self.is_conditional { &unchanged } else { &[] },
             writes: &[write],
         };
-        let size = WriteSize { is_put: matches!(write, Write::Put { .. }), bytes: write.size() };
-        bulk.write(entry, size).await.map_err(write_error)
+        let lease = match write {
+            Write::Put { lease, .. } => lease,
+            Write::Delete { .. } => 0,
+        };
+        self.leases.set_copy(write.key(), lease);
+        bulk.write(entry, WriteSize::of(&write)).await.map_err(write_error)?;
+        self.count_results(bulk)
     }
 
     /// Counts the writes of a comparison that has failed.
@@ -281,13 +365,7 @@ impl Comparison<'_> {
                     self.stats.update(|stats| stats.is_lower_bound |= may_be_written);
                 }
                 WriteResult::Written(revision) => {
-                    let is_next = last.replace(revision) != Some(revision);
-                    self.stats.update(|stats| {
-                        stats.transactions += u64::from(is_next);
-                        stats.bytes += size.bytes as u64;
-                        stats.puts += u64::from(size.is_put);
-                        stats.deletes += u64::from(!size.is_put);
-                    });
+                    size.count(last.replace(revision) != Some(revision), self.stats);
                     self.progress.advance(1);
                 }
             }
@@ -297,7 +375,7 @@ impl Comparison<'_> {
 }
 
 /// The keys of both clusters, with their names at the destination.
-struct BothKeys {
+pub(super) struct BothKeys {
     source: SortedKeys,
     /// The source's keys at the revisions of [`Delete::Mirrored`].
     mirrored: Vec<SortedKeys>,
@@ -305,8 +383,20 @@ struct BothKeys {
 }
 
 impl BothKeys {
+    /// Reads the source's newest keys, and the destination's at this revision; 0 for its newest.
+    pub(super) async fn open(
+        source: &Connection,
+        destination: &Connection,
+        rewrite: &PrefixRewrite,
+        revision: i64,
+    ) -> Result<Self> {
+        let source = read(source, rewrite.clone(), 0, None).await.map_err(source_error)?;
+        let destination = read_destination(destination, rewrite, revision).await?;
+        Ok(Self { source, mirrored: Vec::new(), destination })
+    }
+
     /// Returns the next key at the source, at the destination, or at both; none after the last one.
-    async fn next(&mut self) -> Result<(Option<PbKeyValue>, Option<PbKeyValue>)> {
+    pub(super) async fn next(&mut self) -> Result<(Option<PbKeyValue>, Option<PbKeyValue>)> {
         self.source.peek().await.map_err(source_error)?;
         let destination = self.destination.peek().await;
         destination.map_err(destination_error)?;
@@ -344,11 +434,21 @@ async fn read(
         (!is_checkpoint && !key.is_empty()).then(|| PbKeyValue {
             value: pair.value.to_vec(),
             lease: pair.lease,
+            mod_revision: pair.mod_revision,
             key,
             ..PbKeyValue::default()
         })
     };
     SortedKeys::start(connection.clone(), request, timeout, Box::new(convert)).await
+}
+
+async fn read_destination(
+    destination: &Connection,
+    rewrite: &PrefixRewrite,
+    revision: i64,
+) -> Result<SortedKeys> {
+    let unchanged = PrefixRewrite::new(rewrite.to(), rewrite.to());
+    read(destination, unchanged, revision, None).await.map_err(destination_error)
 }
 
 fn destination_error(error: Error) -> Error {

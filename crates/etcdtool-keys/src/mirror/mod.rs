@@ -1,8 +1,9 @@
-//! Copies keys of one cluster to another one, then every change. Leases are not copied.
+//! Copies keys of one cluster to another one, then every change.
 
 mod checkpoint;
 mod comparison;
 mod continuous;
+mod leases;
 mod make_mirror;
 mod queue;
 mod stats;
@@ -11,6 +12,7 @@ pub(super) use self::checkpoint::is_checkpoint;
 pub use self::checkpoint::{CheckpointFile, CheckpointLocation};
 pub use self::comparison::Differences;
 pub use self::continuous::{ContinuousMirror, MirrorOptions};
+pub use self::leases::LeaseHandling;
 pub use self::make_mirror::{ConfirmedWrites, MakeMirror, MakeMirrorOptions, RESTART_TIMEOUT};
 pub use self::stats::{Phase, SharedStats};
 use etcdtool_client::Error;

@@ -6,6 +6,8 @@ use bytes::Bytes;
 use etcdtool_client::kv::Write;
 use tokio::time::Instant;
 
+use super::leases::Counterpart;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct QueuedChange {
     /// The source's revision.
@@ -14,6 +16,7 @@ pub(super) struct QueuedChange {
     pub(super) key: Vec<u8>,
     /// None if the key was deleted.
     pub(super) value: Option<Bytes>,
+    pub(super) lease: Counterpart,
     /// When the change arrived.
     pub(super) since: Instant,
 }
@@ -21,7 +24,7 @@ pub(super) struct QueuedChange {
 impl QueuedChange {
     pub(super) fn write(&self) -> Write<'_> {
         match &self.value {
-            Some(value) => Write::Put { key: &self.key, value, lease: 0 },
+            Some(value) => Write::Put { key: &self.key, value, lease: self.lease.id },
             None => Write::Delete { key: &self.key },
         }
     }
@@ -121,6 +124,7 @@ mod tests {
                 revision: *revision,
                 key: key.as_bytes().to_vec(),
                 value: Some(vec![b'v'; 9].into()),
+                lease: Counterpart::default(),
                 since: Instant::now(),
             });
         }

@@ -10,8 +10,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use clap::Args;
 use clap::builder::{OsStringValueParser, TypedValueParser};
+use clap::{Args, ValueEnum};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::watch::RetryPolicy;
@@ -19,7 +19,7 @@ use etcdtool_client::{Connection, Error, Result, is_transient};
 use etcdtool_keys::metrics_server::{Address, Server};
 use etcdtool_keys::mirror::{
     CHECKPOINT_PREFIX, CheckpointFile, CheckpointLocation, ContinuousMirror, Differences,
-    MirrorOptions, SharedStats,
+    LeaseHandling, MirrorOptions, SharedStats,
 };
 use etcdtool_keys::{PrefixRewrite, retry_unreachable};
 
@@ -30,7 +30,7 @@ use super::shared::expiry;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, bytes_of};
+use crate::settings::options::{Candidates, DestinationOptions, GuardOptions, Ttl, bytes_of};
 
 pub(super) use self::destination::{
     connect, connect_with, is_same_cluster, require_one_destination,
@@ -46,8 +46,19 @@ Examples:
 
 It writes the keys that differ, then follows the source. The checkpoint is written at the
 destination, in the same transactions as the keys, so a restarted mirror resumes without repeating
-changes. It waits for unreachable clusters without a limit. Leases are not mirrored: a key is deleted
-when it is gone at the source.";
+changes. It waits for unreachable clusters without a limit. The copy of a key with a lease expires
+one TTL after the mirror has stopped. Stop the mirror at a failover.";
+
+/// The default of `--lease-ttl`, in seconds. It lets the copies outlast a restart of the mirror.
+const DEFAULT_LEASE_TTL: i64 = 60;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum LeaseChoice {
+    /// Each lease gets a counterpart at the destination, which the mirror renews
+    Keep,
+    /// The copies have no lease, and never expire after the mirror has stopped
+    Drop,
+}
 
 /// Keep a copy of keys in another cluster, across restarts
 #[derive(Args, Clone, Debug)]
@@ -80,6 +91,14 @@ pub struct MirrorArgs {
     /// Go ahead although the direction, the source or a prefix looks wrong
     #[arg(long)]
     force: bool,
+    /// What to do with the leases of the keys
+    #[arg(long, value_name = "WHAT", value_enum, default_value = "keep")]
+    leases: LeaseChoice,
+    /// Minimum TTL of the leases at the destination [default: 60s]
+    ///
+    /// In a cron job, it must be longer than the time between two runs.
+    #[arg(long, value_name = "TTL")]
+    lease_ttl: Option<Ttl>,
     /// Maximum number of changes per transaction [default: limit of the destination]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     max_changes: Option<u32>,
@@ -104,7 +123,20 @@ pub struct MirrorArgs {
 }
 
 impl MirrorArgs {
+    fn lease_handling(&self) -> Result<LeaseHandling> {
+        match (self.leases, &self.lease_ttl) {
+            (LeaseChoice::Keep, None) => Ok(LeaseHandling::Keep { min_ttl: DEFAULT_LEASE_TTL }),
+            (LeaseChoice::Keep, Some(ttl)) => Ok(LeaseHandling::Keep { min_ttl: ttl.seconds()? }),
+            (LeaseChoice::Drop, None) => Ok(LeaseHandling::Drop),
+            (LeaseChoice::Drop, Some(_)) => {
+                Err(Error::usage("--lease-ttl has no effect with --leases drop")
+                    .hint("remove one of the two flags"))
+            }
+        }
+    }
+
     fn plan(&self) -> Result<MirrorOptions> {
+        let leases = self.lease_handling()?;
         let prefix = bytes_of(&self.prefix);
         let to = self.dest_prefix.as_ref().map(bytes_of).unwrap_or_else(|| prefix.clone());
         let checkpoint_key = self.checkpoint_key.as_ref().map(bytes_of);
@@ -134,6 +166,7 @@ impl MirrorArgs {
             prune: self.prune,
             force: self.force,
             once: self.once,
+            leases,
             checkpoint,
             max_changes: self.max_changes.map(|most| most as usize),
             retry_policy,

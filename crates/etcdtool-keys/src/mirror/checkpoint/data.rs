@@ -5,6 +5,7 @@ use etcdtool_client::cluster::{Position, Witness};
 use serde::{Deserialize, Serialize};
 
 use crate::PrefixRewrite;
+use crate::mirror::leases::LeaseState;
 
 const FORMAT: &str = "etcdtool-mirror";
 const FORMAT_VERSION: u32 = 1;
@@ -38,6 +39,8 @@ pub(in crate::mirror) struct CheckpointData {
     /// Whether a compaction has hidden changes of the source since `extra` was counted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(in crate::mirror) has_gap: bool,
+    #[serde(default)]
+    pub(in crate::mirror) leases: LeaseState,
     /// A random ID of the process that wrote this checkpoint. Together with `number`, it makes
     /// every checkpoint unique.
     run: String,
@@ -101,6 +104,7 @@ impl CheckpointData {
             last_writes: None,
             extra: None,
             has_gap: false,
+            leases: LeaseState::default(),
             run: format!("{:016x}", fastrand::u64(..)),
             number: 0,
             destination: None,
@@ -153,6 +157,7 @@ impl CheckpointData {
         self.last_writes.clone_from(&other.last_writes);
         self.extra = other.extra;
         self.has_gap = other.has_gap;
+        self.leases = other.leases;
     }
 
     /// The position that the source must have reached, unless it was restored.

@@ -21,6 +21,7 @@ use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{Batch, Compare, KeyRange, NESTED_OPERATIONS, OPERATIONS, Write};
 use etcdtool_client::{Backoff, Error, Result};
 
+use super::leases::LeaseState;
 use super::{CHECKPOINT_PREFIX, write_error};
 use crate::retry::{RETRY_DELAY, Repetition};
 use crate::{PrefixRewrite, at_revision};
@@ -245,6 +246,19 @@ impl Checkpoint {
         self.data.has_gap = false;
     }
 
+    /// Saves the state of the copies' leases with the next checkpoint.
+    pub(super) fn set_leases(&mut self, state: LeaseState) {
+        self.data.leases = state;
+    }
+
+    /// The destination's revision when the checkpoint was last written.
+    pub(super) fn destination_revision(&self) -> i64 {
+        match &self.storage {
+            Storage::Key { mod_revision, .. } => *mod_revision,
+            Storage::File { destination, .. } => destination.revision,
+        }
+    }
+
     pub(super) fn forget_write(&mut self) {
         self.data.last_writes = None;
     }
@@ -273,7 +287,16 @@ impl Checkpoint {
     }
 
     pub(super) async fn save(&mut self, revision: i64) -> Result<()> {
-        match self.advance(self.at(revision, 0), &[]).await? {
+        self.save_data(self.at(revision, 0)).await
+    }
+
+    /// Saves the checkpoint at its present position, which can be within a revision.
+    pub(super) async fn save_in_place(&mut self) -> Result<()> {
+        self.save_data(self.data.clone()).await
+    }
+
+    async fn save_data(&mut self, data: CheckpointData) -> Result<()> {
+        match self.advance(data, &[]).await? {
             Committed::TakenOver => Err(self.taken_over()),
             Committed::Done | Committed::TooLarge => Ok(()),
         }

@@ -9,6 +9,7 @@ use etcdtool_client::{Error, Result};
 use super::ContinuousMirror;
 use crate::mirror::checkpoint::{Checkpoint, OtherMirror};
 use crate::mirror::comparison::Delete;
+use crate::mirror::leases::Leases;
 use crate::pruning::empties_target;
 use crate::retry::retry_unreachable;
 
@@ -36,7 +37,7 @@ impl ContinuousMirror {
 
     /// Reports a restored destination and a key that cannot be mirrored, and refuses to prune with
     /// an empty source or a wrong prefix.
-    pub(super) async fn check_start(&self, checkpoint: &Checkpoint) -> Result<()> {
+    pub(super) async fn check_start(&self, checkpoint: &Checkpoint, leases: &Leases) -> Result<()> {
         if checkpoint.is_destination_restored() {
             self.reporter.status(
                 "the destination lacks mirrored changes, probably because it was restored from a snapshot: comparing all keys",
@@ -45,17 +46,17 @@ impl ContinuousMirror {
         self.report_emptied_key().await?;
 
         if self.options.prune && checkpoint.data().revision == 0 {
-            self.refuse_empty_source().await?;
+            self.refuse_empty_source(leases).await?;
         }
         // Later, the source may have deleted a neighbour on purpose, and the mirror must go on.
         if self.options.prune && !checkpoint.is_started() {
-            self.refuse_wrong_prefix().await?;
+            self.refuse_wrong_prefix(leases).await?;
         }
         Ok(())
     }
 
     /// Refuses prefixes with which `--prune` would delete keys that the source does not cover.
-    async fn refuse_wrong_prefix(&self) -> Result<()> {
+    async fn refuse_wrong_prefix(&self, leases: &Leases) -> Result<()> {
         let (from, to) = (self.options.rewrite.from(), self.options.rewrite.to());
         // Save the comparison if both are folders or whole stores, which leaves no room for error.
         if (from.is_empty() || from.ends_with(b"/")) && to.ends_with(b"/")
@@ -64,7 +65,7 @@ impl ContinuousMirror {
             return Ok(());
         }
         let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
-            self.compare(Delete::All).await
+            self.compare(Delete::All, leases).await
         });
         let Some(mistake) = compared.await?.mistake else {
             return Ok(());
@@ -120,14 +121,14 @@ impl ContinuousMirror {
 
     /// Fails if the source has no keys and `--prune` would empty the destination, because the
     /// source is probably the wrong cluster.
-    async fn refuse_empty_source(&self) -> Result<()> {
+    async fn refuse_empty_source(&self, leases: &Leases) -> Result<()> {
         let keys = KeyRange::prefix(self.options.rewrite.from());
         let source_keys = self.count_source(keys).await?.count.unsigned_abs();
         if !empties_target(source_keys, None) {
             return Ok(());
         }
         let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
-            self.compare(Delete::None).await
+            self.compare(Delete::None, leases).await
         });
         if !empties_target(source_keys, Some(compared.await?.extra)) {
             return Ok(());

@@ -4,9 +4,11 @@ mod checks;
 mod following;
 mod missed;
 mod preview;
+mod repair;
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Reporter, Unit, counted, printable};
@@ -19,10 +21,16 @@ use tokio::time::{Instant, sleep};
 use self::following::{Following, Gap};
 use super::checkpoint::{Checkpoint, CheckpointData, CheckpointLocation, Cluster};
 use super::comparison::{Comparison, Delete, Differences};
+use super::leases::{LeaseHandling, LeaseState, Leases};
 use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
 use crate::bulk::{BulkOptions, BulkWriter};
 use crate::retry::{RETRY_DELAY, Repetition, retry_unreachable};
+
+/// How long changes wait for a nearby source to report the TTL of their lease.
+const TTL_TIMEOUT: Duration = Duration::from_secs(1);
+/// How often `--once` compares all keys if copies keep expiring meanwhile.
+const MAX_PASSES: usize = 3;
 
 #[derive(Clone, Debug)]
 pub struct MirrorOptions {
@@ -33,6 +41,7 @@ pub struct MirrorOptions {
     pub force: bool,
     /// Whether the mirror ends after the first comparison.
     pub once: bool,
+    pub leases: LeaseHandling,
     pub checkpoint: CheckpointLocation,
     /// The maximum number of changes in a transaction; none for the limit of the destination.
     pub max_changes: Option<usize>,
@@ -61,48 +70,79 @@ impl ContinuousMirror {
     /// Mirrors until an error occurs, or until the first comparison is complete.
     pub async fn run(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
+        let leases = Leases::new(self, source_cluster);
         // Track the source's position separately, because the checkpoint has none until a
         // comparison completes.
         let mut source = Position::default();
-        let mut checkpoint = self.resume(source_cluster, &mut source).await?;
+        let mut checkpoint = self.resume(source_cluster, &mut source, &leases).await?;
 
+        if !self.options.once {
+            let work = self.run_forever(source_cluster, &mut checkpoint, &mut source, &leases);
+            return leases.keep_during(Box::pin(work)).await;
+        }
+        for _ in 0..MAX_PASSES {
+            let work = self.synchronize(source_cluster, &mut checkpoint, &mut source, &leases);
+            let differences = leases.keep_during(Box::pin(work)).await?;
+            Box::pin(leases.finish()).await?;
+            if !leases.needs_repair() {
+                leases.report_expiry();
+                return Ok(differences);
+            }
+        }
+        Err(Error::failed("copies of leased keys keep expiring before all keys are copied")
+            .hint("raise --lease-ttl"))
+    }
+
+    /// Compares all keys and writes the differences, until one comparison is complete.
+    async fn synchronize(
+        &self,
+        source_cluster: u64,
+        checkpoint: &mut Checkpoint,
+        source: &mut Position,
+        leases: &Leases,
+    ) -> Result<Differences> {
+        let earlier_deletes = self.stats.get().deletes;
+        let differences = loop {
+            if let Some(differences) = self.write_differences(checkpoint, source, leases).await? {
+                break differences;
+            }
+            // Claim a new checkpoint before retrying, so that transactions still in flight have no
+            // effect.
+            *checkpoint = self.read_checkpoint(source_cluster).await?;
+            checkpoint.claim().await?;
+            self.check_source(checkpoint, source).await?;
+        };
+
+        // Count deletions from the stats, because `differences` covers only the last attempt.
+        let stats = self.stats.get();
+        if stats.deletes > earlier_deletes {
+            let keys = counted(stats.deletes - earlier_deletes, "key", "keys");
+            let bound = if stats.is_lower_bound { "at least " } else { "" };
+            self.reporter.status(&format!("deleted {bound}{keys} that only the destination had"));
+        }
+        Ok(differences)
+    }
+
+    /// Follows the source until an error occurs, and compares all keys after each gap.
+    async fn run_forever(
+        &self,
+        source_cluster: u64,
+        checkpoint: &mut Checkpoint,
+        source: &mut Position,
+        leases: &Leases,
+    ) -> Result<Differences> {
         // `--prune` starts with a comparison, because only that finds keys that the source lacks.
-        let mut must_compare = self.options.once || self.options.prune;
+        let mut must_compare = self.options.prune;
         loop {
             if std::mem::take(&mut must_compare) || checkpoint.data().revision == 0 {
-                let earlier_deletes = self.stats.get().deletes;
-                let differences = loop {
-                    match self.write_differences(&mut checkpoint, &source).await? {
-                        Some(differences) => break differences,
-                        // Claim a new checkpoint before retrying, so that transactions still in
-                        // flight have no effect.
-                        None => {
-                            checkpoint = self.read_checkpoint(source_cluster).await?;
-                            checkpoint.claim().await?;
-                            self.check_source(&mut checkpoint, &mut source).await?;
-                        }
-                    }
-                };
-
-                // Count deletions from the stats, because `differences` covers only the last
-                // attempt.
-                let stats = self.stats.get();
-                if stats.deletes > earlier_deletes {
-                    let keys = counted(stats.deletes - earlier_deletes, "key", "keys");
-                    let bound = if stats.is_lower_bound { "at least " } else { "" };
-                    let message = format!("deleted {bound}{keys} that only the destination had");
-                    self.reporter.status(&message);
-                }
-                if self.options.once {
-                    return Ok(differences);
-                }
+                self.synchronize(source_cluster, checkpoint, source, leases).await?;
             }
 
-            let following = Following::new(self, &mut checkpoint).await;
+            let following = Following::new(self, checkpoint, leases).await;
             match following.run().await? {
                 // A restore that raises the revision looks like a compaction, so check for a
                 // restore first.
-                Gap::Compacted if self.check_source(&mut checkpoint, &mut source).await? => {}
+                Gap::Compacted if self.check_source(checkpoint, source).await? => {}
                 Gap::Compacted => {
                     checkpoint.note_gap();
                     self.reporter.status(
@@ -110,9 +150,9 @@ impl ContinuousMirror {
                     );
                 }
                 Gap::SourceRestored => {
-                    self.accept_restored_source(&mut checkpoint).await?;
-                    source = self.source_position().await?;
-                    checkpoint.set_source(&source);
+                    self.accept_restored_source(checkpoint).await?;
+                    *source = self.source_position().await?;
+                    checkpoint.set_source(source);
                 }
             }
             checkpoint.save(0).await?;
@@ -120,14 +160,29 @@ impl ContinuousMirror {
     }
 
     /// Claims the checkpoint, and checks that both clusters can continue from it.
-    async fn resume(&self, source_cluster: u64, source: &mut Position) -> Result<Checkpoint> {
+    async fn resume(
+        &self,
+        source_cluster: u64,
+        source: &mut Position,
+        leases: &Leases,
+    ) -> Result<Checkpoint> {
         self.refuse_other_source(source_cluster).await?;
         let mut checkpoint = self.read_checkpoint(source_cluster).await?;
         // Check before the claim, because a checkpoint of the wrong source would block the right
         // one.
-        self.check_start(&checkpoint).await?;
+        self.check_start(&checkpoint, leases).await?;
         checkpoint.claim().await?;
         self.check_source(&mut checkpoint, source).await?;
+
+        let state = checkpoint.data().leases.resumed(self.options.leases);
+        checkpoint.set_leases(state);
+        // Save this state before the first copy changes, so that any later run completes the work.
+        if state == LeaseState::Mixed && checkpoint.data().revision > 0 {
+            checkpoint.save_in_place().await?;
+        }
+        if state.needs_repair() {
+            leases.request_repair();
+        }
         Ok(checkpoint)
     }
 
@@ -196,7 +251,7 @@ impl ContinuousMirror {
         Ok(())
     }
 
-    /// Warns once that mirrored copies of leased keys do not expire.
+    /// Warns once that the copies of leased keys do not expire with `--leases drop`.
     fn warn_of_leases(&self, keys: u64) {
         if keys > 0 && !self.stats.has_warned_of_leases.swap(true, Ordering::Relaxed) {
             self.reporter.warn(&format!(
@@ -222,11 +277,38 @@ impl ContinuousMirror {
         Ok(position)
     }
 
-    fn comparison(&self, delete: Delete, activity: &str) -> Comparison<'_> {
+    fn short_source_timeout(&self) -> Duration {
+        self.source.side_timeout(TTL_TIMEOUT).min(self.source.command_timeout())
+    }
+
+    fn bulk_options(&self, checkpoint: &Checkpoint) -> BulkOptions {
+        let mut options = BulkOptions {
+            max_entries: self.options.max_changes,
+            guard: checkpoint.guard(),
+            ..BulkOptions::default()
+        };
+        // With a checkpoint file, no guard disables lost transactions, so retry them until they are
+        // answered.
+        if let (true, RetryPolicy::Native { give_up_after }) =
+            (checkpoint.is_in_file(), self.options.retry_policy)
+        {
+            options.repeats_lost = true;
+            options.give_up_after = give_up_after;
+        }
+        options
+    }
+
+    fn comparison<'a>(
+        &'a self,
+        delete: Delete,
+        leases: &'a Leases,
+        activity: &str,
+    ) -> Comparison<'a> {
         Comparison {
             source: &self.source,
             destination: &self.destination,
             rewrite: &self.options.rewrite,
+            leases,
             delete,
             is_conditional: false,
             bulk_options: BulkOptions::default(),
@@ -242,7 +324,10 @@ impl ContinuousMirror {
         &self,
         checkpoint: &mut Checkpoint,
         source: &Position,
+        leases: &Leases,
     ) -> Result<Option<Differences>> {
+        // A comparison also writes each copy that has expired until now.
+        leases.take_repair_request();
         let start = Instant::now();
         self.stats.update(|stats| {
             stats.phase = Phase::Comparing;
@@ -252,25 +337,13 @@ impl ContinuousMirror {
 
         let revision = checkpoint.data().revision;
         let delete = self.deletions(checkpoint.data());
-        let mut options = BulkOptions {
-            max_entries: self.options.max_changes,
-            guard: checkpoint.guard(),
-            ..BulkOptions::default()
-        };
-        // With a checkpoint file, no guard disables lost transactions, so retry them until they are
-        // answered.
-        if let (true, RetryPolicy::Native { give_up_after }) =
-            (checkpoint.is_in_file(), self.options.retry_policy)
-        {
-            options.repeats_lost = true;
-            options.give_up_after = give_up_after;
-        }
+        let options = self.bulk_options(checkpoint);
         let mut bulk = BulkWriter::new(self.destination.clone(), options.clone());
 
         let comparison = Comparison {
             is_conditional: checkpoint.is_in_file(),
             bulk_options: options,
-            ..self.comparison(delete, "mirroring keys")
+            ..self.comparison(delete, leases, "mirroring keys")
         };
         let compared = comparison.run_in(source, &mut bulk).await;
         if let Err(error) = &compared {
@@ -297,6 +370,10 @@ impl ContinuousMirror {
                 checkpoint.save(0).await?;
                 return Ok(None);
             }
+            Err(error) if error.is(ServerError::LeaseNotFound) => {
+                leases.doubt_all();
+                return Ok(None);
+            }
             Err(error)
                 if is_transient(&error) && self.options.retry_policy.allows(start.elapsed()) =>
             {
@@ -318,6 +395,7 @@ impl ContinuousMirror {
         if differences.earlier_extra.is_none() || self.options.force {
             checkpoint.accept_extra(differences.kept());
         }
+        checkpoint.set_leases(leases.state(false));
         checkpoint.save(differences.revision).await?;
 
         let message = format!("all keys as of revision {} are copied", differences.revision);

@@ -6,6 +6,7 @@ use etcdtool_client::base::error::ServerError;
 use super::ContinuousMirror;
 use crate::mirror::checkpoint::CheckpointData;
 use crate::mirror::comparison::{Delete, Differences};
+use crate::mirror::leases::Leases;
 
 impl ContinuousMirror {
     /// Whether an earlier run has completed the first comparison.
@@ -31,21 +32,22 @@ impl ContinuousMirror {
         let source_cluster = self.source_cluster().await?;
         self.refuse_other_source(source_cluster).await?;
         let mut checkpoint = self.read_checkpoint(source_cluster).await?;
-        self.check_start(&checkpoint).await?;
+        let leases = Leases::new(self, source_cluster);
+        self.check_start(&checkpoint, &leases).await?;
 
         let delete = self.planned_deletions(checkpoint.data()).await?;
-        let mut differences = match self.compare(delete).await {
+        let mut differences = match self.compare(delete, &leases).await {
             // A run would no longer know which keys the mirror wrote, and so would delete none.
             Err(error)
                 if error.is(ServerError::Compacted)
                     && matches!(delete, Delete::Mirrored { .. }) =>
             {
                 checkpoint.note_gap();
-                self.compare(Delete::None).await?
+                self.compare(Delete::None, &leases).await?
             }
             // The source was restored from a snapshot, after which a run deletes nothing either.
             Err(error) if error.is(ServerError::FutureRevision) => {
-                self.compare(Delete::None).await?
+                self.compare(Delete::None, &leases).await?
             }
             compared => compared?,
         };
@@ -60,8 +62,8 @@ impl ContinuousMirror {
         Ok(differences)
     }
 
-    pub(super) async fn compare(&self, delete: Delete) -> Result<Differences> {
-        self.comparison(delete, "comparing").run(None).await
+    pub(super) async fn compare(&self, delete: Delete, leases: &Leases) -> Result<Differences> {
+        self.comparison(delete, leases, "comparing").run(None).await
     }
 
     /// Which keys a run from this checkpoint would delete.

@@ -2,6 +2,7 @@
 
 mod checkpoint;
 mod checkpoint_file;
+mod leases;
 mod left_out;
 mod like_etcdctl;
 mod make_mirror;

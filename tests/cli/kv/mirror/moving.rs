@@ -12,16 +12,16 @@ use crate::support::{
 };
 
 #[test]
-fn mirror_warns_of_leases() {
+fn mirror_warns_of_dropped_leases() {
     let (source, destination) = (cluster(), cluster());
-    let mut mirror = start(&source, &destination, "");
+    let mut mirror = start(&source, &destination, "--leases drop");
     mirror.wait_for_stderr("are copied");
     run(&source, "put leader a --ttl 10m").expect(0);
     mirror.wait_for_stderr("without their lease");
     wait_for("the key", || run(&destination, "get leader --exit-code").code == 0);
     mirror.signal(Signal::INT);
     run(&source, "put other a --ttl 10m").expect(0);
-    for flags in ["--dry-run", "-o json"] {
+    for flags in ["--leases drop --dry-run", "--leases drop -o json"] {
         let finished = once(&source, &destination, flags).expect(0);
         let warning = "without their lease at the destination: 2";
         assert!(finished.stderr_text().contains(warning), "{finished}");

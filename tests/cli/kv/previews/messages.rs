@@ -94,7 +94,7 @@ fn warnings_come_before_the_prompt() {
     site.write("tree.yaml", "prompt: {dst: {b: 1, c: 1}, other: 1}\n");
     site.prepare("put @src/c 5 --lease LEASE; put @src/d 5");
     let before = site.keys();
-    let mirror = format!("{MIRROR} --once");
+    let mirror = format!("{MIRROR} --once --leases drop");
     #[rustfmt::skip]
     let cases = [
         ("copy @src/ @dst/", "Overwrite 3 keys?", "begin to expire"),

@@ -22,6 +22,7 @@ mod kubernetes;
 mod leases;
 mod mirror;
 mod mirror_kills;
+mod mirror_leases;
 mod restore;
 mod round_trips;
 mod side_by_side;
@@ -51,7 +52,7 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 20] = [
+const BENCHMARKS: [(&str, fn()); 21] = [
     ("bucket", bucket::main),
     ("bulk", bulk::main),
     ("bystander", bystander::main),
@@ -65,6 +66,7 @@ const BENCHMARKS: [(&str, fn()); 20] = [
     ("leases", leases::main),
     ("mirror", mirror::main),
     ("mirror_kills", mirror_kills::main),
+    ("mirror_leases", mirror_leases::main),
     ("restore", restore::main),
     ("round_trips", round_trips::main),
     ("side_by_side", side_by_side::main),

@@ -158,7 +158,6 @@ roles:
   007: {read: [{all: true}], write: [{from: 1.10}, {key: "a\0\n: b "}, {prefix: "null"}]}
   "a, b": {readwrite: [{prefix_base64: /w==}, {from: a, to_base64: /v8=}, {key: !!binary gA==}]}
   empty:
-  "/*":
 users:
   1e3: {roles: [007, "a, b"], no_password: true}
   "null": {no_password: true}
@@ -177,8 +176,6 @@ users:
         assert_eq!(
             exported,
             r#"roles:
-  ? !<tag:yaml.org,2002:str> /*
-  : {}
   "007":
     read:
     - all: true
@@ -223,6 +220,10 @@ users:
             let applied = setup.program("auth apply - --prune").stdin(text).run();
             assert_eq!(assert_error(applied, 0, "no changes").stdout_text(), "");
         }
+
+        // Without quotes or a tag, this name would be refused as a comment.
+        setup.run("role add /*").expect(0);
+        assert_error(setup.apply(setup.stdout("auth export"), "--prune"), 0, "no changes");
     }
 }
 

@@ -23,7 +23,7 @@ fn objects_are_shown_as_by_the_api_server() {
         kubernetes.io/metadata.name: shop
       name: shop
       resourceVersion: "2"
-      uid: "5d8c6283-30f2-4746-94ad-5b29b0c96238"
+      uid: 5d8c6283-30f2-4746-94ad-5b29b0c96238
     spec:
       finalizers:
       - kubernetes

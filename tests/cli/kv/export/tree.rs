@@ -23,7 +23,7 @@ fn tree_is_nested_and_readable() {
       one
 
       two
-    route: '{"a":1}'
+    route: "{\"a\":1}"
 "#;
     assert_eq!(stdout_of(server, "export --prefix /nested/ -o yaml"), yaml);
     let json = run(server, "export --prefix /nested/ --format json").expect(0);

@@ -135,3 +135,11 @@ fn other_parts_of_a_valid_object_are_left_out() {
     assert_eq!(pod.json["metadata"]["managedFields"], Value::Null);
     assert_eq!(pod.json["spec"]["containers"], Value::Null);
 }
+
+#[test]
+fn fractions_keep_their_stored_digits() {
+    for number in ["0.21291890726713458", "123456.78901234567", "-122.41941550000001"] {
+        let value = format!(r#"{{"apiVersion":"a/v1","kind":"A","size":{number}}}"#);
+        assert_eq!(decode(value.as_bytes(), 1).unwrap().json["size"].to_string(), number);
+    }
+}

@@ -204,7 +204,7 @@ impl<'r> Records<'r> {
     }
 
     /// The key prefix of each list in a tree, such as `app/hosts/`. Valid after the last record.
-    pub fn list_folders(&self) -> &[Vec<u8>] {
+    pub(crate) fn list_folders(&self) -> &[Vec<u8>] {
         self.reader.list_folders()
     }
 

@@ -349,7 +349,7 @@ fn file_name_as_the_prefix_is_refused() {
 
 #[test]
 #[ignore = "full: size"]
-fn line_that_is_too_long_for_import_is_reported() {
+fn value_is_in_base64_if_its_line_would_be_too_long_for_import() {
     let server = Cluster::start(&newest(), 1, &["--etcd-arg=--max-request-bytes=33554432"]);
     let folder = tempfile::tempdir().unwrap();
     let program = |line: &str| {
@@ -359,11 +359,9 @@ fn line_that_is_too_long_for_import_is_reported() {
     program("put fits").stdin(vec![0; 11_100_000]).run().expect(0);
     program("put large").stdin(vec![0; 11_200_000]).run().expect(0);
 
-    for flags in ["", "--jobs 2"] {
-        let warnings = stderr_of(program(&format!("export all.jsonl --quiet {flags}")), 0);
-        assert_eq!(warnings.lines().count(), 1, "{warnings}");
-        assert!(warnings.contains("too short for 'large';"), "{warnings}");
-    }
-    let refused = stderr_of(program("import all.jsonl"), 1);
-    assert!(refused.contains("line 3") && refused.contains("longer than 64 MiB"), "{refused}");
+    assert_eq!(stderr_of(program("export all.jsonl --quiet"), 0), "");
+    let export = std::fs::read_to_string(folder.path().join("all.jsonl")).unwrap();
+    let in_base64 = Vec::from_iter(export.lines().map(|line| line.contains("\"value_base64\"")));
+    assert_eq!(in_base64, [false, false, true, false]);
+    program("diff all.jsonl").run().expect(0);
 }

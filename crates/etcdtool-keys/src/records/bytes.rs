@@ -14,8 +14,16 @@ pub(crate) fn serialize_bytes<M: SerializeMap>(
 ) -> Result<(), M::Error> {
     match std::str::from_utf8(bytes) {
         Ok(text) => map.serialize_entry(name, text),
-        Err(_) => map.serialize_entry(&format!("{name}_base64"), &STANDARD.encode(bytes)),
+        Err(_) => serialize_base64(map, name, bytes),
     }
+}
+
+pub(super) fn serialize_base64<M: SerializeMap>(
+    map: &mut M,
+    name: &str,
+    bytes: &[u8],
+) -> Result<(), M::Error> {
+    map.serialize_entry(&format!("{name}_base64"), &STANDARD.encode(bytes))
 }
 
 /// The bytes of the fields `name` and `name_base64`, of which exactly one must be present.

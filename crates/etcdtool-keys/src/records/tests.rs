@@ -58,6 +58,21 @@ fn export_format() {
 }
 
 #[test]
+#[ignore = "full: size"]
+fn every_line_that_is_written_can_be_read() {
+    let zeros = vec![0; 11 << 20];
+    for (key, value) in [(b"a".to_vec(), zeros.clone()), (zeros, b"1".to_vec())] {
+        let records = [Record { key, value, line: 2, ..Record::default() }];
+        assert!(read(&written(&records)).unwrap() == records);
+    }
+
+    let large = Record { value: vec![0xff; 48 << 20], ..record("a", 2) };
+    let mut writer = RecordWriter::begin(Vec::new(), &header()).unwrap();
+    let error = writer.pair((&large).into()).unwrap_err().to_string();
+    assert!(error.starts_with("the line for 'a' is longer than 64 MiB"), "{error}");
+}
+
+#[test]
 fn truncated_export_is_detected() {
     let whole = written(&[record("a", 2), record("b", 3)]);
     // Without its very last byte, the end of a line, nothing is missing.

@@ -9,10 +9,10 @@ use etcdtool_client::lease::hex_id;
 use serde::ser::SerializeMap as _;
 use serde::{Serialize, Serializer};
 
-use super::bytes::serialize_bytes;
+use super::Header;
+use super::bytes::{serialize_base64, serialize_bytes};
 use super::digest::Digest;
-use super::lines::MAX_LINE;
-use super::{FirstFew, Header};
+use super::lines::{MAX_LINE, too_long};
 
 pub struct RecordWriter<W> {
     out: W,
@@ -20,8 +20,6 @@ pub struct RecordWriter<W> {
     digest: Digest,
     keys: u64,
     bytes: u64,
-    /// The keys whose lines are too long to be read back.
-    unreadable: FirstFew,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +37,15 @@ struct LastLine<'a> {
     sha256: &'a str,
 }
 
-struct KeyLine<'a>(Pair<'a>);
+struct KeyLine<'a>(Pair<'a>, Base64);
+
+/// The fields that are written in base64 even if they are text.
+#[derive(Clone, Copy)]
+enum Base64 {
+    Neither,
+    Value,
+    Both,
+}
 
 impl KeyLine<'_> {
     // Not generic, so that it is compiled in this crate, at this crate's optimisation level.
@@ -50,52 +56,48 @@ impl KeyLine<'_> {
 
 impl Serialize for KeyLine<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self(pair) = self;
+        let Self(pair, base64) = self;
         let mut map = serializer.serialize_map(None)?;
-        serialize_bytes(&mut map, "key", pair.key)?;
+        match base64 {
+            Base64::Neither | Base64::Value => serialize_bytes(&mut map, "key", pair.key)?,
+            Base64::Both => serialize_base64(&mut map, "key", pair.key)?,
+        }
         map.serialize_entry("create_revision", &pair.create_revision)?;
         map.serialize_entry("mod_revision", &pair.mod_revision)?;
         map.serialize_entry("version", &pair.version)?;
         let lease = (pair.lease != 0).then(|| hex_id(pair.lease));
         map.serialize_entry("lease", &lease)?;
-        serialize_bytes(&mut map, "value", pair.value)?;
+        match base64 {
+            Base64::Neither => serialize_bytes(&mut map, "value", pair.value)?,
+            Base64::Value | Base64::Both => serialize_base64(&mut map, "value", pair.value)?,
+        }
         map.end()
     }
 }
 
 impl<W: Write> RecordWriter<W> {
     pub fn begin(out: W, header: &Header) -> io::Result<Self> {
-        let mut writer = Self {
-            out,
-            line: header.to_line()?,
-            digest: Digest::default(),
-            keys: 0,
-            bytes: 0,
-            unreadable: FirstFew::default(),
-        };
+        let mut writer =
+            Self { out, line: header.to_line()?, digest: Digest::default(), keys: 0, bytes: 0 };
         writer.write_line()?;
         Ok(writer)
     }
 
+    /// Writes a key. Fails if its line is too long for `import` even in base64.
     pub fn pair(&mut self, pair: Pair<'_>) -> io::Result<()> {
-        self.line.clear();
-        KeyLine(pair).append_to(&mut self.line)?;
-        self.keys += 1;
-        if self.line.len() > MAX_LINE {
-            self.unreadable.add(|| format!("'{}'", printable(pair.key)));
+        // JSON needs six bytes for a control character, so base64 can be much shorter.
+        for base64 in [Base64::Neither, Base64::Value, Base64::Both] {
+            self.line.clear();
+            KeyLine(pair, base64).append_to(&mut self.line)?;
+            if self.line.len() <= MAX_LINE {
+                self.keys += 1;
+                return self.write_line();
+            }
         }
-        self.write_line()
-    }
-
-    /// A warning if a line so far is too long for `import`.
-    pub(crate) fn warning(&self) -> Option<String> {
-        let keys = &self.unreadable;
-        let limit = MAX_LINE >> 20;
-        (keys.count() > 0).then(|| {
-            format!(
-                "import cannot read this export, because its lines are limited to {limit} MiB, which is too short for {keys}; to copy such keys, import a snapshot instead"
-            )
-        })
+        let reason = too_long(&format!("the line for '{}'", printable(pair.key)));
+        Err(io::Error::other(format!(
+            "{reason}, so import could not read it; save a snapshot instead"
+        )))
     }
 
     /// Writes the last line, and returns the output.

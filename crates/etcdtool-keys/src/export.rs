@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use etcdtool_client::base::files::compressor;
-use etcdtool_client::base::{Progress, Reporter, to_hex};
+use etcdtool_client::base::{Progress, to_hex};
 use etcdtool_client::kv::Chunk;
 use etcdtool_client::{Error, Result};
 use ring::digest::{SHA256, digest};
@@ -45,7 +45,6 @@ pub async fn export(
     header: &Header,
     is_compressed: bool,
     progress: &Progress,
-    reporter: &Reporter,
     write: impl FnMut(&[u8]) -> Result<()>,
 ) -> Result<Exported> {
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
@@ -56,7 +55,7 @@ pub async fn export(
         // ready.
         tokio::task::yield_now().await;
     }
-    encoder.end(reporter)
+    encoder.end()
 }
 
 /// Like [`export`], but encodes in a thread, so that concurrent exports use several processors.
@@ -65,19 +64,17 @@ pub async fn export_in_thread(
     header: &Header,
     is_compressed: bool,
     progress: &Progress,
-    reporter: &Reporter,
     write: impl FnMut(&[u8]) -> Result<()> + Send + 'static,
 ) -> Result<Exported> {
     let (sender, mut receiver) = mpsc::channel::<HeldKeys>(1);
     let mut encoder = Encoder::begin(header, is_compressed, write)?;
-    let reporter = reporter.clone();
     let encoding = tokio::task::spawn_blocking(move || {
         // If the scan fails, this still writes the closing line. That is harmless, because the
         // caller discards the file.
         while let Some(held) = receiver.blocking_recv() {
             encoder.add(&held.chunk)?;
         }
-        encoder.end(&reporter)
+        encoder.end()
     });
     while let Some(held) = scan.next_held().await? {
         let keys = held.read;
@@ -173,11 +170,7 @@ impl<W: FnMut(&[u8]) -> Result<()>> Encoder<W> {
         Ok(())
     }
 
-    fn end(mut self, reporter: &Reporter) -> Result<Exported> {
-        if let Some(warning) = self.records.warning() {
-            reporter.warn_always(&warning);
-        }
-
+    fn end(mut self) -> Result<Exported> {
         let (mut last, written) = self.records.end().map_err(failed)?;
         if let Some(mut zstd) = self.zstd {
             let finished = zstd.write_all(&last).and_then(|()| zstd.finish());

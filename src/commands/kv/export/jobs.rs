@@ -80,15 +80,8 @@ async fn fill(
     let write = draft.writer()?;
     let (mut scan, header) = work.start(cx).await?;
     let is_compressed = etcdtool_keys::is_compressed(&file);
-    let exported = etcdtool_keys::export_in_thread(
-        &mut scan,
-        &header,
-        is_compressed,
-        progress,
-        cx.reporter(),
-        write,
-    )
-    .await?;
+    let exported =
+        etcdtool_keys::export_in_thread(&mut scan, &header, is_compressed, progress, write).await?;
     Ok((ExportOutput::new(file, &header, exported), draft))
 }
 

@@ -288,15 +288,7 @@ impl Work {
                 etcdtool_keys::export_tree(&mut scan, tree, name, progress, write).await?
             }
             None => {
-                etcdtool_keys::export(
-                    &mut scan,
-                    &header,
-                    is_compressed,
-                    progress,
-                    cx.reporter(),
-                    write,
-                )
-                .await?
+                etcdtool_keys::export(&mut scan, &header, is_compressed, progress, write).await?
             }
         };
         Ok((header, exported))

@@ -28,17 +28,6 @@ impl Reach {
     }
 }
 
-/// The warning for a prefix that maps to an empty one.
-pub fn reach_warning(source_prefix: &[u8], target_prefix: &[u8]) -> Option<String> {
-    if Reach::of(source_prefix, target_prefix) != Reach::BeyondSource {
-        return None;
-    }
-    let prefix = printable(source_prefix);
-    Some(format!(
-        "the destination has no prefix, so --prune deletes every key in its store that does not come from '{prefix}'"
-    ))
-}
-
 /// Whether the pruning would only empty its target, which usually means a wrong source.
 /// `target_keys` is `None` if they have not been counted.
 pub(crate) fn empties_target(source_keys: u64, target_keys: Option<u64>) -> bool {
@@ -49,7 +38,7 @@ pub(crate) fn empties_target(source_keys: u64, target_keys: Option<u64>) -> bool
 /// keys to delete in any order, both under their names in the target, and then call
 /// [`Self::mistake`].
 #[derive(Clone, Debug, Default)]
-pub struct PrefixCheck {
+pub(crate) struct PrefixCheck {
     source_prefix: Vec<u8>,
     target_prefix: Vec<u8>,
     source: KeysByPosition,
@@ -79,23 +68,23 @@ impl KeysByPosition {
 
 /// A prefix that makes a pruning delete keys which its source does not cover.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PrefixMistake {
-    pub danger: String,
+pub(crate) struct PrefixMistake {
+    pub(crate) danger: String,
     /// The corrected prefix of the source.
-    pub source_prefix: Vec<u8>,
+    pub(crate) source_prefix: Vec<u8>,
     /// The corrected prefix of the target.
-    pub target_prefix: Vec<u8>,
+    pub(crate) target_prefix: Vec<u8>,
 }
 
 impl PrefixMistake {
     /// `remedy` names the corrected prefixes with the flags of the command.
-    pub fn refusal(self, remedy: impl Into<Message>) -> Refusal {
+    pub(crate) fn refusal(self, remedy: impl Into<Message>) -> Refusal {
         Refusal::new(self.danger, remedy)
     }
 }
 
 impl PrefixCheck {
-    pub fn new(source_prefix: &[u8], target_prefix: &[u8]) -> Self {
+    pub(crate) fn new(source_prefix: &[u8], target_prefix: &[u8]) -> Self {
         Self {
             source_prefix: source_prefix.to_vec(),
             target_prefix: target_prefix.to_vec(),
@@ -104,17 +93,17 @@ impl PrefixCheck {
     }
 
     /// Adds a key of the source, under its name in the target.
-    pub fn add_source_key(&mut self, key: &[u8]) {
+    pub(crate) fn add_source_key(&mut self, key: &[u8]) {
         self.source.add(key, &self.target_prefix);
     }
 
     /// Adds a key of the target that the pruning would delete.
-    pub fn add_deleted_key(&mut self, key: &[u8]) {
+    pub(crate) fn add_deleted_key(&mut self, key: &[u8]) {
         self.deleted.add(key, &self.target_prefix);
     }
 
     /// The mistake in the prefixes, if there is one. There is none if no key would be deleted.
-    pub fn mistake(&self) -> Option<PrefixMistake> {
+    pub(crate) fn mistake(&self) -> Option<PrefixMistake> {
         if self.deleted.all.count == 0 {
             return None;
         }
@@ -250,14 +239,6 @@ pub(crate) fn with_slash(prefix: &[u8]) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_a_prefix_that_maps_to_the_whole_store_gets_a_warning() {
-        assert!(reach_warning(b"app/", b"").unwrap().contains("'app/'"));
-        for (source, target) in [("", ""), ("", "copy/"), ("app/", "copy/")] {
-            assert_eq!(reach_warning(source.as_bytes(), target.as_bytes()), None);
-        }
-    }
 
     fn mistake(prefixes: [&str; 2], source: &str, deleted: &str) -> Option<PrefixMistake> {
         let mut check = PrefixCheck::new(prefixes[0].as_bytes(), prefixes[1].as_bytes());

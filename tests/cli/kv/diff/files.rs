@@ -98,11 +98,12 @@ fn unusual_text_is_not_taken_for_a_damaged_snapshot() {
         let refused = here(&format!("diff {name} --prefix odd/")).expect(1);
         assert!(refused.stderr_text().contains("--encoding"), "{refused}");
     }
-    for (name, value) in [("colors", "\x1b[32mopen"), ("zero.csv", "a\0b")] {
-        write(name, format!("key,value\nodd/banner,{value}\n").as_bytes());
-        here(&format!("import {name}")).expect(0);
-        here(&format!("diff {name} --prefix odd/")).expect(0);
-    }
+    write("colors", b"key,value\nodd/banner,\x1b[32mopen\n");
+    here("import colors").expect(0);
+    here("diff colors --prefix odd/").expect(0);
+    write("zero.csv", b"key,value\nodd/banner,a\0b\n");
+    let refused = here("diff zero.csv --prefix odd/").expect(1);
+    assert!(refused.stderr_text().contains("NUL"), "{refused}");
 
     let rows = String::from_iter((0..1000).map(|number| format!("odd/{number},Bern\n")));
     let compressed = zstd::encode_all(rows.as_bytes(), 0).unwrap();

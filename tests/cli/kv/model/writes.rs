@@ -85,10 +85,10 @@ pub(super) fn import_numbered(model: &mut Model, prefix: &[u8], count: usize) {
 fn import_keys(model: &mut Model, keys: State) {
     let file: String = keys.iter().map(|(key, it)| record(key, &it.0)).collect();
     std::fs::write(model.folder.path().join("in.jsonl"), file).unwrap();
-    let planned = model.read("import in.jsonl --dry-run -o json", &[]);
+    let planned = model.read("import in.jsonl --leases drop --dry-run -o json", &[]);
     let new = keys.keys().filter(|key| !model.now.contains_key(*key));
     assert_eq!(planned.expect(0).json()["new"], new.count());
-    let written = model.run("import in.jsonl -o json", &[], b"").expect(0);
+    let written = model.run("import in.jsonl --leases drop -o json", &[], b"").expect(0);
     assert_eq!(written.json()["written"], keys.len());
     model.now.extend(keys);
     model.check(&written);

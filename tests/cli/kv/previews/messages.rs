@@ -36,8 +36,8 @@ fn missing_lease_is_a_warning() {
 
     let granting = site.run("import keys.jsonl --leases keep --lease-ttl 1h --dry-run").expect(0);
     assert!(!granting.stderr_text().contains("warning"), "{granting}");
-    let dropping = site.run("import keys.jsonl --dry-run").expect(0);
-    assert_reports(&dropping, "the leases of 2 keys in keys.jsonl are not imported");
+    let ended = site.run("import keys.jsonl --dry-run").expect(0);
+    assert_reports(&ended, "whose lease has ended");
 }
 
 #[test]
@@ -79,13 +79,14 @@ fn import_says_that_a_bad_line_stops_all_writes() {
 }
 
 #[test]
-fn import_of_a_stream_warns_of_another_cluster() {
+fn import_of_a_stream_refuses_revisions_of_another_cluster() {
     let site = Site::new("stream/", false);
     let export = site.run("export --prefix @src/ --endpoints DESTINATION").expect(0).stdout;
     let import =
         |flags| site.tool(&format!("import - --if-unchanged {flags}")).stdin(&*export).run();
-    assert_reports(&import("--dry-run"), "warning: the import would fail: --if-unchanged cannot");
-    import("").expect(2);
+    for flags in ["", "--dry-run", "--keep-going", "--keep-going --dry-run"] {
+        assert_reports(&import(flags).expect(2), "--if-unchanged cannot compare revisions");
+    }
 }
 
 #[test]
@@ -99,7 +100,7 @@ fn warnings_come_before_the_prompt() {
     let cases = [
         ("copy @src/ @dst/", "Overwrite 3 keys?", "begin to expire"),
         ("rename @src/ @dst/ --overwrite", "Rename 4 keys, overwriting 3?", "begin to expire"),
-        ("import tree.yaml --prefix @dst/", "Overwrite 2 keys?", "--prefix leaves out 1 key"),
+        ("import tree.yaml --prefix @dst/ --leases drop", "Overwrite 2 keys?", "--prefix leaves out 1 key"),
         ("revert @src/ --prefix --rev REVISION", "Write 2 keys?", "never expire"),
         (&mirror, "Overwrite 3 keys at the destination?", "without their lease at the destination"),
     ];

@@ -202,7 +202,7 @@ fn certificates_and_their_ca_are_rotated_as_documented() {
 #[ignore = "full: older etcd"]
 fn keys_are_moved_to_another_cluster_as_documented() {
     let steps = steps("import-export", "Move to another cluster");
-    assert_eq!(steps.len(), 8);
+    assert_eq!(steps.len(), 7);
     let [old, new] = [installed(&[3, 5]), newest()].map(|it| Cluster::start(&it, 1, &[]));
     let folder = tempfile::tempdir().unwrap();
     let carry_out = |steps: &[String]| {
@@ -216,7 +216,7 @@ fn keys_are_moved_to_another_cluster_as_documented() {
     for line in ["put app/1 changed", "del app/2", "put app/leased v --ttl 10h"] {
         run(&old, line).expect(0);
     }
-    carry_out(&steps[5..6]).expect(5);
+    carry_out(&steps[4..5]).expect(5);
     carry_out(&steps[2..]).expect(0);
     assert_eq!(count_keys(&new, "app/"), 300);
     assert_eq!(count_keys(&new, "__etcdtool/"), 0);

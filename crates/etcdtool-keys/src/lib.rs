@@ -34,7 +34,7 @@ mod notice;
 pub mod past;
 mod prefix;
 pub mod prefixes;
-pub mod pruning;
+mod pruning;
 pub mod records;
 mod retry;
 mod revisions;

@@ -188,7 +188,7 @@ impl Feed {
 
 /// The warning about the file with this name. `--quiet` does not hide it if data can be lost.
 pub fn file_notice(warning: &FileWarning, name: &str, prunes: bool) -> Notice {
-    let text = warning.text(name, false);
+    let text = warning.text(name);
     if prunes || matches!(warning, FileWarning::IgnoredColumns(_)) {
         Notice::Risk(text)
     } else {

@@ -332,7 +332,7 @@ fn warnings(name: &str, text: &str, lists: Lists) -> String {
     let options = ReadOptions { name: name.into(), lists, ..ReadOptions::default() };
     let mut records = Records::open(text.as_bytes(), &options).unwrap();
     assert!(records.all(|record| record.is_ok()), "{text}");
-    Vec::from_iter(records.warnings().iter().map(|it| it.text(name, false))).join("\n")
+    Vec::from_iter(records.warnings().iter().map(|it| it.text(name))).join("\n")
 }
 
 #[test]

@@ -19,14 +19,11 @@ pub enum FileWarning {
 
 impl FileWarning {
     /// The warning for the file with this name.
-    pub fn text(&self, name: &str, prunes: bool) -> String {
+    pub fn text(&self, name: &str) -> String {
         match self {
-            Self::Partial => {
-                let effect = if prunes { ", and --prune deletes the other keys" } else { "" };
-                format!(
-                    "{name} has only a part of the result (\"more\" is true){effect}; run `get` again without --limit"
-                )
-            }
+            Self::Partial => format!(
+                "{name} has only a part of the result (\"more\" is true); run `get` again without --limit"
+            ),
             Self::Base64(format) => {
                 let remedy = match format {
                     RecordFormat::Tree => "convert it with `jq to_entries`, and use",

@@ -208,7 +208,8 @@ fn endless_value_is_refused_with_its_limit() {
         ("records", r"- key: a\n  value: |\n", format!("yes '    {text}'"), "64 MiB"),
         ("consul", r#"[{"key":""#, format!(r"yes {text} | tr -d '\n'"), "64 MiB"),
         ("etcd-v2", r#"{"key":1"#, r"yes 1111111 | tr -d '\n'".to_owned(), "64 MiB"),
-        ("etcd-v2", "", r"yes -- '- ' | tr -d '\n'".to_owned(), "nested"),
+        ("etcd-v2", "", "yes [".to_owned(), "nested more than 1000 deep"),
+        ("records", "- {", "yes 'a: b,'".to_owned(), "more than 1000 fields"),
     ] {
         let line = format!("import - --format {format} --dry-run");
         let script = format!("{{ printf -- '{start}'; {rest}; }} | \"$@\"");

@@ -10,6 +10,9 @@ use super::document::{self, Document, Event, Scalar};
 use super::jsonl::Fields;
 use super::{FileWarning, Input, Reader, Record, RecordError, RecordFormat};
 
+/// Far more fields than a key has in any format. The limit ends an endless map.
+const MAX_FIELDS: u32 = 1_000;
+
 pub(super) struct KeyList<'r> {
     document: Box<dyn Document + 'r>,
     format: RecordFormat,
@@ -55,7 +58,11 @@ impl<'r> KeyList<'r> {
     fn record(&mut self, line: u64, mut name: Option<Vec<u8>>) -> Result<Record, RecordError> {
         let mut fields = Map::new();
         let mut problem = None;
-        loop {
+        for count in 0.. {
+            if count > MAX_FIELDS {
+                let reason = format!("this key has more than {MAX_FIELDS} fields");
+                return Err(RecordError::file(line, reason));
+            }
             let name = match name.take() {
                 Some(name) => name,
                 None => match self.document.next()? {

@@ -42,8 +42,9 @@ fn empty_source_and_empty_prefix_are_refused_or_named() {
     for (line, code, message, left) in [
         ("import old.db --prefix app/ --prune", 1, "no key to import", 1),
         (&format!("{mirror} --prefix app/"), 5, "that --prefix is right", 1),
-        ("revert app/ --prefix --from old.db --dry-run", 0, "only deletes 1 key", 1),
-        ("revert app/ --prefix --from old.db", 0, "only deletes 1 key", 0),
+        ("revert app/ --prefix --from old.db --dry-run", 5, "only deletes 1 key", 1),
+        ("revert app/ --prefix --from old.db", 5, "only deletes 1 key", 1),
+        ("revert app/ --prefix --from old.db --force", 0, "only deletes 1 key", 0),
         ("revert app/a --from old.db", 0, "only deletes 1 key", 0),
         (&format!("revert app/ --prefix --rev {old}"), 0, "only deletes 1 key", 0),
         ("revert app/a", 0, "", 0),

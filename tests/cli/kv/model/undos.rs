@@ -96,6 +96,8 @@ fn undo(model: &mut Model, prefix: &[u8], before: &State, command: &str) {
             None => drop(model.now.remove(&key)),
         }
     }
+    // Without this flag, `revert` fails if ended leases leave it nothing to write.
+    let command = command.replacen(" revert ", " revert --ended-leases skip ", 1);
     let script = format!("\"$0\" {command}");
     let program = tool(&model.server, [""; 0]).env("ETCDTOOL_COMMAND_TIMEOUT", "60s");
     let program = program.started_by(&["bash", "-c", &script]);

@@ -45,7 +45,7 @@ fn cases() -> Vec<(String, String)> {
         (EXPORT, &format!("{IMPORT} --prefix @src/ --prune")),
         (&format!("{EXPORT}; {IMPORT} --leases keep --undo undo.jsonl"), "import undo.jsonl"),
         (CHANGES, "revert @src/ --prefix --rev REVISION"),
-        ("lease revoke LEASE", "revert @src/ --prefix --rev REVISION"),
+        ("lease revoke LEASE", "revert @src/ --prefix --rev REVISION --ended-leases permanent"),
         ("snapshot save old.db; lease revoke LEASE", "undelete @src/ --prefix --from old.db --ended-leases renew"),
         ("del @src/ --prefix", "undelete @src/ --prefix --rev REVISION"),
         ("", MIRROR),

@@ -51,7 +51,8 @@ fn empty_source_and_empty_prefix_are_refused_or_named() {
         ("revert other/ --prefix --from old.db", 0, "", 1),
         ("import old.db --prefix other/ --strip-prefix other/ --prune", 2, "needs a prefix", 1),
         (&format!("{mirror} --dry-run"), 0, "", 1),
-        (&format!("{mirror} --prefix other/ --dest-prefix="), 0, "every key in its store", 0),
+        (&format!("{mirror} --prefix other/ --dest-prefix="), 5, "every key in its store", 1),
+        (&format!("{mirror} --prefix other/ --dest-prefix= --force"), 0, "every key in", 0),
     ] {
         put(&site.cluster, "app/a", "v");
         site.expect(line, code, message);

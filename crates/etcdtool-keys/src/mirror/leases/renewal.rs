@@ -7,7 +7,7 @@ use std::time::Duration;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::{counted, go_duration};
 use etcdtool_client::lease::{
-    PROXY_LIMIT, grant_lease, new_id, renew_unchecked, revoke_lease, time_to_live,
+    PROXY_LIMIT, grant_lease, new_id, renew, renew_unchecked, revoke_lease, time_to_live,
 };
 use etcdtool_client::{Error, Result};
 use futures_util::future::{join_all, try_join};
@@ -123,16 +123,20 @@ impl Leases {
 
     async fn renew_one(&self, id: i64) -> Result<()> {
         let sent = Instant::now();
-        let renewed = renew_unchecked(&self.destination, id).await?;
-        let mut table = self.table.borrow_mut();
-        // A proxy that cannot renew a lease responds with its remaining time.
-        if renewed.ttl < table.ttl(id).max(self.min_ttl()) {
+        // A proxy that cannot renew a lease responds with its remaining time, so compare that with
+        // the granted TTL. `renew` looks it up if there can be such a proxy.
+        let granted_ttl = self.table.borrow().ttl(id);
+        let renewed = match granted_ttl {
+            0 => Box::pin(renew(&self.destination, id)).await?,
+            _ => Box::pin(renew_unchecked(&self.destination, id)).await?,
+        };
+        if renewed.ttl < granted_ttl {
             return Err(Error::new(
                 Kind::Unreachable,
                 "a renewal has not restored the lease's TTL",
             ));
         }
-        table.renewed(id, renewed.ttl, sent);
+        self.table.borrow_mut().renewed(id, renewed.ttl, sent);
         Ok(())
     }
 

@@ -21,7 +21,7 @@ use tokio::time::{Instant, sleep};
 use self::following::{Following, Gap};
 use super::checkpoint::{Checkpoint, CheckpointData, CheckpointLocation, Cluster};
 use super::comparison::{Comparison, Delete, Differences};
-use super::leases::{LeaseHandling, LeaseState, Leases};
+use super::leases::{LeaseHandling, LeaseIds, LeaseState, Leases};
 use super::{Phase, SharedStats};
 use crate::PrefixRewrite;
 use crate::bulk::{BulkOptions, BulkWriter};
@@ -70,7 +70,7 @@ impl ContinuousMirror {
     /// Mirrors until an error occurs, or until the first comparison is complete.
     pub async fn run(&self) -> Result<Differences> {
         let source_cluster = self.source_cluster().await?;
-        let leases = Leases::new(self, source_cluster);
+        let leases = self.leases(source_cluster);
         // Track the source's position separately, because the checkpoint has none until a
         // comparison completes.
         let mut source = Position::default();
@@ -216,6 +216,11 @@ impl ContinuousMirror {
         let place = &self.options.checkpoint;
         let rewrite = &self.options.rewrite;
         Checkpoint::read(destination, place, source_cluster, rewrite).await
+    }
+
+    fn leases(&self, source_cluster: u64) -> Leases {
+        let ids = LeaseIds::new(source_cluster, &self.options.rewrite, self.options.leases);
+        Leases::new(ids, self.source.clone(), self.destination.clone(), self.options.retry_policy)
     }
 
     fn cluster(&self, connection: &Connection) -> Cluster {

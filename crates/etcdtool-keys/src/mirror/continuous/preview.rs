@@ -32,7 +32,7 @@ impl ContinuousMirror {
         let source_cluster = self.source_cluster().await?;
         self.refuse_other_source(source_cluster).await?;
         let mut checkpoint = self.read_checkpoint(source_cluster).await?;
-        let leases = Leases::new(self, source_cluster);
+        let leases = self.leases(source_cluster);
         self.check_start(&checkpoint, &leases).await?;
 
         let delete = self.planned_deletions(checkpoint.data()).await?;

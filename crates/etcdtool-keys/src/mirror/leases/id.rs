@@ -1,6 +1,6 @@
 //! Derives the ID of a counterpart from the source's lease, so that each run finds it again.
 
-use ring::digest::{Context, SHA256};
+use ring::digest::{SHA256, digest};
 
 use super::LeaseHandling;
 use crate::PrefixRewrite;
@@ -20,9 +20,9 @@ pub(in crate::mirror) struct Counterpart {
 
 #[derive(Clone)]
 pub(in crate::mirror) struct LeaseIds {
-    /// The hash of the source's cluster and both prefixes so far.
-    mirror: Context,
-    handling: LeaseHandling,
+    /// The source's cluster and both prefixes, with which the input of each hash begins.
+    mirror: Vec<u8>,
+    pub(super) handling: LeaseHandling,
 }
 
 impl LeaseIds {
@@ -31,11 +31,10 @@ impl LeaseIds {
         rewrite: &PrefixRewrite,
         handling: LeaseHandling,
     ) -> Self {
-        let mut mirror = Context::new(&SHA256);
-        mirror.update(&cluster.to_be_bytes());
+        let mut mirror = cluster.to_be_bytes().to_vec();
         for prefix in [rewrite.from(), rewrite.to()] {
-            mirror.update(&(prefix.len() as u64).to_be_bytes());
-            mirror.update(prefix);
+            mirror.extend((prefix.len() as u64).to_be_bytes());
+            mirror.extend(prefix);
         }
         Self { mirror, handling }
     }
@@ -74,11 +73,9 @@ impl LeaseIds {
     }
 
     fn hash(&self, numbers: &[i64]) -> i64 {
-        let mut hash = self.mirror.clone();
-        for number in numbers {
-            hash.update(&number.to_be_bytes());
-        }
-        hash.finish().as_ref().first_chunk().copied().map_or(0, i64::from_be_bytes)
+        let mut input = self.mirror.clone();
+        input.extend(numbers.iter().flat_map(|number| number.to_be_bytes()));
+        digest(&SHA256, &input).as_ref().first_chunk().copied().map_or(0, i64::from_be_bytes)
     }
 }
 

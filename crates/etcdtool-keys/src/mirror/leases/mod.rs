@@ -23,7 +23,7 @@ pub(super) use self::id::{Counterpart, LeaseIds};
 pub(super) use self::repair_rules::{Action, Finding, Rules};
 pub(super) use self::state::LeaseState;
 use self::table::Table;
-use super::{ContinuousMirror, write_error};
+use super::write_error;
 use crate::retry::retry_unreachable;
 
 /// The number of concurrent calls for leases. Each lease needs calls of its own, so fewer would
@@ -53,14 +53,18 @@ pub(super) struct Leases {
 }
 
 impl Leases {
-    pub(super) fn new(mirror: &ContinuousMirror, source_cluster: u64) -> Self {
-        let options = &mirror.options;
+    pub(super) fn new(
+        ids: LeaseIds,
+        source: Connection,
+        destination: Connection,
+        retry_policy: RetryPolicy,
+    ) -> Self {
         Self {
-            ids: LeaseIds::new(source_cluster, &options.rewrite, options.leases),
-            handling: options.leases,
-            source: mirror.source.clone(),
-            destination: mirror.destination.clone(),
-            retry_policy: options.retry_policy,
+            handling: ids.handling,
+            ids,
+            source,
+            destination,
+            retry_policy,
             table: RefCell::default(),
             needs_repair: Cell::new(false),
             repair_requested: Notify::new(),

@@ -76,6 +76,7 @@ fn file_with_one_reading_needs_no_format() {
         ("-", r#"{"a":{"b":1},"c":[{"key":"d","value":2}]}"#, "a/b=1 c/0/key=d c/0/value=2"),
         ("-", r#"{"a":[{"key":"b","value":1},{"key":"c"}]}"#, "a/0/key=b a/0/value=1 a/1/key=c"),
         ("-", r#"{"a":1,"b":["c"]}"#, "a=1 b/0=c"),
+        ("-", "key,value\ra,1\r", "a=1"),
         ("a.yaml", "a/b c: d\n", "a/b c=d"),
         ("-", "/a b: c\n", "/a b=c"),
         ("-", "a/b c: d\ne/f: g h\n", "a/b c=d e/f=g h"),

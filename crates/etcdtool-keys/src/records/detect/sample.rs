@@ -52,7 +52,7 @@ impl<'a> Sample<'a> {
     /// Lines that are neither blank nor comments.
     pub(super) fn lines(&self) -> impl Iterator<Item = &'a [u8]> + use<'a> {
         self.text
-            .split(|byte| *byte == b'\n')
+            .split(|byte| matches!(byte, b'\r' | b'\n'))
             .map(<[u8]>::trim_ascii)
             .filter(|line| !matches!(line.first(), None | Some(b'#')))
     }

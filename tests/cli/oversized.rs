@@ -92,6 +92,18 @@ fn huge_cursor_file_is_refused_and_kept() {
 }
 
 #[test]
+fn huge_line_of_an_undo_file_is_refused() {
+    let folder = tempfile::tempdir().unwrap();
+    let import = |line| tool(SERVERS.newest(), words(line)).in_folder(folder.path());
+    import("import - --format env --undo undo.jsonl --yes").stdin("HUGE_UNDO=1\n").run().expect(0);
+    let undo = File::options().write(true).open(folder.path().join("undo.jsonl")).unwrap();
+    undo.set_len(300 << 20).unwrap();
+    let refused = import("import undo.jsonl --yes").run();
+    let is_named = refused.stderr_text().contains("a line is longer than 256 MiB");
+    assert!(refused.code != 0 && is_named, "{refused}");
+}
+
+#[test]
 fn error_quotes_only_the_beginning_of_a_long_line() {
     let long = "x".repeat(100_000);
     for (line, input) in [

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 use std::io::{self, BufRead};
 use std::str::from_utf8;
+use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
-use std::sync::atomic::{AtomicU64, AtomicUsize};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use base64::Engine as _;
@@ -14,9 +14,6 @@ use serde_saphyr::granit_parser::{BufferedInput, Event as YamlEvent, Parser, Sca
 
 use super::{Document, Event, Scalar};
 use crate::records::RecordError;
-
-/// The maximum number of bytes between two events, which the parser may all keep in memory.
-const MAX_VALUE: usize = 64 << 20;
 
 pub(super) struct Yaml<R: BufRead> {
     parser: Parser<'static, BufferedInput<Chars<R>>>,
@@ -32,7 +29,6 @@ struct InputState {
     failure: Mutex<Option<io::Error>>,
     /// The last line with a no-break space; 0 if there is none.
     no_break_space: AtomicU64,
-    bytes_since_event: AtomicUsize,
 }
 
 impl<R: BufRead> Yaml<R> {
@@ -97,10 +93,6 @@ impl<R: BufRead + Send> Document for Yaml<R> {
                 None => return Ok(None),
             };
             let line = u64::try_from(position.line()).unwrap_or(u64::MAX);
-            if self.input.bytes_since_event.swap(0, Relaxed) > MAX_VALUE {
-                let reason = format!("a value is longer than {} MiB", MAX_VALUE >> 20);
-                return Err(RecordError::file(line, reason));
-            }
             if let Some(error) = self.failure() {
                 return Err(RecordError::unreadable(line, error));
             }
@@ -155,7 +147,7 @@ fn bytes(text: Cow<'_, str>, tag: Option<&Tag>) -> Result<Vec<u8>, String> {
     }
 }
 
-/// The characters of a decoded text up to its end, an error or an oversized value.
+/// The characters of a decoded text up to its end or an error.
 struct Chars<R> {
     input: R,
     part: String,
@@ -170,15 +162,11 @@ impl<R: BufRead> Chars<R> {
     fn refill(&mut self) -> io::Result<bool> {
         self.offset = 0;
         self.part.clear();
-        if self.state.bytes_since_event.load(Relaxed) > MAX_VALUE {
-            return Ok(false);
-        }
         let bytes = self.input.fill_buf()?;
         // The decoder never splits a character, so each buffer is valid UTF-8.
         self.part.push_str(from_utf8(bytes).unwrap_or_default());
         let read = bytes.len();
         self.input.consume(read);
-        self.state.bytes_since_event.fetch_add(read, Relaxed);
         Ok(read > 0)
     }
 }

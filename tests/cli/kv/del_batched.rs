@@ -184,10 +184,12 @@ fn prompt_and_preview_of_a_large_deletion_name_the_flag() {
     assert_eq!(warns("--match large/*"), [false; 2]);
 
     // A script reads only the revision, and deletes all keys at once.
-    let reads = || started_calls(&cluster.endpoints[0], "Range");
-    let reads_before = reads();
+    let calls = || ["Range", "Status"].map(|rpc| started_calls(&cluster.endpoints[0], rpc));
+    let [reads_before, probes_before] = calls();
     let deleted = run(&cluster, "del large/ --prefix -o json").expect(0);
-    assert_eq!(reads() - reads_before, 1);
+    // On a busy machine, the deletion is slow enough for probes. Each can add a read to its status.
+    let [reads, probes] = calls();
+    assert!(reads - reads_before <= 1 + probes - probes_before, "{reads_before} {reads}");
     assert_eq!(deleted.json()["header"]["revision"], before + 1);
     assert_eq!(deleted.stderr_text(), "");
 }

@@ -175,8 +175,9 @@ impl WhenOptions {
 pub struct TimeOptions {
     /// Read the last state before TIME, in UTC by default
     ///
-    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For a zone
-    /// other than UTC, write '14:02 local' or 14:02+01:00. A backup name selects that backup.
+    /// TIME is like 10m, '2 hours ago', 14:02, 'yesterday 14:00' or '2027-01-31 12:00'. For a zone,
+    /// write '14:02 UTC', '14:02 local' or 14:02+01:00. A command that writes needs one, unless
+    /// this machine is in UTC. A backup name selects that backup.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse, requires = "backups")]
     pub at: Option<TypedTime>,
     /// Directory or bucket with backups, for --at and --rev

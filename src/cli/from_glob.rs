@@ -13,7 +13,8 @@ pub(super) fn error(words: &[OsString]) -> Option<Error> {
     let options = words.iter().take_while(|word| *word != "--");
     let mut files = options.skip_while(|word| *word != "--from").skip(1).map(Path::new);
     let first = files.next()?;
-    let second = files.next()?;
+    // A glob matches neither the same file twice nor one inside another match.
+    let second = files.next().filter(|second| !second.starts_with(first))?;
 
     let is_snapshot = Content::of_file(second).is_ok_and(|content| content != Content::Other);
     if !is_snapshot && !is_part_of_backup(second) {

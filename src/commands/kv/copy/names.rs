@@ -11,13 +11,15 @@ use crate::settings::context::Context;
 /// The flags that say how the two names are meant.
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct NameOptions {
-    /// Select only the key SRC_PREFIX, not the keys that begin with it
+    /// Select only the key SRC_PREFIX
     #[arg(long, conflicts_with = "prefix")]
     pub(crate) exact: bool,
-    /// Select all keys that begin with SRC_PREFIX, even if it is a key itself
+    /// Select all keys that begin with SRC_PREFIX
+    ///
+    /// That is the default, unless SRC_PREFIX is also the name of a key.
     #[arg(long)]
     prefix: bool,
-    /// Go ahead despite a doubtful slash, other keys with the prefix, or Kubernetes objects
+    /// Go ahead even if a name looks wrong, or a Kubernetes object would break
     #[arg(long)]
     pub(crate) force: bool,
 }

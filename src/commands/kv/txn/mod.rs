@@ -65,7 +65,7 @@ pub struct TxnArgs {
     /// Allow deleting every key in the store
     #[arg(long)]
     all: bool,
-    /// Write even if a value replaces a Kubernetes object with other data
+    /// Allow breaking a Kubernetes object
     #[arg(long)]
     force: bool,
     #[command(flatten)]

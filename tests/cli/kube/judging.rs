@@ -12,7 +12,7 @@ const API_SERVICE: &str = "apiregistration.k8s.io/v1/APIService";
 
 impl Kubernetes {
     fn put_value(&self, key: &str, value: &[u8]) {
-        let put = tool(&self.server, ["put", &format!("/registry/{key}")]);
+        let put = tool(&self.server, ["put", &format!("/registry/{key}"), "--force"]);
         put.stdin(value).run().expect(0);
     }
 

@@ -183,7 +183,7 @@ fn no_cluster_is_needed_or_accepted() {
         let flag = flags.split([' ', '=']).next().unwrap();
         assert!(refused.stderr_text().contains(flag), "{refused}");
     }
-    let txn = format!("\n\nget alone --from {file}\n\n\n");
+    let txn = format!("\nget alone --from {file}\n\n\n");
     let refused = tool(server, ["txn"]).stdin(txn).run().expect(2);
     assert!(refused.stderr_text().contains("--from has no effect"), "{refused}");
     let absent = offline(["ls", "--from", "/absent"]).run().expect(2);

@@ -69,7 +69,7 @@ impl LeaseIds {
 
     fn with_checksum(&self, id: i64) -> i64 {
         let lease = id & LEASE_MASK;
-        self.hash(&[lease]) & i64::MAX & !LEASE_MASK | lease
+        (self.hash(&[lease]) & i64::MAX & !LEASE_MASK) | lease
     }
 
     fn hash(&self, numbers: &[i64]) -> i64 {

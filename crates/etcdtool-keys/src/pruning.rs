@@ -1,6 +1,8 @@
 //! The checks of every command that deletes the keys which its source lacks: `import --prune`,
 //! `mirror --prune` and `revert`. They refuse to delete keys that the source does not cover.
 
+use std::fmt::Display;
+
 use etcdtool_client::base::{Message, Refusal, printable, shell_bytes};
 use etcdtool_client::kv::KeyRange;
 
@@ -166,25 +168,23 @@ impl PrefixCheck {
     }
 }
 
-/// Refuses an added prefix that the source's keys have already, so that `app/a` would be replaced
-/// by `app/app/a`. `directory` has all keys of the source under their new names, and none of them
-/// exists in the target.
+/// Refuses the prefix that `flag` adds if the source's keys have it already, so that `app/a` would
+/// be replaced by `app/app/a`. `directory` has all keys of the source under their new names, and
+/// none of them exists in the target.
 pub(crate) fn doubled_prefix(
+    flag: &str,
     added: &[u8],
     directory: &[u8],
-    deleted: &CountedKeys,
+    deleted: impl Display,
 ) -> Option<Refusal> {
     if added.is_empty() || !directory.starts_with(&added.repeat(2)) {
         return None;
     }
     let danger = format!(
-        "with --add-prefix '{}', no existing key is imported, and --prune deletes {deleted}: the keys of the file have this prefix already",
+        "with {flag} '{}', no existing key is kept, and --prune deletes {deleted}: the keys of the source have this prefix already",
         printable(added)
     );
-    Some(Refusal::new(
-        danger,
-        format!("use --prefix {} instead of --add-prefix", shell_bytes(added)),
-    ))
+    Some(Refusal::new(danger, format!("use --prefix {} instead of {flag}", shell_bytes(added))))
 }
 
 /// Refuses to delete keys that the source cannot have, because they are outside of the `ranges`

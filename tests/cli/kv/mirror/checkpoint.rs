@@ -120,6 +120,7 @@ fn mirror_prune_refuses_a_wrong_prefix_before_its_first_copy() {
         ("--prefix app --dest-prefix copy/", "use --prefix app/ --dest-prefix copy/"),
         ("--prefix app/ --dest-prefix copy", "use --prefix app/ --dest-prefix copy/"),
         ("--prefix app/ --dest-prefix=", "use --prefix app/ --dest-prefix app/"),
+        ("--dest-prefix app/", "use --prefix app/ instead of --dest-prefix"),
     ] {
         for flag in ["--dry-run", "--yes"] {
             let refused = once(&source, &destination, &format!("{prefixes} --prune {flag}"));

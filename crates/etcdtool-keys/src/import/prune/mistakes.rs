@@ -20,7 +20,8 @@ pub(super) fn refusal(
 ) -> Option<Refusal> {
     let deleted = deleted_outside(stale, |_| false)?;
     if stale.imported == 0
-        && let Some(doubled) = doubled_prefix(rewrite.to(), common_directory(files), &deleted)
+        && let Some(doubled) =
+            doubled_prefix("--add-prefix", rewrite.to(), common_directory(files), &deleted)
     {
         return Some(doubled);
     }

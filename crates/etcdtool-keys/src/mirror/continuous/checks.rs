@@ -2,15 +2,15 @@
 
 use etcd_client::proto::PbRangeResponse;
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Refusal, Suggestion, message, shell_bytes};
+use etcdtool_client::base::{Refusal, Suggestion, counted, message, shell_bytes};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Error, Result};
 
 use super::ContinuousMirror;
 use crate::mirror::checkpoint::{Checkpoint, OtherMirror};
-use crate::mirror::comparison::Delete;
+use crate::mirror::comparison::{Delete, Differences};
 use crate::mirror::leases::Leases;
-use crate::pruning::empties_target;
+use crate::pruning::{doubled_prefix, empties_target};
 use crate::retry::retry_unreachable;
 
 impl ContinuousMirror {
@@ -51,6 +51,7 @@ impl ContinuousMirror {
         // Later, the source may have deleted a neighbour on purpose, and the mirror must go on.
         if self.options.prune && !checkpoint.is_started() {
             self.refuse_wrong_prefix(leases).await?;
+            self.refuse_doubled_prefix(leases).await?;
         }
         Ok(())
     }
@@ -58,16 +59,13 @@ impl ContinuousMirror {
     /// Refuses prefixes with which `--prune` would delete keys that the source does not cover.
     async fn refuse_wrong_prefix(&self, leases: &Leases) -> Result<()> {
         let (from, to) = (self.options.rewrite.from(), self.options.rewrite.to());
-        // Save the comparison if both are folders or whole stores, which leaves no room for error.
+        // Save the comparison if both are folders or whole stores, so that no slash can be missing.
         if (from.is_empty() || from.ends_with(b"/")) && to.ends_with(b"/")
             || self.options.rewrite.is_empty()
         {
             return Ok(());
         }
-        let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
-            self.compare(Delete::All, leases).await
-        });
-        let Some(mistake) = compared.await?.mistake else {
+        let Some(mistake) = self.compare_patiently(Delete::All, leases).await?.mistake else {
             return Ok(());
         };
 
@@ -76,6 +74,33 @@ impl ContinuousMirror {
             remedy = format!("{remedy} --dest-prefix {}", shell_bytes(&mistake.target_prefix));
         }
         mistake.refusal(remedy).unless_forced(self.options.force, &self.reporter)
+    }
+
+    /// Refuses `--dest-prefix` without `--prefix` if all source keys have that prefix already.
+    async fn refuse_doubled_prefix(&self, leases: &Leases) -> Result<()> {
+        let to = self.options.rewrite.to();
+        if !self.options.rewrite.from().is_empty() || to.is_empty() {
+            return Ok(());
+        }
+        let with_prefix = self.count_source(KeyRange::prefix(to)).await?.count;
+        if with_prefix == 0 || with_prefix < self.count_source(KeyRange::prefix(b"")).await?.count {
+            return Ok(());
+        }
+
+        let found = self.compare_patiently(Delete::All, leases).await?;
+        let deleted = counted(found.removed, "key", "keys");
+        match doubled_prefix("--dest-prefix", to, &to.repeat(2), deleted) {
+            Some(refusal) if found.removed > 0 && found.equal + found.changed == 0 => {
+                refusal.unless_forced(self.options.force, &self.reporter)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Compares the clusters without writing, and waits for them if they are unreachable.
+    async fn compare_patiently(&self, delete: Delete, leases: &Leases) -> Result<Differences> {
+        let compare = async || self.compare(delete, leases).await;
+        retry_unreachable(&self.source, self.options.retry_policy, compare).await
     }
 
     /// Refuses a source that was restored from a snapshot, because the destination may have the
@@ -127,10 +152,8 @@ impl ContinuousMirror {
         if !empties_target(source_keys, None) {
             return Ok(());
         }
-        let compared = retry_unreachable(&self.source, self.options.retry_policy, async || {
-            self.compare(Delete::None, leases).await
-        });
-        if !empties_target(source_keys, Some(compared.await?.extra)) {
+        let found = self.compare_patiently(Delete::None, leases).await?;
+        if !empties_target(source_keys, Some(found.extra)) {
             return Ok(());
         }
         let message = "the source has no keys to mirror, and --prune would delete all of them at the destination";

@@ -40,7 +40,7 @@ fn endless_input_is_refused_with_its_limit() {
 }
 
 #[test]
-fn endless_log_line_or_output_of_a_program_is_refused() {
+fn endless_output_of_a_program_is_refused() {
     let folder = tempfile::tempdir().unwrap();
     for name in ["kubectl", "ssh", "etcd"] {
         write_script(&folder.path().join(name), "#!/bin/sh\nexec cat /dev/zero\n");
@@ -50,7 +50,6 @@ fn endless_log_line_or_output_of_a_program_is_refused() {
 
     let too_large = "cannot read its output: it is larger than 64 MiB";
     for (line, code, reason) in [
-        ("diagnose /dev/zero", 2, "a line is longer than 64 MiB"),
         ("get k --via kube://shop/etcd", 3, too_large),
         ("get k --via ssh://host.invalid", 3, too_large),
         ("snapshot check a.db --boot", 2, "is not etcd"),

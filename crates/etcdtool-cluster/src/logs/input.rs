@@ -3,7 +3,7 @@
 use std::io::{self, BufRead, BufReader, Read};
 
 use encoding_rs::{Encoding, UTF_8};
-use etcdtool_client::base::files::{Compression, Decoded, MEDIUM, line_too_long, peek};
+use etcdtool_client::base::files::{Compression, Decoded, peek};
 use memchr::{memchr, memrchr};
 
 /// The size of a block, and the length at which a line is cut off.
@@ -16,8 +16,6 @@ pub(super) fn read_blocks(input: impl Read + Send, visit: &mut dyn FnMut(&[u8]))
     let mut input = open(input)?;
     // Holds a partial line from the previous block.
     let mut line = Vec::new();
-    // The length of that line before it was cut off.
-    let mut line_length = 0;
     let result = loop {
         let block = match input.fill_buf() {
             Ok([]) => break Ok(()),
@@ -34,13 +32,8 @@ pub(super) fn read_blocks(input: impl Read + Send, visit: &mut dyn FnMut(&[u8]))
             line.clear();
             visit(lines);
             rest = after;
-            line_length = 0;
         }
         append(&mut line, rest);
-        line_length += rest.len() as u64;
-        if line_length > MEDIUM {
-            break Err(line_too_long(MEDIUM));
-        }
         let length = block.len();
         input.consume(length);
     };

@@ -23,9 +23,7 @@ pub use links::behind_links;
 pub use locked::Locked;
 pub use peek::{Peeked, peek, peek_until};
 pub use private::{create_private_folder, open_private, private};
-pub use saved::{
-    LARGE, Limited, MEDIUM, SMALL, SavedFile, line_too_long, read_at_most, read_line_at_most,
-};
+pub use saved::{LARGE, Limited, MEDIUM, SMALL, SavedFile, read_at_most, read_line_at_most};
 pub use secret_name::{shown_name, shown_password_file, without_url_secrets};
 pub use target::{OutputTarget, is_stdout, is_stream};
 pub use text::{Decoded, NotText, TextStream};

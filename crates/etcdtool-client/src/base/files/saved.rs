@@ -11,7 +11,7 @@ use crate::base::error::{Error, Result, Stage, system_reason};
 
 /// The limit for settings, certificates and the like.
 pub const SMALL: u64 = 16 << 20;
-/// The limit for all other input, such as the output of a program or a line of a log.
+/// The limit for all other input, such as the output of a program.
 pub const MEDIUM: u64 = 64 << 20;
 /// The limit for a value, a transaction or a list. It is far above the 1.5 MiB that etcd accepts by
 /// default.
@@ -29,14 +29,10 @@ pub fn read_at_most(limit: u64, from: impl Read) -> io::Result<Vec<u8>> {
 pub fn read_line_at_most(limit: u64, from: &mut dyn BufRead, line: &mut Vec<u8>) -> io::Result<()> {
     line.clear();
     if from.take(limit.saturating_add(1)).read_until(b'\n', line)? as u64 > limit {
-        return Err(line_too_long(limit));
+        let reason = format!("a line is longer than {} MiB", limit >> 20);
+        return Err(io::Error::new(io::ErrorKind::FileTooLarge, reason));
     }
     Ok(())
-}
-
-pub fn line_too_long(limit: u64) -> io::Error {
-    let reason = format!("a line is longer than {} MiB", limit >> 20);
-    io::Error::new(io::ErrorKind::FileTooLarge, reason)
 }
 
 /// A reader that fails with [`io::ErrorKind::FileTooLarge`] once it has read more than its limit.

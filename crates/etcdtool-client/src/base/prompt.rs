@@ -73,6 +73,13 @@ pub fn first_line(input: &mut dyn Read) -> Result<SecretString> {
     if limited.limit() == 0 {
         return Err(too_long());
     }
+    // Nobody could type such a password, so a user who is added with it could never log in.
+    if line.contains(&0) {
+        return Err(Error::usage(
+            "the secret contains a NUL byte: it may be UTF-16 without a byte-order mark",
+        )
+        .hint("save it as UTF-8"));
+    }
     if line.ends_with(b"\n") {
         line.pop();
     }
@@ -238,6 +245,8 @@ mod tests {
         }
         let error = first_line(&mut &b"s\xe9cret\n"[..]).unwrap_err();
         assert!(error.to_string().ends_with("not UTF-8 text"), "{error}");
+        let error = first_line(&mut &*utf_16("secret\r\n")).unwrap_err();
+        assert!(error.to_string().contains("without a byte-order mark"), "{error}");
     }
 
     #[test]

@@ -84,7 +84,8 @@ impl<R: BufRead + Send> Reader for Env<R> {
                 if is_ignored(&text) {
                     continue;
                 }
-                return Err(RecordError::record(number, "expected NAME=VALUE"));
+                let reason = "expected NAME=VALUE; if this is no .env file, pass --format";
+                return Err(RecordError::record(number, reason));
             };
             let start = rest.trim_start();
             let value = if start.starts_with(['"', '\'']) {

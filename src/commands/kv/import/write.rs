@@ -140,7 +140,8 @@ impl Writer<'_> {
         }
         // Prune only if all keys were written, because an unwritten key may be the replacement for
         // a stale one.
-        if check_tally(self.importer.stats()).is_ok() {
+        let stats = self.importer.stats();
+        if check_tally(stats).is_ok() && stats.leased.foreign.count + stats.leased.held.count == 0 {
             Box::pin(self.importer.prune(stale, &self.stop, &self.progress)).await?;
         } else {
             self.cx

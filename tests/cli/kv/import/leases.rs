@@ -33,6 +33,11 @@ fn export_keeps_live_leases_and_leaves_out_the_others() {
             assert_eq!(state(server, "kept/"), expected);
         }
 
+        // The key that is left out may be the replacement for a stale one.
+        put(server, "kept/stale", "1");
+        import_text(server, &of_other_cluster, "--prefix kept/ --prune").expect(5);
+        assert!(state(server, "kept/").len() > expected.len());
+
         import_text(server, &records, "--skip-leased").expect(0);
         put(server, "kept/ended", "other");
         import_text(server, &records, "--if-absent").expect(0);

@@ -25,7 +25,7 @@ pub(super) fn refusal(
     {
         return Some(doubled);
     }
-    if lacks_last_page(files) {
+    if files.iter().any(|file| file.has_more) {
         return Some(other_pages(&deleted));
     }
     missing_slash(selected, pruned, rewrite, files, stale)
@@ -61,14 +61,6 @@ fn deleted_outside(stale: &StaleKeys, is_inside: impl Fn(&[u8]) -> bool) -> Opti
         }
     }
     (found.count > 0).then_some(found)
-}
-
-/// Whether a file reports further keys, and no other file in its format continues it.
-fn lacks_last_page(files: &[Inspected]) -> bool {
-    files.iter().filter(|page| page.has_more).any(|page| {
-        let last_key = page.names.iter().max();
-        !files.iter().any(|next| next.format == page.format && next.names.iter().max() > last_key)
-    })
 }
 
 /// Detects a prefix without its slash, and names the corrected flags.

@@ -109,8 +109,9 @@ fn keys_that_the_files_do_not_cover_are_refused_with_the_corrected_flags() {
         assert_eq!(plan.notices, []);
     }
 
+    // A later page does not show that none is missing before it.
     let pages = [file("app/new"), page("app/db/a")];
-    assert!(prune("app/", &PrefixRewrite::default(), &pages).refusal.is_none());
+    assert!(prune("app/", &PrefixRewrite::default(), &pages).refusal.is_some());
 }
 
 #[test]

@@ -55,6 +55,8 @@ pub(super) struct LineWriter<C> {
     skips_existing: bool,
     /// Whether a key whose lease ends before its write is skipped. Otherwise the write fails.
     pub(super) skips_ended_leases: bool,
+    /// The leases that have ended during the writes.
+    ended_leases: HashSet<i64>,
     /// The keys whose pending write removes their lease.
     pub(super) losing_lease: HashSet<Vec<u8>>,
 }
@@ -77,6 +79,7 @@ impl<C: LineChange> LineWriter<C> {
             stats: ImportStats::default(),
             skips_existing,
             skips_ended_leases: false,
+            ended_leases: HashSet::default(),
             losing_lease: HashSet::default(),
         }
     }
@@ -161,6 +164,12 @@ impl<C: LineChange> LineWriter<C> {
     /// Writes the change. If `revision` is given, writes only if the key was last modified at that
     /// revision.
     pub(super) async fn write(&mut self, change: &Arc<C>, revision: Option<i64>) -> Result<()> {
+        // The cluster would refuse the whole transaction, which is then sent again in parts.
+        if matches!(change.write(), Write::Put { lease, .. } if self.ended_leases.contains(&lease))
+        {
+            self.stats.add_ended(change.key());
+            return Ok(());
+        }
         let unchanged = revision.map(|revision| at_revision(change.key(), revision));
         let entry = Entry { conditions: unchanged.as_slice(), writes: &[change.write()] };
         self.bulk.write(entry, Arc::clone(change)).await
@@ -191,8 +200,10 @@ impl<C: LineChange> LineWriter<C> {
                 WriteResult::Refused(error)
                     if self.skips_ended_leases && error.is(ServerError::LeaseNotFound) =>
                 {
-                    self.stats.skipped += 1;
-                    self.stats.leased.ended.add(change.key());
+                    self.stats.add_ended(change.key());
+                    if let Write::Put { lease, .. } = change.write() {
+                        self.ended_leases.insert(lease);
+                    }
                 }
                 WriteResult::Refused(error) => {
                     self.stats.denied += u64::from(error.kind() == Kind::Refused);

@@ -12,7 +12,7 @@ use crate::records::{Header, Record};
 use crate::retry::retry_unreachable;
 
 /// The number of leases that are looked up at once.
-const CONCURRENT_LOOKUPS: usize = 16;
+const CONCURRENT_LOOKUPS: usize = 128;
 
 #[derive(Debug, Default)]
 pub(super) struct LiveLeases {

@@ -131,6 +131,12 @@ impl ImportStats {
         }
     }
 
+    /// Counts a key that is not written, because its lease has ended during the command.
+    pub(super) fn add_ended(&mut self, key: &[u8]) {
+        self.skipped += 1;
+        self.leased.ended.add(key);
+    }
+
     pub(super) fn add_written(&mut self, revision: i64, write: &Write<'_>) {
         let value = match *write {
             Write::Put { value, .. } => Some(value),

@@ -31,6 +31,8 @@ pub struct ImportStats {
     pub failed: u64,
     /// The failed lines for which the user has no permission.
     pub denied: u64,
+    /// The written keys that have a lease.
+    pub with_lease: u64,
     /// The skipped keys that no option has selected, by the reason.
     pub leased: LeasedKeys,
     /// The keys that have lost their lease.
@@ -143,6 +145,7 @@ impl ImportStats {
             Write::Delete { .. } => None,
         };
         self.written += 1;
+        self.with_lease += u64::from(matches!(write, Write::Put { lease, .. } if *lease != 0));
         self.deleted += u64::from(value.is_none());
         if let Some(checksum) = &mut self.checksum {
             checksum.add(revision, write.key(), value);

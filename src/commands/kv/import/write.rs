@@ -188,6 +188,10 @@ impl Written {
         if tally.has_unchecked_leases && tally.written > 0 {
             cx.reporter().warn("leases could not be checked, because a read was refused: overwritten keys may have lost their lease");
         }
+        if tally.with_lease > 0 && args.leases.is_none() {
+            let keys = counted(tally.with_lease, "key has kept its", "keys have kept their");
+            cx.reporter().status(&format!("note: {keys} lease, and will expire with it"));
+        }
         if let Some(prefix) = &self.pruned_prefix {
             prune::report_undo(prefix, tally, cx);
         }

@@ -42,7 +42,8 @@ fn export_keeps_live_leases_and_leaves_out_the_others() {
         put(server, "kept/ended", "other");
         import_text(server, &records, "--if-absent").expect(0);
         put(server, "kept/ended", "1");
-        import_text(server, &records, "").expect(0);
+        let written = import_text(server, &records, "").expect(0);
+        assert!(written.stderr_text().contains("1 key has kept its lease"), "{written}");
 
         run(server, "del kept/ --prefix").expect(0);
         import_text(server, &export, "--leases drop").expect(0);

@@ -8,7 +8,7 @@ use etcdtool_client::base::Refusal;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Connection, Result};
 
-use super::{Feed, ImportOptions};
+use super::{Feed, ImportOptions, WriteIf};
 use crate::bulk::Stop;
 use crate::records::RecordFormat;
 use crate::{CountedKeys, ScanOptions, read_keys};
@@ -73,7 +73,7 @@ impl ReplacedLists {
         connection: &Connection,
         timeout: Duration,
     ) -> Result<Option<Refusal>> {
-        if options.prune.is_some() {
+        if options.prune.is_some() || options.write_if == WriteIf::Absent {
             return Ok(None);
         }
         let mut keys = Vec::new();

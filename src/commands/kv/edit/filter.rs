@@ -61,12 +61,14 @@ pub(super) async fn run(
             return Ok(Outcome::DONE);
         }
 
-        let damage = json_damage(&current.value, &value).or_else(|| new_mistake(&current, &value));
+        let mut mistake = new_mistake(&current, &value);
+        let damage = json_damage(&current.value, &value)
+            .or_else(|| mistake.take_if(|_| !may_be_variables(&current.value)));
         if let Some(damage) = damage {
             Refusal::new(damage, "correct the filter; --dry-run --force shows its change")
                 .unless_forced(args.force, cx.reporter())?;
         }
-        let mistake = binary_warning(&current);
+        let mistake = mistake.or_else(|| binary_warning(&current));
         if !confirm(args, &difference(&current, &value), mistake, cx, printer).await? {
             return Ok(Outcome::DONE);
         }
@@ -179,6 +181,12 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
 fn new_mistake(current: &PbKeyValue, value: &[u8]) -> Option<String> {
     let syntax = Syntax::of(str::from_utf8(&current.value).ok()?)?;
     mistake(syntax, &String::from_utf8_lossy(value))
+}
+
+/// Whether the value may be a .env or INI file such as `PORT=80`, which is TOML only by chance.
+fn may_be_variables(value: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(value);
+    Syntax::of(&text) == Some(Syntax::Toml) && !text.contains(" = ")
 }
 
 /// Describes how the filter has probably damaged a JSON object, array or integer: `jq .port` prints

@@ -75,6 +75,14 @@ fn damaged_json_is_written_only_with_force() {
 }
 
 #[test]
+fn variables_that_are_toml_by_chance_get_only_a_warning() {
+    put(SERVERS.newest(), "filter/variables", "PORT=80");
+    let edited = filter("edit filter/variables", "sed s/80/http/").expect(0);
+    assert!(edited.stderr_text().contains("no longer valid TOML"), "{edited}");
+    assert_eq!(value("filter/variables"), "PORT=http");
+}
+
+#[test]
 fn broken_yaml_or_toml_is_written_only_with_force() {
     for (before, syntax) in [("hosts: [a, 1]\nport: 80\n", "YAML"), ("ports = [0, 1]\n", "TOML")] {
         put(SERVERS.newest(), "filter/document", before);

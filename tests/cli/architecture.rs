@@ -119,6 +119,7 @@ const NAME_IS_NEEDED: &[(&str, &str)] = &[
     ("crates/etcdtool-client/src/", "etcdctl has its own variables, prints control characters, makes no further calls, and has other rules for watches"),
     ("crates/etcdtool-keys/src/mirror/make_mirror.rs", "etcdctl neither repeats writes nor looks for a restore"),
     ("crates/etcdtool-keys/src/scan/reader.rs", "etcdctl does not count the keys"),
+    ("src/commands/kv/shared/kubernetes.rs", "etcdctl replaces any value"),
     ("src/commands/kv/txn/input.rs", "requests are parsed as command lines"),
     ("src/commands/shared/line/", "one grammar with a parameter for both programs"),
     ("src/commands/local/playground.rs", "the settings of a member"),

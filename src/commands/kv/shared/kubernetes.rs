@@ -8,7 +8,7 @@ use etcdtool_keys::kubernetes::BrokenObjects;
 
 use crate::settings::context::Context;
 
-/// Refuses to replace objects by other data, unless `--force` is given.
+/// Refuses to replace objects by other data. With `--force` or under the name etcdctl, only warns.
 pub(crate) fn refuse(broken: &BrokenObjects, is_forced: bool, cx: &Context) -> Result<()> {
     if broken.count() == 0 {
         return Ok(());
@@ -19,7 +19,8 @@ pub(crate) fn refuse(broken: &BrokenObjects, is_forced: bool, cx: &Context) -> R
         "this replaces {objects} with other data, first '{first}', so `kubectl get` would fail for all objects of the same kind"
     );
     let remedy = "change objects with kubectl, or write to another key";
-    Refusal::new(danger, remedy).unless_forced(is_forced, cx.reporter())
+    let only_warns = is_forced || cx.settings().mode.is_drop_in();
+    Refusal::new(danger, remedy).unless_forced(only_warns, cx.reporter())
 }
 
 /// Returns the connection for these writes. If they would replace Kubernetes objects with other

@@ -50,7 +50,10 @@ fn misread(error: Error, cx: &Context) -> Result<()> {
     if cx.settings().mode.is_native() {
         return Err(error);
     }
-    cx.reporter().warn_always(error.message());
+    cx.reporter().warn_always(&match error.hint_message() {
+        Some(hint) => format!("{}; {}", error.message(), hint.without_flags()),
+        None => error.message().to_owned(),
+    });
     Ok(())
 }
 

@@ -33,7 +33,7 @@ pub(crate) async fn select(
     cx: &Context,
 ) -> Result<u64> {
     let selection = source::count(request, cx).await?;
-    slash::check(request, &selection, command.clone(), options.force, cx).await?;
+    slash::check(request, &selection, command.clone(), options.prefix, options.force, cx).await?;
 
     if selection.is_key && selection.keys > 1 && !options.prefix {
         let from = request.rewrite.from();

@@ -11,11 +11,12 @@ use super::source::{Selection, is_folder};
 use crate::settings::context::Context;
 
 /// Refuses a probable slash mistake and suggests the corrected command. `command` is that command
-/// without the two names.
+/// without the two names, and `is_prefix` is whether it has `--prefix`.
 pub(super) async fn check(
     request: &CopyRequest,
     selection: &Selection,
     command: Suggestion,
+    is_prefix: bool,
     is_forced: bool,
     cx: &Context,
 ) -> Result<()> {
@@ -38,7 +39,10 @@ pub(super) async fn check(
         let meant = [to, name].concat();
         return refuse(
             format!("'{source}' becomes a key named '{destination}'"),
-            command.words("--exact").operand(from).operand(&meant),
+            command
+                .words(if is_prefix { "--prefix" } else { "--exact" })
+                .operand(from)
+                .operand(&meant),
         );
     }
 

@@ -1,5 +1,6 @@
 //! Compares the keys of both clusters side by side, and writes the differences.
 
+use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
 
 use etcd_client::proto::PbKeyValue;
@@ -48,6 +49,9 @@ pub struct Differences {
     /// The keys at the destination that begin or cease to expire.
     #[serde(skip)]
     pub lease_changes: LeaseChanges,
+    /// The extra keys that expire by themselves, because their counterpart is no longer renewed.
+    #[serde(skip)]
+    pub(super) expiring: u64,
     /// The checkpoint's number of extra keys, if more remain after deletions may have been missed.
     #[serde(skip)]
     pub(super) earlier_extra: Option<u64>,
@@ -60,6 +64,11 @@ impl Differences {
     /// The number of extra keys that stay at the destination.
     pub(super) fn kept(&self) -> u64 {
         self.extra - self.removed
+    }
+
+    /// The number of extra keys that stay at the destination, and do not expire.
+    pub(super) fn lasting(&self) -> u64 {
+        self.kept() - self.expiring
     }
 }
 
@@ -163,6 +172,9 @@ impl Comparison<'_> {
         let mut prefixes = PrefixCheck::new(self.rewrite.from(), self.rewrite.to());
         let mut waiting = Waiting::default();
         let mut stale = Vec::new();
+        let mut used_leases = HashSet::new();
+        // The counterpart of each extra key that has one, and is not deleted.
+        let mut extra_leases = Vec::new();
         let read_at = keys.destination.revision();
 
         loop {
@@ -171,6 +183,9 @@ impl Comparison<'_> {
                 (Some(new), old) => {
                     prefixes.add_source_key(&new.key);
                     let lease = self.leases.ids.counterpart(new.lease);
+                    if lease.id != 0 {
+                        used_leases.insert(lease.id);
+                    }
                     let is_equal = self.count(&new, old.as_ref(), lease, &mut differences);
                     let Some(bulk) = &mut bulk else {
                         continue;
@@ -204,6 +219,8 @@ impl Comparison<'_> {
                     if is_deleted {
                         differences.removed += 1;
                         prefixes.add_deleted_key(&old.key);
+                    } else if self.leases.ids.is_own(old.lease) {
+                        extra_leases.push(old.lease);
                     }
 
                     if bulk.is_none() {
@@ -220,6 +237,8 @@ impl Comparison<'_> {
             }
         }
 
+        extra_leases.retain(|id| !used_leases.contains(id));
+        differences.expiring = extra_leases.len() as u64;
         differences.mistake = prefixes.mistake().filter(|_| self.delete == Delete::All);
         if let Some(bulk) = bulk {
             differences.unmet += self.write_waiting(&mut waiting, bulk, read_at).await?;

@@ -105,6 +105,26 @@ fn once_gives_each_lease_a_counterpart_that_the_next_run_finds() {
 }
 
 #[test]
+fn missed_deletion_of_a_copy_that_will_expire_is_only_a_warning() {
+    let (source, destination) = (cluster(), cluster());
+    let mirror = || once(&source, &destination, "--prefix k/ --lease-ttl 10m");
+    let session = grant(&source, 600);
+    put_leased(&source, "k/lock", "me", &grant(&source, 600));
+    put_leased(&source, "k/session", "me", &session);
+    put_leased(&source, "k/token", "me", &session);
+    mirror().expect(0);
+
+    // The copy of `k/token` stays for as long as the session does.
+    for (key, code) in [("k/lock", 0), ("k/token", 5)] {
+        run(&source, &format!("del {key}")).expect(0);
+        let last = put(&source, "k/config", key);
+        run(&source, &format!("compaction {last} --yes")).expect(0);
+        let done = mirror().expect(code);
+        assert!(done.stderr_text().contains("deletions may have been missed"), "{done}");
+    }
+}
+
+#[test]
 fn leases_drop_makes_copies_permanent_and_leaves_other_leases_alone() {
     let (source, destination) = (cluster(), cluster());
     let (original, own) = (grant(&source, 600), grant(&destination, 600));

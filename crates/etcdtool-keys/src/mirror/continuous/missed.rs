@@ -16,13 +16,14 @@ impl ContinuousMirror {
         differences: &Differences,
     ) -> Option<u64> {
         let is_checked = self.options.once && saved.has_gap;
-        saved.extra.filter(|earlier| is_checked && differences.kept() > *earlier)
+        saved.extra.filter(|earlier| is_checked && differences.lasting() > *earlier)
     }
 
     /// Warns of the keys that stay at the destination, unless the mirror fails because of them.
     pub(super) fn warn_of_missed_deletions(&self, differences: &Differences) {
         if differences.kept() > 0 && differences.earlier_extra.is_none() {
-            self.reporter.warn(&format!("{}; --prune deletes such keys", danger(differences)));
+            self.reporter
+                .warn(&format!("{}; --prune deletes such keys", danger(differences.kept())));
         }
     }
 
@@ -31,15 +32,15 @@ impl ContinuousMirror {
         let Some(earlier) = differences.earlier_extra else {
             return Ok(());
         };
-        let danger = format!("{}, instead of {earlier}", danger(differences));
+        let danger = format!("{}, instead of {earlier}", danger(differences.lasting()));
         let remedy =
             "add --prune to delete all keys that only the destination has; 'diff' lists them";
         Refusal::new(danger, remedy).unless_forced(self.options.force, &self.reporter)
     }
 }
 
-fn danger(differences: &Differences) -> String {
-    let keys = counted(differences.kept(), "key exists", "keys exist");
+fn danger(keys: u64) -> String {
+    let keys = counted(keys, "key exists", "keys exist");
     format!(
         "deletions may have been missed, because the source has compacted its history: {keys} only at the destination"
     )

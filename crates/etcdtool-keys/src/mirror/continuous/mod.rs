@@ -398,7 +398,7 @@ impl ContinuousMirror {
         let has_gap = checkpoint.data().has_gap;
         differences.earlier_extra = self.exceeded_extra(checkpoint.data(), &differences);
         if differences.earlier_extra.is_none() || self.options.force {
-            checkpoint.accept_extra(differences.kept());
+            checkpoint.accept_extra(differences.lasting());
         }
         checkpoint.set_leases(leases.state(false));
         checkpoint.save(differences.revision).await?;

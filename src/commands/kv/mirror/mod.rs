@@ -47,7 +47,7 @@ Examples:
 It writes the keys that differ, then follows the source. The checkpoint is written at the
 destination, in the same transactions as the keys, so a restarted mirror resumes without repeating
 changes. It waits for unreachable clusters without a limit. The copy of a key with a lease expires
-one TTL after the mirror has stopped. Stop the mirror at a failover.";
+within one TTL after the mirror has stopped. Stop the mirror at a failover.";
 
 /// The default of `--lease-ttl`, in seconds. It lets the copies outlast a restart of the mirror.
 const DEFAULT_LEASE_TTL: i64 = 60;

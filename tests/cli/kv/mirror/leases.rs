@@ -10,8 +10,8 @@ use serde_json::Value;
 
 use super::{cluster, keys, once, start};
 use crate::support::{
-    Action, Cluster, Proxy, Running, SlowProxy, metric_sum, newest, newest_since, put, revision,
-    run, signal, started_calls, tool, wait_for, words,
+    Action, Cluster, Link, Proxy, Running, SlowProxy, metric_sum, newest, newest_since, put,
+    revision, run, signal, started_calls, tool, wait_for, words,
 };
 
 const PERMANENT: &str = "null";
@@ -186,6 +186,26 @@ fn restarted_mirror_repairs_expired_copies_and_spares_the_keys_of_others() {
     let mut copies = keys(&destination, "k/");
     assert_ne!(copies.remove("k/expired").unwrap().lease, PERMANENT);
     assert_eq!(copies, others);
+}
+
+#[test]
+fn restarted_mirror_renews_copies_before_it_has_read_them() {
+    let (source, destination) = (cluster(), cluster());
+    tool(&source, ["put", "k/large"]).stdin(vec![b'x'; 1 << 20]).run().expect(0);
+    // A mirror reads the last three writes when it starts, so keep those small.
+    for key in ["k/a", "k/b"] {
+        put(&source, key, "1");
+    }
+    put_leased(&source, "k/session", "me", &grant(&source, 600));
+    once(&source, &destination, "--prefix k/").expect(0);
+    // Behind this link, the repair needs minutes to get past the large value.
+    let narrow = Link::new(&source.endpoints[0], Duration::ZERO, Some(5_000));
+
+    let before = renewals(&destination);
+    let line =
+        format!("mirror {} --prefix k/ --endpoints {}", destination.endpoints[0], narrow.address());
+    let _mirror = Running::start(tool(&source, words(&line)));
+    wait_for("a renewal", || renewals(&destination) > before);
 }
 
 #[test]

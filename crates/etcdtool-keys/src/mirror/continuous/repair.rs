@@ -15,7 +15,9 @@ use super::{ContinuousMirror, is_transient};
 use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::mirror::checkpoint::Checkpoint;
 use crate::mirror::comparison::{BothKeys, WriteSize};
-use crate::mirror::leases::{Action, CONCURRENT_CALLS, Finding, LeaseState, Leases, Rules};
+use crate::mirror::leases::{
+    Action, CONCURRENT_CALLS, Finding, LeaseState, Leases, Rules, renew_listed,
+};
 use crate::mirror::write_error;
 use crate::{PrefixRewrite, at_revision};
 
@@ -36,7 +38,14 @@ struct Reader {
 }
 
 impl Reader {
-    async fn run(self, mut destination_revision: i64) {
+    async fn run(self, destination_revision: i64) {
+        tokio::select! {
+            () = self.read_patiently(destination_revision) => {}
+            never = Box::pin(renew_listed(&self.destination, &self.rules.ids)) => match never {},
+        }
+    }
+
+    async fn read_patiently(&self, mut destination_revision: i64) {
         while let Err(error) = Box::pin(self.read(destination_revision)).await {
             if !is_transient(&error) {
                 let _ = self.findings.send(Err(error)).await;

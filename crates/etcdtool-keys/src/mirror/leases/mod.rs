@@ -20,6 +20,7 @@ use tokio::sync::Notify;
 use tokio::time::Instant;
 
 pub(super) use self::id::{Counterpart, LeaseIds};
+pub(super) use self::renewal::renew_listed;
 pub(super) use self::repair_rules::{Action, Finding, Rules};
 pub(super) use self::state::LeaseState;
 use self::table::Table;

@@ -7,17 +7,20 @@ use std::time::Duration;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::{counted, go_duration};
 use etcdtool_client::lease::{
-    PROXY_LIMIT, grant_lease, new_id, renew, renew_unchecked, revoke_lease, time_to_live,
+    PROXY_LIMIT, grant_lease, list_leases, new_id, renew, renew_unchecked, revoke_lease,
+    time_to_live,
 };
-use etcdtool_client::{Error, Result};
+use etcdtool_client::{Connection, Error, Result};
 use futures_util::future::{join_all, try_join};
 use tokio::time::{Instant, sleep};
 
-use super::{CONCURRENT_CALLS, LeaseHandling, Leases, repeatable};
+use super::{CONCURRENT_CALLS, LeaseHandling, LeaseIds, Leases, repeatable};
 use crate::retry::retry_unreachable;
 
 /// The time between two searches for due or unused leases.
 const TICK: Duration = Duration::from_millis(250);
+/// The maximum time between two rounds of [`renew_listed`].
+const LIST_INTERVAL: Duration = Duration::from_secs(20);
 /// The time before a failed renewal is repeated.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// How long a counterpart stays without a copy, because its session often takes the next lock soon.
@@ -26,6 +29,28 @@ const GRACE: Duration = Duration::from_secs(5);
 const PROBE_TTL: i64 = 60;
 /// The maximum time between that lease's renewal and the request that must overtake the renewal.
 const PROBE_DELAY: Duration = Duration::from_secs(2);
+
+/// Keeps renewing all counterparts that the destination lists. A restarted mirror knows one only
+/// after it has read its copy, which can take longer than the TTL if there are many keys.
+pub(in crate::mirror) async fn renew_listed(
+    destination: &Connection,
+    ids: &LeaseIds,
+) -> Infallible {
+    loop {
+        // Ignore errors, because a user may lack the permission, and the repair writes lost copies.
+        let listed = list_leases(&destination.with_command_timeout()).await.unwrap_or_default();
+        let own: Vec<_> =
+            listed.leases.iter().map(|it| it.id).filter(|id| ids.is_own(*id)).collect();
+        let mut pause = LIST_INTERVAL;
+        for ids in own.chunks(CONCURRENT_CALLS) {
+            let renewed = join_all(ids.iter().map(|id| renew_unchecked(destination, *id))).await;
+            for lease in renewed.into_iter().flatten() {
+                pause = pause.min(Duration::from_secs(lease.ttl.unsigned_abs()) / 3);
+            }
+        }
+        sleep(pause.max(TICK)).await;
+    }
+}
 
 impl Leases {
     /// Renews and revokes counterparts until `work` ends. Fails if the destination renews no lease.

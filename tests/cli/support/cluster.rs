@@ -53,13 +53,13 @@ impl Cluster {
         } else {
             Some(free_ports(2 * size as u16).to_string())
         };
+        let etcd = (!arguments.contains(&"--etcd")).then(|| version.program("etcd"));
         let elections = FAST_ELECTIONS.iter().filter(|_| IS_TEST && size == 1);
         let mut playground = spawn(|command| {
             command
                 .arg(env!("CARGO_BIN_EXE_etcdtool"))
                 .args(["playground", "-o", "jsonl", "--size", &size.to_string()])
-                .arg("--etcd")
-                .arg(version.program("etcd"))
+                .args(etcd.iter().flat_map(|path| ["--etcd".as_ref(), path.as_os_str()]))
                 .args(base.iter().flat_map(|port| ["--base-port", port.as_str()]))
                 .arg(format!("--etcd-arg={FAST_PASSWORDS}"))
                 .args(version.no_fsync().map(|flag| format!("--etcd-arg={flag}")))

@@ -65,7 +65,7 @@ impl ContinuousMirror {
         {
             return Ok(());
         }
-        let Some(mistake) = self.compare_patiently(Delete::All, leases).await?.mistake else {
+        let Some(mistake) = self.compare_with_retry(Delete::All, leases).await?.mistake else {
             return Ok(());
         };
 
@@ -87,7 +87,7 @@ impl ContinuousMirror {
             return Ok(());
         }
 
-        let found = self.compare_patiently(Delete::All, leases).await?;
+        let found = self.compare_with_retry(Delete::All, leases).await?;
         let deleted = counted(found.removed, "key", "keys");
         match doubled_prefix("--dest-prefix", to, &to.repeat(2), deleted) {
             Some(refusal) if found.removed > 0 && found.equal + found.changed == 0 => {
@@ -98,7 +98,7 @@ impl ContinuousMirror {
     }
 
     /// Compares the clusters without writing, and waits for them if they are unreachable.
-    async fn compare_patiently(&self, delete: Delete, leases: &Leases) -> Result<Differences> {
+    async fn compare_with_retry(&self, delete: Delete, leases: &Leases) -> Result<Differences> {
         let compare = async || self.compare(delete, leases).await;
         retry_unreachable(&self.source, self.options.retry_policy, compare).await
     }
@@ -152,7 +152,7 @@ impl ContinuousMirror {
         if !empties_target(source_keys, None) {
             return Ok(());
         }
-        let found = self.compare_patiently(Delete::None, leases).await?;
+        let found = self.compare_with_retry(Delete::None, leases).await?;
         if !empties_target(source_keys, Some(found.extra)) {
             return Ok(());
         }

@@ -40,12 +40,12 @@ struct Reader {
 impl Reader {
     async fn run(self, destination_revision: i64) {
         tokio::select! {
-            () = self.read_patiently(destination_revision) => {}
+            () = self.read_with_retry(destination_revision) => {}
             never = Box::pin(renew_listed(&self.destination, &self.rules.ids)) => match never {},
         }
     }
 
-    async fn read_patiently(&self, mut destination_revision: i64) {
+    async fn read_with_retry(&self, mut destination_revision: i64) {
         while let Err(error) = Box::pin(self.read(destination_revision)).await {
             if !is_transient(&error) {
                 let _ = self.findings.send(Err(error)).await;

@@ -8,7 +8,7 @@ use clap::error::ErrorKind;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{LARGE, SavedFile};
 use etcdtool_client::base::mode::Mode;
-use etcdtool_client::base::printable;
+use etcdtool_client::base::{message, printable};
 use etcdtool_client::kv::{KeyRange, Operation, TxnRequest};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::txn::script::{Line, Reader, Script, ScriptInput, ScriptSection};
@@ -51,8 +51,8 @@ fn misread(error: Error, cx: &Context) -> Result<()> {
         return Err(error);
     }
     cx.reporter().warn_always(&match error.hint_message() {
-        Some(hint) => format!("{}; {}", error.message(), hint.without_flags()),
-        None => error.message().to_owned(),
+        Some(hint) => message!("{}; {}", error.message(), hint),
+        None => message!("{}", error.message()),
     });
     Ok(())
 }

@@ -39,7 +39,7 @@ impl FileLists {
 pub struct ReplacedLists {
     /// The keys that are not imported, for each file.
     pub by_file: Vec<HashSet<Vec<u8>>>,
-    /// Those of the keys that no other file writes.
+    /// The keys in `by_file` that no other file writes.
     surplus: BTreeSet<Vec<u8>>,
 }
 

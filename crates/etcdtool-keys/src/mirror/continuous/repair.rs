@@ -96,7 +96,7 @@ pub(super) struct Repair<'a> {
 }
 
 impl<'a> Repair<'a> {
-    /// Begins to read the keys: those of the destination at this revision, or with 0 at its newest.
+    /// Begins to read both clusters. A `destination_revision` of 0 means the newest.
     pub(super) fn start(
         mirror: &'a ContinuousMirror,
         leases: &'a Leases,

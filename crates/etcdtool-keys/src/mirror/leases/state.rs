@@ -7,7 +7,7 @@ use super::LeaseHandling;
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub(in crate::mirror) enum LeaseState {
-    /// All copies are permanent, also those of leased keys. Checkpoints of 1.x have this state.
+    /// Even the copies of leased keys are permanent. Checkpoints of 1.x have this state.
     #[default]
     Dropped,
     /// No original has a lease.

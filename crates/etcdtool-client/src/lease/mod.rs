@@ -11,7 +11,7 @@ pub(crate) use calls::{
 pub use keeper::Keeper;
 pub use renewals::{PROXY_LIMIT, Renewals, renew, renew_unchecked};
 
-use crate::base::error::Kind;
+use crate::base::error::{Kind, Reason};
 use crate::base::golang::integer;
 use crate::{Error, Result};
 
@@ -28,6 +28,7 @@ pub fn new_id() -> Result<i64> {
 
 pub fn no_such_lease(id: i64) -> Error {
     Error::new(Kind::NotFound, format!("no such lease: {}", hex_id(id)))
+        .with_reason(Reason::LeaseNotFound)
         .hint("it has expired, or never existed")
 }
 

@@ -7,7 +7,7 @@ use tokio::sync::mpsc;
 use tokio::time;
 
 use super::{hex_id, time_to_live};
-use crate::base::error::{Kind, Stage};
+use crate::base::error::{Kind, Reason, Stage};
 use crate::base::no_response_within;
 use crate::{Connection, Error, Messages, Result};
 
@@ -113,7 +113,9 @@ impl Renewals {
 
 fn lost(id: i64) -> Error {
     let message = format!("the lease {} has expired or was revoked", hex_id(id));
-    Error::new(Kind::NotFound, message).etcdctl_message("etcdserver: requested lease not found")
+    Error::new(Kind::NotFound, message)
+        .with_reason(Reason::LeaseNotFound)
+        .etcdctl_message("etcdserver: requested lease not found")
 }
 
 pub(super) fn too_late(connection: &Connection, id: i64, allowed: Duration) -> Error {

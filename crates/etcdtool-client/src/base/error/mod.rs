@@ -1,12 +1,14 @@
 //! Errors: what failed, at which stage and endpoint, why, and what would help.
 
 mod dial_failure;
+mod reason;
 mod text;
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
 pub use self::dial_failure::DialFailure;
+pub use self::reason::Reason;
 use self::text::as_ours;
 pub use self::text::{Report, system_reason};
 use crate::base::exit;
@@ -119,6 +121,7 @@ struct Inner {
     message: String,
     causes: Vec<Cause>,
     server_error: Option<ServerError>,
+    reason: Option<Reason>,
     subject: Option<Subject>,
     is_unconnected: bool,
     is_of_login: bool,
@@ -140,6 +143,7 @@ impl Error {
             message: shortened(message.into()),
             causes: Vec::new(),
             server_error: None,
+            reason: None,
             subject: None,
             is_unconnected: false,
             is_of_login: false,
@@ -218,13 +222,27 @@ impl Error {
     pub fn because(mut self, other: &Self) -> Self {
         self.0.causes.extend_from_slice(&other.0.causes);
         self.0.server_error = self.0.server_error.or(other.0.server_error);
+        self.0.reason = self.0.reason.or(other.0.reason);
         self
     }
 
     #[must_use]
     pub fn with_server_error(mut self, error: impl Into<Option<ServerError>>) -> Self {
         self.0.server_error = error.into();
+        self.0.reason = self.0.server_error.and_then(Reason::of);
         self
+    }
+
+    /// Sets `reason` of the JSON error, for a cause that the program detected itself. A refusal by
+    /// the server already has its reason, and [`Error::because`] passes it on.
+    #[must_use]
+    pub fn with_reason(mut self, reason: impl Into<Option<Reason>>) -> Self {
+        self.0.reason = reason.into();
+        self
+    }
+
+    pub fn reason_code(&self) -> Option<Reason> {
+        self.0.reason
     }
 
     #[must_use]

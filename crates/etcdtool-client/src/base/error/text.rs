@@ -5,7 +5,7 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{Cause, Error, Kind, Stage};
+use super::{Cause, Error, Kind, Reason, Stage};
 use crate::base::ConnectionFlags;
 
 impl fmt::Display for Stage {
@@ -75,6 +75,7 @@ impl Error {
         Report {
             code: self.0.kind.code(),
             kind: self.0.kind,
+            reason: self.0.reason,
             // A usage error without a cause is about the settings.
             stage: first
                 .map(|cause| cause.stage)
@@ -126,6 +127,8 @@ pub struct Report<'a> {
     pub code: u8,
     /// The exit code's meaning.
     pub kind: Kind,
+    /// A stable word for the cause; null if the cause has none.
+    pub reason: Option<Reason>,
     /// The stage of the first cause; `settings` for every usage error without one.
     pub stage: Option<Stage>,
     /// The endpoint of the first cause.

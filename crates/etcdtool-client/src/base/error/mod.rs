@@ -134,6 +134,8 @@ struct Inner {
     /// The result has already been printed, so only the exit code remains.
     silent: bool,
     signal_code: Option<u8>,
+    /// The exit code that the user chose instead of the kind's.
+    chosen_code: Option<u8>,
 }
 
 impl Error {
@@ -154,6 +156,7 @@ impl Error {
             etcdctl_code: exit::etcdctl::ERROR,
             silent: false,
             signal_code: None,
+            chosen_code: None,
         }))
     }
 
@@ -333,6 +336,18 @@ impl Error {
 
     pub fn kind(&self) -> Kind {
         self.0.kind
+    }
+
+    /// Replaces the kind's exit code with one that the user chose.
+    #[must_use]
+    pub fn with_exit_code(mut self, code: Option<u8>) -> Self {
+        self.0.chosen_code = code;
+        self
+    }
+
+    /// The exit code when the program runs under its own name.
+    pub fn exit_code(&self) -> u8 {
+        self.0.chosen_code.unwrap_or(self.0.kind.code())
     }
 
     /// The exit code of the signal that ended the work. It takes precedence over every other code.

@@ -73,7 +73,7 @@ impl Error {
     pub fn report(&self, flags: &ConnectionFlags) -> Report<'_> {
         let first = self.0.causes.first();
         Report {
-            code: self.0.kind.code(),
+            code: self.exit_code(),
             kind: self.0.kind,
             reason: self.0.reason,
             // A usage error without a cause is about the settings.

@@ -165,10 +165,9 @@ impl Reporter {
         }
     }
 
-    /// Warns that a secret is visible in the process list. Printed as a status, because scripts
-    /// that log in this way parse stderr as a single JSON error.
+    /// Warns that a secret is visible in the process list.
     pub fn warn_of_visible(&self, secret: &str, flag: &str) {
-        self.status(&format!("warning: a {secret} given as {flag} is visible in the process list"));
+        self.warn(&format!("a {secret} given as {flag} is visible in the process list"));
     }
 
     /// Prints a warning of lost data or lost access, even with `--quiet`.

@@ -54,13 +54,10 @@ impl Abbreviation {
     }
 }
 
-/// Whether one of the words is the command's full name or an alias. A hidden alias that is a prefix
-/// of the name does not count.
+/// Whether one of the words is the command's full name or an alias.
 fn is_in_full(command: &Grammar, words: &[OsString]) -> bool {
-    let name = command.get_name();
-    let hidden = command.get_aliases().filter(|it| !name.starts_with(it));
-    let visible = command.get_name_and_visible_aliases();
-    hidden.chain(visible).any(|name| words.iter().any(|word| word == name))
+    let mut names = command.get_all_aliases().chain([command.get_name()]);
+    names.any(|name| words.iter().any(|word| word == name))
 }
 
 #[cfg(test)]
@@ -82,9 +79,9 @@ mod tests {
         for (line, expected) in [
             ("rev k", Some("revert")),
             ("-o json move", Some("move-leader")),
-            ("re a b", Some("rename")),
+            ("ren a b", Some("rename")),
             ("mem remove m1", Some("member remove")),
-            ("member re m1", Some("member remove")),
+            ("member rem m1", Some("member remove")),
             ("space rec", Some("space reclaim")),
             ("rev k --yes=false", Some("revert")),
             ("rev k --yes", None),

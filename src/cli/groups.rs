@@ -3,7 +3,7 @@
 use clap::{Args, Subcommand};
 
 use super::row::Fact::{Metrics, Names, NoTable, Prompts, Reads, Secrets, TableWith};
-use super::row::Origin::{Both, Ours, Tolerated};
+use super::row::Origin::{Both, Ours};
 use super::row::{Fact, Row, sub, top};
 use crate::commands::auth::AuthCommand;
 use crate::commands::auth::role::RoleCommand;
@@ -178,15 +178,15 @@ pub(super) const GROUPS: &[(&str, &[Row])] = &[
         ]),
     ]),
     ("Kubernetes", &[
-        top("kube", Tolerated, &[], KubeCommand::augment_subcommands).with(&[
-            sub("get", Tolerated, &[Reads, Names]),
-            sub("restore", Tolerated, &[]),
+        top("kube", Ours, &[], KubeCommand::augment_subcommands).with(&[
+            sub("get", Ours, &[Reads, Names]),
+            sub("restore", Ours, &[]),
             sub("undelete", Ours, &[]),
-            sub("diff", Tolerated, &[Reads, NoTable]),
-            sub("log", Tolerated, &[Reads]),
-            sub("encryption", Tolerated, &[Reads]),
-            sub("check", Tolerated, &[Reads]),
-            sub("du", Tolerated, &[Reads]),
+            sub("diff", Ours, &[Reads, NoTable]),
+            sub("log", Ours, &[Reads]),
+            sub("encryption", Ours, &[Reads]),
+            sub("check", Ours, &[Reads]),
+            sub("du", Ours, &[Reads]),
         ]),
     ]),
     ("Local", &[

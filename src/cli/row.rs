@@ -19,8 +19,6 @@ pub(super) struct Row {
 pub(super) enum Origin {
     Both,
     Ours,
-    /// Not in etcdctl, but the drop-in has always accepted it. The drop-in's help leaves it out.
-    Tolerated,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

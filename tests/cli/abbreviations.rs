@@ -1,12 +1,9 @@
 //! Abbreviated commands that make changes ask on a terminal, and warn in scripts. An abbreviation
-//! of `revert` is a usage error.
+//! of `revert` is a usage error, and so is an ambiguous one.
 
-use std::ffi::OsString;
-
-use etcdtool::internal::cli::{Parsed, parse};
-use etcdtool_client::base::mode::Mode;
-
-use crate::support::{Servers, Terminal, drop_in, put, run, stdout_of, tool, words};
+use crate::support::{
+    Servers, Terminal, drop_in, offline, put, run, stdout_of, tool, tool_as, words,
+};
 
 static SERVERS: Servers = Servers::new();
 
@@ -84,27 +81,41 @@ fn file_of_auth_apply_can_follow_the_flag_of_kubectl() {
     assert_eq!(apply("auth apply -f - --dry-run"), apply("auth apply - --dry-run"));
 }
 
-fn help_text(line: &str) -> String {
-    let words = ["etcdtool"].into_iter().chain(line.split_whitespace());
-    match parse(words.map(OsString::from).collect(), Mode::Native, false) {
-        Parsed::Text(text) => text,
-        Parsed::Run(_) => panic!("{line} prints no help"),
-        Parsed::Wrong(error) => panic!("{line}: {error}"),
+#[test]
+fn ambiguous_abbreviation_is_a_usage_error_that_names_the_candidates() {
+    for (line, candidates) in [
+        ("member re m1", "remove, replace, recover"),
+        ("-o json member r m1 --yes", "remove, replace, recover"),
+        ("re a b", "rename, revert"),
+        ("wa key", "watch, wait"),
+        ("di -h", "diff, diagnose"),
+        ("mi", "mirror, migrate"),
+        ("ma", "make-mirror, man"),
+        ("h", "history, health, hashkv, help"),
+        ("auth e", "enable, export"),
+        ("check d", "datascale, disk"),
+        ("snapshot sa file", "save, salvage"),
+        ("snapshot re file", "restore, replay"),
+        ("config import", "import-env, import-kube"),
+    ] {
+        let refused = offline(words(line)).run().expect_unknown(2);
+        let hint = format!("the abbreviation is ambiguous; write one of: {candidates}");
+        assert!(refused.stderr_text().contains(&hint), "{line}: {refused}");
     }
 }
 
-/// `abbreviations.txt` has each command with the abbreviations that a release accepts.
 #[test]
-#[ignore = "slow, plain: takes several seconds"]
-fn each_released_abbreviation_keeps_its_command() {
-    for line in include_str!("abbreviations.txt").lines() {
-        let (path, abbreviations) = line.split_once(": ").unwrap();
-        let (parent, _) = path.rsplit_once(' ').unwrap_or_default();
-        let help = help_text(&format!("{path} -h"));
-        assert!(help.contains(&format!("etcdtool {path}")), "{path}");
-        for word in abbreviations.split(' ') {
-            let typed = format!("{parent} {word}");
-            assert_eq!(help_text(&format!("{typed} -h")), help, "{typed}");
-        }
+fn commands_of_etcdtool_make_no_abbreviation_ambiguous_in_etcdctl() {
+    let help = |line| tool_as("etcdctl", words(&format!("{line} -h"))).run().expect(0).stdout;
+    for (typed, command) in [
+        ("w", "watch"),
+        ("ma", "make-mirror"),
+        ("h", "help"),
+        ("auth e", "auth enable"),
+        ("check d", "check datascale"),
+        ("member r", "member remove"),
+        ("snapshot s", "snapshot save"),
+    ] {
+        assert_eq!(help(typed), help(command), "{typed}");
     }
 }

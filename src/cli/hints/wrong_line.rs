@@ -184,6 +184,14 @@ impl<'a> Typed<'a> {
 
     fn for_subcommand(&self, name: &str) -> String {
         let own: Vec<_> = visible(self.command).map(Grammar::get_name).collect();
+        let candidates: Vec<_> = own.iter().copied().filter(|it| it.starts_with(name)).collect();
+        if candidates.len() > 1 && !name.is_empty() {
+            return format!(
+                "the abbreviation is ambiguous; write one of: {}",
+                candidates.join(", ")
+            );
+        }
+
         let synonym = || synonyms(name).find(|it| own.contains(it)).map(did_you_mean);
         let similar = || self.similar_command(name).map(did_you_mean);
         let elsewhere = || {

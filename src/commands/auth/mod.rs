@@ -34,8 +34,6 @@ const DETAILS_TIMEOUT: Duration = Duration::from_secs(1);
 /// Turn authentication on or off, check access, manage users as a file
 #[derive(Clone, Debug, Subcommand)]
 pub enum AuthCommand {
-    // This abbreviation is ambiguous without an alias.
-    #[command(alias = "e")]
     Enable(enable::EnableArgs),
     Disable(disable::DisableArgs),
     Status(status::StatusArgs),

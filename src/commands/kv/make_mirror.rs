@@ -32,8 +32,7 @@ for a source or a destination that restarts.";
 
 /// Copy changes of keys to another cluster, as etcdctl does
 #[derive(Args, Clone, Debug)]
-// The alias keeps `ma` working, which would otherwise be an ambiguous abbreviation.
-#[command(after_help = EXAMPLES, alias = "ma")]
+#[command(after_help = EXAMPLES)]
 pub struct MakeMirrorArgs {
     /// Endpoints of the destination cluster, separated by commas
     pub(crate) destination: String,

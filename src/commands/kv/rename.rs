@@ -42,8 +42,7 @@ const HINT: &str = "--batched uses several transactions; until the end, readers 
 
 /// Move keys to another prefix
 #[derive(Args, Clone, Debug)]
-// The alias keeps `re` working, which would otherwise be an ambiguous abbreviation.
-#[command(after_help = EXAMPLES, alias = "re")]
+#[command(after_help = EXAMPLES)]
 pub struct RenameArgs {
     /// Prefix of the keys to rename
     #[arg(value_name = "SRC_PREFIX", add = Candidates::Keys)]

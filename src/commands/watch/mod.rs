@@ -65,8 +65,7 @@ const GREP_OF_DELETIONS: &str = "--grep cannot select deletions, which have no v
 
 /// Show changes of keys as they happen
 #[derive(Args, Clone, Debug)]
-// The aliases keep `w` and `wa` working, which would otherwise be ambiguous abbreviations.
-#[command(after_help = EXAMPLES, aliases = ["w", "wa"])]
+#[command(after_help = EXAMPLES)]
 pub struct WatchArgs {
     #[command(flatten)]
     pub(crate) watch: OneWatchArgs,

@@ -61,7 +61,7 @@ pub struct WaitArgs {
     #[arg(long, value_name = "VALUE", group = "condition")]
     value: Option<OsString>,
     /// Wait until the value matches REGEX
-    #[arg(long = "grep", alias = "match", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
+    #[arg(long = "grep", value_name = "REGEX", group = "condition", value_parser = Pattern::parse)]
     pattern: Option<Pattern>,
     /// Wait until a key with the prefix KEY exists; with --absent, until none does
     #[arg(long, conflicts_with_all = ["value", "pattern"])]

@@ -13,8 +13,8 @@ use serde_json::json;
 use tempfile::TempDir;
 
 use crate::support::{
-    Cluster, Finished, Program, Running, Terminal, Version, block_on, drop_in, jwt, newest,
-    offline, signal, tool, versions, words,
+    Cluster, Finished, Program, Running, Terminal, Version, block_on, drop_in, jwt, newest, signal,
+    tool, versions, words,
 };
 
 /// The hash of the password `old`, with cost 4.
@@ -362,21 +362,7 @@ fn export_and_apply_work_with_a_dead_member() {
 }
 
 #[test]
-fn earlier_abbreviations_and_etcdctl_are_unchanged() {
-    for (word, command) in [
-        ("e", "enable"),
-        ("en", "enable"),
-        ("d", "disable"),
-        ("s", "status"),
-        ("c", "can-i"),
-        ("w", "who-can"),
-        ("f", "forget"),
-        ("ex", "export"),
-    ] {
-        let help = offline(["auth", word, "-h"]).run().expect(0);
-        let usage = format!("Usage: etcdtool auth {command}");
-        assert!(help.stdout_text().contains(&usage), "{help}");
-    }
+fn etcdctl_has_neither_export_nor_apply() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let etcdctl = |line| drop_in(&cluster, words(line)).run();
     let unknown = etcdctl("auth unknown");

@@ -135,11 +135,11 @@ fn check_waits_until_the_control_plane_renews_its_leases() {
     }
     leases.iter().for_each(|name| renew(name));
     renew("kube-system/other");
-    let late = run(server, "kube check --wait --timeout 100ms").expect(5);
+    let late = run(server, "kube check --wait 100ms").expect(5);
     let expected = "no lease renewal from kube-controller-manager, kube-scheduler, node gone, node n1, node n2";
     assert!(late.stderr_text().contains(expected), "{late}");
 
-    let line = format!("kube check --wait --timeout 1h {KEYS}");
+    let line = format!("kube check --wait 1h {KEYS}");
     let mut waiting = Running::start(tool(server, words(&line)));
     waiting.wait_for_stderr("waiting for the control plane to renew 5 leases");
     renew(leases[0]);
@@ -156,7 +156,7 @@ fn check_waits_until_the_control_plane_renews_its_leases() {
     assert!(checked.contains("objects, no problems"), "{checked}");
     assert_eq!(waiting.end().0, 0);
 
-    run(server, "kube check --timeout 1s").expect(2);
+    run(server, "kube check --wait --timeout 1s").expect_unknown(2);
     run(server, "kube check --wait --from backup.db").expect(2);
 }
 
@@ -183,7 +183,7 @@ fn renewals_before_the_watch_count() {
         }
         Action::Forward
     });
-    let line = format!("kube check --wait --timeout 1m --endpoints {}", proxy.endpoint());
+    let line = format!("kube check --wait 1m --endpoints {}", proxy.endpoint());
     let checked = run(server, &line);
     assert!(checked.stderr_text().contains("renewed: 1 node"), "{checked}");
 }

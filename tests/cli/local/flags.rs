@@ -134,15 +134,13 @@ fn wal_is_a_switch_or_takes_the_directory_in_every_command() {
 }
 
 #[test]
-fn earlier_spellings_keep_their_meaning() {
-    for (earlier, current) in [
-        ("wait k --match a.*", "wait k --grep a.*"),
-        ("backup list dir --cluster 1f", "backup list dir --cluster-id 1f"),
+fn other_spellings_have_the_same_meaning() {
+    for (other, usual) in [
         ("member promote --wait 2m", "member promote 2m --wait"),
         ("kube check --wait=true", "kube check --wait"),
         ("config list", "config get-contexts"),
     ] {
-        assert_eq!(meaning(earlier), meaning(current));
+        assert_eq!(meaning(other), meaning(usual));
     }
 }
 

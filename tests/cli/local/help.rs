@@ -153,11 +153,10 @@ fn every_page_of_the_manual_is_listed_with_a_description() {
 
 #[test]
 #[ignore = "slow, plain: takes several seconds"]
-fn topics_of_earlier_releases_and_short_ones_are_found() {
-    let names = "auth backups bench browse certificates commands connecting contexts continuous-backup diagnose \
-        diagnosis diff drop-in etcdutl export health import install keys kubernetes locks lost-majority measurements \
-        members mirror moving object-stores output ping recovery retries rpcs scheduled-backups settings space top \
-        upgrades watching which-command windows restore errors exit-codes";
+fn short_topics_are_found() {
+    let names = "auth backups bench browse certificates commands connecting contexts diagnose diff etcdutl export \
+        health import install keys kubernetes locks lost-majority measurements members mirror moving object-stores \
+        output ping recovery retries settings space top upgrades watching windows restore errors exit-codes";
     for name in names.split_whitespace() {
         let shown = offline(["help", name]).run().expect(0);
         let own = offline([name, "--help"]).run();
@@ -195,7 +194,7 @@ fn a_page_follows_the_help_of_the_command_with_its_name() {
     let shown = |line: &str| offline(words(line)).run().expect(0).stdout_text().to_string();
     let (help, both) = (shown("health --help"), shown("help health"));
     assert!(both.starts_with(&help) && both.contains("\nSupport bundles\n"));
-    assert_eq!(shown("help which command"), shown("help which-command"));
+    assert_eq!(shown("help exit codes"), shown("help exit-codes"));
     let wrong = offline(["help", "lost-majorty"]).run().expect(2);
     assert!(wrong.stderr_text().contains("did you mean lost-majority?"));
     let original = crate::support::tool_as("etcdctl", ["help", "auth"]).run();
@@ -210,31 +209,6 @@ fn help_of_etcdctl_has_no_commands_of_etcdtool() {
     for ours in ["  kube ", "  backup "] {
         assert!(!help.stdout_text().contains(ours), "{help}");
     }
-    etcdctl("kube --help");
-}
-
-#[test]
-fn abbreviations_outlive_new_commands() {
-    for (line, command) in [
-        ("ma --help", "make-mirror"),
-        ("snapshot s -h", "snapshot save"),
-        ("snapshot sa -h", "snapshot save"),
-        ("snapshot r -h", "snapshot restore"),
-        ("snapshot re -h", "snapshot restore"),
-        ("check d -h", "check datascale"),
-        ("h -h", "help"),
-        ("mi -h", "mirror"),
-        ("member re -h", "member remove"),
-        ("di -h", "diff"),
-        ("snapshot re -h", "snapshot restore"),
-        ("w -h", "watch"),
-        ("wa -h", "watch"),
-        ("re -h", "rename"),
-        ("config i -h", "config import-env"),
-        ("config import -h", "config import-env"),
-    ] {
-        let help = offline(words(line)).run().expect(0);
-        let usage = format!("Usage: etcdtool {command} ");
-        assert!(help.stdout_text().contains(&usage), "{line}: {help}");
-    }
+    let kube = crate::support::tool_as("etcdctl", ["kube", "--help"]).run().expect_unknown(1);
+    assert!(kube.stderr_text().contains(r#"unknown command "kube" for "etcdctl""#), "{kube}");
 }

@@ -220,9 +220,9 @@ fn prune_shows_reasons_and_asks() {
     for name in names {
         copy(&folder, created["name"].as_str().unwrap(), name);
     }
-    let empty = run("prune", &folder, "--cluster 1").expect(2);
+    let empty = run("prune", &folder, "--cluster-id 1").expect(2);
     assert!(empty.stderr_text().contains("the policy is empty"), "{empty}");
-    let flags = "--cluster 1 --keep-last 1 --keep-daily 1";
+    let flags = "--cluster-id 1 --keep-last 1 --keep-daily 1";
     let dry = run("prune", &folder, &format!("{flags} --dry-run")).expect(0);
     let expected = "remove etcd-20260730T100000Z-1\nremove etcd-20260801T100000Z-1\n\
                     keep   etcd-20260801T110000Z-1: last, daily 2026-08-01\n";
@@ -274,29 +274,30 @@ fn problems_are_listed_and_do_not_count_as_backups() {
         assert!(shown.contains(problem), "{backup}");
         assert_eq!(backup["revision"], list[0]["revision"], "{backup}");
     }
-    let status = run("status", &folder, "--cluster 1 -o json").expect(6).json();
+    let status = run("status", &folder, "--cluster-id 1 -o json").expect(6).json();
     assert_eq!(status["clusters"][0]["newest"], list[0]);
-    run("prune", &folder, "--cluster 1 --keep-last 1").expect(0);
+    run("prune", &folder, "--cluster-id 1 --keep-last 1").expect(0);
     assert_eq!(listed(&folder), list);
-    for (flags, code) in [("--cluster 1", 6), ("", 6), ("--all", 6)] {
+    for (flags, code) in [("--cluster-id 1", 6), ("", 6), ("--all", 6)] {
         let checked = run("check", &folder, &format!("-o json {flags}")).expect(code).json();
         assert_eq!(checked["ok"], false);
     }
     copy(&folder, good, "etcd-20990801T100000Z-3");
-    let future = run("status", &folder, "--cluster 3").expect(6);
+    let future = run("status", &folder, "--cluster-id 3").expect(6);
     assert!(future.stdout_text().contains("no good backup"), "{future}");
     let (_, cluster) = good.rsplit_once('-').unwrap();
-    let good_one = run("check", &folder, &format!("--cluster {cluster} -o json")).expect(0).json();
+    let good_one =
+        run("check", &folder, &format!("--cluster-id {cluster} -o json")).expect(0).json();
     check("backup-check", &good_one);
     assert_eq!(good_one["ok"], true);
     // The size and the checksum at the end are still right.
     let mut damaged = snapshot;
     damaged[0] ^= 1;
     std::fs::write(folder.path(&format!("{good}.db")), damaged).unwrap();
-    let damaged = run("check", &folder, &format!("--cluster {cluster}")).expect(6);
+    let damaged = run("check", &folder, &format!("--cluster-id {cluster}")).expect(6);
     assert!(damaged.stdout_text().contains("damaged: "), "{damaged}");
     // Now it does not count as a good one.
-    let status = run("status", &folder, &format!("--cluster {cluster}")).expect(6);
+    let status = run("status", &folder, &format!("--cluster-id {cluster}")).expect(6);
     assert!(status.stdout_text().contains("no good backup: damaged: "), "{status}");
 }
 
@@ -343,7 +344,7 @@ fn status_fails_without_a_young_backup() {
     let old = run("status", &folder, "").expect(6);
     assert_eq!(old.stdout_text().lines().count(), 2, "{old}");
     assert!(old.stdout_text().contains(": older than 26h0m0s\n"), "{old}");
-    run("status", &folder, "--cluster 2").expect(6);
+    run("status", &folder, "--cluster-id 2").expect(6);
     let absent = offline(["backup", "status", "/no/such/folder"]).run().expect(2);
     assert!(absent.stderr_text().contains("no such file"), "{absent}");
     assert!(!absent.stderr_text().contains("mkdir"), "{absent}");

@@ -20,7 +20,7 @@ fn wait_ends_at_once_if_the_condition_holds() {
             ("now", "now\nversion-12\n"),
             ("now --exists", "now\nversion-12\n"),
             ("now --value version-12", "now\nversion-12\n"),
-            (r"now --match ^version-\d+$", "now\nversion-12\n"),
+            (r"now --grep ^version-\d+$", "now\nversion-12\n"),
             ("now/not --absent", ""),
         ] {
             let found = run(server, &format!("wait {line} --timeout 0s")).expect(0);
@@ -53,7 +53,7 @@ fn wait_exits_with_5_after_the_timeout() {
     for (line, state) in [
         ("late --absent", "'late' exists"),
         ("late --value 2", "'late' has another value"),
-        ("late --match 2", "'late' has another value"),
+        ("late --grep 2", "'late' has another value"),
         ("never", "'never' does not exist"),
         ("never --value ''", "'never' does not exist"),
     ] {
@@ -61,7 +61,7 @@ fn wait_exits_with_5_after_the_timeout() {
         let expected = format!("error: timed out after 200ms: {state}\n");
         assert_eq!(ended.stderr_text(), expected);
     }
-    for line in ["late --absent --value 2", "late --match (", "late --timeout x", ""] {
+    for line in ["late --absent --value 2", "late --grep (", "late --timeout x", ""] {
         run(server, &format!("wait {line}")).expect(2);
     }
     run(server, "wait never --timeout 1s --endpoints 127.0.0.1:1").expect(3);
@@ -73,7 +73,7 @@ fn wait_ends_with_the_change() {
     for (line, change, printed) in [
         ("k", "put k 1", "k"),
         ("k --value 2", "put k 2", "k"),
-        ("k --match 3", "put k 13", "k"),
+        ("k --grep 3", "put k 13", "k"),
         ("k --absent", "del k", ""),
     ] {
         let reads = successful_calls(&server, "Range");

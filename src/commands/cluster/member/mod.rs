@@ -25,8 +25,6 @@ use crate::settings::context::Context;
 #[derive(Clone, Debug, Subcommand)]
 pub enum MemberCommand {
     Add(add::AddArgs),
-    // These abbreviations are ambiguous without an alias.
-    #[command(aliases = ["r", "re"])]
     Remove(remove::RemoveArgs),
     Replace(replace::ReplaceArgs),
     Recover(recover::RecoverArgs),

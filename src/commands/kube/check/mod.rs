@@ -53,9 +53,6 @@ pub struct KubeCheckArgs {
     /// First wait until the control plane works, for at most DURATION if given
     #[arg(long, value_name = "DURATION", num_args = 0..=1, default_missing_value = "true", value_parser = wait, conflicts_with = "from")]
     wait: Option<Wait>,
-    /// Another spelling of the value of --wait
-    #[arg(long, hide = true, value_name = "DURATION", requires = "wait", value_parser = duration::parse_time)]
-    timeout: Option<Duration>,
 }
 
 /// The value of `--wait`.
@@ -101,7 +98,7 @@ async fn find_problems(args: &KubeCheckArgs, cx: &Context) -> Result<KubeCheckOu
     let reader = args.reader.open(source, args.source.is_serializable(), cx).await?;
     match args.wait {
         None | Some(Wait::No) => {}
-        Some(Wait::UntilReady) => Box::pin(renewal::wait(&reader, args.timeout, cx)).await?,
+        Some(Wait::UntilReady) => Box::pin(renewal::wait(&reader, None, cx)).await?,
         Some(Wait::AtMost(limit)) => Box::pin(renewal::wait(&reader, Some(limit), cx)).await?,
     }
 

@@ -56,7 +56,7 @@ difference, 5 if there is one.";
 
 /// Compare the keys of clusters, files, revisions or members
 #[derive(Args, Clone, Debug)]
-#[command(after_help = EXAMPLES, alias = "di", mut_arg("at", instead_of_old))]
+#[command(after_help = EXAMPLES, mut_arg("at", instead_of_old))]
 pub struct DiffArgs {
     /// Old keys: FILE, @CONTEXT, HOST:PORT or rev=REVISION
     #[arg(required_unless_present_any = ["new_prefix", "at"], value_parser = source(), value_hint = clap::ValueHint::AnyPath)]

@@ -62,8 +62,7 @@ enum LeaseChoice {
 
 /// Keep a copy of keys in another cluster, across restarts
 #[derive(Args, Clone, Debug)]
-// The alias keeps `mi` working, which would otherwise be an ambiguous abbreviation.
-#[command(after_help = EXAMPLES, alias = "mi")]
+#[command(after_help = EXAMPLES)]
 pub struct MirrorArgs {
     /// Destination cluster: a context, or endpoints separated by commas
     #[arg(add = Candidates::Contexts)]

@@ -35,8 +35,6 @@ pub enum ConfigCommand {
     #[command(alias = "delete-context")]
     Delete(delete::DeleteArgs),
     Explain(explain::ExplainArgs),
-    // The aliases keep these abbreviations working, which would otherwise be ambiguous.
-    #[command(aliases = ["i", "im", "imp", "impo", "impor", "import", "import-"])]
     ImportEnv(import_env::ImportEnvArgs),
     ImportKube(import_kube::ImportKubeArgs),
 }

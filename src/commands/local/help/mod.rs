@@ -27,8 +27,7 @@ const WIDTH: usize = 100;
 
 /// Show the help of a command, or a page of the manual
 #[derive(Args, Clone, Debug)]
-// The alias keeps `h` working, which would otherwise be an ambiguous abbreviation.
-#[command(after_help = EXAMPLES, alias = "h")]
+#[command(after_help = EXAMPLES)]
 pub struct HelpArgs {
     /// Command or topic; words after the name of a command are ignored
     #[arg(value_name = "COMMAND|TOPIC")]

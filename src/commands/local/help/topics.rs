@@ -48,7 +48,7 @@ pub const PAGES: &[Page] = pages! {
 };
 
 /// Further topics: the name, the page, and the headings of its sections, or none for the whole
-/// page. Hints and users' scripts refer to these names, so do not remove any.
+/// page. Hints refer to these names.
 #[rustfmt::skip]
 const PARTS: &[(&str, &str, &[&str])] = &[
     ("auth",              "security",        &[]),
@@ -58,11 +58,8 @@ const PARTS: &[(&str, &str, &[&str])] = &[
     ("certificate",       "troubleshooting", &["A certificate is refused"]),
     ("certificates",      "security",        &["Renew the certificates", "Replace the CA"]),
     ("contexts",          "connecting",      &["Contexts"]),
-    ("continuous-backup", "backup",          &["Continuous backup"]),
     ("diagnose",          "troubleshooting", &["The cluster is slow", "A member does not start"]),
-    ("diagnosis",         "troubleshooting", &["A certificate is refused", "Errors"]),
     ("diff",              "import-export",   &["Compare"]),
-    ("drop-in",           "from-etcdctl",    &["Differences", "Replace etcdctl"]),
     ("errors",            "troubleshooting", &["Errors"]),
     ("etcdctl",           "from-etcdctl",    &[]),
     ("etcdutl",           "from-etcdctl",    &["Replace etcdutl"]),
@@ -83,13 +80,10 @@ const PARTS: &[(&str, &str, &[&str])] = &[
     ("quota",             "troubleshooting", &["The database is full"]),
     ("recovery",          "undo",            &[]),
     ("retries",           "scripting",       &["An unknown outcome"]),
-    ("rpcs",              "limits",          &["Servers"]),
     ("schedule",          "backup",          &["On a schedule", "Continuous backup"]),
-    ("scheduled-backups", "backup",          &["On a schedule", "Monitor backups"]),
     ("space",             "troubleshooting", &["The database is full"]),
     ("top",               "monitoring",      &["Watch the members live"]),
     ("upgrades",          "maintenance",     &["Upgrade", "Downgrade"]),
-    ("which-command",     "commands",        &["Which command"]),
     ("windows",           "install",         &["Windows"]),
 ];
 

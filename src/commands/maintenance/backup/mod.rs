@@ -56,7 +56,7 @@ pub struct SelectionArgs {
     ///
     /// Without it, `prune`, `restore` and `status` ask the cluster that --context, ETCDTOOL_CONTEXT
     /// or --endpoints names for its ID, unless a backup is named.
-    #[arg(long = "cluster-id", alias = "cluster", value_name = "ID", value_parser = cluster_id)]
+    #[arg(long = "cluster-id", value_name = "ID", value_parser = cluster_id)]
     cluster: Option<u64>,
     /// Whether a cluster was named by `--context` or its like, and has been asked for its ID.
     #[arg(skip)]

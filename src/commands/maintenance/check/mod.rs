@@ -20,8 +20,6 @@ use crate::settings::context::Context;
 #[derive(Clone, Debug, Subcommand)]
 pub enum CheckCommand {
     Perf(perf::PerfArgs),
-    // The alias keeps `d` working, which would otherwise be ambiguous with `disk`.
-    #[command(alias = "d")]
     Datascale(datascale::DatascaleArgs),
     Disk(disk::DiskArgs),
 }

@@ -24,13 +24,9 @@ use crate::settings::context::Context;
 /// Save, check, restore and salvage snapshots
 #[derive(Clone, Debug, Subcommand)]
 pub enum SnapshotCommand {
-    // These abbreviations are ambiguous without an alias.
-    #[command(aliases = ["s", "sa"])]
     Save(SaveArgs),
     Status(StatusArgs),
     Check(CheckArgs),
-    // These abbreviations are ambiguous without an alias.
-    #[command(aliases = ["r", "re"])]
     Restore(RestoreArgs),
     Replay(ReplayArgs),
     Salvage(SalvageArgs),

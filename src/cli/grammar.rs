@@ -3,7 +3,7 @@
 
 use std::ffi::OsString;
 
-use clap::{Arg, Args, Command as Grammar};
+use clap::{Args, Command as Grammar};
 use etcdtool_client::base::mode::Mode;
 
 use super::groups::rows;
@@ -16,8 +16,6 @@ use crate::settings::table::{self, Setting};
 
 /// Flags that the drop-in refuses.
 const OUR_FLAGS: &[&str] = &["config", "confirm_context", "context", "identity", "via"];
-/// Flags of single commands that exist only under the name etcdtool.
-const UNKNOWN_TO_DROP_IN: &[&str] = &["batched", "move_leader"];
 
 /// The grammar with all commands.
 pub(super) fn whole(mode: Mode) -> Grammar {
@@ -86,7 +84,6 @@ fn available(mode: Mode) -> impl Iterator<Item = &'static Row> {
 /// The grammar of one command.
 fn build(row: &Row, mode: Mode) -> Grammar {
     let command = with_yes((row.augment)(Grammar::new(row.name)), row, mode);
-    let command = if mode.is_native() { command } else { command.mut_args(without_native_flag) };
     // A command whose arguments conflict with its subcommands can run without a subcommand.
     let is_runnable = command.is_args_conflicts_with_subcommands_set();
     if !command.has_subcommands() || is_runnable {
@@ -103,15 +100,6 @@ fn build(row: &Row, mode: Mode) -> Grammar {
     };
     let ours = row.subcommands.iter().filter(|below| below.origin == Origin::Ours);
     ours.fold(command, |command, ours| remove(command, ours.name))
-}
-
-/// Gives each of [`UNKNOWN_TO_DROP_IN`] a name that cannot be typed, because clap cannot remove it.
-fn without_native_flag(flag: Arg) -> Arg {
-    if UNKNOWN_TO_DROP_IN.contains(&flag.get_id().as_str()) {
-        flag.long("\0").hide(true)
-    } else {
-        flag
-    }
 }
 
 /// Finds the command that a line names, possibly abbreviated. Only top-level flags may precede it.

@@ -69,6 +69,8 @@ mod tests {
             "elect name --ttl 5",
             "put a b --if-absent",
             "get a -0",
+            "del a --prefix --batched",
+            "defrag --move-leader",
         ] {
             assert_eq!(mode(&format!("etcdctl {line}")), Mode::Native, "{line}");
         }
@@ -79,6 +81,7 @@ mod tests {
             "endpoint --cluster status",
             "lock name --ttl 5",
             "del --all --prefix a",
+            "defrag --move-leader=false",
         ] {
             assert_eq!(mode(&format!("etcdctl {line}")), Mode::Etcdctl, "{line}");
         }

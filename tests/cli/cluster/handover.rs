@@ -346,10 +346,12 @@ fn only_voter_is_defragmented_while_it_leads() {
         assert!(!done.stderr_text().contains("leadership"), "{done}");
     }
 
-    let as_etcdctl = drop_in(&cluster, words("defrag --move-leader")).run().expect_unknown(1);
-    assert!(as_etcdctl.stderr_text().contains("unknown flag: --move-leader"), "{as_etcdctl}");
     run(&cluster, "defrag --move-leader --data-dir .").expect(2);
     assert_eq!(started_calls(&cluster.endpoints[0], "Defragment"), 1);
+
+    let as_etcdctl = drop_in(&cluster, words("defrag --move-leader")).run().expect(0);
+    assert!(as_etcdctl.stderr_text().contains("m1 (1 of 1): defragmenting"), "{as_etcdctl}");
+    assert_eq!(started_calls(&cluster.endpoints[0], "Defragment"), 2);
 }
 
 #[test]

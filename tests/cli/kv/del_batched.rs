@@ -106,11 +106,21 @@ fn flags_that_batches_would_ignore_are_refused() {
 
     let in_txn = txn_from_stdin(server, "\ndel guarded --batched\n\n\n");
     assert_ends(in_txn, 2, &["--batched has no effect inside a transaction"]);
-    let as_etcdctl = drop_in(server, words("del guarded --batched")).run().expect_unknown(1);
-    assert!(as_etcdctl.stderr_text().contains("unknown flag: --batched"), "{as_etcdctl}");
-    let help = drop_in(server, words("del --help")).run().expect(0);
-    assert!(!help.stdout_text().contains("      --batched"), "{help}");
     assert_eq!(count_keys(server, "guarded"), 1);
+}
+
+#[test]
+fn flag_selects_the_native_command_under_the_name_etcdctl() {
+    let server = SERVERS.newest();
+    put(server, "drop-in/a", "x");
+    let etcdctl = |line| drop_in(server, words(line)).run();
+    assert_ends(
+        etcdctl("del drop-in/a --batched --prev-kv"),
+        128,
+        &["--batched cannot be combined"],
+    );
+    assert_eq!(etcdctl("del drop-in/ --prefix --batched").expect(0).stdout_text(), "1\n");
+    assert_eq!(count_keys(server, "drop-in/"), 0);
 }
 
 #[test]

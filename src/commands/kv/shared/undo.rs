@@ -11,26 +11,26 @@ pub(crate) enum Scope {
     Prefix(Vec<u8>),
 }
 
-/// Prints the command that undoes the writes, if there were any. All of them must be in `scope`.
-/// `has_unknown` is whether there may be writes outside `revisions`.
+/// Prints and returns the command that undoes the writes, if there were any. All of them must be in
+/// `scope`. `has_unknown` is whether there may be writes outside `revisions`.
 pub(crate) fn report(
     revisions: &Revisions,
     checksum: WriteChecksum,
     has_unknown: bool,
     scope: &Scope,
     cx: &Context,
-) {
+) -> Option<String> {
     let reporter = cx.reporter();
     let before = revisions.first() - 1;
     if before < 0 {
-        return;
+        return None;
     }
     if revisions.is_full() {
         let diff = Suggestion::on_cluster("diff").arg(format!("rev={before}"));
         reporter.warn(&message!(
             "no undo command: the writes are spread over too many revisions; `{}` shows the changes of all clients", diff
         ));
-        return;
+        return None;
     }
     if has_unknown {
         reporter.warn("a response was lost: the undo command may miss the keys of that request");
@@ -49,5 +49,7 @@ pub(crate) fn report(
         .arg(checksum)
         .words(if is_prefix { "--prefix" } else { "" })
         .operand(key);
-    reporter.labelled("undo", &revert.render(cx.connection_flags()));
+    let command = revert.render(cx.connection_flags());
+    reporter.labelled("undo", &command);
+    Some(command)
 }

@@ -14,6 +14,7 @@ mod bulk;
 mod bystander;
 mod diff;
 mod failing;
+mod files;
 mod follow;
 mod formats;
 mod history;
@@ -52,12 +53,13 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 21] = [
+const BENCHMARKS: [(&str, fn()); 22] = [
     ("bucket", bucket::main),
     ("bulk", bulk::main),
     ("bystander", bystander::main),
     ("diff", diff::main),
     ("failing", failing::main),
+    ("files", files::main),
     ("follow", follow::main),
     ("formats", formats::main),
     ("history", history::main),

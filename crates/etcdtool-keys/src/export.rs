@@ -1,4 +1,7 @@
-//! Writes the keys of a range to a file.
+//! Writes the keys of a range to a file, or to a directory.
+
+mod directory;
+mod files;
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -10,6 +13,8 @@ use etcdtool_client::{Error, Result};
 use ring::digest::{SHA256, digest};
 use tokio::sync::mpsc;
 
+pub use self::directory::DraftDirectory;
+pub use self::files::{FilesExport, export_files};
 use crate::records::{Header, RecordWriter, TreeSyntax, TreeWriter, Written};
 use crate::scan::{HeldKeys, Scan};
 
@@ -21,7 +26,7 @@ pub struct Exported {
     pub written: Written,
     /// The size of the file in bytes, after compression.
     pub size: u64,
-    /// The number of keys with a lease that a tree has left out.
+    /// The number of keys with a lease that were left out, because the format cannot hold leases.
     pub left_out: u64,
 }
 

@@ -50,7 +50,10 @@ mod write_checksum;
 
 pub use counted_keys::CountedKeys;
 pub use existing_file::describe as describe_file;
-pub use export::{Exported, TreeExport, export, export_in_thread, export_tree, is_compressed};
+pub use export::{
+    DraftDirectory, Exported, FilesExport, TreeExport, export, export_files, export_in_thread,
+    export_tree, is_compressed,
+};
 pub use key_file::KeyFile;
 pub use lookup::read_keys;
 pub use notice::Notice;

@@ -1,5 +1,6 @@
 //! `export`: content, ranges, files and streams.
 
+mod files;
 mod jobs;
 mod tree;
 
@@ -202,6 +203,12 @@ fn export_usage_errors_exit_with_2() {
         ("export --jobs 2 /dev/null", "exists and is not a regular file"),
         ("export --jobs 2 /dev/stdout", "--jobs needs FILE"),
         ("export jobs/", "select the keys with --prefix"),
+        ("export jobs/", "--format files"),
+        ("export --format files", "not standard output"),
+        ("export - --format files -o json", "not standard output"),
+        ("export jobs.zst --format files", "cannot compress"),
+        ("export jobs --format files --jobs 2", "remove --jobs"),
+        ("export jobs.yaml --strip-prefix jobs/", "only for --format files"),
         ("export jobs.csv", "cannot export CSV"),
         ("export jobs.YML.zst --format jsonl", "cannot export YAML"),
         ("export --jobs 2 jobs.yaml", "a tree is one file"),

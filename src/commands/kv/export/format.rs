@@ -19,12 +19,14 @@ pub(super) enum ExportFormat {
     Yaml,
     /// The same tree in JSON, which cannot hold binary data
     Json,
+    /// A directory with a file for each key
+    Files,
 }
 
 impl ExportFormat {
     pub(super) fn tree(self) -> Option<TreeSyntax> {
         match self {
-            Self::Jsonl => None,
+            Self::Jsonl | Self::Files => None,
             Self::Yaml => Some(TreeSyntax::Yaml),
             Self::Json => Some(TreeSyntax::Json),
         }

@@ -5,6 +5,8 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, counted, message};
 use etcdtool_client::{Error, Result};
 
+use super::format::ExportFormat;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(super) enum LeaseChoice {
     /// Write the keys without their lease, so that an import makes them permanent
@@ -12,12 +14,13 @@ pub(super) enum LeaseChoice {
 }
 
 /// Fails if the finished export lacks keys because of their lease.
-pub(super) fn check_left_out(keys: u64) -> Result<()> {
+pub(super) fn check_left_out(keys: u64, format: ExportFormat) -> Result<()> {
     if keys == 0 {
         return Ok(());
     }
     let keys = counted(keys, "key", "keys");
-    let message = format!("left out {keys} with a lease, because a tree cannot hold leases");
+    let format = if format == ExportFormat::Files { "files" } else { "a tree" };
+    let message = format!("left out {keys} with a lease, because {format} cannot hold leases");
     Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
         "add --skip-leased to accept that, and pass it to `{}`, too; --leases drop exports such keys, and an import then makes them permanent",
         Suggestion::on_cluster("diff")

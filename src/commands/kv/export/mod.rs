@@ -1,11 +1,13 @@
 //! `export`: writes keys to a file.
 
+mod files;
 mod format;
 mod jobs;
 mod leases;
 pub mod output;
 mod swapped;
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf, is_separator};
 
 use clap::Args;
@@ -23,7 +25,9 @@ use etcdtool_cluster::alarms::alarms;
 use etcdtool_cluster::corruption::compare_members;
 use etcdtool_keys::past::State;
 use etcdtool_keys::records::{FilePart, Header, is_yaml_name, unsupported_export_name};
-use etcdtool_keys::{Exported, KeyFilter, KeySource, Purpose, Scan, ScanOptions, TreeExport};
+use etcdtool_keys::{
+    Exported, FilesExport, KeyFilter, KeySource, Purpose, Scan, ScanOptions, TreeExport,
+};
 
 use self::format::ExportFormat;
 use self::leases::{LeaseChoice, check_left_out};
@@ -32,13 +36,14 @@ use super::shared::reading;
 use crate::commands::shared::overwrite::{Content, OverwriteOptions};
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{ExportedRangeOptions, FilterOptions, SourceOptions};
+use crate::settings::options::{ExportedRangeOptions, FilterOptions, SourceOptions, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:
   etcdtool export all.jsonl.zst            # every key, compressed by zstd
   etcdtool export --prefix jobs/ jobs.jsonl
   etcdtool export --prefix app/ app.yaml   # a tree, for editing and for Git
+  etcdtool export config/ --format files --prefix app/ --strip-prefix app/
   etcdtool export --prefix jobs/ | jq -r 'select(.value) | .key'
   etcdtool export --prefix jobs/ --rev 1200 | etcdtool import -
   etcdtool export --from backup.db --prefix jobs/ | etcdtool import -
@@ -49,8 +54,8 @@ All keys are as of one revision; exit code 1 if it is compacted during the expor
 only once it is complete, and only its owner may read it. Its last line has the number of keys, so
 that an incomplete copy is detected.
 
-A tree cannot hold leases, so it leaves out keys that have one: exit code 5, unless --skip-leased or
---leases drop is given.";
+A tree or a directory cannot hold leases, so it leaves out keys that have one: exit code 5, unless
+--skip-leased or --leases drop is given.";
 
 /// The file name to assume when verifying a tree for standard output. It also serves for JSON,
 /// which `import` reads the same way.
@@ -73,14 +78,20 @@ pub struct ExportArgs {
     /// Leave out keys that have a lease
     #[arg(long)]
     skip_leased: bool,
-    /// With drop, write keys that have a lease to a tree, without the lease
+    /// With drop, write leased keys to a tree or to files, without the lease
     #[arg(long, value_name = "WHAT", value_enum, conflicts_with = "skip_leased")]
     leases: Option<LeaseChoice>,
     /// Format of the file [default: yaml for .yaml and .yml, else jsonl]
     ///
     /// yaml and json write a tree of at most 64 MiB, without leases and revisions.
+    ///
+    /// With files, FILE is a new or empty directory, and each key is the path of a file below it.
+    /// If a key cannot be a path, no file is written.
     #[arg(long, value_name = "FORMAT", value_enum)]
     format: Option<ExportFormat>,
+    /// With --format files, strip PREFIX from each key to get its path
+    #[arg(long, value_name = "PREFIX")]
+    strip_prefix: Option<OsString>,
     /// Write N files at once, each with a part of the keys and with 1-of-N in its name
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=64))]
     pub(super) jobs: u64,
@@ -107,6 +118,10 @@ impl ExportArgs {
         KeyFilter { skips_leased: self.skip_leased, ..self.filter.patterns() }
     }
 
+    fn drops_leases(&self) -> bool {
+        self.leases == Some(LeaseChoice::Drop)
+    }
+
     /// The file to write; `None` for standard output.
     pub(super) fn file(&self) -> Option<&Path> {
         let file = self.file.as_deref();
@@ -120,7 +135,8 @@ pub fn check_name(file: &Path) -> Result<()> {
     let end = file.as_os_str().as_encoded_bytes().last();
     if end.is_some_and(|&end| is_separator(end.into())) {
         let message = format!("{} is not the name of a file", file.display());
-        return Err(Error::usage(message).hint("select the keys with --prefix"));
+        return Err(Error::usage(message)
+            .hint("select the keys with --prefix; export writes a directory with --format files"));
     }
     match unsupported_export_name(file) {
         Some((format, hint)) => {
@@ -132,22 +148,28 @@ pub fn check_name(file: &Path) -> Result<()> {
 }
 
 pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let syntax = format::choose(args.format, args.file(), printer)?.tree();
-    let drops_leases = args.leases == Some(LeaseChoice::Drop);
-    if drops_leases && syntax.is_none() {
-        return Err(Error::usage("--leases drop is only for a tree: JSON lines keep the leases")
-            .hint("remove it here, and pass it to the import"));
+    if args.format == Some(ExportFormat::Files) {
+        files::check(args)?;
+    } else if args.strip_prefix.is_some() {
+        return Err(Error::usage("--strip-prefix is only for --format files")
+            .hint("add --format files for a directory, or pass --strip-prefix to the import"));
     }
-    let tree = syntax.map(|syntax| TreeExport { syntax, drops_leases });
-    if tree.is_some() && args.jobs > 1 {
+    let format = format::choose(args.format, args.file(), printer)?;
+    if args.drops_leases() && format == ExportFormat::Jsonl {
+        let message = "--leases drop is only for a tree or files: JSON lines keep the leases";
+        return Err(Error::usage(message).hint("remove it here, and pass it to the import"));
+    }
+    if format.tree().is_some() && args.jobs > 1 {
         return Err(Error::usage("a tree is one file: remove --jobs"));
     }
     let when = args.source.when.get();
     let range = args.keys.range();
     let state = when.open(&range, Purpose::Show, &cx.access()).await?;
-    if let Some(file) = args.file() {
+    if let Some(file) = args.file()
+        && format != ExportFormat::Files
+    {
         swapped::check(args, &state, file, cx).await?;
-        if tree.is_none() || !is_yaml_name(file) {
+        if format.tree().is_none() || !is_yaml_name(file) {
             check_name(file)?;
         }
         format::mention_tree(args.format, file, cx);
@@ -156,7 +178,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         args.overwrite.confirm(files, Content::Export, source, cx)?;
     }
     // A signal drops the export future, which removes the incomplete file.
-    let work = export(args, state, tree, cx, printer);
+    let work = export(args, state, format, cx, printer);
     let exported = Signals::for_command()?.until_signal(work).await;
     if let Some(file) = args.file()
         && exported.as_ref().is_err_and(Error::is_signal)
@@ -183,7 +205,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
 async fn export(
     args: &ExportArgs,
     state: State,
-    tree: Option<TreeExport>,
+    format: ExportFormat,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<()> {
@@ -191,12 +213,13 @@ async fn export(
         return jobs::run(args, &state, cx, printer).await;
     }
 
+    let drops_leases = args.drops_leases();
     let work = Work {
         request: args.request(&state),
         source: state.keys,
         filter: args.filter(),
         part: None,
-        tree,
+        tree: format.tree().map(|syntax| TreeExport { syntax, drops_leases }),
     };
     let Some(file) = args.file() else {
         let progress = work.progress(cx).await?;
@@ -209,13 +232,18 @@ async fn export(
             readable_size(exported.size),
             header.revision
         ));
-        return check_left_out(exported.left_out);
+        return check_left_out(exported.left_out, format);
     };
 
     printer.check::<ExportOutput>()?;
-    let written = work.write(file, args.overwrite, cx).await?;
+    let written = if format == ExportFormat::Files {
+        let strip_prefix = args.strip_prefix.as_ref().map(bytes_of).unwrap_or_default();
+        files::write(work, &FilesExport { strip_prefix, drops_leases }, file, cx).await?
+    } else {
+        work.write(file, args.overwrite, cx).await?
+    };
     printer.print(&written)?;
-    check_left_out(written.left_out)
+    check_left_out(written.left_out, format)
 }
 
 /// The keys to export into one file, and the file's format.

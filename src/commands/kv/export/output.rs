@@ -13,7 +13,7 @@ use crate::output::{FilePath, Id, Lines, Output, Table, Text, readable_size, tab
 /// The output of `export` to a file.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct ExportOutput {
-    /// The file.
+    /// The file or directory.
     pub file: FilePath,
     /// Cluster ID in hex.
     cluster_id: Id,
@@ -21,14 +21,14 @@ pub struct ExportOutput {
     pub revision: i64,
     /// Number of keys.
     pub keys: u64,
-    /// Size of the file, in bytes.
+    /// Size of the file, or of all files in the directory, in bytes.
     size: u64,
     /// Size of the records, in bytes; larger than the file if that is compressed.
     uncompressed_size: u64,
     /// SHA-256 of all lines except the last, in hex. The last line has it as well. For a tree, it
-    /// covers all lines.
+    /// covers all lines. For a directory, it covers a line per file, as `sha256sum` prints it.
     sha256: String,
-    /// The number of keys with a lease that a tree has left out.
+    /// The number of keys with a lease that were left out, because the format cannot hold leases.
     #[serde(skip)]
     pub left_out: u64,
 }

@@ -13,12 +13,13 @@ use fastrand::Rng;
 use regex::bytes::Regex;
 
 use crate::support::{
-    Finished, Members, Program, Version, block_on, every_version, in_parallel, newest, offline,
-    repeats, spawn, versions, wait_for, words,
+    Finished, Members, Program, Running, Version, block_on, every_version, in_parallel, newest,
+    offline, repeats, spawn, versions, wait_for, words,
 };
 
 /// Writes stay in the log alone, and no election replaces entries.
 const FLAGS: [&str; 2] = ["--backend-batch-interval=1h", "--election-timeout=5000"];
+const START_SERVICE: &str = "systemctl start etcd";
 
 /// The old members, and the processes that the printed commands have started.
 struct Site {
@@ -52,10 +53,14 @@ impl Site {
         format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap())
     }
 
-    fn sh(&self, script: &str) -> Finished {
+    fn shell(&self, script: &str) -> Program {
         let shell = Program::new("sh", ["-c", script]).env("PATH", self.path());
         let shell = shell.env("ETCDTOOL_ENDPOINTS", self.members.client_urls.join(","));
-        shell.in_folder(self.members.folder()).run()
+        shell.in_folder(self.members.folder())
+    }
+
+    fn sh(&self, script: &str) -> Finished {
+        self.shell(script).run()
     }
 
     fn at(&self, place: usize, line: &str) -> Finished {
@@ -63,22 +68,49 @@ impl Site {
         offline(words(line)).env("ETCDTOOL_ENDPOINTS", endpoint).run()
     }
 
-    /// Runs the first `count` commands of an output.
-    fn carry_out(&mut self, printed: &Finished, count: usize) {
-        let lines = printed.stdout_text().lines();
-        for line in lines.filter(|it| !it.is_empty() && !it.starts_with('#')).take(count) {
-            if !line.starts_with("etcd ") {
-                self.sh(line).expect(0);
-                continue;
+    /// Runs the printed commands for the first `machines` members.
+    ///
+    /// If this machine has an etcd service, the commands name that service and its settings. A test
+    /// must not touch those, so it starts the members itself.
+    fn carry_out(&mut self, printed: &Finished, machines: usize) {
+        let step = regex::Regex::new(r"# on m(\d): .*\n(.*)").unwrap();
+        let mut places = BTreeSet::new();
+        for captures in step.captures_iter(printed.stdout_text()) {
+            let (_, [number, line]) = captures.extract();
+            let place = number.parse::<usize>().unwrap() - 1;
+            places.insert(place);
+            if places.len() > machines {
+                break;
             }
-            self.started.push(spawn(|command| {
-                command
-                    .args(["sh", "-c", &format!("exec {line}")])
-                    .env("PATH", self.path())
-                    .stdin(Stdio::null())
-                    .stderr(Stdio::null());
-            }));
+            if line.starts_with("etcdtool member replace ") {
+                self.join(place, line.split(" --settings ").next().unwrap());
+            } else if line.starts_with("etcdtool ") {
+                self.sh(line).expect(0);
+            } else if line.starts_with("etcd ") {
+                self.started.push(spawn(|command| {
+                    command
+                        .args(["sh", "-c", &format!("exec {line}")])
+                        .env("PATH", self.path())
+                        .stdin(Stdio::null())
+                        .stderr(Stdio::null());
+                }));
+            } else {
+                assert_eq!(line, START_SERVICE);
+                self.members.start_one(place, &self.version, &[]);
+                self.wait_for_voter(place);
+            }
         }
+    }
+
+    /// Runs a `member replace`, and starts the member with the `--initial-cluster` that it prints.
+    fn join(&mut self, place: usize, replace: &str) {
+        let mut replace = Running::start(self.shell(&format!("exec {replace} --yes")));
+        replace.wait_for_stderr("add --initial-cluster=");
+        let cluster = format!("--initial-cluster={}", replace.stderr_line());
+        let flags = [cluster.as_str(), "--initial-cluster-state=existing"];
+        self.members.start_one(place, &self.version, &flags);
+        let (code, _, stderr) = replace.end();
+        assert_eq!(code, 0, "{stderr}");
     }
 
     /// A promoted member refuses requests until it has applied its promotion itself.
@@ -218,7 +250,7 @@ fn recovery_keeps_the_writes_that_only_the_log_has() {
     let printed = site.sh("etcdtool member recover m1 --data-dir new").expect(0);
     assert!(printed.stdout_text().contains("only in the write-ahead log: 1 write\n"), "{printed}");
     assert_eq!(site.data_dir(0).read_dir().unwrap().count(), 1);
-    site.carry_out(&printed, 2);
+    site.carry_out(&printed, 1);
     assert_eq!(site.keys(0, "größe/"), ["größe/1".to_owned()].into());
     // The first recovery has a quorum now.
     let second = site.sh("etcdtool member recover m1 --data-dir second --force").expect(5);
@@ -226,6 +258,38 @@ fn recovery_keeps_the_writes_that_only_the_log_has() {
     let ignoring = "etcdtool member recover m1 --dry-run --ignore-endpoints";
     site.sh(&format!("{ignoring} {}", site.members.peer_urls[0])).expect(5);
     site.sh(&format!("{ignoring} {}", site.members.client_urls[0])).expect(0);
+}
+
+#[test]
+#[ignore = "slow: three members"]
+fn pipe_terminal_and_json_have_the_same_commands() {
+    let mut site = Site::start(&newest(), 3);
+    (0..3).for_each(|place| site.members.kill(place));
+    let recover = |flags: &str| {
+        site.sh(&format!("rm -rf new; etcdtool member recover m1 --data-dir new --yes {flags}"))
+            .expect(0)
+    };
+    let recovered = &recover("-o json").json()["recovered"];
+    assert_eq!(recovered.get("steps"), None);
+    let steps = recovered["service_steps"].as_array().unwrap().iter();
+    let commands = Vec::from_iter(steps.map(|step| step["command"].as_str().unwrap()));
+    assert_eq!(commands.iter().filter(|it| it.contains("member replace ")).count(), 2);
+    for flags in ["", "--force-tty"] {
+        let printed = recover(flags);
+        let lines = printed.stdout_text().lines();
+        let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+        assert_eq!(Vec::from_iter(lines), commands, "{printed}");
+    }
+}
+
+#[test]
+fn output_of_1_10_is_read_as_a_report() {
+    let folder = tempfile::tempdir().unwrap();
+    let report = include_str!("lost_majority/output-1.10.0.json");
+    fs::write(folder.path().join("m1.json"), report).unwrap();
+    let compare = offline(words("member recover m1.json --dry-run -o json"));
+    let compared = compare.in_folder(folder.path()).run().expect(0).json();
+    assert_eq!(compared["best"], "1512e7959dba47fe");
 }
 
 #[test]
@@ -269,7 +333,7 @@ fn write_without_an_outcome_is_listed_and_can_be_dropped() {
         let index = kept["survivors"][0]["uncommitted"].as_array().unwrap().last().unwrap();
         let index = index["index"].as_u64().unwrap() - 1;
         let printed = site.sh(&format!("{recover} --in-place --until-index {index}")).expect(0);
-        site.carry_out(&printed, 2);
+        site.carry_out(&printed, 1);
         assert_eq!(site.keys(leader, "chain/"), ["chain/0/0/end".to_owned()].into());
     }
 }
@@ -324,10 +388,9 @@ fn members_are_known_on_each_release() {
         assert!(refused.stderr_text().contains(" is running;"), "{refused}");
         site.members.kill(0);
         let printed = site.sh(recover).expect(0);
-        for url in &site.members.client_urls {
-            let flag = format!("--advertise-client-urls {url}");
-            assert!(printed.stdout_text().contains(&flag), "{printed}");
-        }
+        let survivor = &site.members.client_urls[1];
+        let replace = format!("member replace --endpoints {survivor} m1 --peer-urls {first} ");
+        assert!(printed.stdout_text().contains(&replace), "{printed}");
         assert!(!printed.stdout_text().contains(", a learner"), "{printed}");
         let again = site.sh(recover).expect(5);
         assert!(again.stderr_text().contains("needs no recovery"), "{again}");

@@ -49,16 +49,6 @@ impl RecoveryStep {
     fn new(member: &Member, purpose: &'static str, command: String) -> Self {
         Self { member: member.name.clone(), purpose, starts_etcd: false, command }
     }
-
-    fn starting(
-        member: &Member,
-        purpose: &'static str,
-        words: &[String],
-        owner: Option<&Owner>,
-    ) -> Self {
-        let prefix = owner.map(Owner::words).unwrap_or_default();
-        Self { starts_etcd: true, ..Self::new(member, purpose, line(&[&prefix, words].concat())) }
-    }
 }
 
 impl Site<'_> {
@@ -94,10 +84,11 @@ impl Site<'_> {
         } else {
             "start it on the new directory"
         };
-        let owner = if self.is_in_place() { owner } else { None };
+        let prefix = owner.map(Owner::words).unwrap_or_default();
+        let start = RecoveryStep::new(new, purpose, line(&[prefix, start].concat()));
         let wait = self.on_new("member list").words("--wait-for-server 10m");
         [
-            RecoveryStep::starting(new, purpose, &start, owner),
+            RecoveryStep { starts_etcd: true, ..start },
             RecoveryStep::new(new, "wait until it responds", wait.render(self.flags)),
         ]
     }
@@ -114,8 +105,8 @@ impl Site<'_> {
         })
     }
 
-    /// Returns one command per machine. `settings` is this machine's environment file, if etcd runs
-    /// as a service here.
+    /// Returns the commands for all machines. `settings` is this machine's environment file, if
+    /// etcd runs as a service here. If etcd is started by hand, it runs as `owner`, if given.
     pub fn service_steps(
         &self,
         settings: Option<&Path>,
@@ -151,72 +142,6 @@ impl Site<'_> {
         }
         steps
     }
-
-    /// Returns the commands for running etcd by hand, without a settings file. etcd runs as
-    /// `owner`, if given.
-    pub fn steps(&self, owner: Option<&Owner>) -> Vec<RecoveryStep> {
-        let mut steps = Vec::from(self.start_by_hand(owner));
-        let flags = self.flags;
-        let mut urls = peer_urls(self.new.0);
-
-        for (member, data_dir, wal_dir) in self.others() {
-            let set_aside = self.set_aside(member, &data_dir, wal_dir.as_deref());
-            steps.push(RecoveryStep::new(
-                member,
-                "move its old data aside, if it has any",
-                set_aside,
-            ));
-
-            let learner = self
-                .on_new("member add")
-                .operand(&member.name)
-                .words("--peer-urls")
-                .arg(member.peer_urls.join(","))
-                .words("--learner --if-absent");
-            steps.push(RecoveryStep::new(member, "add it as a learner", learner.render(flags)));
-
-            urls.extend(peer_urls(member));
-            let mut start = start_command(
-                member,
-                &[],
-                std::slice::from_ref(member),
-                &data_dir,
-                wal_dir.as_deref(),
-            );
-            start.extend(["--initial-cluster".to_owned(), urls.join(",")]);
-            steps.push(RecoveryStep::starting(
-                member,
-                "start it, with exactly these --initial-cluster flags",
-                &start,
-                owner,
-            ));
-
-            if !member.is_learner {
-                let promote =
-                    self.on_new("member promote").operand(&member.name).words("--wait=10m");
-                steps.push(RecoveryStep::new(member, "make it a voter", promote.render(flags)));
-            }
-        }
-        steps
-    }
-
-    fn set_aside(&self, member: &Member, data_dir: &Path, wal_dir: Option<&Path>) -> String {
-        let set_aside = self.on_new("member set-aside").arg(format!("{:x}", member.id));
-        // Pass --force, because the old data has another cluster ID and would fail the comparison
-        // of writes.
-        let set_aside =
-            with_directories(set_aside, data_dir, wal_dir).words("--force").render(self.flags);
-        let word = |path: &Path| shell_bytes(path.as_os_str().as_encoded_bytes());
-        let old_data = word(&data_dir.join("member"));
-        match wal_dir.map(word) {
-            None => format!("[ ! -d {old_data} ] || {set_aside}"),
-            // Move a leftover log even without `member/`, because etcd would resume the old cluster
-            // from the log alone.
-            Some(wal) => format!(
-                "[ ! -d {old_data} ] && [ ! -e \"$(ls {wal}/*.wal 2>/dev/null | head -n 1)\" ] || {{ mkdir -p {old_data} && {set_aside}; }}"
-            ),
-        }
-    }
 }
 
 fn with_directories(command: Suggestion, data_dir: &Path, wal_dir: Option<&Path>) -> Suggestion {
@@ -241,10 +166,6 @@ fn with_known_host(url: &str, peer_urls: &[String]) -> String {
 
 fn line(words: &[String]) -> String {
     words.iter().map(|word| shell_bytes(word.as_bytes())).collect::<Vec<_>>().join(" ")
-}
-
-fn peer_urls(member: &Member) -> Vec<String> {
-    member.peer_urls.iter().map(|url| format!("{}={url}", member.name)).collect()
 }
 
 /// Adapts the survivor's path for another member, by replacing the name in each `NAME` or

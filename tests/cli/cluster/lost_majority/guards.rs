@@ -5,7 +5,7 @@ use std::fs;
 use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 use rustix::process::Signal;
 
-use super::{FLAGS, Site};
+use super::{FLAGS, START_SERVICE, Site};
 use crate::cluster::upgrade::request_v2;
 use crate::recovery::assert_ends;
 use crate::support::{
@@ -60,7 +60,7 @@ fn member_with_an_empty_log_is_the_only_or_the_named_one() {
             let recovered = recover(flags.trim()).expect(0);
             let steps = recovered.stdout_text();
             assert!(steps.contains(&members.client_urls[0]), "{recovered}");
-            assert_eq!(steps.matches("member add ").count(), size - 1, "{recovered}");
+            assert_eq!(steps.matches("member replace ").count(), size - 1, "{recovered}");
         }
     }
 }
@@ -157,7 +157,7 @@ fn old_member_does_not_answer_for_the_new_cluster() {
     let mut site = Site::start(&newest(), 3);
     (0..3).for_each(|place| site.members.kill(place));
     let printed = site.sh("etcdtool member recover m2 --in-place").expect(0);
-    site.carry_out(&printed, 2);
+    site.carry_out(&printed, 1);
     // The machines of m1 and m3 return, and m3 is stopped to add it again.
     for place in [0, 2] {
         site.members.start_one(place, &newest(), &[]);
@@ -187,14 +187,10 @@ fn printed_commands_keep_the_owner_and_accept_a_lost_log() {
     (0..3).for_each(|place| site.members.kill(place));
     site.sh("rm -r m2/member/wal m3; cp -a m1 copy; chown -R 4242:4242 copy").expect(0);
     let of_other = site.sh("etcdtool member recover copy --in-place").expect(0);
-    let starts = of_other.stdout_text().lines().filter(|it| it.contains("etcd --name"));
-    assert_eq!(
-        starts.filter(|it| it.starts_with("setpriv --reuid 4242 --regid 4242 ")).count(),
-        3,
-        "{of_other}"
-    );
+    let starts = ["\nsetpriv --reuid 4242 --regid 4242 --clear-groups etcd ", START_SERVICE];
+    assert!(starts.iter().any(|it| of_other.stdout_text().contains(it)), "{of_other}");
     let printed = site.sh("etcdtool member recover m1 --in-place").expect(0);
-    site.carry_out(&printed, 3);
+    site.carry_out(&printed, 2);
     assert!(site.data_dir(1).join("member.old").exists());
 }
 

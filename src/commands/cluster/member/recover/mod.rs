@@ -204,10 +204,9 @@ async fn recover(args: &RecoverArgs, cx: &Context) -> Result<MemberRecoverOutput
     let recovered = Box::pin(written).await?;
 
     if recovered.has_other_members() {
-        reporter.status(&message!(
-            "run the steps in the printed order, beginning with the survivor. Each printed `etcd` command works only after the members before it have joined. If a machine is still missing, skip its steps, and let the others join with `{}`",
-            Suggestion::on_cluster("member replace").without_endpoints().arg("NAME").words("--data-dir").arg("DIR").words("--endpoints").arg("SURVIVOR")
-        ));
+        reporter.status(
+            "run the steps on the survivor first. The other members can then join one at a time, in any order",
+        );
     }
     output.set_recovered(recovered);
     Ok(output)

@@ -55,20 +55,14 @@ pub(super) struct Recovered {
     pub old_data: Option<OldDataView>,
     /// Notes to read before starting the members.
     pub notes: Vec<String>,
-    /// The commands to run, in their order. They start etcd by hand.
-    pub steps: Vec<RecoveryStep>,
-    /// Like `steps`, but using each member's usual settings and `member replace`. A terminal shows
-    /// these.
+    /// The commands to run: they start the survivor, and then let each other member join.
     pub service_steps: Vec<RecoveryStep>,
-    /// The notes that only `steps` need.
-    #[serde(skip)]
-    pub manual_notes: Vec<String>,
 }
 
 impl Recovered {
     /// Whether the steps add further members.
     pub(super) fn has_other_members(&self) -> bool {
-        self.steps.iter().any(|step| step.member != self.name)
+        self.service_steps.iter().any(|step| step.member != self.name)
     }
 }
 
@@ -189,18 +183,13 @@ impl Output for MemberRecoverOutput {
         )?;
 
         for note in &recovered.notes {
-            if out.audience().is_person() && recovered.manual_notes.contains(note) {
-                continue;
-            }
             writeln!(out, "# Note: {}", printable(note.as_bytes()))?;
         }
         if let Some(old) = &recovered.old_data {
             old.write(out)?;
         }
 
-        let steps =
-            if out.audience().is_person() { &recovered.service_steps } else { &recovered.steps };
-        for RecoveryStep { member, purpose, command, .. } in steps {
+        for RecoveryStep { member, purpose, command, .. } in &recovered.service_steps {
             writeln!(out, "\n# on {}: {purpose}\n{command}", printable(member.as_bytes()))?;
         }
         Ok(())

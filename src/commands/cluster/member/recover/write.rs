@@ -26,7 +26,7 @@ use crate::settings::context::Context;
 const WHERE_TO_GET_ETCD: &str = "use --etcd PATH to specify the etcd binary. If etcd runs in a container, `find /var/lib/containerd /var/lib/containers /var/lib/docker -type f -name etcd` shows the program; otherwise unpack a release from https://github.com/etcd-io/etcd/releases";
 
 const TLS_FLAGS: &str =
-    "add the TLS flags of the old members to each etcd command, such as --peer-cert-file";
+    "add the TLS flags of the old member to the etcd command, such as --peer-cert-file";
 
 /// Where the new data is written.
 pub(super) enum Target {
@@ -97,23 +97,17 @@ pub(super) async fn run(
     let directories = Directories { data_dir: &data_dir, wal_dir };
     let flags = cx.connection_flags();
     let site = Site { new: (&member, directories), old: (files.own(), old), others: &named, flags };
-    let owner = Owner::of(old.data_dir);
-    let steps = site.steps(owner.as_ref());
+    // A new directory belongs to the user of this command, not to the owner of the old data.
+    let owner = if data_dir == old.data_dir { Owner::of(old.data_dir) } else { None };
     let service_steps = site.service_steps(recovery::settings_file(), owner.as_ref());
 
-    let mut notes = notes(&content, files.own().unwrap_or(&member), &named, &unnamed);
-    let user_note = owner.map(|owner| {
-        format!(
-            "the etcd commands run as {}, the owner of the old data, so that a service can open their files",
-            owner.user
-        )
-    });
-    notes.extend(user_note.clone().map(Message::from));
-    let mut manual_notes = Vec::new();
-    let service_starts_etcd = service_steps.iter().any(|step| step.starts_etcd);
-    if !service_starts_etcd {
-        manual_notes.extend(user_note);
-        manual_notes.push(TLS_FLAGS.to_owned());
+    let starts_etcd = service_steps.iter().any(|step| step.starts_etcd);
+    let survivor = files.own().unwrap_or(&member);
+    let mut notes = notes(&content, survivor, &named, &unnamed, starts_etcd);
+    if starts_etcd && let Some(Owner { user, .. }) = owner {
+        notes.push(Message::from(format!(
+            "the etcd command runs as {user}, the owner of the old data, so that a service can open its files"
+        )));
     }
     if data_dir != old.data_dir {
         notes.push(
@@ -169,9 +163,7 @@ pub(super) async fn run(
         revision: content.revision.saturating_add_unsigned(bump),
         old_data: old_data.as_ref().map(OldDataView::of),
         notes: notes.iter().map(|note| note.render(flags)).collect(),
-        steps,
         service_steps,
-        manual_notes,
     })
 }
 
@@ -201,7 +193,14 @@ impl Content {
     }
 }
 
-fn notes(content: &Content, member: &Member, named: &[Member], unnamed: &[Member]) -> Vec<Message> {
+/// `starts_etcd` means that a printed command starts etcd by hand.
+fn notes(
+    content: &Content,
+    member: &Member,
+    named: &[Member],
+    unnamed: &[Member],
+    starts_etcd: bool,
+) -> Vec<Message> {
     let mut notes = vec![Message::from(
         "writes that only lost members had are missing: restart the clients, and for Kubernetes the API servers first",
     )];
@@ -226,7 +225,7 @@ fn notes(content: &Content, member: &Member, named: &[Member], unnamed: &[Member
         );
     }
     notes.extend(content.quota_note.clone());
-    if has_tls {
+    if has_tls && starts_etcd {
         notes.push(TLS_FLAGS.into());
     }
 

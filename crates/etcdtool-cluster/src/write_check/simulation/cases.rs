@@ -1,6 +1,6 @@
 //! Scenarios that the random ones do not reach.
 
-use etcd_files::{Action, Alarm, Operation};
+use etcd_files::{Action, Alarm, Condition, ConditionTarget, Operation};
 
 use super::{Bytes, Files, Store, name, put, verdict};
 use crate::member_files::WriteVerdict;
@@ -28,6 +28,83 @@ fn crashed(entries: &[Action<'static>], applied: usize) -> Files {
 
 fn numbered_keys(count: usize) -> Vec<Bytes> {
     (0..count).map(|number| format!("n{number}").leak().as_bytes()).collect()
+}
+
+/// The verdict of a cluster that has applied the entries of the files and then `later`, and has
+/// compacted its history. An unknown verdict is returned as its reason.
+fn judge_compacted(files: &Files, later: &[Action<'static>]) -> String {
+    let mut cluster = Store::after(&[&files.entries, later].concat());
+    cluster.compacted = cluster.revision;
+    match cluster.judge(&files.tail()) {
+        WriteVerdict::Unknown(reason) => reason,
+        other => name(&other).to_owned(),
+    }
+}
+
+const NO_MATCH: &str = "the cluster has none of its newest writes, or has overwritten them";
+const B_IS_UNDONE: &str = "its last write of the key b was undone, or never reached the cluster";
+
+#[test]
+fn verdict_is_unknown_without_a_matching_put() {
+    let entries = puts(&[b"a", b"b"], b"1");
+    for applied in 0..=2 {
+        let files = crashed(&entries, applied);
+        assert_eq!(judge_compacted(&files, &puts(&[b"a", b"b"], b"2")), NO_MATCH, "{applied}");
+        for key in [b"a", b"b"] {
+            assert_eq!(judge_compacted(&files, &[write(key, b"2")]), "incomplete", "{applied}");
+        }
+    }
+}
+
+#[test]
+fn verdict_is_unknown_if_an_absent_key_is_newer_than_every_match() {
+    let entries = puts(&[b"a", b"b"], b"1");
+    for applied in [0, 2] {
+        let files = crashed(&entries, applied);
+        assert_eq!(judge_compacted(&files, &[delete(b"b")]), B_IS_UNDONE, "{applied}");
+        assert_eq!(judge_compacted(&files, &[delete(b"a")]), "incomplete", "{applied}");
+    }
+
+    // A match in the write-ahead log does not excuse an absent key of the database.
+    let files = crashed(&puts(&[b"b", b"c"], b"1"), 1);
+    assert_eq!(judge_compacted(&files, &[delete(b"b")]), B_IS_UNDONE);
+}
+
+#[test]
+fn verdict_is_unknown_if_the_cluster_has_an_older_value_of_the_files() {
+    let files = crashed(&[write(b"a", b"1"), write(b"b", b"1"), write(b"b", b"2")], 1);
+    assert_eq!(judge_compacted(&files, &[write(b"b", b"1")]), B_IS_UNDONE);
+    assert_eq!(judge_compacted(&files, &[write(b"b", b"3")]), "incomplete");
+}
+
+#[test]
+fn verdict_is_unknown_if_the_success_branch_of_a_transaction_is_absent() {
+    let transaction = |value: Bytes| {
+        let target = ConditionTarget::Value(value);
+        let condition = Condition { key: b"a", end: b"", target, accepts: [false, true, false] };
+        let (success, failure) = (vec![put(b"b", b"1")], vec![put(b"c", b"1")]);
+        Action::Write(Operation::Txn { conditions: vec![condition], success, failure })
+    };
+    // The files do not show which branch has run, so the check assumes the success branch.
+    for (compared, expected) in [(b"1", "incomplete"), (b"2", B_IS_UNDONE)] {
+        let files = crashed(&[write(b"a", b"1"), transaction(compared)], 1);
+        assert_eq!(judge_compacted(&files, &[write(b"d", b"1")]), expected);
+    }
+}
+
+#[test]
+fn absent_key_is_no_refusal_if_its_put_was_deleted_or_not_committed() {
+    let entries = [write(b"a", b"1"), write(b"b", b"1"), delete(b"b")];
+    assert_eq!(judge_compacted(&crashed(&entries, 1), &[write(b"c", b"1")]), "incomplete");
+
+    let uncommitted = Files { committed: 1, ..crashed(&entries[..2], 1) };
+    assert_eq!(judge_compacted(&uncommitted, &[delete(b"b")]), "incomplete");
+}
+
+#[test]
+fn files_with_only_deletions_need_no_matching_put() {
+    let files = Files::intact(vec![write(b"a", b"1"), delete(b"a")]);
+    assert_eq!(judge_compacted(&files, &[write(b"a", b"2"), write(b"b", b"1")]), "incomplete");
 }
 
 #[test]

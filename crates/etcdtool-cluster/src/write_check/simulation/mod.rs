@@ -5,7 +5,6 @@
 //! such scenarios on real servers.
 
 mod cases;
-mod released;
 
 use std::collections::BTreeMap;
 
@@ -294,14 +293,11 @@ fn no_write_is_called_present_unless_the_cluster_has_it() {
             let lost = lost_changes(&member, &fork, files.purged, &cluster);
             let is_compacted = cluster.compacted > 0;
             let is_clean = files.applied == Some(files.entries.len()) && !tail.has_unread_entries;
-            // Without proof in either direction, scripts get the exit code that they have always
-            // got.
-            let is_compatible = || (verdict == "unknown") == released::refuses(&files, &cluster);
             let is_right = match verdict {
                 "shared" => lost.is_empty(),
                 "differs" => !is_behind,
                 // With a whole database and the cluster's whole history, the answer is exact.
-                _ => (!is_clean || is_compacted) && is_compatible(),
+                _ => !is_clean || is_compacted,
             };
             assert!(is_right, "{write_verdict:?}\nlost: {lost:?}\n{files:?}\n{cluster:?}");
             let case = match (is_behind, is_compacted) {

@@ -49,7 +49,7 @@ impl Logged {
     fn replay(&self, line: &str) -> Finished {
         let etcd = self.server.version.program("etcd");
         let line = words("snapshot replay").chain(words(line));
-        let program = offline(line.chain(["--etcd", etcd.to_str().unwrap()]));
+        let program = offline(line.chain(["--etcd", etcd.parent().unwrap().to_str().unwrap()]));
         program.in_folder(self.folder.path()).run()
     }
 

@@ -247,7 +247,9 @@ fn recovery_keeps_the_writes_that_only_the_log_has() {
     assert!(parent.stderr_text().contains("/m1: specify the directory"), "{parent}");
     let without_etcd = site.sh("etcdtool member recover m1 --etcd ./missing").expect(1);
     assert!(without_etcd.stderr_text().contains("--etcd PATH"), "{without_etcd}");
-    let printed = site.sh("etcdtool member recover m1 --data-dir new").expect(0);
+    let recover =
+        r#"etcdtool member recover m1 --data-dir new --etcd "$(dirname "$(command -v etcd)")""#;
+    let printed = site.sh(recover).expect(0);
     assert!(printed.stdout_text().contains("only in the write-ahead log: 1 write\n"), "{printed}");
     assert_eq!(site.data_dir(0).read_dir().unwrap().count(), 1);
     site.carry_out(&printed, 1);

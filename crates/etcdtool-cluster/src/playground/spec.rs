@@ -57,7 +57,7 @@ impl Spec {
     }
 
     /// The etcd binary.
-    pub(super) fn program(&self) -> PathBuf {
+    pub fn program(&self) -> PathBuf {
         // The default is a name in PATH, even if the current directory has a folder called etcd.
         if self.etcd != Path::new("etcd") && self.etcd.is_dir() {
             self.etcd.join(format!("etcd{EXE_SUFFIX}"))

@@ -357,7 +357,9 @@ fn check_names_an_etcd_that_fails() {
     }
     std::fs::remove_file(&etcd).unwrap();
     check(&folder.path("absent")).expect(1);
-    check(&newest().program("etcd")).expect(0);
+    let empty = check(&folder.path("")).expect(1);
+    assert!(empty.stderr_text().contains(etcd.to_str().unwrap()), "{empty}");
+    check(newest().program("etcd").parent().unwrap()).expect(0);
     assert_eq!(folder.names(), ["backup.db"]);
 }
 

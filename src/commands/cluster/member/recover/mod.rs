@@ -68,7 +68,7 @@ pub struct RecoverArgs {
     /// have been confirmed to a client.
     #[arg(long, value_name = "INDEX")]
     until_index: Option<u64>,
-    /// Path of etcd, which applies the write-ahead log [default: the one in PATH]
+    /// etcd binary for the recovery, or its directory [default: etcd in PATH]
     ///
     /// It must have the cluster's version, and is needed only if the database lacks some writes.
     #[arg(long, value_name = "PATH", default_value = "etcd", hide_default_value = true)]

@@ -52,7 +52,7 @@ pub(super) async fn etcd_if_needed<'a>(
             format!("etcd{version} must apply the writes that are only in the write-ahead log");
         error.about(&about).hint(WHERE_TO_GET_ETCD)
     })?;
-    let version = check_version(program, files.version).await?;
+    let version = check_version(&spec, files.version).await?;
     if let Some(original) = files.version.filter(|it| *it != version) {
         reporter.warn_always(&format!(
             "the cluster runs version {original}, and etcd {version} may apply requests differently; use --etcd PATH to choose a matching binary"

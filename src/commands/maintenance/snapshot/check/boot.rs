@@ -41,7 +41,7 @@ pub(crate) async fn boot(
         .ok()
         .flatten()
         .and_then(|it| it.parse().ok());
-    check_version(etcd, needed).await?;
+    check_version(&spec, needed).await?;
 
     let folder = process::TemporaryFolder::create(&std::env::temp_dir(), "etcdtool-boot-")
         .context("cannot create a temporary directory for etcd")?;
@@ -75,7 +75,8 @@ const MAX_VERSION_OUTPUT: u64 = 1 << 20;
 
 /// Returns the etcd program's version. Fails if the program is not etcd, or is too old for the
 /// backup, which would then look damaged.
-pub(crate) async fn check_version(etcd: &Path, needed: Option<Minor>) -> Result<Minor> {
+pub(crate) async fn check_version(spec: &Spec, needed: Option<Minor>) -> Result<Minor> {
+    let etcd = spec.program();
     let name = etcd.display();
     let mut command = process::command(etcd.as_os_str(), &["--version".into()]);
     command.stdout(Stdio::piped()).stderr(Stdio::null());

@@ -58,7 +58,7 @@ pub struct BootOptions {
     /// Start etcd on a copy, and read all keys from it
     #[arg(long)]
     boot: bool,
-    /// Path of the etcd program for --boot [default: the one in PATH]
+    /// etcd binary for --boot, or its directory [default: etcd in PATH]
     #[arg(
         long,
         value_name = "PATH",

@@ -70,7 +70,7 @@ pub struct ReplayArgs {
     /// Stop after the entry that created REVISION
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "until_index")]
     until_rev: Option<i64>,
-    /// Path of the etcd program, of the cluster's version [default: the one in PATH]
+    /// etcd binary of the cluster's version, or its directory [default: etcd in PATH]
     #[arg(long, value_name = "PATH", default_value = "etcd", hide_default_value = true)]
     etcd: PathBuf,
     #[command(flatten)]
@@ -93,7 +93,7 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
 
     let spec = Spec::single(args.etcd.clone(), START_TIMEOUT);
     spec.check().map_err(|error| error.hint(where_to_get_etcd(position.version)))?;
-    let version = check_version(&args.etcd, position.version).await?;
+    let version = check_version(&spec, position.version).await?;
     if let Some(original) = position.version.filter(|it| *it != version) {
         reporter.warn(&format!(
             "the snapshot is of etcd {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"

@@ -111,9 +111,8 @@ fn without_digits(text: &str) -> String {
 fn conclusions(report: &Value) -> Value {
     let items = |name: &str| report[name].as_array().into_iter().flatten();
     let problems = items("findings").filter(|it| it["level"] != "ok");
-    let members = items("members").map(|it| {
-        json!([it["name"], it["role"], it["problem"], it["error"], it["metrics_problem"]])
-    });
+    let members = items("members")
+        .map(|it| json!([it["name"], it["role"], it["error"], it["metrics_problem"]]));
     json!({
         "verdict": report["verdict"],
         "problems": problems.map(|it| &it["message"]).collect::<Vec<_>>(),

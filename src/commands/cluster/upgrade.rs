@@ -113,7 +113,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     let steps = |upgrade| steps(&seen, upgrade);
     let checked = UpgradeCheckOutput::new(upgrade, findings, steps, cx.connection_flags());
-    if checked.allowed {
+    if checked.ok {
         let mut subject = describe_checks(&seen, &judge(&seen));
         if !sources.is_empty() {
             let names: Vec<_> = sources.iter().map(|it| it.source.as_str()).collect();
@@ -124,7 +124,7 @@ async fn check(args: &CheckArgs, cx: &Context, printer: &mut Printer) -> Result<
     }
     printer.print(&checked)?;
     let failure = if seen.is_login_refused() { Kind::Refused } else { Kind::ConditionNotMet };
-    Outcome::unless((!checked.allowed).then_some(failure))
+    Outcome::unless((!checked.ok).then_some(failure))
 }
 
 fn version_of(process: &LocalMember, members: &[Member]) -> Option<Minor> {
@@ -230,10 +230,8 @@ async fn authentication(upgrade: Upgrade, cx: &Context) -> Option<Finding> {
 /// The output of `upgrade check`.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct UpgradeCheckOutput {
-    /// The same as `allowed`.
-    ok: bool,
     /// Whether the upgrade can start, or continue.
-    pub allowed: bool,
+    ok: bool,
     /// The lowest minor version of a member; null if it is not known.
     from: Option<String>,
     /// The minor version to upgrade to; null if it is not known.
@@ -279,7 +277,6 @@ impl UpgradeCheckOutput {
         });
         Self {
             ok: allowed,
-            allowed,
             from: upgrade.map(|upgrade| upgrade.from.to_string()),
             to: upgrade.map(|upgrade| upgrade.to.to_string()),
             findings: findings.into_iter().map(|it| CheckResult::new(it, flags)).collect(),
@@ -295,7 +292,7 @@ impl UpgradeCheckOutput {
         let from = upgrade.from;
         let to = upgrade.to;
         let target = upgrade.target();
-        match (from == to && upgrade.is_complete, self.allowed) {
+        match (from == to && upgrade.is_complete, self.ok) {
             (true, true) => format!("all members have etcd {to}"),
             (true, false) => format!("all members that respond have etcd {to}"),
             (false, true) => format!("from etcd {from} to {target}: the upgrade can start"),
@@ -328,9 +325,9 @@ impl Output for UpgradeCheckOutput {
             ];
             table.row(cells.map(Cell::from));
         }
-        let verdict = if self.allowed { "allowed" } else { "refused" };
+        let verdict = if self.ok { "allowed" } else { "refused" };
         let cells = ["", &self.headline(), "", ""].map(Cell::from);
-        table.row([Cell::verdict(verdict, self.allowed)].into_iter().chain(cells));
+        table.row([Cell::verdict(verdict, self.ok)].into_iter().chain(cells));
         table
     }
 }

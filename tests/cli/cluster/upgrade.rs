@@ -18,7 +18,7 @@ fn expect_refusal(checked: Finished, reason: &str) {
     let checked = checked.expect(5);
     let document = checked.json();
     check("upgrade-check", &document);
-    assert_eq!(document["allowed"], false);
+    assert_eq!(document["ok"], false);
     assert_eq!(document["steps"], serde_json::json!([]));
     let findings = document["findings"].as_array().unwrap().iter();
     let mut critical = findings.filter(|finding| finding["level"] == "critical");

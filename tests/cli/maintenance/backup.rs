@@ -92,7 +92,7 @@ fn backup_is_complete_checked_and_listed() {
         let list = listed(&folder);
         assert_eq!(list.len(), 2);
         assert_eq!(list[0]["name"], name);
-        assert_eq!(list[0]["problem"], Value::Null);
+        assert_eq!(list[0]["error"], Value::Null);
         assert_eq!(list[0]["etcd_version"], server.version.to_string());
 
         let fresh = run("status", &folder, "-o json").expect(0).json();
@@ -177,7 +177,7 @@ fn concurrent_backups_do_not_overwrite_each_other() {
     });
     let backups = listed(&folder);
     assert_eq!(backups.len(), 3);
-    assert!(backups.iter().all(|backup| backup["problem"].is_null()));
+    assert!(backups.iter().all(|backup| backup["error"].is_null()));
     assert_eq!(folder.names().len(), 6);
 }
 
@@ -270,7 +270,7 @@ fn problems_are_listed_and_do_not_count_as_backups() {
         (5, "the snapshot differs from its JSON file"),
     ] {
         let backup = &list[hour];
-        let shown = backup["problem"].as_str().unwrap();
+        let shown = backup["error"].as_str().unwrap();
         assert!(shown.contains(problem), "{backup}");
         assert_eq!(backup["revision"], list[0]["revision"], "{backup}");
     }

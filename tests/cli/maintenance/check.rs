@@ -21,7 +21,7 @@ fn check_perf_passes_or_fails_by_its_figures() {
         let enough = seen["writes_per_second"].as_f64().unwrap() > 135.0;
         let latency = |name: &str| seen["latency"][name].as_f64().unwrap();
         let passed = enough && latency("max_seconds") <= 0.5 && latency("stddev_seconds") <= 0.1;
-        assert_eq!(seen["passed"], passed, "{finished}");
+        assert_eq!(seen["ok"], passed, "{finished}");
         assert_eq!(finished.code, if passed { 0 } else { 6 }, "{finished}");
         assert!(seen["writes"].as_u64().unwrap() > 10, "{finished}");
         let rising =

@@ -137,7 +137,7 @@ fn endpoint_health_of_a_healthy_member() {
         );
         let health = run(server, "endpoint health -o json").expect(0).json();
         assert_eq!(health["endpoints"][0]["healthy"], true);
-        assert_eq!(health["endpoints"][0]["problem"], Value::Null);
+        assert_eq!(health["endpoints"][0]["error"], Value::Null);
     });
 }
 
@@ -155,7 +155,7 @@ fn endpoint_health_lists_the_same_alarm_once() {
     let endpoints = unhealthy["endpoints"].as_array().unwrap();
     assert_eq!(endpoints.len(), 3, "{unhealthy}");
     for endpoint in endpoints {
-        assert_eq!(endpoint["problem"], "alarm raised: NOSPACE");
+        assert_eq!(endpoint["error"], "alarm raised: NOSPACE");
     }
 }
 

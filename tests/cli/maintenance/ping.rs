@@ -31,7 +31,7 @@ fn step<'a>(endpoint: &'a Value, name: &str) -> &'a Value {
 fn failure(endpoint: &Value) -> (&str, &str) {
     let mut steps = endpoint["steps"].as_array().unwrap().iter();
     let failed = steps.find(|step| step["result"] == "failed");
-    assert_eq!(endpoint["well"], failed.is_none(), "{endpoint}");
+    assert_eq!(endpoint["ok"], failed.is_none(), "{endpoint}");
     let text = |value: &'static str, step: &'static str| (value, step);
     failed.map_or(text("", ""), |step| {
         let message = step["error"]["message"].as_str().unwrap();
@@ -70,7 +70,7 @@ fn ping_succeeds_on_every_version() {
     SERVERS.each(|server| {
         let endpoint = server.endpoints[0].as_str();
         let answer = ping(&[endpoint], "", 0);
-        assert_eq!(answer["well"], true);
+        assert_eq!(answer["ok"], true);
         let endpoint = &answer["endpoints"][0];
         assert_eq!(failure(endpoint), ("", ""));
         let results = endpoint["steps"].as_array().unwrap().iter();
@@ -129,14 +129,12 @@ fn ping_in_every_format() {
     --- stdout
     {
       "ok": true,
-      "well": true,
       "remarks": [],
       "endpoints": [
         {
           "endpoint": "http://127.0.0.1:[port]",
           "ok": true,
           "error": null,
-          "well": true,
           "took_seconds[time],
           "addresses": [
             "127.0.0.1:[port]"
@@ -219,13 +217,11 @@ fn ping_in_every_format() {
     code: 0
     --- stdout
     ok: true
-    well: true
     remarks: []
     endpoints:
     - endpoint: http://127.0.0.1:[port]
       ok: true
       error: null
-      well: true
       took_seconds[time]
       addresses:
       - 127.0.0.1:[port]
@@ -315,9 +311,9 @@ fn ping_detects_endpoints_of_different_clusters() {
     let (one, other) = (SERVERS.newest(), Cluster::start(&newest(), 1, &[]));
     let (one, other) = (one.endpoints[0].as_str(), other.endpoints[0].as_str());
     let answer = ping(&[one, other], "", 6);
-    assert_eq!(answer["well"], false);
-    assert_eq!(answer["endpoints"][0]["well"], true);
-    assert_eq!(answer["endpoints"][1]["well"], true);
+    assert_eq!(answer["ok"], false);
+    assert_eq!(answer["endpoints"][0]["ok"], true);
+    assert_eq!(answer["endpoints"][1]["ok"], true);
     let remark = answer["remarks"][0].as_str().unwrap();
     assert!(remark.starts_with("the endpoints belong to 2 clusters: "), "{remark}");
     for endpoint in [one, other] {

@@ -56,7 +56,7 @@ fn writes_are_counted_by_prefix() {
         let member = &busy["members"][0];
         assert!(member["requests_per_second"].as_f64().unwrap() > 1.0, "{busy}");
         assert!(busy["writes"]["bytes_per_second"].as_f64().unwrap() > 1.0);
-        assert_eq!(busy["writes"]["problem"], Value::Null);
+        assert_eq!(busy["writes"]["error"], Value::Null);
         writer.signal(Signal::INT);
         assert_eq!(running.signal(Signal::TERM).0, 143);
     });
@@ -113,8 +113,8 @@ fn user_without_permissions_sees_what_is_allowed() {
         let mut top = Running::start(tool(&cluster, words(line)).env("ETCDTOOL_PASSWORD", "pw"));
         // The watch logs in before it is refused, which can take several intervals.
         let mut documents = (0..600).map(|_| serde_json::from_str::<Value>(&top.line()).unwrap());
-        let last = documents.find(|it| it["writes"]["problem"].is_string()).unwrap();
-        let problem = last["writes"]["problem"].as_str().unwrap();
+        let last = documents.find(|it| it["writes"]["error"].is_string()).unwrap();
+        let problem = last["writes"]["error"].as_str().unwrap();
         assert!(problem.contains("guest"), "{last}");
         assert!(last["members"][0]["requests_per_second"].is_number());
     }

@@ -12,6 +12,7 @@ const RELEASED: &[&str] = &[
     "BackupRecord.compared",
     "BackupRecord.damage",
     "BackupRecord.stored",
+    "CanIOutput.allowed",
     "Environment.ETCD_INITIAL_ADVERTISE_PEER_URLS",
     "Environment.ETCD_INITIAL_CLUSTER",
     "Environment.ETCD_INITIAL_CLUSTER_STATE",
@@ -25,9 +26,9 @@ const RELEASED: &[&str] = &[
 
 /// Bytes are in exactly one of `NAME` and `NAME_base64`.
 const BYTES: [&str; 3] = ["key", "value", "range_end"];
-/// Other names for success. An object with one of them has `ok`, too.
-const SUCCESS: [&str; 7] = ["healthy", "well", "passed", "sound", "success", "succeeded", "is_ok"];
-/// Other names for the reason of a failure. An object with one of them has `error`, too.
+/// Other names for `ok`.
+const SUCCESS: [&str; 7] = ["well", "passed", "sound", "allowed", "success", "succeeded", "is_ok"];
+/// Other names for `error`.
 const FAILURE: [&str; 4] = ["problem", "failure", "err", "error_message"];
 /// The documents of checks, besides those whose names have the word `check`.
 const CHECKS: [&str; 8] = [
@@ -61,12 +62,9 @@ fn violation(object: &Value, name: &str) -> Option<&'static str> {
         _ if is_id && !has_type(field, "string") => "IDs are hex strings",
         "ok" if field["type"] != "boolean" => "`ok` is a boolean",
         "error" if field["type"] != json!(["string", "null"]) => "`error` is a string or null",
-        _ if SUCCESS.contains(&name) && has_type(field, "boolean") && lacks("ok") => {
-            "success is `ok`"
-        }
-        _ if FAILURE.contains(&name) && has_type(field, "string") && lacks("error") => {
-            "a failure is `error`"
-        }
+        "healthy" if has_type(field, "boolean") && lacks("ok") => "success is `ok`",
+        _ if SUCCESS.contains(&name) && has_type(field, "boolean") => "success is `ok`",
+        _ if FAILURE.contains(&name) && has_type(field, "string") => "a failure is `error`",
         _ => return None,
     })
 }

@@ -57,11 +57,9 @@ struct PlannedMember<'a> {
     role: &'static str,
     /// Whether the member responds and has a leader, or another member shows that it is up.
     healthy: bool,
-    /// Why the member is not healthy; null if it is.
-    problem: Option<String>,
     /// The same as `healthy`.
     ok: bool,
-    /// The same as `problem`.
+    /// Why the member is not healthy; null if it is.
     error: Option<String>,
 }
 
@@ -114,7 +112,6 @@ impl View for PlanOutput<'_> {
             name: &member.member.name,
             role: plan.role(member.member.id),
             healthy: member.is_healthy(),
-            problem: member.problem(),
             ok: member.is_healthy(),
             error: member.problem(),
         });

@@ -246,8 +246,6 @@ struct ExplainedSetting {
     /// The flag, the variable, or the file and its line; null for a default.
     place: Option<String>,
     /// Why the value is invalid; null if it is valid.
-    problem: Option<String>,
-    /// The same as `problem`.
     error: Option<String>,
 }
 
@@ -289,7 +287,6 @@ impl From<&Explained> for ExplainedSetting {
             value: explained.value.clone(),
             source,
             place: has_place.then(|| explained.origin.place()),
-            problem: explained.problem.clone(),
             error: explained.problem.clone(),
         }
     }
@@ -312,8 +309,8 @@ impl ExplainedSetting {
             (_, None) if self.value.is_none() => "not set".to_owned(),
             (_, None) => "default".to_owned(),
         };
-        match &self.problem {
-            Some(problem) => format!("{origin}: {problem}"),
+        match &self.error {
+            Some(error) => format!("{origin}: {error}"),
             None => origin,
         }
     }

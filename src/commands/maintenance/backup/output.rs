@@ -38,8 +38,6 @@ pub(super) struct ListedBackup {
     /// Whether `--encrypt-to` has encrypted the snapshot.
     encrypted: bool,
     /// Why the backup does not count as good; null if it is good.
-    problem: Option<String>,
-    /// The same as `problem`.
     error: Option<String>,
     /// Time of the last check of all pages, in UTC; null if a build before 1.0.0 verified only the
     /// checksum.
@@ -68,8 +66,7 @@ impl From<Backup> for ListedBackup {
             piped: backup.is_piped,
             compressed: backup.form.is_compressed,
             encrypted: backup.form.is_encrypted,
-            error: backup.problem.clone(),
-            problem: backup.problem,
+            error: backup.problem,
             checked: backup.checked.map(time::date_and_time),
             recipients: backup.recipients,
             age_seconds: (time::now() - backup.name.time.as_second()).max(0),
@@ -97,7 +94,7 @@ impl ListedBackup {
         if self.encrypted {
             notes.push("encrypted");
         }
-        notes.extend(self.problem.as_deref());
+        notes.extend(self.error.as_deref());
         notes.join(", ")
     }
 }
@@ -122,7 +119,7 @@ impl Output for BackupListOutput {
             "REVISION" => it.revision(),
             "SIZE" => it.size(),
             "ETCD" => it.etcd_version.as_deref().unwrap_or_default(),
-            "NOTES" => Cell::verdict(it.notes(), it.problem.is_none()),
+            "NOTES" => Cell::verdict(it.notes(), it.error.is_none()),
         })
         .if_empty("no backups");
         table.expendable(["ETCD", "SIZE", "REVISION"]).only_on_terminal("AGE")

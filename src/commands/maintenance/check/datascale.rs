@@ -157,10 +157,8 @@ pub struct CheckDatascaleOutput<'a> {
 /// The output of `check datascale`.
 #[derive(Serialize, JsonSchema)]
 pub struct CheckDatascaleDocument<'a> {
-    /// The same as `passed`.
-    ok: bool,
     /// Whether all writes succeeded.
-    passed: bool,
+    ok: bool,
     /// The load: s, m, l or xl.
     load: &'static str,
     /// Endpoint of the measured member, as on the command line.
@@ -204,7 +202,6 @@ impl View for CheckDatascaleOutput<'_> {
     fn view(&self) -> CheckDatascaleDocument<'_> {
         CheckDatascaleDocument {
             ok: self.passed(),
-            passed: self.passed(),
             load: self.load,
             endpoint: self.endpoint,
             clients: self.clients,

@@ -64,11 +64,9 @@ pub(super) struct CheckDiskOutput {
 /// The output of `check disk`.
 #[derive(Serialize, JsonSchema)]
 pub struct CheckDiskDocument {
-    /// The same as `passed`.
-    ok: bool,
     /// Whether the 99th percentile of the syncs is below the limit, and the directory is not in
     /// memory.
-    passed: bool,
+    ok: bool,
     /// The directory.
     directory: FilePath,
     /// Whether the directory is on a tmpfs or ramfs; detected only on Linux.
@@ -118,7 +116,6 @@ impl View for CheckDiskOutput {
         let syncs = &self.check.syncs;
         CheckDiskDocument {
             ok: self.check.has_passed(),
-            passed: self.check.has_passed(),
             directory: self.directory.clone(),
             in_memory: self.check.is_in_memory,
             writes: syncs.answered(),

@@ -115,10 +115,8 @@ pub struct CheckPerfOutput {
 /// The output of `check perf`.
 #[derive(Serialize, JsonSchema)]
 pub struct CheckPerfDocument<'a> {
-    /// The same as `passed`.
-    ok: bool,
     /// Whether the check passed.
-    passed: bool,
+    ok: bool,
     /// The load: s, m, l or xl.
     load: &'static str,
     /// Number of concurrent writes.
@@ -143,7 +141,6 @@ impl View for CheckPerfOutput {
     fn view(&self) -> CheckPerfDocument<'_> {
         CheckPerfDocument {
             ok: self.performance.passed(),
-            passed: self.performance.passed(),
             load: self.load,
             clients: self.clients,
             seconds: self.performance.measured.took.as_secs_f64(),

@@ -30,7 +30,7 @@ pub(super) async fn add(diagnosis: &mut Diagnosis, cx: &Context) {
         };
         cause.evidence.push(format!("{percent:.0}% of the writes go to {keys}"));
     } else {
-        let reason = writes.problem.as_deref().unwrap_or("a watch has received no event");
+        let reason = writes.error.as_deref().unwrap_or("a watch has received no event");
         diagnosis.gaps.push(Gap {
             subject: format!("the keys that are written: {reason}"),
             needs: message!(

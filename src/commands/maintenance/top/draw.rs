@@ -227,7 +227,7 @@ fn draw_writes(frame: &mut Frame<'_>, area: Rect, writes: Option<&Writes>) {
     let Some(writes) = writes else {
         return draw_uncounted(frame, area, "press w to count them");
     };
-    if let Some(problem) = &writes.problem {
+    if let Some(problem) = &writes.error {
         return draw_uncounted(frame, area, problem);
     }
     let row = |writes: f64, bytes: f64, prefix: String| {

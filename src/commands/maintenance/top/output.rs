@@ -65,8 +65,6 @@ pub struct MemberLoad {
     /// or if the member is not reached from here.
     pub role: &'static str,
     /// Why the member does not return its status; null if it does.
-    pub problem: Option<String>,
-    /// The same as `problem`.
     pub error: Option<String>,
     /// Why the metrics of the member cannot be read; null if they can.
     pub metrics_problem: Option<String>,
@@ -116,8 +114,6 @@ pub struct MemberLoad {
 #[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 pub struct Writes {
     /// Why the writes are not counted; null if they are.
-    pub problem: Option<String>,
-    /// The same as `problem`.
     pub error: Option<String>,
     /// Keys written or deleted per second.
     pub writes_per_second: f64,
@@ -199,7 +195,6 @@ impl MemberLoad {
             id: member.id,
             name: member.name.clone(),
             role: role(member, all),
-            problem: member.status.as_ref().err().map(|it| it.reason.clone()),
             error: member.status.as_ref().err().map(|it| it.reason.clone()),
             metrics_problem: member.metrics.as_ref().err().map(|it| it.reason.clone()),
             version: status.map(|status| status.version.clone()),
@@ -285,7 +280,7 @@ impl Output for TopOutput {
         let shown = |value: Option<f64>, format: fn(f64) -> String| {
             value.map_or_else(|| "-".to_owned(), format)
         };
-        let writes = self.writes.as_ref().filter(|writes| writes.problem.is_none());
+        let writes = self.writes.as_ref().filter(|writes| writes.error.is_none());
         let alarms = self.alarms.join(",");
         writeln!(
             out,

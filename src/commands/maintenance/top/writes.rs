@@ -144,7 +144,6 @@ impl<'c> WriteCounter<'c> {
         // Prevents a division by zero.
         let seconds = time.as_secs_f64().max(0.001);
         let writes = Writes {
-            problem: self.problem.clone(),
             error: self.problem.clone(),
             writes_per_second: self.writes as f64 / seconds,
             bytes_per_second: self.bytes as f64 / seconds,

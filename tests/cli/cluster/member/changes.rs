@@ -247,7 +247,6 @@ fn member_dry_run_in_every_format() {
               "name": "m1",
               "role": "leader",
               "healthy": true,
-              "problem": null,
               "ok": true,
               "error": null
             }
@@ -280,7 +279,7 @@ fn member_dry_run_in_every_format() {
         $ etcdtool member add m2 --peer-urls http://127.0.0.1:1 --dry-run -o jsonl
         code: 5
         --- stdout
-        {"change":"add_voter","id":null,"name":"m2","peer_urls":["http://127.0.0.1:[port]"],"new_peer_urls":null,"members":[{"id":"[id]","name":"m1","role":"leader","healthy":true,"problem":null,"ok":true,"error":null}],"before":{"members":1,"voters":1,"learners":0,"healthy_voters":1,"quorum":1,"has_quorum":true,"fault_tolerance":0},"after":{"members":2,"voters":2,"learners":0,"healthy_voters":1,"quorum":2,"has_quorum":false,"fault_tolerance":0},"refusal":"the cluster would lose its quorum: 1 of 2 voters would be healthy, and 2 are needed","notes":["it counts as down until it has started"]}
+        {"change":"add_voter","id":null,"name":"m2","peer_urls":["http://127.0.0.1:[port]"],"new_peer_urls":null,"members":[{"id":"[id]","name":"m1","role":"leader","healthy":true,"ok":true,"error":null}],"before":{"members":1,"voters":1,"learners":0,"healthy_voters":1,"quorum":1,"has_quorum":true,"fault_tolerance":0},"after":{"members":2,"voters":2,"learners":0,"healthy_voters":1,"quorum":2,"has_quorum":false,"fault_tolerance":0},"refusal":"the cluster would lose its quorum: 1 of 2 voters would be healthy, and 2 are needed","notes":["it counts as down until it has started"]}
         --- stderr
 
         $ etcdtool member add m2 --peer-urls http://127.0.0.1:1 --dry-run -o yaml
@@ -297,7 +296,6 @@ fn member_dry_run_in_every_format() {
           name: m1
           role: leader
           healthy: true
-          problem: null
           ok: true
           error: null
         before:

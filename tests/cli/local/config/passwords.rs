@@ -115,9 +115,9 @@ fn config_explain_reports_a_missing_password_file() {
     crate::schema::check("config-explain", &document);
     let settings = document["settings"].as_array().unwrap();
     let of = |name: &str| settings.iter().find(|it| it["setting"] == name).unwrap();
-    let problem = of("password-file")["problem"].as_str().unwrap();
+    let problem = of("password-file")["error"].as_str().unwrap();
     assert!(problem.contains("/gone: "), "{document}");
-    assert!(of("endpoints")["problem"].is_null(), "{document}");
+    assert!(of("endpoints")["error"].is_null(), "{document}");
     let plain = home.run("config explain -o plain").run().expect(0);
     assert!(plain.stdout_text().contains("/gone: "), "{plain}");
     let error = stderr_of(home.run("get k"), 2);

@@ -62,7 +62,7 @@ fn create_list_check_and_prune(store: &Store, server: &Cluster) {
     let read = stderr_of(program(store, server, &format!("get k --from STORE/{prefix}")), 0);
     assert!(read.contains(created["file"].as_str().unwrap()), "{read}");
     let backups = listed(store, &prefix);
-    assert!(backups.len() == 3 && backups.iter().all(|it| it["problem"].is_null()), "{backups:?}");
+    assert!(backups.len() == 3 && backups.iter().all(|it| it["error"].is_null()), "{backups:?}");
     run("status", "").expect(0);
     run("check", "--all").expect(0);
     let line = format!("backup check {oldest} -o jsonl");
@@ -130,7 +130,7 @@ fn concurrent_uploads_do_not_replace_each_other() {
         program(minio, SERVERS.newest(), &line).run().expect(0);
     });
     let backups = listed(minio, "concurrent");
-    assert!(backups.len() == 3 && backups.iter().all(|it| it["problem"].is_null()), "{backups:?}");
+    assert!(backups.len() == 3 && backups.iter().all(|it| it["error"].is_null()), "{backups:?}");
 }
 
 #[test]
@@ -148,7 +148,7 @@ fn store_is_verified_with_the_own_authority() {
     let missing = stderr_of(program(&minio, SERVERS.newest(), "backup list s3://missing"), 2);
     assert!(missing.contains("NoSuchBucket"), "{missing}");
     create().env("AWS_CHECKSUM_ALGORITHM", "sha256").run().expect(0);
-    assert!(listed(&minio, "")[0]["problem"].is_null());
+    assert!(listed(&minio, "")[0]["error"].is_null());
 }
 
 #[test]

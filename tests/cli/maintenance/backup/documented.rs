@@ -97,7 +97,7 @@ fn documented_cron_job_uploads_an_encrypted_backup() {
     let job = job.env("PATH", "/nonexistent").env("TMPDIR", "/nonexistent");
     job.run().expect(0);
     let backup = &listed(minio, "job")[0];
-    assert!(backup["encrypted"] == true && backup["problem"].is_null(), "{backup}");
+    assert!(backup["encrypted"] == true && backup["error"].is_null(), "{backup}");
 }
 
 #[test]

@@ -46,7 +46,7 @@ fn encrypted_backup_is_listed_checked_read_and_pruned() {
     let file = created["file"].as_str().unwrap();
     assert!(file.ends_with(".db.zst.age") && folder.names().len() == 2);
     let backup = &listed(&folder)[0];
-    assert!(backup["encrypted"] == true && backup["problem"].is_null(), "{backup}");
+    assert!(backup["encrypted"] == true && backup["error"].is_null(), "{backup}");
     let list = run("list", &folder, "").expect(0);
     assert!(list.stdout_text().contains("compressed, encrypted"), "{list}");
 
@@ -112,7 +112,7 @@ fn prune_keeps_the_last_intact_backup_if_a_newer_one_has_decayed() {
         let pruned = run("prune", &folder, "--keep-last 1").expect(0);
         assert!(pruned.stderr_text().contains("checksum is wrong"), "{pruned}");
         assert_eq!(files.each_ref().map(|it| it.exists()), [false, true, true]);
-        assert_eq!(listed(&folder)[1]["problem"], "the checksum is wrong");
+        assert_eq!(listed(&folder)[1]["error"], "the checksum is wrong");
     }
 }
 
@@ -266,7 +266,7 @@ fn files_of_earlier_releases_and_other_programs_are_treated_as_before() {
     run("prune", &folder, "--keep-last 1").expect(0);
     assert_eq!(folder.names().len(), 3);
     let backups = listed(&folder);
-    assert!(backups.len() == 1 && backups[0]["problem"].is_null(), "{backups:?}");
+    assert!(backups.len() == 1 && backups[0]["error"].is_null(), "{backups:?}");
     // Earlier releases still read the JSON file of a plain backup.
     let created = create(server, &folder, "-o json").run().expect(0).json();
     assert_eq!(created["backup"]["format_version"], 1);

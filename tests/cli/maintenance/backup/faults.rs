@@ -94,7 +94,7 @@ fn failures_after_the_upload_are_reported() {
     };
     let problems = || {
         Vec::from_iter(
-            listed(minio, "late").iter().map(|it| it["problem"].as_str().map(str::to_owned)),
+            listed(minio, "late").iter().map(|it| it["error"].as_str().map(str::to_owned)),
         )
     };
 

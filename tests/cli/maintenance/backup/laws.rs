@@ -66,7 +66,7 @@ impl Scene {
     fn good(&self, command: &str, place: &str, flags: &str) -> Vec<String> {
         let list = self.run(command, place, &format!("{flags} -o json")).json();
         let backups = list["backups"].as_array().unwrap().iter();
-        let good = backups.filter(|it| it["problem"].is_null());
+        let good = backups.filter(|it| it["error"].is_null());
         Vec::from_iter(good.map(|it| it["name"].as_str().unwrap().to_owned()))
     }
 

@@ -21,7 +21,7 @@ fn check_disk_passes_or_fails_by_its_figures() {
     let seen = finished.json();
     crate::schema::check("check-disk", &seen);
     let passed = seen["sync"]["p99_seconds"].as_f64().unwrap() < 0.01 && seen["in_memory"] == false;
-    assert_eq!(seen["passed"], passed, "{finished}");
+    assert_eq!(seen["ok"], passed, "{finished}");
     assert_eq!(finished.code, if passed { 0 } else { 6 }, "{finished}");
     assert!(seen["writes"].as_u64().unwrap() >= 100, "{finished}");
     assert!(is_empty(folder.path()));

@@ -134,7 +134,7 @@ fn damage_is_found_and_named() {
     let result = |code: i32| {
         let checked = read("check", &file, "-o json").run().expect(code).json();
         check("snapshot-check", &checked);
-        assert_eq!(checked["sound"], code == 0);
+        assert_eq!(checked["ok"], code == 0);
         checked
     };
     assert_eq!(result(0)["checksum"], "correct");

@@ -80,7 +80,7 @@ impl Data {
     fn check(&self, code: i32) -> Value {
         let checked = self.snapshot("check", "-o json").expect(code).json();
         check("snapshot-check", &checked);
-        assert_eq!(checked["sound"], code == 0);
+        assert_eq!(checked["ok"], code == 0);
         checked
     }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use etcdtool_client::Error;
 use schemars::JsonSchema;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
 use crate::commands::maintenance::shared::names;
 use crate::output::etcdctl::json::{self, Always, EmptyList, go_structs};
@@ -34,7 +34,7 @@ pub struct EndpointHealth {
     pub name: Option<String>,
     /// The same as `healthy`.
     pub ok: bool,
-    /// The same as `problem`.
+    /// Why the endpoint is not healthy; null if it is.
     pub error: Option<String>,
     /// Whether the endpoint is healthy.
     pub healthy: bool,
@@ -42,9 +42,8 @@ pub struct EndpointHealth {
     #[serde(rename = "took_seconds", serialize_with = "seconds")]
     #[schemars(with = "f64")]
     pub took: Duration,
-    /// Why the endpoint is not healthy; null if it is.
-    #[serde(serialize_with = "reason")]
-    #[schemars(with = "Option<String>")]
+    /// The failure that `error` describes.
+    #[serde(skip)]
     pub problem: Option<Problem>,
     /// Certificates that have expired or will expire soon.
     pub warnings: Vec<String>,
@@ -99,10 +98,6 @@ go_structs! {
         "took": Always(&go_duration(endpoint.took)),
         "error": endpoint.etcdctl_problem(),
     }
-}
-
-fn reason<S: Serializer>(problem: &Option<Problem>, serializer: S) -> Result<S::Ok, S::Error> {
-    problem.as_ref().map(Problem::reason).serialize(serializer)
 }
 
 impl EndpointHealth {

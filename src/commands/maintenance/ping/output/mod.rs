@@ -102,10 +102,8 @@ impl PingOutput {
 /// The output of `ping`. With jsonl each endpoint is a line.
 #[derive(Serialize, JsonSchema)]
 pub struct PingDocument<'a> {
-    /// The same as `well`.
-    ok: bool,
     /// Whether all endpoints responded and belong to one cluster.
-    well: bool,
+    ok: bool,
     /// Findings about several endpoints: they belong to different clusters, or have the same member
     /// ID.
     remarks: Vec<String>,
@@ -118,12 +116,10 @@ pub struct PingDocument<'a> {
 struct EndpointPing<'a> {
     /// Endpoint, as on the command line.
     endpoint: &'a str,
-    /// The same as `well`.
+    /// Whether no step failed.
     ok: bool,
     /// Why a step failed; null if none did.
     error: Option<String>,
-    /// Whether no step failed.
-    well: bool,
     /// Duration of all steps, in seconds.
     took_seconds: f64,
     /// Addresses of the host name; none for a socket.
@@ -196,7 +192,6 @@ impl<'a> EndpointPing<'a> {
             endpoint,
             ok: probed.failure().is_none(),
             error: probed.failure().map(|(_, error)| error.reason()),
-            well: probed.failure().is_none(),
             took_seconds: steps.iter().filter_map(|step| step.took_seconds).sum(),
             addresses: probed.addresses.iter().map(ToString::to_string).collect(),
             address: probed.address.map(|address| address.to_string()),
@@ -257,12 +252,12 @@ impl<'a> EndpointPing<'a> {
         };
         table.row([
             heading.into(),
-            Cell::verdict(result, self.well),
+            Cell::verdict(result, self.ok),
             milliseconds(self.took_seconds).into(),
             detail.into(),
         ]);
 
-        if is_brief && self.well {
+        if is_brief && self.ok {
             return;
         }
         let mut has_failed = false;
@@ -299,7 +294,6 @@ impl View for PingOutput {
     fn view(&self) -> PingDocument<'_> {
         PingDocument {
             ok: self.is_well(),
-            well: self.is_well(),
             remarks: self.remarks(),
             endpoints: self
                 .endpoints
@@ -323,7 +317,7 @@ impl Output for PingOutput {
 
     fn table(&self) -> Table {
         let view = self.view();
-        if self.is_brief && view.well && view.remarks.is_empty() {
+        if self.is_brief && view.ok && view.remarks.is_empty() {
             return self.summary(&view.endpoints);
         }
         let mut table = Table::new(&["STEP", "RESULT", "TOOK", "DETAIL"]);

@@ -37,10 +37,8 @@ pub struct Booted {
 pub struct SnapshotCheckDocument<'a> {
     /// The file.
     file: Cow<'a, str>,
-    /// The same as `sound`.
-    ok: bool,
     /// Whether everything was checked, and no damage was found.
-    sound: bool,
+    ok: bool,
     /// Whether the checksum at the end of the file is correct. Without one, damage inside of values
     /// is not detected.
     checksum: ChecksumView,
@@ -52,7 +50,7 @@ pub struct SnapshotCheckDocument<'a> {
     unknown: Option<&'a str>,
     /// Number of entries of the log that the database lacks; null if no log was read.
     missing_entries: Option<u64>,
-    /// The result of `--boot`; null without it, and unless `sound` is true.
+    /// The result of `--boot`; null without it, and unless `ok` is true.
     boot: Option<&'a Booted>,
 }
 
@@ -169,7 +167,6 @@ impl View for SnapshotCheckOutput {
         SnapshotCheckDocument {
             file: self.file.to_string_lossy(),
             ok: self.failure().is_none(),
-            sound: self.failure().is_none(),
             checksum: self.inspected.checksum.into(),
             in_use: self.inspected.file.is_in_use(),
             damage: self.damage(),

@@ -292,6 +292,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("src/commands/kv/edit/", "a value, which keeps its bytes"),
     ("src/commands/kv/put/mod.rs", "a value, which keeps its bytes"),
     ("crates/etcdtool-keys/src/import/", "the first bytes of a stream, which keys/records decodes"),
+    ("crates/etcdtool-keys/src/records/directory.rs", "values, which keep their bytes"),
     ("crates/etcdtool-cluster/src/playground/", "its own files"),
     ("src/commands/maintenance/snapshot/check/boot.rs", "the output of `etcd --version`"),
     ("src/settings/context/stdin.rs", "standard input as bytes"),

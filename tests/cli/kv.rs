@@ -7,6 +7,7 @@ mod copy;
 mod del;
 mod del_batched;
 mod diff;
+mod directories;
 mod du;
 mod edit;
 mod export;

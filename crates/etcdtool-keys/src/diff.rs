@@ -10,8 +10,10 @@ use etcdtool_client::base::Progress;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use schemars::JsonSchema;
 use serde::Serialize;
+use tokio::sync::mpsc;
 
 use crate::mirror::is_checkpoint;
+use crate::records::{Directory, check_file_name};
 use crate::{FileKeys, KeySource, PrefixRewrite, ReadMode, Scan, ScanOptions, SortedKeys};
 
 /// The keys of one source.
@@ -31,20 +33,31 @@ pub enum DiffSide {
         keys: FileKeys,
         prefix: Vec<u8>,
     },
+    /// The files of a directory whose paths have the prefix.
+    Directory {
+        directory: Directory,
+        prefix: Vec<u8>,
+    },
 }
 
 impl DiffSide {
     fn prefix(&self) -> &[u8] {
         match self {
-            Self::Stored(DiffSource { prefix, .. }) | Self::File { prefix, .. } => prefix,
+            Self::Stored(DiffSource { prefix, .. })
+            | Self::File { prefix, .. }
+            | Self::Directory { prefix, .. } => prefix,
         }
+    }
+
+    pub fn is_directory(&self) -> bool {
+        matches!(self, Self::Directory { .. })
     }
 
     /// The cluster or snapshot source. `None` for a file, which has no revisions to choose from.
     pub fn stored(&mut self) -> Option<&mut DiffSource> {
         match self {
             Self::Stored(source) => Some(source),
-            Self::File { .. } => None,
+            Self::File { .. } | Self::Directory { .. } => None,
         }
     }
 }
@@ -161,6 +174,16 @@ pub async fn is_same_behind_tunnel(
     Ok(one.cluster_id == other.cluster_id)
 }
 
+/// The directory's keys with this prefix.
+fn file_keys(directory: Directory, prefix: &[u8]) -> FileKeys {
+    let records = directory.records.into_iter().filter(|record| record.key.starts_with(prefix));
+    let keys = records.map(|record| Pair::from(&record).into()).collect();
+    let (sender, parts) = mpsc::channel(1);
+    // This cannot fail, because the channel is new and has room for one part.
+    let _ = sender.try_send(Ok(keys));
+    FileKeys { revision: 0, parts }
+}
+
 impl KeyDiff {
     pub async fn start(old: &DiffSource, new: &DiffSource, options: &DiffOptions) -> Result<Self> {
         let old = DiffSide::Stored(old.clone());
@@ -173,13 +196,24 @@ impl KeyDiff {
         // Hide a mirror's checkpoint by default, because it is not part of the mirrored data.
         let shows_checkpoints = options.are_members || new_prefix.starts_with(b"__etcdtool");
 
+        let directory = [&old, &new].into_iter().find(|side| side.is_directory());
+        let directory_prefix = directory.map(|side| side.prefix().to_vec());
+
         let read = async |side: DiffSide| {
+            // A directory says nothing about the keys that no file can stand for, so ignore them.
+            let to_file_name = directory_prefix
+                .as_ref()
+                .filter(|_| !side.is_directory())
+                .map(|prefix| PrefixRewrite::new(side.prefix(), prefix.clone()));
             let rewrite = PrefixRewrite::new(side.prefix(), new_prefix.clone());
             let excluded = Arc::clone(&options.excluded);
             let convert = move |pair: Pair<'_>| {
                 let key = rewrite.apply(pair.key);
                 let is_excluded = excluded.iter().any(|prefix| key.starts_with(prefix))
-                    || !shows_checkpoints && is_checkpoint(pair.value);
+                    || !shows_checkpoints && is_checkpoint(pair.value)
+                    || to_file_name
+                        .as_ref()
+                        .is_some_and(|rewrite| check_file_name(&rewrite.apply(pair.key)).is_err());
                 (!is_excluded).then(|| PbKeyValue { key, ..pair.into() })
             };
             let convert = Box::new(convert);
@@ -189,6 +223,9 @@ impl KeyDiff {
                     SortedKeys::start(source.keys, request, options.timeout, convert).await
                 }
                 DiffSide::File { keys, .. } => Ok(SortedKeys::of_file(keys, convert)),
+                DiffSide::Directory { directory, prefix } => {
+                    Ok(SortedKeys::of_file(file_keys(directory, &prefix), convert))
+                }
             }
         };
 

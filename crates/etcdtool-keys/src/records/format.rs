@@ -37,6 +37,8 @@ pub enum RecordFormat {
     EtcdV2,
     /// A snapshot of etcd, or the data directory of a member
     Snapshot,
+    /// A directory: each file is a key, named by its path
+    Files,
 }
 
 impl RecordFormat {

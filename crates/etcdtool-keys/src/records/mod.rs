@@ -5,6 +5,7 @@ mod bytes;
 mod csv;
 mod detect;
 mod digest;
+mod directory;
 mod document;
 mod env;
 mod error;
@@ -30,6 +31,7 @@ use std::path::PathBuf;
 pub(super) use self::bytes::{bytes_of_fields, hex, serialize_bytes};
 pub use self::csv::ColumnNames;
 use self::csv::Csv;
+pub use self::directory::Directory;
 pub use self::document::node::{Content, Field, Node};
 use self::env::Env;
 pub use self::error::{Problem, RecordError, Remedy, STDIN};
@@ -170,6 +172,8 @@ impl<'r> Records<'r> {
             RecordFormat::Snapshot => {
                 return Err(RecordError::file(1, "this is not a snapshot file"));
             }
+            // Directories never get here: they are read through `Directory::read`.
+            RecordFormat::Files => return Err(RecordError::file(1, "this is not a directory")),
             RecordFormat::Tree | RecordFormat::Toml | RecordFormat::EtcdctlGet => {
                 let text = tree::read_text(input)?;
                 if format == RecordFormat::Tree && options.format.is_none() {

@@ -32,6 +32,7 @@ Examples:
   etcdtool diff backup.db                     # changes since the snapshot
   etcdtool diff app.yaml --prefix app/        # a file that `import` reads
   etcdtool diff rev=4711 --values             # changes since a revision
+  etcdtool diff config/ --format files --new-prefix app/   # a key per file
   etcdtool diff --at '1 day ago' --backups /var/backups/etcd
   etcdtool diff @staging @prod --prefix app/  # two contexts
   etcdtool diff 10.0.0.1:2379 10.0.0.2:2379   # two members of a cluster
@@ -41,6 +42,7 @@ Examples:
 OLD and NEW are the current cluster if omitted, or one of these:
   FILE          a snapshot, a data directory, or any file that `import` reads
   -             such a file on standard input
+  DIRECTORY     with --format files, a key for each file in it
   @NAME         a context
   HOST:PORT     endpoints, separated by commas
   rev=REVISION  the current cluster as of REVISION
@@ -94,6 +96,9 @@ pub struct DiffArgs {
     limit: Option<u64>,
     #[command(flatten)]
     files: FileOptions,
+    /// Follow links that leave the directory of --format files
+    #[arg(long, requires = "format")]
+    force: bool,
 }
 
 fn instead_of_old(at: Arg) -> Arg {
@@ -108,6 +113,22 @@ pub(crate) fn source() -> impl TypedValueParser<Value = Compared> {
 impl DiffArgs {
     fn sources(&self) -> [Compared; 2] {
         [&self.old, &self.new].map(|source| source.clone().unwrap_or(Compared::Revision(0)))
+    }
+
+    /// Fails if `--format files` applies to neither source.
+    fn check_directory(&self) -> Result<()> {
+        let sources = self.sources();
+        if !self.files.reads_directories() || sources.iter().any(|side| side.directory().is_some())
+        {
+            return Ok(());
+        }
+        let error = Error::usage("--format files needs a directory as OLD or NEW");
+        Err(match sources {
+            [Compared::File(address), _] | [_, Compared::File(address)] => {
+                error.local_cause(format!("{address} is not a directory"))
+            }
+            _ => error,
+        })
     }
 
     /// Whether neither source needs the current cluster or its settings.
@@ -129,6 +150,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     if args.sources().iter().all(Compared::is_stdin) {
         return Err(Error::usage("only one of OLD and NEW can be standard input"));
     }
+    args.check_directory()?;
 
     // Reject an unsupported output format before anything is sent.
     printer.check::<DiffSummaryOutput>()?;
@@ -167,8 +189,11 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     }
 
     if only_in_store > 0 && args.prefix.is_empty() && args.new_prefix.is_none() {
-        cx.reporter()
-            .status("note: the file was compared with all keys; --prefix selects some of them");
+        cx.reporter().status(if args.files.reads_directories() && text_files == [true, false] {
+            "note: the directory was compared with all keys; --new-prefix names their prefix"
+        } else {
+            "note: the file was compared with all keys; --prefix selects some of them"
+        });
     }
     if text_files == [true, false] && stats.different() > 0 && cx.reporter().is_terminal() {
         cx.reporter().status(
@@ -223,6 +248,14 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<(KeyDiff, [bool; 2])> {
             source.revision = own;
             Ok(DiffSide::Stored(source))
         }
+        side if args.files.reads_directories() => match side.directory() {
+            Some(path) => {
+                let directory = args.files.read_directory(path, args.force, cx)?;
+                Ok(DiffSide::Directory { directory, prefix })
+            }
+            // Detect the format of a file, so that a directory can be compared with an export.
+            None => side.open_side(prefix, &FileOptions::default(), cx).await,
+        },
         side => side.open_side(prefix, &args.files, cx).await,
     };
     let mut old = match args.time.given() {

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_backups::snapshot::open::is_snapshot;
-use etcdtool_backups::{Address, database_path};
+use etcdtool_backups::{Address, Origin, database_path, find_origin};
 use etcdtool_client::base::files;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{ConnectionSettings, Error, Result};
@@ -18,7 +18,7 @@ use etcdtool_keys::{KeyFile, KeySource, Purpose};
 
 use crate::commands::kv::import::report_notices;
 use crate::commands::kv::mirror::connect_with;
-use crate::commands::kv::shared::file_options::FileOptions;
+use crate::commands::kv::shared::file_options::{FILES_HINT, FileOptions, is_plain_directory};
 use crate::settings::Settings;
 use crate::settings::context::Context;
 use crate::settings::options::{DestinationOptions, revision};
@@ -80,6 +80,14 @@ impl Compared {
         matches!(self, Self::File(_))
     }
 
+    /// The path, if the source is a local directory.
+    pub(super) fn directory(&self) -> Option<&Path> {
+        match self {
+            Self::File(address) => address.file().filter(|path| path.is_dir()),
+            _ => None,
+        }
+    }
+
     /// Like [`Compared::open`], but also reads the formats of `import`.
     pub(super) async fn open_side(
         &self,
@@ -90,6 +98,12 @@ impl Compared {
         let Self::File(address) = self else {
             return self.open(prefix, cx).await.map(DiffSide::Stored);
         };
+        if self.directory().is_some_and(is_plain_directory)
+            && let Origin::Snapshot(snapshot) = find_origin(address, None, &cx.storage())
+            && let Err(error) = snapshot.file()
+        {
+            return Err(error.add_hint(FILES_HINT));
+        }
         let path = address.as_written();
         let is_text = if options.given().is_some() {
             options.format != Some(RecordFormat::Snapshot) && !is_snapshot(address, &cx.storage())

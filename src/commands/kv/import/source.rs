@@ -17,10 +17,11 @@ use etcdtool_keys::import::{
     Feed, FileLists, ImportOptions, Input, Inspected, OverriddenRecords, Pipe, ReplacedLists,
     file_notice, inspect,
 };
-use etcdtool_keys::records::{ReadOptions, RecordFormat, STDIN};
+use etcdtool_keys::records::{Directory, ReadOptions, RecordFormat, STDIN};
 
 use super::ImportArgs;
 use super::report::{report_notices, report_problems, report_repeated};
+use crate::commands::kv::shared::file_options::{FILES_HINT, is_plain_directory};
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 
@@ -36,6 +37,8 @@ pub(super) struct ImportSource {
     stamp: Option<Stamp>,
     /// The keys of a snapshot.
     snapshot: Option<(KeySource, KeyRange)>,
+    /// The content of a directory in the format `files`.
+    directory: Option<Arc<Directory>>,
     /// The part of a pipe that [`Self::read_pipe`] has read.
     pipe: Option<Pipe>,
     /// The keys of the lists that a later file replaces.
@@ -68,11 +71,18 @@ impl ImportSource {
                 is_one_of_several,
                 stamp: stamp(path),
                 snapshot: None,
+                directory: None,
                 pipe: None,
                 replaced: Arc::default(),
             };
             let address = Address::new(path);
-            if is_snapshot(&address, &cx.storage()) {
+            if args.reading.reads_directories() {
+                let directory = args.reading.read_directory(path, args.force, cx)?;
+                source.directory = Some(Arc::new(directory));
+            } else if is_plain_directory(path) && !source.is_stdin() {
+                let message = format!("{} is a directory, but not a data directory", source.name());
+                return Err(Error::usage(message).hint(FILES_HINT));
+            } else if is_snapshot(&address, &cx.storage()) {
                 let keys = cx.access().file(&address);
                 source.snapshot = Some((keys, KeyRange::prefix(bytes_of(&args.prefix))));
             }
@@ -93,7 +103,7 @@ impl ImportSource {
     }
 
     pub(super) fn is_stdin(&self) -> bool {
-        self.path == Path::new("-")
+        self.path == Path::new("-") && self.directory.is_none()
     }
 
     /// Reads a pipe into memory if it is short enough. `--keep-going` needs no check in advance, so
@@ -168,6 +178,9 @@ impl ImportSource {
     ) -> Result<Option<Feed>> {
         if let Some((keys, range)) = &self.snapshot {
             return Feed::of_snapshot(keys.clone(), range.clone(), stop).await;
+        }
+        if let Some(directory) = &self.directory {
+            return Ok(Some(Feed::of_directory(Arc::clone(directory))));
         }
         let options = ReadOptions {
             is_verified: check == Check::Done && !self.is_stream(),

@@ -3,14 +3,31 @@
 use std::path::Path;
 
 use clap::Args;
-use etcdtool_keys::records::{ColumnNames, Lists, NamedEncoding, ReadOptions, RecordFormat};
+use etcdtool_client::{Error, Result};
+use etcdtool_keys::records::{
+    ColumnNames, Directory, Lists, NamedEncoding, ReadOptions, RecordFormat,
+};
 
-#[derive(Args, Clone, Debug)]
+use crate::settings::context::Context;
+
+/// The hint for a path for which [`is_plain_directory`] is true.
+pub(crate) const FILES_HINT: &str =
+    "to read each file in the directory as a key, use --format files";
+
+/// Whether the path is a readable directory, but not the data directory of a member.
+pub(crate) fn is_plain_directory(path: &Path) -> bool {
+    path.read_dir().is_ok() && !etcd_files::member_dir(path).is_dir()
+}
+
+#[derive(Args, Clone, Debug, Default)]
 pub(crate) struct FileOptions {
     /// Format of the files [default: detected]
     ///
     /// Lines, values, and files in the formats tree and etcdctl-get have at most 64 MiB; toml at
     /// most 1 MiB.
+    ///
+    /// With files, names that begin with a dot are skipped, and links are followed. A link that
+    /// leaves the directory needs --force.
     #[arg(long, value_name = "FORMAT", value_enum)]
     pub(crate) format: Option<RecordFormat>,
     /// Text encoding, such as windows-1252 [default: byte-order mark, or UTF-8]
@@ -38,10 +55,38 @@ impl FileOptions {
         }
     }
 
+    /// Whether the format is `files`.
+    pub(crate) fn reads_directories(&self) -> bool {
+        self.format == Some(RecordFormat::Files)
+    }
+
+    /// Reads a directory in the format `files`. `is_forced` allows links that leave it.
+    pub(crate) fn read_directory(
+        &self,
+        path: &Path,
+        is_forced: bool,
+        cx: &Context,
+    ) -> Result<Directory> {
+        if let Some(flag) = self.given_for_text() {
+            let message =
+                format!("{flag} has no effect: --format files keeps the bytes of each file");
+            return Err(Error::usage(message));
+        }
+        let directory = Directory::read(path, is_forced)?;
+        if let Some(warning) = &directory.warning {
+            cx.reporter().warn_always(warning);
+        }
+        Ok(directory)
+    }
+
     /// The first of these flags that is given.
     pub(crate) fn given(&self) -> Option<&'static str> {
+        self.format.map(|_| "--format").or(self.given_for_text())
+    }
+
+    /// The first given flag that says how to parse text.
+    fn given_for_text(&self) -> Option<&'static str> {
         [
-            (self.format.is_some(), "--format"),
             (self.encoding.is_some(), "--encoding"),
             (self.columns.is_some(), "--columns"),
             (self.lists != Lists::Index, "--lists"),

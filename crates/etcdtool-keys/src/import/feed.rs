@@ -16,8 +16,8 @@ use tokio::sync::{mpsc, oneshot};
 use crate::Notice;
 use crate::bulk::Stop;
 use crate::records::{
-    FileWarning, Header, Problem, ReadOptions, Record, RecordError, RecordFormat, Records,
-    open_text,
+    Directory, FileWarning, Header, Problem, ReadOptions, Record, RecordError, RecordFormat,
+    Records, open_text,
 };
 use crate::scan::{KeySource, Scan, ScanOptions};
 
@@ -145,6 +145,19 @@ impl Feed {
         }))
     }
 
+    /// Passes on the files of a directory.
+    pub fn of_directory(directory: Arc<Directory>) -> Self {
+        let (sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
+        thread::spawn(move || send_chunks(directory.records.iter().cloned().map(Ok), &sender));
+        Self {
+            format: RecordFormat::Files,
+            header: None,
+            chunks,
+            end: Arc::default(),
+            hidden: Arc::default(),
+        }
+    }
+
     /// Leaves out the records with these keys.
     #[must_use]
     pub fn without(self, hidden: Arc<HashSet<Vec<u8>>>) -> Self {
@@ -221,7 +234,10 @@ fn open(input: Input, options: ReadOptions, name: &str) -> Result<Records<'stati
     Records::open(text, &options).map_err(|error| error.explained(name))
 }
 
-fn send_chunks(records: &mut Records<'_>, chunks: &mpsc::Sender<RecordChunk>) {
+fn send_chunks(
+    records: impl Iterator<Item = std::result::Result<Record, RecordError>>,
+    chunks: &mpsc::Sender<RecordChunk>,
+) {
     let mut chunk = Vec::new();
     let mut size = 0;
     for item in records {

@@ -8,6 +8,7 @@ use super::{StaleKeys, mistakes};
 use crate::diff::KeyDifference;
 use crate::import::Inspected;
 use crate::pruning::{Reach, empties_target};
+use crate::records::{RecordFormat, check_file_name};
 use crate::{Notice, PrefixRewrite};
 
 #[derive(Debug)]
@@ -53,8 +54,19 @@ pub fn plan(
     rewrite: &PrefixRewrite,
     skips_leased: bool,
     files: &[Inspected],
-    stale: StaleKeys,
+    mut stale: StaleKeys,
 ) -> PrunePlan {
+    let mut refusal = mistakes::refusal(selected, prefix, rewrite, files, &stale);
+    if files.iter().any(|file| file.format == Some(RecordFormat::Files)) {
+        // Keep the keys that no file can stand for, because a directory says nothing about them.
+        let to_name = PrefixRewrite::new(rewrite.to(), rewrite.from());
+        stale.keys.retain(|stale| check_file_name(&to_name.apply(stale.key())).is_ok());
+        // A prefix without its slash stays refused, although no file can stand for `/a` in `app/a`.
+        if stale.keys.is_empty() && prefix.ends_with(b"/") {
+            refusal = None;
+        }
+    }
+
     let mut notices = Vec::new();
     if stale.leased > 0 && !skips_leased {
         let keys = counted(stale.leased, "key", "keys");
@@ -71,7 +83,6 @@ pub fn plan(
             Notice::Risk(message)
         });
     }
-    let refusal = mistakes::refusal(selected, prefix, rewrite, files, &stale);
     if refusal.is_none() {
         notices.extend(mistakes::suspicion(prefix, files, &stale).map(Notice::Risk));
     }

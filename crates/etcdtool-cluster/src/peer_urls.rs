@@ -1,6 +1,7 @@
 //! Validates peer URLs as etcdctl does.
 
 use etcd_client::proto::PbMember;
+use etcdtool_client::base::error::Reason;
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::{Suggestion, exit, message};
 use etcdtool_client::{Error, Result};
@@ -45,7 +46,7 @@ pub fn check_unused<'a>(
     };
     let name = naming::name(member);
     let error = Error::usage(format!("--peer-urls: member {name} has the same URL"));
-    Err(error.hint(message!(
+    Err(error.with_reason(Reason::AlreadyExists).hint(message!(
         "choose another URL; or, if that member is lost for good, remove it first with `{}`",
         Suggestion::on_cluster("member remove")
     )))

@@ -14,7 +14,7 @@ use etcd_files::{Backend, Index, Loss, MappedFile, Record, Salvage};
 use etcdtool_backups::snapshot::error::{cannot_read, damaged, in_use};
 use etcdtool_backups::snapshot::{Snapshot, Verify, check_complete};
 use etcdtool_backups::{Address, Storage};
-use etcdtool_client::base::error::system_reason;
+use etcdtool_client::base::error::{Reason, system_reason};
 use etcdtool_client::kv::{Chunk, GetRequest, KeyRange, RangeSummary};
 use etcdtool_client::{Error, Result};
 use prost::Message;
@@ -145,7 +145,8 @@ impl KeyFile {
         if revision > latest || (revision > 0 && revision < compacted) {
             let message = format!("{} has no revision {revision}", self.snapshot.path().display());
             let hint = format!("it has the revisions {} to {latest}", compacted.max(1));
-            return Err(Error::failed(message).hint(hint));
+            let reason = if revision > latest { Reason::FutureRevision } else { Reason::Compacted };
+            return Err(Error::failed(message).with_reason(reason).hint(hint));
         }
         Ok(Opened {
             path: self.snapshot.path().to_owned(),

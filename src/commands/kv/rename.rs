@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 
 use clap::Args;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
@@ -185,7 +185,9 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
     let taken = preview.stats.changed + preview.stats.equal;
     let first = printable(first);
     let message = format!("{taken} of the new keys already exist; the first one is '{first}'");
-    Err(Error::new(Kind::ConditionNotMet, message).hint("use --overwrite to replace them"))
+    Err(Error::new(Kind::ConditionNotMet, message)
+        .with_reason(Reason::AlreadyExists)
+        .hint("use --overwrite to replace them"))
 }
 
 /// Whether the keys are too many or too large for one transaction. Other errors are left for the

@@ -6,7 +6,7 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserGetResponse};
 use etcd_client::{AuthClient, Permission, PermissionType};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Suggestion, message, printable, shell_word};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
@@ -238,5 +238,6 @@ fn taken(role: &str, reason: &str) -> Error {
     let message = format!("the role {role} exists, and {reason}");
     let role = shell_word(&role);
     Error::new(Kind::ConditionNotMet, message)
+        .with_reason(Reason::AlreadyExists)
         .hint(message!("`{}` shows it; to grant it as it is, use only --role {role}", get))
 }

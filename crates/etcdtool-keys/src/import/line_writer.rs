@@ -207,6 +207,7 @@ impl<C: LineChange> LineWriter<C> {
                 }
                 WriteResult::Refused(error) => {
                     self.stats.denied += u64::from(error.kind() == Kind::Refused);
+                    self.stats.without_lease += u64::from(error.is(ServerError::LeaseNotFound));
                     let reason = error.reason();
                     let problem = LineProblem::failed(change.line(), change.key(), reason);
                     self.stats.add_problem(problem);

@@ -31,6 +31,8 @@ pub struct ImportStats {
     pub failed: u64,
     /// The failed lines for which the user has no permission.
     pub denied: u64,
+    /// The failed lines whose lease does not exist.
+    pub without_lease: u64,
     /// The written keys that have a lease.
     pub with_lease: u64,
     /// The skipped keys that no option has selected, by the reason.

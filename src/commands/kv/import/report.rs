@@ -1,6 +1,6 @@
 //! Problems of an import: the messages, and the error at the end.
 
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Suggestion, counted, message, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::{ImportStats, LeasedKeys, LineProblem, RepeatedKey, RepeatedKeys};
@@ -131,7 +131,8 @@ pub(super) fn check_tally(tally: &ImportStats) -> Result<()> {
         } else {
             Kind::Failed
         };
-        return Err(Error::new(kind, format!("{lines} not written")));
+        let reason = (tally.without_lease == tally.failed).then_some(Reason::LeaseNotFound);
+        return Err(Error::new(kind, format!("{lines} not written")).with_reason(reason));
     }
     if tally.conflicts > 0 {
         let keys = counted(tally.conflicts, "key was", "keys were");
@@ -169,7 +170,8 @@ pub(super) fn check_leased(
         ""
     };
     let message = format!("left out {}", reasons.join(", and "));
-    Err(Error::new(Kind::ConditionNotMet, message).hint(format!(
+    let reason = (held.count == 0).then_some(Reason::LeaseNotFound);
+    Err(Error::new(Kind::ConditionNotMet, message).with_reason(reason).hint(format!(
         "add --skip-leased to skip all keys with a lease{new}, or --leases drop to write them so that they never expire"
     )))
 }

@@ -1,6 +1,6 @@
 //! Reads the history and leases needed to undo the changes of some revisions.
 
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::base::{Progress, Unit};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Connection, Error, Result};
@@ -30,7 +30,7 @@ pub async fn find_undo(
     if last > current {
         let message = format!("revision {last} does not exist: the current one is {current}");
         let kind = expected.map_or(Kind::NotFound, |_| Kind::ConditionNotMet);
-        return Err(Error::new(kind, message).hint(
+        return Err(Error::new(kind, message).with_reason(Reason::FutureRevision).hint(
             "check that this is the right cluster, and that it has not been restored since",
         ));
     }

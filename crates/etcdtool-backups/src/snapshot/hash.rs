@@ -1,6 +1,7 @@
 //! The hash of the keys in a database, as a server computes it.
 
 use etcd_files::Backend;
+use etcdtool_client::base::error::Reason;
 use etcdtool_client::{Error, Result};
 
 /// The hash of the keys at a revision.
@@ -35,10 +36,12 @@ impl FileHash {
         self.hash.ok_or_else(|| {
             if at < compacted {
                 Error::usage(format!("revision {at} has been compacted"))
+                    .with_reason(Reason::Compacted)
                     .hint(format!("the file has the history since revision {compacted}"))
                     .etcdctl_message("mvcc: required revision has been compacted")
             } else {
                 Error::usage(format!("there is no revision {at} yet"))
+                    .with_reason(Reason::FutureRevision)
                     .hint(format!("the latest revision is {latest}"))
                     .etcdctl_message("mvcc: required revision is a future revision")
             }

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::convert::Infallible;
 use std::time::Duration;
 
-use etcdtool_client::base::error::{ServerError, Stage};
+use etcdtool_client::base::error::{Reason, ServerError, Stage};
 use etcdtool_client::base::{Reporter, Unit};
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{
@@ -386,7 +386,7 @@ pub(super) fn watch_ended(message: &Message) -> Error {
         let next = message.next_revision;
         let oldest = response.compact_revision;
         let cause = format!("revision {next} of the source is gone, the oldest is {oldest}");
-        return Error::failed("the mirror has missed changes: they were compacted")
+        return Error::failed("the mirror has missed changes: they were compacted").with_reason(Reason::Compacted)
             .cause(Stage::ServerRefusal, None, cause)
             .hint("start again without --rev, which copies all keys first; keys that were deleted meanwhile stay")
             .etcdctl_message("etcdserver: mvcc: required revision has been compacted");

@@ -1,7 +1,7 @@
 //! Tracks the position of a watch with `--cursor` or `--resync`, and the keys that exist at that
 //! position.
 
-use etcdtool_client::base::error::{ServerError, Stage};
+use etcdtool_client::base::error::{Reason, ServerError, Stage};
 use etcdtool_client::cluster::{Position, Witness};
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::watch::{WatchRequest, WatchResponse, Watcher};
@@ -61,6 +61,7 @@ impl Tracker {
                         return Err(Error::usage(format!(
                             "revision {revision} does not exist yet"
                         ))
+                        .with_reason(Reason::FutureRevision)
                         .cause(Stage::Settings, None, reason));
                     }
                     1.. => request.revision,

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use clap::Args;
 use etcd_client::MemberAddOptions;
 use etcd_client::proto::{PbMember, PbMemberAddResponse, PbResponseHeader};
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable, unix_word};
 use etcdtool_client::cluster::{Listing, list_members};
@@ -131,7 +131,7 @@ fn has_other_urls(member: &PbMember, args: &AddArgs) -> Error {
             .arg(&args.peer_urls)
             .words("--dry-run")
     };
-    Error::new(Kind::ConditionNotMet, message).hint(message!(
+    Error::new(Kind::ConditionNotMet, message).with_reason(Reason::AlreadyExists).hint(message!(
         "if it has moved with its data, see `{}`; if its data is lost, see `{}`",
         dry_run("member update"),
         dry_run("member replace")
@@ -189,7 +189,9 @@ fn show_existing(
     let has_started = !member.name.is_empty();
     if has_started && member.name != args.name {
         let error = Error::usage(format!("--peer-urls: member {name} has the same URL"));
-        return Err(error.hint("use that name, or other peer URLs"));
+        return Err(error
+            .with_reason(Reason::AlreadyExists)
+            .hint("use that name, or other peer URLs"));
     }
 
     cx.reporter().status(&format!("member {name} already exists: nothing was changed"));

@@ -8,7 +8,7 @@ pub mod source;
 use std::ffi::OsString;
 
 use clap::{Args, ValueEnum};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
 use etcdtool_client::watch;
 use etcdtool_client::{Connection, Error, Result};
@@ -259,7 +259,7 @@ async fn ask(
 fn left_out(keys: u64) -> Error {
     let keys = counted(keys, "key", "keys");
     let message = format!("left out {keys} whose lease does not exist in the other cluster");
-    Error::new(Kind::ConditionNotMet, message).hint(
+    Error::new(Kind::ConditionNotMet, message).with_reason(Reason::LeaseNotFound).hint(
         "add --skip-leased to accept this, or --leases drop to write copies that never expire",
     )
 }

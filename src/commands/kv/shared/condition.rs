@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use clap::Args;
 use etcd_client::proto::{PbKeyValue, PbResponseHeader, PbTxnOpResponse};
 use etcd_client::{Compare, TxnOp};
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::{self, CompareOperator, CompareTarget};
 use etcdtool_client::{Connection, Error, Result};
@@ -67,6 +67,8 @@ pub(crate) struct Present {
     pub(crate) kv: PbKeyValue,
     /// Whether a condition expects another value.
     has_other_value: bool,
+    /// Whether a condition expects the key to be absent.
+    must_be_absent: bool,
 }
 
 impl Present {
@@ -74,7 +76,10 @@ impl Present {
         let has_other_value = conditions
             .iter()
             .any(|it| matches!(&it.target, CompareTarget::Value(value) if *value != kv.value));
-        Self { kv, has_other_value }
+        let must_be_absent = conditions.iter().any(|it| {
+            matches!(it.target, CompareTarget::CreateRevision(0) | CompareTarget::ModRevision(0))
+        });
+        Self { kv, has_other_value, must_be_absent }
     }
 }
 
@@ -108,12 +113,13 @@ pub(crate) async fn run_if(
 pub(crate) fn not_met(key: &[u8], present: Option<&Present>, done: &str) -> Error {
     let key = printable(key);
     let why = match present {
-        Some(Present { kv, has_other_value }) => {
+        Some(Present { kv, has_other_value, .. }) => {
             let state = if *has_other_value { "has another value" } else { "exists" };
             format!("'{key}' {state}, last written by revision {}", kv.mod_revision)
         }
         None => format!("'{key}' doesn't exist"),
     };
     let message = format!("not {done}, the condition did not hold: {why}");
-    Error::new(Kind::ConditionNotMet, message)
+    let reason = present.is_some_and(|it| it.must_be_absent).then_some(Reason::AlreadyExists);
+    Error::new(Kind::ConditionNotMet, message).with_reason(reason)
 }

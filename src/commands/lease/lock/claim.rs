@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use clap::Args;
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::{Kind, ServerError, Stage};
+use etcdtool_client::base::error::{Kind, Reason, ServerError, Stage};
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::process::{self, Job, OnHangup, Signals};
 use etcdtool_client::base::{Outcome, env, go_duration, printable};
@@ -76,7 +76,14 @@ impl Claim<'_> {
         match (ended, session.close().await) {
             (Ok(Outcome::DONE), Ok(false)) => {
                 let message = format!("the {self} was lost before it was released");
-                Err(Error::new(Kind::OutcomeUnknown, message).hint(LOST_HINT))
+                Err(Error::new(Kind::OutcomeUnknown, message)
+                    .with_reason(Reason::LeaseNotFound)
+                    .hint(LOST_HINT))
+            }
+            // The key's deletion can be noticed before the lease's end, so only the failed
+            // revocation shows the reason.
+            (Err(error), Ok(false)) if error.kind() == Kind::OutcomeUnknown => {
+                Err(error.with_reason(Reason::LeaseNotFound))
             }
             (ended, Ok(_)) => ended,
             (Ok(Outcome::DONE), Err(error)) => Err(self.not_released(Kind::OutcomeUnknown, &error)),
@@ -242,6 +249,7 @@ impl Claim<'_> {
                 let message = format!("cannot acquire the {self}; its lease was revoked");
                 Error::new(Kind::Unreachable, message).because(&error)
             }
+            Ok(false) if error.kind() == Kind::Failed => error.with_reason(Reason::LeaseNotFound),
             Ok(_) => error,
         }
     }

@@ -4,7 +4,7 @@
 
 use std::io::{self, Write};
 
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::concurrency::{Session, lease_of_key};
@@ -99,13 +99,17 @@ async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
     match found.kvs.first() {
         // A lock's key has an empty value, so a key with a value is other data.
         Some(key) if key.lease == lease && key.value.is_empty() => Ok(lease),
-        _ => Err(not_held(token)),
+        _ => {
+            let found = lease::time_to_live(connection, lease, false).await;
+            let has_ended = found.is_ok_and(|it| it.ttl < 0);
+            Err(not_held(token).with_reason(has_ended.then_some(Reason::LeaseNotFound)))
+        }
     }
 }
 
 fn explain(token: &[u8], error: Error) -> Error {
     match error.kind() {
-        Kind::NotFound => not_held(token),
+        Kind::NotFound => not_held(token).with_reason(error.reason_code()),
         _ => error,
     }
 }

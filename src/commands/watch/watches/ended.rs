@@ -1,6 +1,6 @@
 //! A watch that the server has ended: it continues after a resync, or fails with the reason.
 
-use etcdtool_client::base::error::{ServerError, Stage};
+use etcdtool_client::base::error::{Reason, ServerError, Stage};
 use etcdtool_client::watch::{Message, WatchNumber, WatchRequest};
 use etcdtool_client::{Error, Result, denied_keys, identify, refusal};
 use etcdtool_keys::watch::{Gap, Missing, Resync};
@@ -107,6 +107,7 @@ impl Watches<'_> {
             format!("--resync lists the keys, reports the changes, and continues; or {restart}")
         };
         Error::failed("the watch ended")
+            .with_reason(Reason::Compacted)
             .cause(Stage::ServerRefusal, self.watcher.endpoint(), cause)
             .hint(hint)
     }

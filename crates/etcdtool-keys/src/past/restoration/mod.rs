@@ -8,7 +8,7 @@ use std::collections::{HashMap, HashSet};
 use clap::ValueEnum;
 use etcdtool_client::Error;
 use etcdtool_client::base::counted;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 
 use crate::Notice;
 use crate::diff::KeyDifference;
@@ -72,7 +72,8 @@ impl Restoration {
         } else {
             return None;
         };
-        Some(Error::new(Kind::ConditionNotMet, message).hint(
+        let reason = (alive == 0).then_some(Reason::LeaseNotFound);
+        Some(Error::new(Kind::ConditionNotMet, message).with_reason(reason).hint(
             "--ended-leases skip accepts that; --ended-leases permanent restores such keys, and they never expire if their lease has ended",
         ))
     }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{DELETE, Event};
@@ -117,7 +117,7 @@ impl<'a> WrittenKeys<'a> {
 
     fn compacted(&self) -> Error {
         let first = self.revisions.first();
-        Error::failed(format!("the state before revision {first} is compacted")).hint(message!(
+        Error::failed(format!("the state before revision {first} is compacted")).with_reason(Reason::Compacted).hint(message!(
             "add --backups DIR if you have backups; `{}` with --from FILE restores missing keys from a snapshot",
             Suggestion::on_cluster("undelete")
         ))

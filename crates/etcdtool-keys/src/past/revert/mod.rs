@@ -6,7 +6,7 @@ pub mod changes;
 mod tests;
 
 use etcd_client::proto::PbKeyValue;
-use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::base::error::{Kind, Reason, ServerError};
 use etcdtool_client::base::{Message, Refusal, Suggestion, counted, message, printable};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
@@ -95,7 +95,7 @@ impl Search {
             }
             Err(error) if self.repetitions > 0 && error.is(ServerError::Compacted) => {
                 let error = refusal("the value has not changed since the compaction");
-                return Err(error.hint(SNAPSHOT_HINT));
+                return Err(error.with_reason(Reason::Compacted).hint(SNAPSHOT_HINT));
             }
             Err(error) => return Err(mention_snapshot(error)),
         };
@@ -198,7 +198,8 @@ pub fn has_same_values(differences: &[KeyDifference]) -> bool {
 /// change only replaced the lease.
 pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
     if restoration.differences.is_empty() {
-        let error = refusal("the key has its earlier value, and its earlier lease has ended");
+        let error = refusal("the key has its earlier value, and its earlier lease has ended")
+            .with_reason(Reason::LeaseNotFound);
         return Err(error.hint(message!("{} for --rev", history_hint())));
     }
     Ok(())

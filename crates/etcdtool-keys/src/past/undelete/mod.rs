@@ -5,7 +5,7 @@ pub mod recreated;
 #[cfg(test)]
 mod tests;
 
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{MAX_LISTED_KEYS, counted, printable};
 use etcdtool_client::kv::{KeyRange, Pair};
 use etcdtool_client::{Error, Result};
@@ -68,6 +68,7 @@ pub const HISTORY: Terms = Terms {
 /// an error.
 pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(Deletion, Notice)> {
     let Terms { source, step, flag, .. } = terms;
+    let reason = matches!(found, LastDeletion::Compacted(_)).then_some(Reason::Compacted);
     let (kind, message, hint) = match found {
         LastDeletion::Found(deletion) => {
             let notice = describe_deletion(&deletion, terms);
@@ -107,7 +108,7 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
             terms.elsewhere.to_owned(),
         ),
     };
-    Err(Error::new(kind, message).hint(hint))
+    Err(Error::new(kind, message).with_reason(reason).hint(hint))
 }
 
 fn describe_deletion(deletion: &Deletion, terms: &Terms) -> Notice {

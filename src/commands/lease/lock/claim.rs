@@ -16,7 +16,7 @@ use etcdtool_client::{Error, Result};
 use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;
-use crate::output::{Printer, wants_structure};
+use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::os_string;
 
@@ -151,12 +151,8 @@ impl Claim<'_> {
             }
             _ => format!("the {self} is held by another client"),
         };
-        // Scripts read the stage and the cause in JSON. As text, they would repeat the message.
-        if !wants_structure(self.cx.settings().output.format) {
-            return Error::new(Kind::ConditionNotMet, format!("{message}: {holder}"));
-        }
-        let error = Error::new(Kind::ConditionNotMet, message);
-        error.cause(Stage::ServerRefusal, None, format!("{holder} holds it"))
+        Error::new(Kind::ConditionNotMet, format!("{message}: {holder}"))
+            .with_reason(Reason::LockHeld)
     }
 
     /// Warns of a key without a lease in the queue, which never expires.

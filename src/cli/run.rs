@@ -459,7 +459,7 @@ fn finish(outcome: Result<Outcome>, called_as: Mode, style: Style, reporter: &Re
         Err(error) => {
             report(&error, style, reporter);
             let code = error.signal_code().or(style.exit_code);
-            code.unwrap_or(error.kind().code())
+            code.unwrap_or(error.exit_code())
         }
     }
 }

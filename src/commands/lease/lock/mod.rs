@@ -10,6 +10,7 @@ use std::ffi::OsString;
 use clap::{Args, ValueHint};
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
+use etcdtool_client::base::error::{Kind, Reason};
 
 use self::claim::{Claim, ClaimOptions};
 use crate::commands::shared::git_bash;
@@ -56,6 +57,9 @@ pub struct LockArgs {
     pub(crate) ttl: i64,
     #[command(flatten)]
     options: ClaimOptions,
+    /// Exit with N, from 0 to 255, instead of 5 if --wait expires
+    #[arg(long, value_name = "N", requires = "wait", conflicts_with_all = ["renew", "release", "status"])]
+    conflict_exit_code: Option<u8>,
     /// Print a token, and leave the lock held for --ttl, which is required
     #[arg(long, requires = "ttl", conflicts_with = "command")]
     detach: bool,
@@ -98,8 +102,16 @@ pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result
         command: &args.command,
         revision: |place| place.revision,
     };
-    if args.detach {
-        return detached::detach(&claim, printer).await;
-    }
-    claim.run(printer).await
+    let ended = if args.detach {
+        detached::detach(&claim, printer).await
+    } else {
+        claim.run(printer).await
+    };
+    ended.map_err(|error| match error.reason_code() {
+        // Another kind means that leaving the queue has failed, too, which a script must see.
+        Some(Reason::LockHeld) if error.kind() == Kind::ConditionNotMet => {
+            error.with_exit_code(args.conflict_exit_code)
+        }
+        _ => error,
+    })
 }

@@ -71,6 +71,9 @@ pub struct ApplyArgs {
     /// Create root without a password, even if that locks everybody out
     #[arg(long)]
     force: bool,
+    /// With --dry-run, exit with code 5 if anything would change
+    #[arg(long, requires = "dry_run")]
+    exit_code: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -128,7 +131,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
     if is_document {
         printer.print(&output)?;
     }
-    Ok(Outcome::DONE)
+    Outcome::unless((args.exit_code && !changes.is_empty()).then_some(Kind::ConditionNotMet))
 }
 
 fn read(args: &ApplyArgs, cx: &Context) -> Result<Definitions> {

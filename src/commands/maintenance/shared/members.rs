@@ -5,9 +5,7 @@ use etcdtool_client::cluster::{self, Listing};
 use etcdtool_client::{Connection, Endpoint};
 use etcdtool_cluster::naming::Names;
 
-use crate::output::Audience;
 use crate::settings::context::Context;
-use crate::settings::options::OutputChoice;
 
 /// Lists the members in order to show their names. Returns an empty list on error, because the
 /// names are optional.
@@ -25,7 +23,6 @@ async fn list(connection: &Connection) -> PbMemberListResponse {
 pub(crate) async fn ask_each<T, F: Future<Output = T>>(
     endpoints: &[Endpoint],
     cx: &Context,
-    audience: Audience,
     ask: impl Fn(Connection) -> F,
 ) -> (Vec<(String, T)>, Names) {
     let ask = |connection: Connection| {
@@ -50,18 +47,11 @@ pub(crate) async fn ask_each<T, F: Future<Output = T>>(
         let is_meant = |member: &&PbMember| match id {
             Some(id) => member.id == id,
             None => etcdtool_cluster::client_urls(member, cx.connector())
-                .any(|it| is_same_endpoint(&it, endpoint, audience)),
+                .any(|it| it.as_str() == endpoint.as_str() || it.is_same_address(endpoint)),
         };
         let member = listed.members.iter().chain(members.clone()).find(is_meant)?;
         Some(member.name.clone()).filter(|name| !name.is_empty())
     });
     let names = Names(names.collect());
     (answers.into_iter().map(|(endpoint, (answer, _))| (endpoint, answer)).collect(), names)
-}
-
-/// Whether a member's client URL is this endpoint. For a person, the spelling may differ, as
-/// without a scheme. In a pipe it may not, because an added name would change the output.
-fn is_same_endpoint(url: &Endpoint, endpoint: &Endpoint, audience: Audience) -> bool {
-    let is_table = audience.is_person_with(&[OutputChoice::Auto, OutputChoice::Table]);
-    url.as_str() == endpoint.as_str() || is_table && url.is_same_address(endpoint)
 }

@@ -20,7 +20,7 @@ use self::output::{BackendHashOutput, DifferentKeys, HashkvCompareOutput, Hashkv
 use super::EndpointArgs;
 use crate::commands::maintenance::endpoint;
 use crate::commands::maintenance::shared::members;
-use crate::output::{Audience, Printer};
+use crate::output::Printer;
 use crate::settings::context::Context;
 
 const EXAMPLES: &str = "\
@@ -76,14 +76,13 @@ pub(super) async fn run(
     }
     if args.backend {
         printer.check::<BackendHashOutput<'_>>()?;
-        let (endpoints, names) =
-            members::ask_each(&all.endpoints(cx).await?, cx, printer.audience(), backend).await;
+        let (endpoints, names) = members::ask_each(&all.endpoints(cx).await?, cx, backend).await;
         let hashes = Hashes { endpoints, rev: 0, names };
         printer.print(&BackendHashOutput(HashkvOutput(&hashes)))?;
         return endpoint::outcome(&hashes.endpoints);
     }
     printer.check::<HashkvOutput<'_>>()?;
-    let hashes = hash_each(&all.endpoints(cx).await?, args.rev, cx, printer.audience()).await;
+    let hashes = hash_each(&all.endpoints(cx).await?, args.rev, cx).await;
     printer.print(&HashkvOutput(&hashes))?;
     endpoint::warn_of_missing_rows(&hashes.endpoints, "hash", cx, printer);
     endpoint::outcome(&hashes.endpoints)
@@ -99,8 +98,7 @@ async fn compare(
 
     let (endpoints, unreached) = members_to_compare(all.cluster, cx).await?;
     let pinned = (args.rev > 0).then_some(args.rev);
-    let audience = printer.audience();
-    let hash_all = |rev| hash_each(&endpoints, rev, cx, audience);
+    let hash_all = |rev| hash_each(&endpoints, rev, cx);
     let (mut hashes, verdict) =
         comparison::compare(pinned, hash_all, &endpoints, cx.connector()).await;
     for (index, explained) in unreached {
@@ -238,9 +236,9 @@ async fn find_different_keys(
     })
 }
 
-async fn hash_each(endpoints: &[Endpoint], rev: i64, cx: &Context, audience: Audience) -> Hashes {
+async fn hash_each(endpoints: &[Endpoint], rev: i64, cx: &Context) -> Hashes {
     let hash = async |connection: Connection| comparison::hash(&connection, rev).await;
-    let (endpoints, names) = members::ask_each(endpoints, cx, audience, hash).await;
+    let (endpoints, names) = members::ask_each(endpoints, cx, hash).await;
     Hashes { endpoints, rev, names }
 }
 

@@ -50,7 +50,7 @@ pub(super) async fn run(
         // These formats show no member names, so skip the lookup.
         (cx.connector().ask_each(&endpoints, check).await, Names::default())
     } else {
-        members::ask_each(&endpoints, cx, printer.audience(), check).await
+        members::ask_each(&endpoints, cx, check).await
     };
 
     let answers = answers.into_iter().enumerate().map(|(index, (endpoint, health))| {

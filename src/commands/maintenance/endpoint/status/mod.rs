@@ -40,7 +40,7 @@ pub(super) async fn run(
     printer.check::<EndpointStatusOutput>()?;
     let endpoints = args.endpoints(cx).await?;
     let ask = async |connection: Connection| maintenance::status(&connection).await;
-    let (answers, names) = members::ask_each(&endpoints, cx, printer.audience(), ask).await;
+    let (answers, names) = members::ask_each(&endpoints, cx, ask).await;
     let mut statuses = EndpointStatusOutput { endpoints: answers, names };
     if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
         let deadline = Deadline::after(cx.connector().side_timeout(cx.command_timeout() / 5));

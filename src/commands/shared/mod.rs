@@ -1,6 +1,7 @@
 //! Code shared by several command groups.
 
 pub mod checked;
+pub mod detail;
 pub(crate) mod git_bash;
 pub mod likely_mistake;
 pub mod line;

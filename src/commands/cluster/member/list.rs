@@ -11,6 +11,7 @@ use etcdtool_client::{Error, cluster};
 
 use super::output::MemberListOutput;
 use super::states;
+use crate::commands::shared::detail;
 use crate::output::{Printer, wants_structure};
 use crate::settings::context::Context;
 use crate::settings::options::{ConsistencyOptions, OutputChoice};
@@ -31,35 +32,45 @@ Examples:
 pub struct ListArgs {
     #[command(flatten)]
     consistency: ConsistencyOptions,
+    /// Check each member, and add its status to JSON and YAML
+    #[arg(long)]
+    detail: bool,
 }
 
 pub(super) async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<MemberListOutput>()?;
     let listing =
         if args.consistency.is_serializable() { Listing::Local } else { Listing::Linearizable };
+    let with_states =
+        detail::is_requested::<MemberListOutput>(args.detail, cx, printer) || shows_states(printer);
     let connection = cx.connection();
     let start = Instant::now();
 
     match cluster::list_members(&connection, listing).await {
-        Ok(listed) => show(listed, &connection, start, cx, printer).await,
+        Ok(listed) => show(listed, &connection, start, with_states, cx, printer).await,
         Err(error)
             if listing == Listing::Linearizable
                 && error.lacks_quorum()
                 && !error.login_lacks_quorum() =>
         {
-            fail_without_quorum(error, cx, printer).await
+            fail_without_quorum(error, with_states, cx, printer).await
         }
         Err(error) => Err(error),
     }
 }
 
-/// Shows a person the list of a single member, and still fails, because that list can be outdated.
-async fn fail_without_quorum(error: Error, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    if shows_states(printer) {
+/// Fails, because a single member's list can be outdated. `with_states` still shows it.
+async fn fail_without_quorum(
+    error: Error,
+    with_states: bool,
+    cx: &Context,
+    printer: &mut Printer,
+) -> Result<Outcome> {
+    if with_states {
         let connection = cx.connection_after_prompt();
         let start = Instant::now();
         if let Ok(listed) = cluster::list_members(&connection, Listing::Local).await {
-            show(listed, &connection, start, cx, printer).await?;
+            show(listed, &connection, start, true, cx, printer).await?;
             cx.reporter().status(
                 "note: this list comes from a single member, and no quorum has confirmed it",
             );
@@ -79,6 +90,7 @@ async fn show(
     listed: PbMemberListResponse,
     connection: &Connection,
     start: Instant,
+    with_states: bool,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<Outcome> {
@@ -89,8 +101,9 @@ async fn show(
     }
 
     let mut note = None;
-    if shows_states(printer) {
+    if with_states {
         let states = states::check(listed, connection, start, cx).await;
+        output.set_states(&states.by_id);
         output.terminal_table = Some(states.table);
         note = states.note;
     }

@@ -1,12 +1,14 @@
 //! The output of `member list`, and of `member remove`, `update` and `promote`, which show the
 //! members as well.
 
+use std::collections::HashMap;
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbMember, PbMemberListResponse, PbResponseHeader};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::states::MemberState;
 use crate::output::etcdctl::{self, fields, json};
 use crate::output::{Auto, Cell, Header, Id, Lines, Output, Table, Text, table};
 use crate::settings::options::WriteOut;
@@ -33,6 +35,8 @@ struct ListedMember {
     member: Member,
     /// Whether the member is the leader; null if no leader is known.
     is_leader: Option<bool>,
+    /// The member's state as seen from this machine, with `--detail`; else null.
+    status: Option<MemberState>,
 }
 
 /// A member.
@@ -54,10 +58,11 @@ pub(super) struct Member {
 
 impl From<PbMemberListResponse> for MemberListOutput {
     fn from(response: PbMemberListResponse) -> Self {
-        let members = response
-            .members
-            .into_iter()
-            .map(|member| ListedMember { member: member.into(), is_leader: None });
+        let members = response.members.into_iter().map(|member| ListedMember {
+            member: member.into(),
+            is_leader: None,
+            status: None,
+        });
         Self {
             header: response.header.into(),
             leader: None,
@@ -73,6 +78,12 @@ impl MemberListOutput {
         self.leader = (leader != 0).then_some(Id(leader));
         for listed in &mut self.members {
             listed.is_leader = self.leader.map(|leader| leader == listed.member.id);
+        }
+    }
+
+    pub(super) fn set_states(&mut self, by_id: &HashMap<u64, MemberState>) {
+        for listed in &mut self.members {
+            listed.status = by_id.get(&listed.member.id.0).copied();
         }
     }
 

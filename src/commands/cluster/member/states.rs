@@ -1,18 +1,44 @@
-//! The table of `member list` on a terminal: the members by name, each with the state that was seen
-//! from here.
+//! The members' states as seen from here, for the table of `member list` and for `--detail`.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::time::Instant;
 
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::{Message, Suggestion, message};
 use etcdtool_client::{Connection, cluster, kv};
 use etcdtool_cluster::{MemberStatus, Presence, Survey, naming};
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use crate::output::{Cell, Id, Table, Tone, name_order, table};
 use crate::settings::context::Context;
 
+/// A member's state as seen from this machine. None of them is "down", because a short wait from
+/// one machine cannot prove that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum MemberState {
+    Leader,
+    Follower,
+    Learner,
+    /// The member responds, but has no leader.
+    NoLeader,
+    /// The member responds, but refuses to return its status to this user.
+    Responds,
+    /// The member has never started.
+    Unstarted,
+    /// The member was not contacted, as behind kine or a gRPC proxy.
+    NotChecked,
+    /// The member is running, but cannot be reached from here.
+    UpNotReached,
+    /// The member cannot be reached from here, and may be running.
+    NotReached,
+    /// The member does not respond, and seems to be down.
+    NoResponse,
+}
+
 pub(super) struct States {
+    pub(super) by_id: HashMap<u64, MemberState>,
     pub(super) table: Table,
     /// A remark to print after the table.
     pub(super) note: Option<Message>,
@@ -26,11 +52,11 @@ pub(super) async fn check(
     cx: &Context,
 ) -> States {
     if kv::is_of_kine(&listed) {
-        return States { table: unchecked(&listed.members), note: None };
+        return unchecked(&listed.members, None);
     }
     if cluster::is_of_proxy(&listed) {
         let note = "the endpoint is etcd's gRPC proxy, which hides the members";
-        return States { table: unchecked(&listed.members), note: Some(note.into()) };
+        return unchecked(&listed.members, Some(note.into()));
     }
 
     // Scale the survey's timeout by how long the list took, which shows how slow the network is.
@@ -44,21 +70,34 @@ pub(super) async fn check(
     cx.reporter().set_silent(cx.settings().output.verbose == 0);
     let survey = Box::pin(survey).await;
     cx.reporter().set_silent(false);
-    States { table: surveyed(&survey), note: note(&survey) }
+    surveyed(&survey)
 }
 
-/// The table for kine or a gRPC proxy, where the members' states cannot be checked.
-fn unchecked(members: &[PbMember]) -> Table {
-    members_table(members.iter().map(|it| (it, "not checked".into())))
+/// The result for kine or a gRPC proxy, where the members' states cannot be checked.
+fn unchecked(members: &[PbMember], note: Option<Message>) -> States {
+    let state = MemberState::NotChecked;
+    States {
+        by_id: members.iter().map(|it| (it.id, state)).collect(),
+        table: members_table(members.iter().map(|it| (it, cell(state, None)))),
+        note,
+    }
 }
 
-fn surveyed(survey: &Survey) -> Table {
+fn surveyed(survey: &Survey) -> States {
     let leader = survey.leader().map(|it| it.member.id);
-    let rows = survey
-        .members
-        .iter()
-        .map(|seen| (&seen.member, state(seen, Some(seen.member.id) == leader)));
-    members_table(rows)
+    let mut by_id = HashMap::new();
+    let mut rows = Vec::new();
+    for seen in &survey.members {
+        let role = if seen.member.is_learner {
+            Some(MemberState::Learner)
+        } else {
+            (Some(seen.member.id) == leader).then_some(MemberState::Leader)
+        };
+        let state = state(seen, role);
+        by_id.insert(seen.member.id, state);
+        rows.push((&seen.member, cell(state, role)));
+    }
+    States { by_id, table: members_table(rows.into_iter()), note: note(survey) }
 }
 
 /// A note on the members that could not be reached, which does not mean that they are down.
@@ -78,31 +117,43 @@ fn note(survey: &Survey) -> Option<Message> {
     Some(message!("{names} could not be reached from here; `{}` shows why", health))
 }
 
-/// The STATUS cell. It never says "down", because a short wait from one machine cannot prove that.
-fn state(seen: &MemberStatus, leads: bool) -> Cell {
-    let role = if seen.member.is_learner {
-        Some("learner")
-    } else if leads {
-        Some("leader")
-    } else {
-        None
-    };
-    let (state, tone) = match &seen.answer {
-        Ok((_, status)) if status.leader == 0 => ("no leader", Tone::Bad),
-        Ok(_) => return Cell::new(role.unwrap_or("follower"), Tone::Good),
-        // The member has refused to return its status to this user.
-        Err(_) if seen.endpoint().is_ok() => ("responds", Tone::Good),
-        Err(_) if seen.member.name.is_empty() => ("unstarted", Tone::Bad),
-        Err(error) if error.is_untried() => ("not checked", Tone::Plain),
+/// `role` is set for the leader and for a learner.
+fn state(seen: &MemberStatus, role: Option<MemberState>) -> MemberState {
+    match &seen.answer {
+        Ok((_, status)) if status.leader == 0 => MemberState::NoLeader,
+        Ok(_) => role.unwrap_or(MemberState::Follower),
+        Err(_) if seen.endpoint().is_ok() => MemberState::Responds,
+        Err(_) if seen.member.name.is_empty() => MemberState::Unstarted,
+        Err(error) if error.is_untried() => MemberState::NotChecked,
         Err(_) => match seen.presence {
-            Presence::Up => ("up, not reached", Tone::Plain),
-            Presence::Unknown => ("not reached", Tone::Plain),
-            Presence::Down => ("no response", Tone::Bad),
+            Presence::Up => MemberState::UpNotReached,
+            Presence::Unknown => MemberState::NotReached,
+            Presence::Down => MemberState::NoResponse,
         },
-    };
-    match role {
-        Some(role) => Cell::new(format!("{state}\n({role})"), tone),
-        None => Cell::new(state, tone),
+    }
+}
+
+/// The STATUS cell: the state, and below it the role if that differs.
+fn cell(state: MemberState, role: Option<MemberState>) -> Cell {
+    let (text, tone) = label(state);
+    match role.filter(|role| *role != state) {
+        Some(role) => Cell::new(format!("{text}\n({})", label(role).0), tone),
+        None => Cell::new(text, tone),
+    }
+}
+
+fn label(state: MemberState) -> (&'static str, Tone) {
+    match state {
+        MemberState::Leader => ("leader", Tone::Good),
+        MemberState::Follower => ("follower", Tone::Good),
+        MemberState::Learner => ("learner", Tone::Good),
+        MemberState::NoLeader => ("no leader", Tone::Bad),
+        MemberState::Responds => ("responds", Tone::Good),
+        MemberState::Unstarted => ("unstarted", Tone::Bad),
+        MemberState::NotChecked => ("not checked", Tone::Plain),
+        MemberState::UpNotReached => ("up, not reached", Tone::Plain),
+        MemberState::NotReached => ("not reached", Tone::Plain),
+        MemberState::NoResponse => ("no response", Tone::Bad),
     }
 }
 

@@ -1,5 +1,7 @@
 //! Errors: message, stage, endpoint, causes and hint; never a secret.
 
+mod reasons;
+
 use serde_json::Value;
 
 use crate::support::{
@@ -12,12 +14,12 @@ static SERVERS: Servers = Servers::new();
 fn report(finished: &Finished) -> Value {
     let mut lines = finished.stderr_text().lines();
     let text = lines.next_back().unwrap_or_default();
-    let is_warning = |line: &str| line.starts_with("warning: ");
+    let is_warning = |line: &str| line.starts_with(r#"{"warning":"#);
     assert!(lines.all(is_warning), "{finished}");
     let report: Value =
         serde_json::from_str(text).unwrap_or_else(|error| panic!("{error}: {finished}"));
     let fields: Vec<_> = report.as_object().unwrap().keys().cloned().collect();
-    let mut expected = ["code", "kind", "stage", "endpoint", "message", "causes", "hint"];
+    let mut expected = ["code", "kind", "reason", "stage", "endpoint", "message", "causes", "hint"];
     expected.sort_unstable();
     assert_eq!(fields, expected, "{finished}");
     assert_eq!(report["code"], finished.code);
@@ -47,7 +49,7 @@ fn errors_have_message_cause_and_hint() {
     error: no endpoint could be reached
       cause: connect at 127.0.0.1:[port]: connection refused, nothing listens there
       hint: check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there
-    {"code":3,"kind":"unreachable","stage":"connect","endpoint":"127.0.0.1:[port]","message":"no endpoint could be reached","causes":[{"stage":"connect","endpoint":"127.0.0.1:[port]","message":"connection refused, nothing listens there"}],"hint":"check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there"}
+    {"code":3,"kind":"unreachable","reason":null,"stage":"connect","endpoint":"127.0.0.1:[port]","message":"no endpoint could be reached","causes":[{"stage":"connect","endpoint":"127.0.0.1:[port]","message":"connection refused, nothing listens there"}],"hint":"check --endpoints or ETCDTOOL_ENDPOINTS, and that etcd is running there"}
     "#);
     insta::assert_snapshot!(shown(server, "get a --rev 999999999"), @r#"
     code: 1
@@ -56,7 +58,7 @@ fn errors_have_message_cause_and_hint() {
     error: reading keys failed
       cause: server refusal at http://127.0.0.1:[port]: required revision is a future revision
       hint: use an earlier revision
-    {"code":1,"kind":"failed","stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"reading keys failed","causes":[{"stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"required revision is a future revision"}],"hint":"use an earlier revision"}
+    {"code":1,"kind":"failed","reason":"future_revision","stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"reading keys failed","causes":[{"stage":"server_refusal","endpoint":"http://127.0.0.1:[port]","message":"required revision is a future revision"}],"hint":"use an earlier revision"}
     "#);
     insta::assert_snapshot!(shown(server, "get a --endpoints ftp://a"), @r#"
     code: 2
@@ -65,7 +67,7 @@ fn errors_have_message_cause_and_hint() {
     error: 'ftp://a' is not an endpoint
       cause: unknown scheme 'ftp'
       hint: write HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate several by commas
-    {"code":2,"kind":"usage","stage":"settings","endpoint":null,"message":"'ftp://a' is not an endpoint","causes":[{"stage":"settings","endpoint":null,"message":"unknown scheme 'ftp'"}],"hint":"write HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate several by commas"}
+    {"code":2,"kind":"usage","reason":null,"stage":"settings","endpoint":null,"message":"'ftp://a' is not an endpoint","causes":[{"stage":"settings","endpoint":null,"message":"unknown scheme 'ftp'"}],"hint":"write HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate several by commas"}
     "#);
     insta::assert_snapshot!(shown(server, "get a --limt 1"), @r#"
     code: 2
@@ -73,14 +75,14 @@ fn errors_have_message_cause_and_hint() {
     --- stderr
     error: unknown flag --limt
       hint: did you mean --limit?
-    {"code":2,"kind":"usage","stage":"settings","endpoint":null,"message":"unknown flag --limt","causes":[],"hint":"did you mean --limit?"}
+    {"code":2,"kind":"usage","reason":null,"stage":"settings","endpoint":null,"message":"unknown flag --limt","causes":[],"hint":"did you mean --limit?"}
     "#);
     insta::assert_snapshot!(shown(server, "put a b --if-mod-rev 1"), @r#"
     code: 5
     --- stdout
     --- stderr
     error: not written, the condition did not hold: 'a' doesn't exist
-    {"code":5,"kind":"condition_not_met","stage":null,"endpoint":null,"message":"not written, the condition did not hold: 'a' doesn't exist","causes":[],"hint":null}
+    {"code":5,"kind":"condition_not_met","reason":null,"stage":null,"endpoint":null,"message":"not written, the condition did not hold: 'a' doesn't exist","causes":[],"hint":null}
     "#);
 }
 

@@ -258,7 +258,10 @@ fn stderr_has_only_json_with_structured_output() {
         assert!(add("").expect(0).stderr_text().starts_with("warning: "));
         for format in ["json", "jsonl", "yaml"] {
             let failed = add(&format!("-o {format}")).expect(1);
-            let error: serde_json::Value = serde_json::from_str(failed.stderr_text()).unwrap();
+            let (warning, error) = failed.stderr_text().split_once('\n').unwrap();
+            let warning: serde_json::Value = serde_json::from_str(warning).unwrap();
+            assert!(warning["warning"].as_str().unwrap().contains("process list"), "{failed}");
+            let error: serde_json::Value = serde_json::from_str(error).unwrap();
             assert_eq!(error["code"], 1);
             assert_eq!(failed.stdout_text(), "");
         }

@@ -74,7 +74,13 @@ fn member_list_shows_the_leader_and_members_without_a_response() {
     };
     assert_in_order(&screen(status(PATIENT), 6), &["m1", "m2", "m3", "refused"]);
     let document = status("-o json").run().expect(6).json();
-    assert!(document["endpoints"][2]["name"].is_null());
+    assert_eq!(document["endpoints"][2]["name"], "m3");
+
+    let list = members.tool(words(&format!("{line} --detail -o json"))).run().expect(0).json();
+    for (name, status) in [("m1", "follower"), ("m2", "leader"), ("m3", "no_response")] {
+        let member = list["members"].as_array().unwrap().iter().find(|it| it["name"] == name);
+        assert_eq!(member.unwrap()["status"], status);
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! `user`.
 
 mod account;
+mod details;
 mod new_password;
 
 use crate::support::{Servers, Terminal, Transcript, offline_line, run, tool, words};
@@ -384,7 +385,7 @@ fn user_and_role_in_every_format() {
 #[test]
 fn unknown_flags_and_commands_are_named() {
     for (line, name) in [
-        ("user list --detail", "unknown flag --detail"),
+        ("user list --roles", "unknown flag --roles"),
         ("user lst", "unknown command 'lst'"),
         ("auth status --all", "unknown flag --all"),
     ] {

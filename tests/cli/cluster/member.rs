@@ -59,9 +59,9 @@ fn member_list_in_every_format() {
         $ etcdtool member list -o jsonl
         code: 0
         --- stdout
-        {"id":"[id]","name":"m[n]","started":true,"peer_urls":["http://127.0.0.1:[port]"],"client_urls":["http://127.0.0.1:[port]"],"is_learner":false,"is_leader":[bool]}
-        {"id":"[id]","name":"m[n]","started":true,"peer_urls":["http://127.0.0.1:[port]"],"client_urls":["http://127.0.0.1:[port]"],"is_learner":false,"is_leader":[bool]}
-        {"id":"[id]","name":"m[n]","started":true,"peer_urls":["http://127.0.0.1:[port]"],"client_urls":["http://127.0.0.1:[port]"],"is_learner":false,"is_leader":[bool]}
+        {"id":"[id]","name":"m[n]","started":true,"peer_urls":["http://127.0.0.1:[port]"],"client_urls":["http://127.0.0.1:[port]"],"is_learner":false,"is_leader":[bool],"status":null}
+        {"id":"[id]","name":"m[n]","started":true,"peer_urls":["http://127.0.0.1:[port]"],"client_urls":["http://127.0.0.1:[port]"],"is_learner":false,"is_leader":[bool],"status":null}
+        {"id":"[id]","name":"m[n]","started":true,"peer_urls":["http://127.0.0.1:[port]"],"client_urls":["http://127.0.0.1:[port]"],"is_learner":false,"is_leader":[bool],"status":null}
         --- stderr
 
         $ etcdtool member list -o yaml
@@ -83,6 +83,7 @@ fn member_list_in_every_format() {
           - http://127.0.0.1:[port]
           is_learner: false
           is_leader: [bool]
+          status: null
         - id: [id]
           name: m[n]
           started: true
@@ -92,6 +93,7 @@ fn member_list_in_every_format() {
           - http://127.0.0.1:[port]
           is_learner: false
           is_leader: [bool]
+          status: null
         - id: [id]
           name: m[n]
           started: true
@@ -101,6 +103,7 @@ fn member_list_in_every_format() {
           - http://127.0.0.1:[port]
           is_learner: false
           is_leader: [bool]
+          status: null
         --- stderr
 
         $ etcdtool member list -o json
@@ -126,7 +129,8 @@ fn member_list_in_every_format() {
                 "http://127.0.0.1:[port]"
               ],
               "is_learner": false,
-              "is_leader": [bool]
+              "is_leader": [bool],
+              "status": null
             },
             {
               "id": "[id]",
@@ -139,7 +143,8 @@ fn member_list_in_every_format() {
                 "http://127.0.0.1:[port]"
               ],
               "is_learner": false,
-              "is_leader": [bool]
+              "is_leader": [bool],
+              "status": null
             },
             {
               "id": "[id]",
@@ -152,7 +157,8 @@ fn member_list_in_every_format() {
                 "http://127.0.0.1:[port]"
               ],
               "is_learner": false,
-              "is_leader": [bool]
+              "is_leader": [bool],
+              "status": null
             }
           ]
         }

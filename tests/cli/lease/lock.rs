@@ -197,9 +197,23 @@ fn held_lock_is_reported_once() {
     assert!(refused("--wait 100ms").starts_with("waiting for the lock once: "));
 
     let error: Value = serde_json::from_str(&refused("--wait 0 -o json")).unwrap();
-    assert_eq!(error["message"], "the lock once is held by another client");
-    assert_eq!(error["stage"], "server_refusal");
-    assert_eq!(error["causes"][0]["message"], format!("{key} holds it"));
+    assert_eq!(error["message"], format!("the lock once is held by another client: {key}"));
+}
+
+#[test]
+fn conflict_exit_code_replaces_only_the_code_of_an_expired_wait() {
+    let server = SERVERS.newest();
+    let lock = |flags: &str| format!("lock conflict --conflict-exit-code {flags}");
+    locked(server, &lock("75 --wait 0"), "exit 5").run().expect(5);
+    tool(server, words("lock conflict --detach --ttl 600")).run().expect(0);
+    for (flags, code) in [("75 --wait 0", 75), ("255 --wait 50ms", 255), ("0 --wait 0", 0)] {
+        let held = locked(server, &lock(flags), "echo never").run().expect(code);
+        assert_eq!(held.stdout_text(), "");
+    }
+    let detached = tool(server, words(&lock("75 --wait 0 --detach --ttl 5 -o json")));
+    let error: Value = serde_json::from_str(&stderr_of(detached, 75)).unwrap();
+    assert_eq!(error["code"], 75);
+    assert_eq!(queue_length(server, "conflict"), 1);
 }
 
 #[test]
@@ -209,6 +223,8 @@ fn lock_mistakes_are_usage_errors() {
         "lock a --ttl x true",
         "lock a --wait x true",
         "lock a --wait 5 true",
+        "lock a --wait 0 --conflict-exit-code 256 true",
+        "lock a --conflict-exit-code 75 true",
         "lock a -o nope true",
         "lock a -w table",
         "lock a no-such-program",

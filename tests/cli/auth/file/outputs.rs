@@ -82,3 +82,18 @@ fn passwords_and_refusals() {
     record(&setup, &mut transcript, &[("shop", "--prune")]);
     insta::assert_snapshot!(transcript.text());
 }
+
+#[test]
+fn exit_code_of_a_dry_run_is_5_if_anything_would_change() {
+    let setup = Setup::new(&newest(), 1, &[]);
+    setup.apply(SHOP, "--exit-code").expect(2);
+    let preview = setup.apply(SHOP, "--dry-run --exit-code -o json").expect(5);
+    assert_eq!(preview.json()["applied"], false);
+    setup.apply(SHOP, "--dry-run").expect(0);
+    assert_eq!(setup.stdout("role list"), "");
+
+    setup.apply(SHOP, "").expect(0);
+    setup.run("role add extra").expect(0);
+    setup.apply(SHOP, "--dry-run --exit-code").expect(0);
+    setup.apply(SHOP, "--dry-run --exit-code --prune").expect(5);
+}

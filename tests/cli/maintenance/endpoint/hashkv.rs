@@ -178,7 +178,7 @@ fn hashkv_compare_names_members_that_differ() {
         }
         --- stderr
         {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other"}
-        {"code":6,"kind":"unhealthy","stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
+        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
 
         $ etcdtool endpoint hashkv --compare -o jsonl
         code: 6
@@ -186,7 +186,7 @@ fn hashkv_compare_names_members_that_differ() {
         {"ok":false,"verdict":"differ","reason":"the members differ: [name]: hash 1393549452 at revision 4; [name]: hash 2832135975 at revision 4","different_keys":[{"key":"a"},{"key":"b"},{"key":"c"}],"endpoints":[{"endpoint":"http://127.0.0.1:[port]","name":null,"ok":true,"error":null,"hash":{"cluster_id":"[id]","member_id":"[id]","revision":4,"hash":1393549452,"hash_revision":4,"compact_revision":null}},{"endpoint":"http://127.0.0.1:[port]","name":null,"ok":true,"error":null,"hash":{"cluster_id":"[id]","member_id":"[id]","revision":4,"hash":2832135975,"hash_revision":4,"compact_revision":null}}]}
         --- stderr
         {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other"}
-        {"code":6,"kind":"unhealthy","stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
+        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
 
         $ etcdtool endpoint hashkv --compare -o yaml
         code: 6
@@ -223,7 +223,7 @@ fn hashkv_compare_names_members_that_differ() {
             compact_revision: null
         --- stderr
         {"warning":"http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other"}
-        {"code":6,"kind":"unhealthy","stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
+        {"code":6,"kind":"unhealthy","reason":null,"stage":null,"endpoint":null,"message":"the members differ, first in the keys a, b, c","causes":[],"hint":"`etcdtool diff http://127.0.0.1:[port] http://127.0.0.1:[port] --rev 4 --values` shows all differing keys"}
         "#);
 }
 

@@ -59,7 +59,7 @@ pub(super) fn run(bytes: &[u8]) {
             }
         }),
         2 => show!(<DelOutput as From<PbDeleteResponse>>::from),
-        3 => show!(|response| TxnOutput { response }),
+        3 => show!(|response| TxnOutput { request: Default::default(), response }),
         4 => show!(WatchOutput::seen),
         5 => show!(<LeaseGrantOutput as From<PbLeaseGrantResponse>>::from),
         6 => show!(|response| LeaseRevokeOutput::new(-1, &response)),

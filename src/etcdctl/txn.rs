@@ -1,8 +1,8 @@
 //! `txn`: reads standard input, with prompts on standard output, and a failed comparison is a
 //! success.
 
-use etcdtool_client::base::exit;
 use etcdtool_client::base::mode::Mode;
+use etcdtool_client::base::{Outcome, exit};
 use etcdtool_client::kv::{Operation, TxnRequest};
 use etcdtool_keys::txn::compare;
 use etcdtool_keys::txn::script::{Line, Reader, ScriptInput, ScriptSection};
@@ -17,13 +17,10 @@ use crate::settings::context::Context;
 
 pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result {
     let request = read(args, cx, printer).await?;
-    let commit = async {
-        let mut kv = cx.connection().kv().await?;
-        let response = kv.txn((&request).into()).await;
-        let response = response.map_err(etcdtool_client::Error::from)?.0;
-        Ok::<_, Failure>(TxnOutput { response })
-    };
-    printer.run(commit).await
+    let mut kv = cx.connection().kv().await?;
+    let response = kv.txn((&request).into()).await.map_err(etcdtool_client::Error::from)?.0;
+    TxnOutput { request, response }.print(printer)?;
+    Ok(Outcome::DONE)
 }
 
 async fn read(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<TxnRequest> {

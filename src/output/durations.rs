@@ -1,4 +1,4 @@
-//! Durations and ages on a terminal.
+//! Durations and ages in tables, and in sentences on a terminal.
 
 use etcdtool_client::base::golang::duration;
 use etcdtool_client::base::wrap::words;
@@ -20,7 +20,7 @@ pub(crate) fn human_duration(seconds: i64) -> String {
 }
 
 /// Rewrites Go durations such as `2h29m58s` in a sentence with [`human_duration`], except in
-/// commands and quoted keys. Pipes and JSON keep Go's format.
+/// commands and quoted keys. Plain text in a pipe and JSON keep Go's format.
 pub(crate) fn with_human_durations(sentence: &str) -> String {
     let parts = words(sentence).into_iter().map(|word| {
         let text = word.trim_end_matches([' ', ',', ':', ';', '.', ')']);

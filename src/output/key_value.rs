@@ -201,21 +201,25 @@ pub(crate) enum Values {
     Absent,
     /// A terminal cuts long values.
     Cut,
-    /// For values that the command has overwritten or deleted, which it cannot show a second time.
+    /// For a value that a command which writes has found, and may not find a second time.
     Whole,
+    /// Like `Whole`, for values that the command has overwritten or deleted.
+    Previous,
 }
 
-/// A table of keys. With `times`, a terminal also shows when the keys expire.
+/// A table of keys. With `times`, it also shows when the keys expire.
 pub(crate) fn table<'a>(
     kvs: impl IntoIterator<Item = impl Into<Pair<'a>>>,
     values: Values,
     times: Option<&LeaseTimes>,
 ) -> Table {
     let mut header = vec!["KEY"];
-    if values != Values::Absent {
-        header.push("VALUE");
+    match values {
+        Values::Absent => {}
+        Values::Cut | Values::Whole => header.push("VALUE"),
+        Values::Previous => header.push("WAS"),
     }
-    header.extend(["CREATED", "MODIFIED", "VERSION", "LEASE"]);
+    header.extend(["CREATED REV", "REV", "VERSION", "LEASE"]);
     if times.is_some() {
         header.push("TTL");
     }
@@ -228,7 +232,7 @@ pub(crate) fn table<'a>(
         match values {
             Values::Absent => {}
             Values::Cut => cells.push(Cell::value(kv.value)),
-            Values::Whole => cells.push(Cell::whole_value(kv.value)),
+            Values::Whole | Values::Previous => cells.push(Cell::whole_value(kv.value)),
         }
         cells.extend([kv.create_revision, kv.mod_revision, kv.version].map(Cell::from));
         cells.push(lease_id(kv.lease).unwrap_or_default().into());
@@ -240,18 +244,18 @@ pub(crate) fn table<'a>(
 
     let table = match times {
         Some(_) => table
-            .details(["LEASE", "VERSION", "CREATED"])
-            .expendable(["MODIFIED", "TTL"])
-            .only_on_terminal("TTL")
+            .details(["LEASE", "VERSION", "CREATED REV"])
+            .expendable(["REV", "TTL"])
             .optional("TTL"),
-        None => table
-            .details(["VERSION", "CREATED"])
-            .expendable(["VERSION", "CREATED", "MODIFIED", "LEASE"]),
+        None => table.details(["VERSION", "CREATED REV"]).expendable([
+            "VERSION",
+            "CREATED REV",
+            "REV",
+            "LEASE",
+        ]),
     };
     table
         .optional("LEASE")
-        .renamed("CREATED", "CREATED REV")
-        .renamed("MODIFIED", "REV")
         // The commands say on stderr that there are no keys.
         .if_empty("")
 }

@@ -3,6 +3,7 @@
 mod forced;
 mod members;
 mod page;
+mod piped;
 mod root_role;
 mod screens;
 mod values;
@@ -50,7 +51,7 @@ fn tables_fit_the_terminal_and_never_split_names_or_urls() {
         }
     }
     let piped = run(&cluster, "endpoint status --cluster -o table").expect(0);
-    for heading in ["ENDPOINT", "STORAGE", "TERM", "APPLIED", "DOWNGRADE"] {
+    for heading in ["ENDPOINT", "STORAGE", "TERM", "APPLIED"] {
         assert!(piped.stdout_text().contains(heading), "{piped}");
     }
 }

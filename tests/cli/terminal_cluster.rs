@@ -110,11 +110,11 @@ fn narrow_table_keeps_the_commands_of_other_programs() {
 }
 
 #[test]
-fn member_list_in_a_pipe_requests_a_status_only_for_the_leader_in_json() {
+fn member_list_without_a_table_requests_a_status_only_for_the_leader_in_json() {
     let cluster = Cluster::start(&newest(), 1, &[]);
     let calls = || ["MemberList", "Status"].map(|it| successful_calls(&cluster, it));
     let [lists, statuses] = calls();
-    for flags in ["", "-o table", "-o json", "-w table"] {
+    for flags in ["", "-o plain", "-o json", "-w table"] {
         run(&cluster, &format!("member list {flags}")).expect(0);
     }
     for flags in ["-o json", "-w table"] {
@@ -198,7 +198,7 @@ fn snapshot_status_says_that_there_is_no_alarm() {
     run(&cluster, &format!("snapshot save {file}")).expect(0);
     let line = format!("snapshot status {file}");
     assert_in_order(&on_screen(&cluster, &line, 0), &["Alarms none Leases"]);
-    assert!(stdout_of(&cluster, &line).contains("\nAlarms\n"));
+    assert!(stdout_of(&cluster, &line).contains("\nAlarms      none\n"));
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn ping_shows_steps_only_for_failures_and_with_verbose() {
     for line in ["ping", "ping -o table"] {
         assert_eq!(steps(&stdout_of(&cluster, line)), 3);
     }
-    assert_eq!(stdout_of(&cluster, "ping -o table").matches("ENDPOINT").count(), 3);
+    assert_eq!(stdout_of(&cluster, "ping -o table").matches("│ m").count(), 3);
     let dead = free_url();
     let endpoints = format!("{},{dead}", cluster.endpoint_list());
     let ping = tool(&cluster, ["ping"]).env("ETCDTOOL_ENDPOINTS", endpoints);

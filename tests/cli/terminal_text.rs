@@ -75,10 +75,10 @@ fn command_stays_whole_if_its_key_has_backticks() {
 }
 
 #[test]
-fn booleans_are_yes_or_no_on_a_terminal() {
+fn booleans_in_a_table_are_yes_or_no() {
     let (server, line) = (SERVERS.newest(), "put flag 1 -o table");
     assert_eq!(screen(tool(server, words(line)), 80), "WRITTEN\nyes\n");
-    assert!(stdout_of(server, line).contains("│ true "));
+    assert!(stdout_of(server, line).contains("│ yes "));
 }
 
 #[test]
@@ -177,15 +177,15 @@ fn revert_and_undelete_show_sizes_instead_of_values() {
 fn results_of_writes_and_history_have_nouns() {
     let server = SERVERS.newest();
     let made = put(server, "from/a", "1");
-    let history = format!("{made} put from/a\n");
+    let history = format!("revision {made}: put from/a\n");
     assert!(stdout_of(server, "history from/a").starts_with(&history));
     let shown = screen(tool(server, words("history from/a")), 80);
-    assert!(shown.contains(&format!("revision {made}: put from/a\n")), "{shown}");
+    assert!(shown.contains(&history), "{shown}");
 
     result(server, "copy from/ to/ --yes", "copied 1 key\n");
     result(server, "copy from/ to/ --yes", "copied 0 keys; 1 already equal\n");
     let piped = stdout_of(server, "copy from/ to/");
-    assert_eq!(piped, "copied: 0 new, 0 changed, 1 equal\n");
+    assert_eq!(piped, "copied 0 keys; 1 already equal\n");
     result(server, "rename to/ moved/ --yes", "renamed 1 key\n");
     assert_eq!(screen(tool(server, words("del moved/a -w simple")), 80), "1\n");
     assert_eq!(screen(drop_in(server, words("del from/a")), 80), "1\n");
@@ -212,13 +212,13 @@ fn tables_have_no_borders_and_durations_have_units() {
     let line = format!("lease timetolive {lease}");
     result(server, &line, " expires in 2d 2h, granted for 2d 2h\n");
     assert!(stdout_of(server, &line).contains("granted with TTL(180000s)"));
-    assert!(stdout_of(server, "lease list -o table").contains("┆ 180000s "));
+    assert!(stdout_of(server, "lease list -o table").contains("┆ 2d 2h "));
     let simple = screen(tool(server, words(&format!("{line} -w simple"))), 80);
     assert!(simple.contains("TTL(180000s)"), "{simple}");
 }
 
 #[test]
-fn backups_have_an_age_on_a_terminal() {
+fn backups_have_an_age() {
     let folder = tempfile::tempdir().unwrap();
     let backup = |line: &str| tool(SERVERS.newest(), words(line)).in_folder(folder.path());
     backup("backup create .").run().expect(0);
@@ -227,7 +227,7 @@ fn backups_have_an_age_on_a_terminal() {
     assert!(unwrapped(&shown).starts_with("NAME AGE "), "{shown}");
     assert!(age.unwrap().ends_with(['s', 'm']), "{shown}");
     let piped = backup("backup list . -o table").run().expect(0);
-    assert!(!piped.stdout_text().contains("AGE"), "{piped}");
+    assert!(piped.stdout_text().contains("AGE"), "{piped}");
 
     let taken = Vec::from_iter(std::fs::read_dir(folder.path()).unwrap());
     for path in taken.into_iter().map(|entry| entry.unwrap().path()) {

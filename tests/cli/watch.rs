@@ -131,7 +131,7 @@ fn watch_streams_every_format() {
     let mut json = watch(server, &line("json"));
     assert_eq!(json.line(), "[");
     let table = lines(&mut watch(server, &line("table")), 4);
-    assert!(table[1].contains("REVISION") && table[3].contains("put"), "{table:?}");
+    assert!(table[1].contains(" REV ") && table[3].contains("put"), "{table:?}");
 }
 
 #[test]

@@ -1,6 +1,5 @@
 //! Kubernetes objects in etcd.
 
-pub mod age;
 pub mod changes;
 pub mod check;
 mod diff;

@@ -11,7 +11,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::age::age;
 use super::options::FilterOptions;
 use crate::output::{
     Auto, Cell, Lines, List, Output, Printer, ShowList, Table, Text, View, readable_size, table,
@@ -80,7 +79,7 @@ impl List for KubeGetOutput {
             let created = metadata_time(item.json, "creationTimestamp");
             let mut cells = vec![
                 Cell::from(item.name),
-                created.map_or_else(|| "".into(), |created| age(now - created)),
+                created.map_or_else(|| "".into(), |created| Cell::seconds((now - created).max(0))),
                 readable_size(item.size as u64).into(),
                 item.revision.into(),
             ];
@@ -165,9 +164,7 @@ impl<'a> ShowObjects<'a> {
             kind: "List",
             items: Vec::new(),
             names_only: printer.format() == Format::Ours(OutputChoice::Name),
-            shows_namespaces: filter.has_all_namespaces()
-                || printer.is_wide()
-                || !printer.audience().is_person(),
+            shows_namespaces: filter.has_all_namespaces() || printer.is_wide(),
         };
         let mut show = if output.names_only { printer.plain_list()? } else { printer.list()? };
         show.begin(&output)?;

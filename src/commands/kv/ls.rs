@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use etcdtool_client::base::{Outcome, printable};
+use etcdtool_client::base::Outcome;
 use etcdtool_client::lease;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::keyspace::{Cursor, Entry, Levels, Listed, Store, list};
@@ -17,7 +17,7 @@ use super::shared::missing;
 use super::shared::rows::{Row, name_cell, table_of_keys, write_name};
 use super::shared::show::ShowRows;
 use crate::output::key_value::Key;
-use crate::output::{Cell, Printer, Table, Text, readable_size, table};
+use crate::output::{Cell, Printer, Table, Text, readable_size};
 use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{FilterOptions, OutputChoice, SourceOptions};
@@ -87,14 +87,11 @@ pub async fn run(args: &LsArgs, cx: &Context, printer: &mut Printer) -> Result<O
 
     let names = if args.null { None } else { args.levels.names(&source, printer, cx).await };
     let style = ListStyle { long: args.long, null: args.null, names };
-    let is_for_person = printer.audience().is_person_with(&[OutputChoice::Table])
+    let is_table = printer.audience().is_person_with(&[OutputChoice::Table])
         || (args.long && printer.audience().is_person_with(&[OutputChoice::Auto]));
-    let has_sizes = args.has_sizes() || is_for_person;
-    let show = if is_for_person {
-        ShowRows::as_table(style, printer)?
-    } else {
-        ShowRows::new(style, printer)?
-    };
+    let has_sizes = args.has_sizes() || is_table;
+    let show =
+        if is_table { ShowRows::as_table(style, printer)? } else { ShowRows::new(style, printer)? };
 
     let timeout = cx.command_timeout();
     let is_empty = if args.recursive {
@@ -236,23 +233,8 @@ impl Row for Listed {
         Some(format!("{:>10} {:>7} {:>16} {:>10} KEY", "MODIFIED", "VERSION", "LEASE", "SIZE"))
     }
 
-    fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
-        let rows = rows.into_iter().map(|row| {
-            let details = details_of(row).map(Option::unwrap_or_default);
-            (printable(name_of(row)), details)
-        });
-        table!(rows, |(key, [revision, version, lease, size])| {
-            "KEY" => key,
-            "MODIFIED" => revision,
-            "VERSION" => version,
-            "LEASE" => lease,
-            "SIZE" => size,
-        })
-    }
-
-    fn terminal_table<'r>(style: ListStyle, rows: impl IntoIterator<Item = &'r Self>) -> Table {
-        let headings = ["KEY", "MODIFIED", "VERSION", "LEASE", "SIZE"];
-        let mut table = table_of_keys(&headings, style.names).renamed("MODIFIED", "REV");
+    fn table<'r>(style: ListStyle, rows: impl IntoIterator<Item = &'r Self>) -> Table {
+        let mut table = table_of_keys(&["KEY", "REV", "VERSION", "LEASE", "SIZE"], style.names);
         for row in rows {
             let [revision, version, lease, _] = details_of(row);
             let size = row.view().size.map(readable_size);
@@ -266,6 +248,6 @@ impl Row for Listed {
             table.row(cells.into_iter().chain(name_cell(name_of(row), style.names)));
         }
         let names = style.names.map(|_| "KUBERNETES");
-        table.expendable(names.into_iter().chain(["VERSION", "LEASE", "MODIFIED"]))
+        table.expendable(names.into_iter().chain(["VERSION", "LEASE", "REV"]))
     }
 }

@@ -119,7 +119,7 @@ impl Row for Node {
         writeln!(out)
     }
 
-    fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
+    fn table<'r>(_: Self::Style, rows: impl IntoIterator<Item = &'r Self>) -> Table {
         table!(rows, |node| { "TREE" => Cell::unwrapped(label(node)), "KEYS" => node.keys })
             .if_empty("no keys")
     }

@@ -200,7 +200,7 @@ impl Output for WatchOutput {
     /// A row for each event, and another one for its previous value.
     fn table(&self) -> Table {
         let time = self.time_text();
-        let mut header = vec!["REVISION", "CHANGE", "KEY", "VALUE"];
+        let mut header = vec!["REV", "CHANGE", "KEY", "VALUE"];
         if time.is_some() {
             header.insert(0, "TIME");
         }
@@ -227,7 +227,7 @@ impl Output for WatchOutput {
                 add_row([Cell::blank(), "was".into(), Cell::blank(), Cell::value(&previous.value)]);
             }
         }
-        table.renamed("REVISION", "REV")
+        table
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

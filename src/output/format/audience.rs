@@ -7,7 +7,8 @@ use crate::settings::options::OutputChoice;
 pub enum Audience {
     /// A pipe, a file, the drop-in, or one of etcdctl's formats. Scripts depend on these bytes.
     Script,
-    /// A terminal or `--force-tty`, with the format of `-o`. `wide` counts as `table`.
+    /// A terminal, `--force-tty`, or a table wherever it goes, with the format of `-o`. `wide`
+    /// counts as `table`.
     Person(OutputChoice),
 }
 

@@ -1,11 +1,10 @@
-//! A cell of a table: its text in a pipe, its text on a terminal, and how a narrow terminal may
-//! shorten it.
+//! A cell of a table: its text, and how a narrow terminal may shorten it.
 
 use std::borrow::Cow;
 
 use etcdtool_client::Endpoint;
 use etcdtool_client::base::printable::is_binary;
-use etcdtool_client::base::{printable, printable_lines};
+use etcdtool_client::base::printable_lines;
 use unicode_width::UnicodeWidthStr;
 
 use super::Tone;
@@ -22,11 +21,11 @@ pub(super) enum Kind {
     Command,
     /// Is cut at the edge of the terminal.
     Value,
-    /// A value that is not text. Only `-o wide` shows its bytes.
+    /// A value that is not text. Only `-o wide` and a pipe show its bytes.
     Binary { size: usize },
     /// A value that is never cut.
     WholeValue,
-    /// Moves below the table.
+    /// Only holds an error, so a column of such cells is left out.
     Error,
     /// Is empty only for the sake of the layout, and so gets no dash.
     Blank,
@@ -46,8 +45,8 @@ pub struct Cell {
     pub(super) kind: Kind,
     /// Whether the text is printed below the row if its column is hidden.
     pub(super) is_essential: bool,
-    /// Replaces the text on a terminal.
-    terminal_text: Option<String>,
+    /// The error that is printed below the table; empty if there is none.
+    pub(super) error: String,
 }
 
 impl Cell {
@@ -57,7 +56,7 @@ impl Cell {
             tone,
             kind: Kind::Text,
             is_essential: false,
-            terminal_text: None,
+            error: String::new(),
         }
     }
 
@@ -78,13 +77,13 @@ impl Cell {
 
     /// A key. A long one moves the rest of its row to the right.
     pub fn key(key: &[u8]) -> Self {
-        Self::unwrapped(printable(key)).on_terminal_if_changed(literal::key(key))
+        Self::unwrapped(literal::key(key))
     }
 
     /// The value of a key, on one line.
     pub fn value(value: &[u8]) -> Self {
         let kind = if is_binary(value) { Kind::Binary { size: value.len() } } else { Kind::Value };
-        Self::of_kind(printable(value), kind).on_terminal_if_changed(literal::value(value))
+        Self::of_kind(literal::value(value), kind)
     }
 
     /// A value that is never cut. Use it for an overwritten value, which a second run with
@@ -93,10 +92,14 @@ impl Cell {
         Self { kind: Kind::WholeValue, ..Self::value(value) }
     }
 
-    /// An error, or an empty text if there is none. A terminal has the error below the table, and
-    /// in the cell only the text of [`Cell::on_terminal`].
-    pub fn error(text: impl ToString) -> Self {
-        Self { tone: Tone::Bad, ..Self::of_kind(text, Kind::Error) }
+    /// An empty cell with an error below the table, unless `error` is empty.
+    pub fn error(error: impl Into<String>) -> Self {
+        Self { kind: Kind::Error, ..Self::failed("", error) }
+    }
+
+    /// A word for a failure, with the error below the table.
+    pub fn failed(word: &str, error: impl Into<String>) -> Self {
+        Self { error: printable_lines(error), ..Self::new(word, Tone::Bad) }
     }
 
     /// An empty cell in which a dash would suggest that something is missing.
@@ -104,23 +107,9 @@ impl Cell {
         Self::of_kind("", Kind::Blank)
     }
 
-    /// An endpoint: as it was typed in a pipe, and always with its scheme on a terminal.
+    /// An endpoint, always with its scheme.
     pub fn endpoint(endpoint: &Endpoint) -> Self {
-        Self::from(endpoint).on_terminal(endpoint.with_scheme())
-    }
-
-    /// Sets a different text for terminals.
-    #[must_use]
-    pub fn on_terminal(self, text: impl Into<String>) -> Self {
-        let terminal_text = Some(printable_lines(text));
-        Self { terminal_text, ..self }
-    }
-
-    fn on_terminal_if_changed(self, text: Cow<'_, str>) -> Self {
-        match text {
-            Cow::Borrowed(_) => self,
-            Cow::Owned(text) => self.on_terminal(text),
-        }
+        endpoint.with_scheme().into()
     }
 
     /// Sets whether the text is printed below the row if a narrow terminal hides its column.
@@ -129,21 +118,20 @@ impl Cell {
         Self { is_essential, ..self }
     }
 
-    /// `yes` or `no` on a terminal, `true` or `false` in a pipe.
+    /// `yes` or `no`.
     pub fn flag(is_set: bool) -> Self {
-        Self::from(is_set).on_terminal(if is_set { "yes" } else { "no" })
+        Self::from(if is_set { "yes" } else { "no" })
     }
 
-    /// `2h 30m` on a terminal, `8998s` in a pipe.
+    /// A rounded duration, such as `2h 30m`.
     pub fn seconds(seconds: i64) -> Self {
-        Self::from(format!("{seconds}s")).on_terminal(human_duration(seconds))
+        human_duration(seconds).into()
     }
 
-    /// Makes the durations in the cell's text human-readable on a terminal.
+    /// Makes the durations in the cell's text human-readable.
     #[must_use]
     pub fn with_durations(self) -> Self {
-        let text = with_human_durations(&self.text);
-        self.on_terminal(text)
+        Self { text: with_human_durations(&self.text), ..self }
     }
 
     /// A cell that is green if `is_good`, else red.
@@ -151,18 +139,15 @@ impl Cell {
         Self::new(text, if is_good { Tone::Good } else { Tone::Bad })
     }
 
-    /// The text that a terminal shows inside the table.
-    pub(super) fn shown(&self) -> &str {
-        match &self.terminal_text {
-            Some(text) => text,
-            None if self.kind == Kind::Error => "",
-            None => &self.text,
-        }
+    /// Whether a dash is drawn in place of the text.
+    pub(super) fn has_dash(&self) -> bool {
+        self.text.is_empty() && self.kind != Kind::Blank
     }
 
     /// The number of terminal columns that the text takes; `None` if it has several lines.
     pub(super) fn width_of_line(&self) -> Option<usize> {
         match &self.text {
+            _ if self.has_dash() => Some(1),
             text if text.contains('\n') => None,
             text if text.is_ascii() => Some(text.len()),
             text => Some(text.width()),
@@ -171,6 +156,9 @@ impl Cell {
 
     /// The text, with each line coloured on its own, since borders separate them.
     pub(super) fn render(&self, color: bool) -> Cow<'_, str> {
+        if self.has_dash() {
+            return "-".into();
+        }
         if !color || self.tone == Tone::Plain {
             return self.text.as_str().into();
         }

@@ -2,7 +2,6 @@
 
 use std::io::{self, Write};
 
-use super::bordered::Bordered;
 use super::layout::TableStyle;
 use super::terminal::{MoreRows, TerminalTable};
 use super::{Sink, Table};
@@ -12,19 +11,13 @@ use super::{Sink, Table};
 const FIRST_ROWS: usize = 1000;
 const FIRST_BYTES: usize = 1 << 20;
 
-enum Drawing {
-    /// For a pipe and for the drop-in.
-    Bordered(Bordered),
-    Terminal(TerminalTable),
-}
-
 /// A table that buffers its first rows to choose the columns, and then writes rows as they arrive.
 pub(super) struct LongTable {
     /// The rows that are not written yet.
     table: Table,
     bytes: usize,
     style: TableStyle,
-    drawing: Option<Drawing>,
+    drawing: Option<TerminalTable>,
 }
 
 impl LongTable {
@@ -54,34 +47,22 @@ impl LongTable {
     /// never end.
     pub(super) fn announce_losses(&mut self, out: &mut Sink) -> io::Result<()> {
         match &mut self.drawing {
-            Some(Drawing::Terminal(table)) => table.announce_losses(MoreRows::Possible, out),
-            Some(Drawing::Bordered(_)) | None => Ok(()),
+            Some(table) => table.announce_losses(MoreRows::Possible, out),
+            None => Ok(()),
         }
     }
 
     pub(super) fn end(mut self, out: &mut Sink) -> io::Result<()> {
-        match self.write(MoreRows::None, out)? {
-            Drawing::Bordered(table) => table.end(out),
-            Drawing::Terminal(table) => table.end(out),
-        }
+        self.write(MoreRows::None, out)?.end(out)
     }
 
-    fn write(&mut self, more: MoreRows, out: &mut Sink) -> io::Result<&mut Drawing> {
-        let table = &mut self.table;
-        let style = self.style;
+    fn write(&mut self, more: MoreRows, out: &mut Sink) -> io::Result<&mut TerminalTable> {
         let mut drawing = match self.drawing.take() {
             Some(drawing) => drawing,
-            None if out.escapes_controls() => {
-                Drawing::Terminal(TerminalTable::begin(table, more, style, out)?)
-            }
-            None => Drawing::Bordered(Bordered::begin(table, style, out)?),
+            None => TerminalTable::begin(&mut self.table, more, self.style, out)?,
         };
-        for row in table.rows.drain(..) {
-            match &mut drawing {
-                Drawing::Bordered(_) if row.is_only_on_terminal => {}
-                Drawing::Bordered(table) => table.write_row(&row.cells, out)?,
-                Drawing::Terminal(table) => table.write_row(&row.cells, out)?,
-            }
+        for row in self.table.rows.drain(..) {
+            drawing.write_row(&row, out)?;
         }
         Ok(self.drawing.insert(drawing))
     }

@@ -1,12 +1,10 @@
-//! The widths of columns, and which columns of a table with borders fit a terminal.
+//! The widths of columns.
 
 use etcdtool_client::base::wrap::words;
 use unicode_width::UnicodeWidthStr;
 
 /// The minimum width of a column with long text, which wraps between words.
 pub(super) const MIN_TEXT: usize = 24;
-/// The width of a column's border and of the spaces around its content.
-const PADDING: usize = 3;
 
 /// How tables look on standard output.
 #[derive(Clone, Copy, Debug, Default)]
@@ -14,8 +12,9 @@ pub(super) struct TableStyle {
     pub(super) color: bool,
     /// The width of the terminal, if there is one.
     pub(super) columns: Option<usize>,
-    /// `-o wide`: nothing is hidden or cut.
+    /// Whether nothing is hidden or cut, as with `-o wide`.
     pub(super) is_wide: bool,
+    pub(super) has_borders: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,12 +38,6 @@ impl Column {
             width = width.max(longest_word.unwrap_or(0).max(whole.min(MIN_TEXT)));
         }
         Self { index, width, needed }
-    }
-
-    /// Widens the column so that no line of these texts wraps.
-    pub(super) fn fitting<'a>(self, texts: impl Iterator<Item = &'a str>) -> Self {
-        let width = texts.flat_map(str::lines).map(str::width).fold(self.width, usize::max);
-        Self { width, ..self }
     }
 
     /// Raises the column's width to `width`, and the width at which no cell wraps to `needed`.
@@ -72,25 +65,6 @@ pub(super) fn unbreakable(line: &str) -> Vec<&str> {
         .collect()
 }
 
-/// Removes columns in the order of `expendable` until the others fit, and distributes the remaining
-/// width. Returns `None` if the other columns don't fit.
-pub(super) fn fit(
-    mut columns: Vec<Column>,
-    expendable: impl IntoIterator<Item = usize>,
-    terminal: usize,
-) -> Option<Vec<Column>> {
-    let mut expendable = expendable.into_iter();
-    loop {
-        let taken: usize = columns.iter().map(|column| column.width + PADDING).sum();
-        if let Some(room) = terminal.checked_sub(taken + 1) {
-            widen(&mut columns, room);
-            return Some(columns);
-        }
-        let next = expendable.next()?;
-        columns.retain(|column| column.index != next);
-    }
-}
-
 /// Distributes `room` among the columns that would wrap, each up to the width it needs.
 pub(super) fn widen<'a>(columns: impl IntoIterator<Item = &'a mut Column>, mut room: usize) {
     let mut wrapped: Vec<_> =
@@ -114,34 +88,22 @@ mod tests {
         cells.map(|(index, cell)| Column::new(index, [*cell].into_iter())).collect()
     }
 
-    fn widths(columns: Option<Vec<Column>>) -> Option<Vec<(usize, usize)>> {
-        let columns = columns?.into_iter();
-        Some(columns.map(|column| (column.index, column.width)).collect())
-    }
-
-    #[test]
-    fn expendable_columns_are_removed_until_the_others_fit() {
-        let columns = columns(&["aaaaaaaaaa", "bbbbbbbbbb", "cccccccccc"]);
-        let fit = |terminal| widths(fit(columns.clone(), [2, 0], terminal));
-        assert_eq!(fit(40), Some(vec![(0, 10), (1, 10), (2, 10)]));
-        assert_eq!(fit(39), Some(vec![(0, 10), (1, 10)]));
-        assert_eq!(fit(26), Some(vec![(1, 10)]));
-        assert_eq!(fit(13), None);
+    fn widths(columns: &[Column]) -> Vec<usize> {
+        columns.iter().map(|column| column.width).collect()
     }
 
     #[test]
     fn only_long_text_wraps_and_only_between_words() {
         let text = "the member is up but has no leader at the moment";
         let url = "https://a-rather-long-host-name.example.com:2379";
-        let columns = columns(&[text, url, "10 MB of 2 GB"]);
-        assert_eq!(columns.iter().map(|c| c.width).collect::<Vec<_>>(), [24, 48, 13]);
-        assert_eq!(widths(fit(columns, [], 100)), Some(vec![(0, 29), (1, 48), (2, 13)]));
+        assert_eq!(widths(&columns(&[text, url, "10 MB of 2 GB"])), [24, 48, 13]);
     }
 
     #[test]
     fn room_is_distributed_among_columns_that_wrap() {
         let long = "word ".repeat(20);
-        let columns = columns(&[&long, "a text of thirty characters...", &long]);
-        assert_eq!(widths(fit(columns, [], 120)), Some(vec![(0, 40), (1, 30), (2, 40)]));
+        let mut columns = columns(&[&long, "a text of thirty characters...", &long]);
+        widen(&mut columns, 38);
+        assert_eq!(widths(&columns), [40, 30, 40]);
     }
 }

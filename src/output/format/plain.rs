@@ -72,7 +72,7 @@ impl<'a> Text<'a> {
         writeln!(self, "{}", lines.get(margin.len()..).unwrap_or_default())
     }
 
-    /// Writes a table between other text on a terminal.
+    /// Writes a table without borders between other text. In a pipe, nothing is hidden or cut.
     pub fn table(&mut self, table: Table) -> io::Result<()> {
         table.write(self.out, self.table_style())
     }
@@ -84,12 +84,18 @@ impl<'a> Text<'a> {
     }
 
     fn table_style(&self) -> TableStyle {
-        TableStyle { color: self.color, columns: self.out.columns(), is_wide: false }
+        let is_wide = !self.out.escapes_controls();
+        TableStyle { color: self.color, columns: self.width(), is_wide, has_borders: false }
+    }
+
+    /// The width of the terminal; `None` in a pipe, even if stderr is a terminal.
+    fn width(&self) -> Option<usize> {
+        if self.out.escapes_controls() { self.out.columns() } else { None }
     }
 
     /// The width of the terminal; unlimited if it is unknown.
     pub fn columns(&self) -> usize {
-        self.out.columns().unwrap_or(usize::MAX)
+        self.width().unwrap_or(usize::MAX)
     }
 
     /// A key for a cell of [`Text::table`], as [`Text::key`] writes it.

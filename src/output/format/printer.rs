@@ -10,7 +10,7 @@ use etcdtool_client::{Error, Result};
 use super::failed_write::{Work, Writes, Written};
 use super::layout::TableStyle;
 use super::sink::Notes;
-use super::{Audience, Auto, Lines, Output, Sink, Table, Text, json, yaml};
+use super::{Audience, Auto, Lines, Output, Sink, Text, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
 
@@ -154,14 +154,22 @@ impl Printer {
     /// The reader of the output.
     pub fn audience(&self) -> Audience {
         match self.format {
+            Format::Ours(OutputChoice::Table) => Audience::Person(OutputChoice::Table),
             Format::Ours(choice) if self.out.escapes_controls() => Audience::Person(choice),
             _ => Audience::Script,
         }
     }
 
-    /// Whether `-o wide` was given.
+    /// Whether a table hides and cuts nothing, as with `-o wide` or in a pipe.
     pub fn is_wide(&self) -> bool {
-        self.is_wide
+        self.is_wide || self.has_borders()
+    }
+
+    /// Whether `-o table` goes into a pipe.
+    fn has_borders(&self) -> bool {
+        self.format == Format::Ours(OutputChoice::Table)
+            && !self.is_wide
+            && !self.has_terminal_layout()
     }
 
     /// Whether `--hex` was given.
@@ -196,7 +204,12 @@ impl Printer {
     }
 
     pub(super) fn table_style(&self) -> TableStyle {
-        TableStyle { color: self.color, columns: self.columns(), is_wide: self.is_wide }
+        TableStyle {
+            color: self.color,
+            columns: self.columns(),
+            is_wide: self.is_wide(),
+            has_borders: self.has_borders(),
+        }
     }
 
     /// Prints a remark on the output as a dim line on stderr.
@@ -325,13 +338,6 @@ impl Printer {
     /// Writes text as the only output, whatever the format is.
     pub fn text(&mut self, write: impl FnOnce(&mut Text<'_>) -> io::Result<()>) -> Result<()> {
         let result = self.write_with(write);
-        self.record(Written::Whole, result)
-    }
-
-    /// Writes a table as the only output, whatever the format is.
-    pub fn table(&mut self, table: Table) -> Result<()> {
-        let style = self.table_style();
-        let result = table.write(&mut self.out, style).and_then(|()| self.out.flush());
         self.record(Written::Whole, result)
     }
 

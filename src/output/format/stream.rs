@@ -8,7 +8,7 @@ use etcdtool_client::{Error, Result};
 use super::drawing::LongTable;
 use super::failed_write::{Work, Written};
 use super::reader::is_piped;
-use super::{Output, Printer, Table, json, yaml};
+use super::{Audience, Output, Printer, Table, json, yaml};
 use crate::settings::Format;
 use crate::settings::options::{OutputChoice, WriteOut};
 
@@ -99,6 +99,11 @@ impl<O: Output> Show<'_, O> {
             _ => out.flush(),
         };
         self.output.record(Written::Part, flushed)
+    }
+
+    /// The reader of the output, after a format that streams lack has been dropped.
+    pub fn audience(&self) -> Audience {
+        self.output.audience()
     }
 
     /// See [`Printer::require_written`].

@@ -1,5 +1,4 @@
-//! The description of a table. A command describes its table once; `bordered.rs` draws it for a
-//! pipe, and `terminal/` for a person.
+//! The description of a table. A command describes its table once, and `terminal/` draws it.
 
 use super::Cell;
 
@@ -21,26 +20,17 @@ macro_rules! table {
 }
 pub(crate) use table;
 
-/// The content of a table. Its methods name a column by the heading that it has in a pipe.
+/// The content of a table. Its methods name a column by its heading.
 #[derive(Clone, Debug)]
 pub struct Table {
     pub(super) header: Vec<&'static str>,
-    pub(super) rows: Vec<Row>,
+    pub(super) rows: Vec<Vec<Cell>>,
     pub(super) details: Vec<&'static str>,
     pub(super) expendable: Vec<&'static str>,
-    pub(super) only_on_terminal: Vec<&'static str>,
     pub(super) optional: Vec<&'static str>,
-    /// Each heading in a pipe, and its replacement on a terminal.
-    renamed: Vec<(&'static str, &'static str)>,
     pub(super) lists_members: bool,
     pub(super) wraps_after_key: bool,
     pub(super) if_empty: &'static str,
-}
-
-#[derive(Clone, Debug)]
-pub(super) struct Row {
-    pub(super) cells: Vec<Cell>,
-    pub(super) is_only_on_terminal: bool,
 }
 
 impl Table {
@@ -50,9 +40,7 @@ impl Table {
             rows: Vec::new(),
             details: Vec::new(),
             expendable: Vec::new(),
-            only_on_terminal: Vec::new(),
             optional: Vec::new(),
-            renamed: Vec::new(),
             lists_members: false,
             wraps_after_key: false,
             if_empty: "no results",
@@ -79,31 +67,15 @@ impl Table {
         self
     }
 
-    /// Marks a column that is left out in a pipe.
-    #[must_use]
-    pub fn only_on_terminal(mut self, column: &'static str) -> Self {
-        self.only_on_terminal.push(self.existing(column));
-        self
-    }
-
-    /// Marks a column that a terminal leaves out while it is empty in every row, even if there is
-    /// room for it.
+    /// Marks a column that is left out while it is empty in every row, even if it would fit.
     #[must_use]
     pub fn optional(mut self, column: &'static str) -> Self {
         self.optional.push(self.existing(column));
         self
     }
 
-    /// Gives a column another heading on a terminal. The heading in a pipe stays, because scripts
-    /// may depend on it.
-    #[must_use]
-    pub fn renamed(mut self, column: &'static str, heading: &'static str) -> Self {
-        self.renamed.push((self.existing(column), heading));
-        self
-    }
-
-    /// Marks a table with a row for each member. On a terminal, NAME is its first column, and the
-    /// rows are sorted by name.
+    /// Marks a table with a row for each member. NAME is its first column, and the rows are sorted
+    /// by name.
     #[must_use]
     pub fn of_members(mut self) -> Self {
         self.lists_members = true;
@@ -117,8 +89,8 @@ impl Table {
         self
     }
 
-    /// Sets the sentence that a terminal shows instead of a table without rows. With an empty
-    /// sentence, nothing is shown.
+    /// Sets the sentence that is shown instead of a table without rows. With an empty sentence,
+    /// nothing is shown.
     #[must_use]
     pub fn if_empty(mut self, sentence: &'static str) -> Self {
         self.if_empty = sentence;
@@ -127,12 +99,7 @@ impl Table {
 
     /// Adds a row with a cell for each column.
     pub fn row(&mut self, cells: impl IntoIterator<Item = Cell>) {
-        self.rows.push(Row { cells: cells.into_iter().collect(), is_only_on_terminal: false });
-    }
-
-    /// Adds a row that is left out in a pipe.
-    pub fn row_on_terminal(&mut self, cells: impl IntoIterator<Item = Cell>) {
-        self.rows.push(Row { cells: cells.into_iter().collect(), is_only_on_terminal: true });
+        self.rows.push(cells.into_iter().collect());
     }
 
     /// Adds the rows of a table with the same columns.
@@ -146,28 +113,17 @@ impl Table {
 
     /// The number of bytes in all cells.
     pub(super) fn bytes(&self) -> usize {
-        self.rows.iter().flat_map(|row| &row.cells).map(|cell| cell.text.len()).sum()
+        self.rows.iter().flatten().map(|cell| cell.text.len()).sum()
     }
 
     /// The cells of the column with this index.
     pub(super) fn column(&self, index: usize) -> impl Iterator<Item = &Cell> + Clone {
-        self.rows.iter().filter_map(move |row| row.cells.get(index))
+        self.rows.iter().filter_map(move |row| row.get(index))
     }
 
     /// The indexes of the columns with these headings.
     pub(super) fn indexes_of(&self, headings: &[&str]) -> impl Iterator<Item = usize> {
         headings.iter().filter_map(|name| self.header.iter().position(|heading| heading == name))
-    }
-
-    /// The headings on a terminal.
-    pub(super) fn terminal_header(&self) -> Vec<&'static str> {
-        let mut header = self.header.clone();
-        for heading in &mut header {
-            if let Some((_, renamed)) = self.renamed.iter().find(|(old, _)| old == heading) {
-                *heading = renamed;
-            }
-        }
-        header
     }
 }
 

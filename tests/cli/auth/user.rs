@@ -92,11 +92,14 @@ fn user_and_role_in_every_format() {
     $ etcdtool user get zoe -o table
     code: 0
     --- stdout
-    ┌──────┬───────┐
-    │ USER ┆ ROLES │
-    ╞══════╪═══════╡
-    │ zoe  ┆ shown │
-    └──────┴───────┘
+    ┌───────┬───────────┬────────────────┐
+    │ ROLE  ┆ MAY       ┆ KEYS           │
+    ╞═══════╪═══════════╪════════════════╡
+    │ shown ┆ write     ┆ from a up to c │
+    │ shown ┆ read      ┆ app/* (prefix) │
+    │ shown ┆ readwrite ┆ one            │
+    │ shown ┆ read      ┆ from z on      │
+    └───────┴───────────┴────────────────┘
     --- stderr
 
     $ etcdtool user get zoe -o json

@@ -33,6 +33,7 @@ fn member_list_in_every_format() {
         text.replace(&format!("m{number}"), "m[n]")
     });
     let names = names.replace("[id]  ┆", "[id] ┆");
+    let names = names.replace("┆ leader   ┆", "┆ [role] ┆").replace("┆ follower ┆", "┆ [role] ┆");
     let is_leader = regex::Regex::new(r#"(is_leader"?: ?)(true|false)"#).unwrap();
     let names = is_leader.replace_all(&names, "$1[bool]");
     insta::assert_snapshot!(names, @r#"
@@ -47,13 +48,13 @@ fn member_list_in_every_format() {
         $ etcdtool member list -o table
         code: 0
         --- stdout
-        ┌──────────────────┬─────────┬──────┬────────────────────────┬────────────────────────┬─────────┐
-        │ ID               ┆ STATUS  ┆ NAME ┆ PEER URLS              ┆ CLIENT URLS            ┆ LEARNER │
-        ╞══════════════════╪═════════╪══════╪════════════════════════╪════════════════════════╪═════════╡
-        │ [id] ┆ started ┆ m[n]   ┆ http://127.0.0.1:[port] ┆ http://127.0.0.1:[port] ┆ false   │
-        │ [id] ┆ started ┆ m[n]   ┆ http://127.0.0.1:[port] ┆ http://127.0.0.1:[port] ┆ false   │
-        │ [id] ┆ started ┆ m[n]   ┆ http://127.0.0.1:[port] ┆ http://127.0.0.1:[port] ┆ false   │
-        └──────────────────┴─────────┴──────┴────────────────────────┴────────────────────────┴─────────┘
+        ┌──────┬──────────┬──────────────────┬────────────────────────┬────────────────────────┐
+        │ NAME ┆ STATUS   ┆ ID               ┆ CLIENT URLS            ┆ PEER URLS              │
+        ╞══════╪══════════╪══════════════════╪════════════════════════╪════════════════════════╡
+        │ m[n]   ┆ [role] ┆ [id] ┆ http://127.0.0.1:[port] ┆ http://127.0.0.1:[port] │
+        │ m[n]   ┆ [role] ┆ [id] ┆ http://127.0.0.1:[port] ┆ http://127.0.0.1:[port] │
+        │ m[n]   ┆ [role] ┆ [id] ┆ http://127.0.0.1:[port] ┆ http://127.0.0.1:[port] │
+        └──────┴──────────┴──────────────────┴────────────────────────┴────────────────────────┘
         --- stderr
 
         $ etcdtool member list -o jsonl

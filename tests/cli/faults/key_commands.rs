@@ -28,7 +28,9 @@ fn earlier_values_come_from_another_member() {
     let second = put(&cluster, "precious/a", "new");
     put(&cluster, "precious/b", "deleted");
     run(&cluster, "del precious/b").expect(0);
-    let history = format!("{first} put precious/a\n    old\n{second} put precious/a\n    new\n");
+    let history = format!(
+        "revision {first}: put precious/a\n    old\nrevision {second}: put precious/a\n    new\n"
+    );
     let revert = format!("revert precious/a --rev {first}");
     for (line, printed) in [
         ("history precious/a", history.as_str()),

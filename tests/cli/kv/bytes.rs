@@ -98,18 +98,18 @@ fn table_and_yaml_escape_control_characters() {
     insta::assert_snapshot!(shown("table"), @r#"
     code: 0
     --- stdout
-    ┌─────────────────┬───────────────────────┬─────────┬──────────┬─────────┬───────┐
-    │ KEY             ┆ VALUE                 ┆ CREATED ┆ MODIFIED ┆ VERSION ┆ LEASE │
-    ╞═════════════════╪═══════════════════════╪═════════╪══════════╪═════════╪═══════╡
-    │ odd/\x1b[31mred ┆ bell\a, back\b, tab\t ┆ 3       ┆ 3        ┆ 1       ┆       │
-    │ odd/ space      ┆  - : #                ┆ 9       ┆ 9        ┆ 1       ┆       │
-    │ odd/"quotes"    ┆ back\slash "'         ┆ 6       ┆ 6        ┆ 1       ┆       │
-    │ odd/empty       ┆                       ┆ 7       ┆ 7        ┆ 1       ┆       │
-    │ odd/line\nbreak ┆ two\nlines\r\n        ┆ 4       ┆ 4        ┆ 1       ┆       │
-    │ odd/nul         ┆ a\x00b\x00            ┆ 8       ┆ 8        ┆ 1       ┆       │
-    │ odd/é世🦀       ┆ zero\u200bwidth, é    ┆ 5       ┆ 5        ┆ 1       ┆       │
-    │ odd/\xff\xfe    ┆ \x80                  ┆ 2       ┆ 2        ┆ 1       ┆       │
-    └─────────────────┴───────────────────────┴─────────┴──────────┴─────────┴───────┘
+    ┌───────────────────┬─────────────┬─────┬─────────┬─────────────────────────┐
+    │ KEY               ┆ CREATED REV ┆ REV ┆ VERSION ┆ VALUE                   │
+    ╞═══════════════════╪═════════════╪═════╪═════════╪═════════════════════════╡
+    │ "odd/\x1b[31mred" ┆ 3           ┆ 3   ┆ 1       ┆ "bell\a, back\b, tab\t" │
+    │ "odd/ space "     ┆ 9           ┆ 9   ┆ 1       ┆ " - : #"                │
+    │ odd/"quotes"      ┆ 6           ┆ 6   ┆ 1       ┆ back\slash "'           │
+    │ odd/empty         ┆ 7           ┆ 7   ┆ 1       ┆ (empty)                 │
+    │ "odd/line\nbreak" ┆ 4           ┆ 4   ┆ 1       ┆ "two\nlines\r\n"        │
+    │ odd/nul           ┆ 8           ┆ 8   ┆ 1       ┆ "a\x00b\x00"            │
+    │ odd/é世🦀         ┆ 5           ┆ 5   ┆ 1       ┆ "zero\u200bwidth, é"    │
+    │ "odd/\xff\xfe"    ┆ 2           ┆ 2   ┆ 1       ┆ "\x80"                  │
+    └───────────────────┴─────────────┴─────┴─────────┴─────────────────────────┘
     --- stderr
     "#);
     insta::assert_snapshot!(shown("yaml"), @r#"

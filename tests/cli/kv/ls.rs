@@ -295,15 +295,15 @@ fn columns_have_headings_on_a_terminal() {
 fn later_rows_of_a_long_table_may_be_wider() {
     let server = OTHERS.newest();
     let keys = (0..1_500).map(|number| format!("rows/{number:04}"));
-    let keys = keys.chain(["rows/x/longer".to_owned()]);
+    let keys = keys.chain(["rows/x/longer-than-the-first-column".to_owned()]);
     write_keys(server, keys.map(String::into_bytes), b"value");
     let table = run(server, "ls rows/ -r -o table").expect(0);
     let lines: Vec<_> = table.stdout_text().lines().collect();
     assert_eq!(lines.len(), 1_505);
-    assert!(lines[3].starts_with("│ rows/0000 ┆ "), "{}", lines[3]);
+    assert!(lines[3].starts_with(&format!("│ {:24} ┆ ", "rows/0000")), "{}", lines[3]);
     let last = lines[1_503];
-    assert!(last.starts_with("│ rows/x/longer ┆ "), "{last}");
-    assert!(lines[1_504].starts_with("└───────────┴─"));
+    assert!(last.starts_with("│ rows/x/longer-than-the-first-column ┆ "), "{last}");
+    assert!(lines[1_504].starts_with(&format!("└{}┴─", "─".repeat(26))));
 }
 
 #[test]

@@ -170,25 +170,29 @@ fn txn_in_every_format() {
     $ etcdtool txn --file
     code: 0
     --- stdout
-    ┌─────────┬─────────┬───────────┐
-    │ BRANCH  ┆ REQUEST ┆ ANSWER    │
-    ╞═════════╪═════════╪═══════════╡
-    │ success ┆ put     ┆ OK        │
-    │ success ┆ get     ┆ 1 key     │
-    │ success ┆ delete  ┆ 0 deleted │
-    └─────────┴─────────┴───────────┘
+    the conditions held; revision 4
+    ┌─────────┬─────────────┬────────────────┐
+    │ REQUEST ┆ KEY         ┆ RESULT         │
+    ╞═════════╪═════════════╪════════════════╡
+    │ put     ┆ a           ┆ written        │
+    │ was     ┆ a           ┆ 2              │
+    │ get     ┆ a           ┆ 2              │
+    │ del     ┆ b* (prefix) ┆ deleted 0 keys │
+    └─────────┴─────────────┴────────────────┘
     --- stderr
 
     $ etcdtool txn --file
     code: 0
     --- stdout
-    ┌─────────┬─────────┬───────────┐
-    │ BRANCH  ┆ REQUEST ┆ ANSWER    │
-    ╞═════════╪═════════╪═══════════╡
-    │ success ┆ put     ┆ OK        │
-    │ success ┆ get     ┆ 1 key     │
-    │ success ┆ delete  ┆ 0 deleted │
-    └─────────┴─────────┴───────────┘
+    the conditions held; revision 5
+    ┌─────────┬─────────────┬────────────────┐
+    │ REQUEST ┆ KEY         ┆ RESULT         │
+    ╞═════════╪═════════════╪════════════════╡
+    │ put     ┆ a           ┆ written        │
+    │ was     ┆ a           ┆ 2              │
+    │ get     ┆ a           ┆ 2              │
+    │ del     ┆ b* (prefix) ┆ deleted 0 keys │
+    └─────────┴─────────────┴────────────────┘
     --- stderr
     "#);
     insta::assert_snapshot!(twice("json"), @r#"

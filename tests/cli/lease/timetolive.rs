@@ -26,10 +26,10 @@ fn timetolive_takes_a_key_unless_it_is_a_lease_id() {
 }
 
 #[test]
-fn lease_list_names_keys_only_on_a_terminal() {
+fn lease_list_names_all_keys_in_a_pipe_and_a_few_on_a_terminal() {
     let server = SERVERS.newest();
     grant_with_keys(server, "named/", 5);
     let (shown, _) = Terminal::start(tool(server, words("lease list")).with_columns(80)).end();
     assert!(shown.contains("named/2") && shown.contains("… and 2 more"), "{shown}");
-    assert!(!stdout_of(server, "lease list -o table").contains("named/"));
+    assert!(stdout_of(server, "lease list -o table").contains("named/4"));
 }

@@ -73,11 +73,11 @@ fn nospace_alarm_is_listed_and_disarmed() {
             $ etcdtool alarm list -o table
             code: 0
             --- stdout
-            ┌──────────────────┬──────┬─────────┐
-            │ MEMBER ID        ┆ NAME ┆ ALARM   │
-            ╞══════════════════╪══════╪═════════╡
-            │ [id] ┆ m1   ┆ NOSPACE │
-            └──────────────────┴──────┴─────────┘
+            ┌──────┬──────────────────┬─────────┐
+            │ NAME ┆ ID               ┆ ALARM   │
+            ╞══════╪══════════════════╪═════════╡
+            │ m1   ┆ [id] ┆ NOSPACE │
+            └──────┴──────────────────┴─────────┘
             --- stderr
 
             $ etcdtool alarm list -o json

@@ -110,7 +110,7 @@ fn defrag_frees_space_and_shows_sizes() {
         assert!(line.contains(" MB -> ") && line.contains(", took "), "{plain}");
         assert!(plain.stderr_text().contains("m1 (1 of 1): defragmenting "), "{plain}");
         for (format, text) in
-            [("jsonl", "db_size_after"), ("yaml", "db_size_after"), ("table", " DATABASE ")]
+            [("jsonl", "db_size_after"), ("yaml", "db_size_after"), ("table", " SIZE ")]
         {
             let shown = run(server, &format!("defrag -o {format}")).expect(0);
             assert!(shown.stdout_text().contains(text), "{shown}");

@@ -113,12 +113,12 @@ fn ping_in_every_format() {
     code: 0
     --- stdout
     │ STEP ┆ RESULT ┆ TOOK ┆ DETAIL │
-    │ ENDPOINT ┆ well ┆ [time] ┆ http://127.0.0.1:[port] │
-    │ dns ┆ skipped ┆ ┆ it is an address │
+    │ m1 ┆ ok ┆ [time] ┆ http://127.0.0.1:[port] │
+    │ dns ┆ skipped ┆ - ┆ it is an address │
     │ connect ┆ ok ┆ [time] ┆ 127.0.0.1:[port] │
-    │ tls ┆ skipped ┆ ┆ the endpoint has no TLS │
+    │ tls ┆ skipped ┆ - ┆ the endpoint has no TLS │
     │ http2 ┆ ok ┆ [time] ┆ the server speaks HTTP/2 │
-    │ authentication ┆ skipped ┆ ┆ no user is given │
+    │ authentication ┆ skipped ┆ - ┆ no user is given │
     │ status ┆ ok ┆ [time] ┆ etcd 3.7.5, leader [id] of cluster [id] │
     │ serializable_read ┆ ok ┆ [time] ┆ at revision 1 │
     │ linearizable_read ┆ ok ┆ [time] ┆ at revision 1 │

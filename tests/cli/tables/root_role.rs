@@ -5,11 +5,13 @@ use crate::support::{Cluster, run, stdout_of, tool, versions, words};
 
 fn assert_full_access(cluster: &Cluster, line: &str) {
     let shown = screen(tool(cluster, words(line)), 80);
-    assert!(shown.contains("all keys") && !shown.contains("app/"), "{line}: {shown}");
+    for shown in [shown, stdout_of(cluster, &format!("{line} -o table"))] {
+        assert!(shown.contains("all keys") && !shown.contains("app/"), "{line}: {shown}");
+    }
 }
 
 #[test]
-fn root_has_all_keys_on_a_terminal_before_it_is_added_and_with_a_stored_permission() {
+fn root_has_all_keys_in_tables_before_it_is_added_and_with_a_stored_permission() {
     for version in versions() {
         let cluster = Cluster::start(&version, 1, &[]);
         let lines = [

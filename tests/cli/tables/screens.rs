@@ -5,7 +5,7 @@ use crate::support::{
     Cluster, Program, Terminal, file, newest, run, stdout_of, successful_calls, tool, words,
 };
 
-const CONFIG: &str = r#"{"ttl":30,"loop_wait":10,"retry_timeout":10,"maximum_lag_on_failover":1048576,"postgresql":{"use_pg_rewind":true,"parameters":{"max_connections":200}}}"#;
+pub(super) const CONFIG: &str = r#"{"ttl":30,"loop_wait":10,"retry_timeout":10,"maximum_lag_on_failover":1048576,"postgresql":{"use_pg_rewind":true,"parameters":{"max_connections":200}}}"#;
 const LONG_KEY: &str = "/service/pg/members/ip-10-0-12-34.eu-west-1.compute.internal/status";
 const TRANSACTION: &str = "value(\"/service/pg/leader\") = \"pg-0\"\n\nget /service/pg/leader\nget /nope\nget /service/pg/ --prefix --count-only\n\n\n";
 
@@ -16,7 +16,7 @@ pub(super) fn screen(program: Program, columns: usize) -> String {
 }
 
 /// A server with the revisions 2 to 9.
-fn server_with_data() -> Cluster {
+pub(super) fn server_with_data() -> Cluster {
     let server = Cluster::start(&newest(), 1, &[]);
     // The remaining time is shown in days and hours, so it does not change during the test.
     run(&server, "lease grant 1000h --id a1").expect(0);
@@ -124,9 +124,6 @@ fn pipes_and_plain_text_keep_the_lines_of_etcdctl() {
     let watch = tool(&server, words("watch /service/pg/leader --rev 2 --timeout 2s"));
     let watched = watch.env("ETCDTOOL_OUTPUT", "table").run().expect(0);
     assert_eq!(watched.stdout_text(), format!("PUT\n{expected}"));
-    let table = stdout_of(&server, "get /service/pg/ --prefix -o table");
-    assert_eq!(stdout_of(&server, "get /service/pg/ --prefix -o wide"), table);
-    assert!(table.contains(CONFIG) && !table.contains("TTL"), "{table}");
 }
 
 #[test]
@@ -178,7 +175,7 @@ fn each_lease_is_looked_up_once_and_never_for_the_past() {
     let lookups = || successful_calls(&server, "LeaseTimeToLive");
     let before = lookups();
     screen(tool(&server, words("get /service/ --prefix --rev 7")), 80);
-    stdout_of(&server, "get /service/ --prefix -o table");
+    stdout_of(&server, "get /service/ --prefix");
     assert_eq!(lookups(), before);
     screen(tool(&server, words("get /service/ --prefix")), 80);
     assert_eq!(lookups(), before + 1);

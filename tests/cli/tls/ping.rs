@@ -212,13 +212,13 @@ fn ping_shows_certificates_in_every_format() {
         code: 3
         --- stdout
         │ STEP ┆ RESULT ┆ TOOK ┆ DETAIL │
-        │ ENDPOINT ┆ failed ┆ [time] ┆ https://127.0.0.1:[port] │
-        │ dns ┆ skipped ┆ ┆ it is an address │
+        │ https://127.0.0.1:[port] ┆ failed ┆ [time] ┆ - │
+        │ dns ┆ skipped ┆ - ┆ it is an address │
         │ connect ┆ ok ┆ [time] ┆ 127.0.0.1:[port] │
         │ tls ┆ failed ┆ [time] ┆ the server's certificate is signed by an unknown authority │
         │ ┆ ┆ ┆ hint: set --cacert to the certificate of the authority that signed it │
         │ ┆ ┆ ┆ not trusted by the system's authorities │
-        │ certificate ┆ ┆ ┆ CN=dated │
+        │ certificate ┆ - ┆ - ┆ CN=dated │
         │ ┆ ┆ ┆ for localhost, 127.0.0.1, ::1 │
         │ ┆ ┆ ┆ signed by CN=the authority │
         │ ┆ ┆ ┆ 2001-01-01 to 2998-01-01, [days] days left │

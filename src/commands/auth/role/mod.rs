@@ -76,7 +76,7 @@ pub struct GetArgs {
 
 /// List the roles
 ///
-/// On a terminal, the table also has their users and permissions.
+/// The table also has their users and permissions.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:

@@ -150,7 +150,7 @@ pub(crate) fn permission_table<'a>(roles: impl IntoIterator<Item = &'a RoleGetOu
     let mut table = Table::new(&["ROLE", "MAY", "KEYS"]).if_empty("no roles");
     for role in roles {
         if role.permissions.is_empty() {
-            table.row_on_terminal([&role.role, "", NO_PERMISSIONS].map(Cell::from));
+            table.row([&role.role, "", NO_PERMISSIONS].map(Cell::from));
         }
         for permission in &role.permissions {
             let keys = Cell::unwrapped(&permission.keys);

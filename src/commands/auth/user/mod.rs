@@ -53,7 +53,7 @@ pub struct DeleteArgs {
 
 /// Show the roles of a user
 ///
-/// On a terminal, the table also has the permissions of each role.
+/// The table also has the permissions of each role.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -72,7 +72,7 @@ pub struct GetArgs {
 
 /// List the users
 ///
-/// On a terminal, the table also has their roles.
+/// The table also has their roles.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:

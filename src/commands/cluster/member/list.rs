@@ -25,8 +25,8 @@ Examples:
 
 /// List the members
 ///
-/// On a terminal, the table also shows the leader, and the members that do not respond within a
-/// moment. Without a quorum, it shows a single member's view, and the exit code is 3.
+/// The table also shows the leader, and the members that do not respond within a moment. Without a
+/// quorum, it shows a single member's view, and the exit code is 3.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ListArgs {
@@ -104,7 +104,7 @@ async fn show(
     if with_states {
         let states = states::check(listed, connection, start, cx).await;
         output.set_states(&states.by_id);
-        output.terminal_table = Some(states.table);
+        output.table_with_states = Some(states.table);
         note = states.note;
     }
 

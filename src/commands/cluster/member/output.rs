@@ -23,9 +23,9 @@ pub struct MemberListOutput {
     leader: Option<Id>,
     /// The members, in etcd's order.
     members: Vec<ListedMember>,
-    /// Replaces the table on a terminal.
+    /// The table, once the members were asked for their states.
     #[serde(skip)]
-    pub(super) terminal_table: Option<Table>,
+    pub(super) table_with_states: Option<Table>,
 }
 
 /// A member in the list.
@@ -67,7 +67,7 @@ impl From<PbMemberListResponse> for MemberListOutput {
             header: response.header.into(),
             leader: None,
             members: members.collect(),
-            terminal_table: None,
+            table_with_states: None,
         }
     }
 }
@@ -178,8 +178,7 @@ impl Output for MemberListOutput {
     }
 
     fn table(&self) -> Table {
-        let for_terminal = self.terminal_table.clone();
-        for_terminal.unwrap_or_else(|| table(self.members()))
+        self.table_with_states.clone().unwrap_or_else(|| table(self.members()))
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -65,8 +65,7 @@ impl Output for DelOutput {
         if self.prev_kvs.is_empty() {
             table!("DELETED" => self.deleted)
         } else {
-            key_value::table(self.prev_kvs.iter().map(|kv| &kv.0), Values::Whole, None)
-                .renamed("VALUE", "WAS")
+            key_value::table(self.prev_kvs.iter().map(|kv| &kv.0), Values::Previous, None)
         }
     }
 

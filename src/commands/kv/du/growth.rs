@@ -82,7 +82,7 @@ impl Row for Growth {
         Some(prefixes::heading(Some("REVISIONS")))
     }
 
-    fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
+    fn table<'r>((): (), rows: impl IntoIterator<Item = &'r Self>) -> Table {
         table!(rows, |growth| {
             "PREFIX" => Cell::key(&growth.name),
             "" => prefixes::note_cell(growth.note()),

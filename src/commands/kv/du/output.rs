@@ -91,7 +91,7 @@ impl Row for Used {
         Some(prefixes::heading(Some("REVISIONS")))
     }
 
-    fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table {
+    fn table<'r>((): (), rows: impl IntoIterator<Item = &'r Self>) -> Table {
         table!(rows, |used| {
             "PREFIX" => Cell::key(&used.name),
             "" => prefixes::note_cell(used.note()),

@@ -186,23 +186,21 @@ impl List for HistoryOutput {
     fn table<'i>(&self, events: impl IntoIterator<Item = &'i Event>) -> Table {
         if self.has_times() {
             return table!(events, |event| {
-                "REVISION" => pair(event).mod_revision,
+                "REV" => pair(event).mod_revision,
                 "TIME" => self.time(pair(event).mod_revision),
                 "CHANGE" => ChangeType::of(event).name(),
                 "KEY" => Cell::key(pair(event).key),
                 "VALUE" => value_cell(event),
             })
-            .renamed("REVISION", "REV")
             .expendable(["CHANGE", "TIME"])
             .if_empty("no changes");
         }
         table!(events, |event| {
-            "REVISION" => pair(event).mod_revision,
+            "REV" => pair(event).mod_revision,
             "CHANGE" => ChangeType::of(event).name(),
             "KEY" => Cell::key(pair(event).key),
             "VALUE" => value_cell(event),
         })
-        .renamed("REVISION", "REV")
         .expendable(["CHANGE"])
         .if_empty("no changes")
     }

@@ -227,8 +227,8 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
         return Ok(Outcome::DONE);
     }
 
-    let is_plain_number = args.once && !printer.audience().is_person();
     let show = printer.stream::<MirrorOutput>()?;
+    let is_plain_number = args.once && !show.audience().is_person();
     if let Some(refusal) = mirror.wrong_direction().await? {
         refusal.unless_forced(args.force, cx.reporter())?;
     }

@@ -93,9 +93,7 @@ impl Output for PutOutput {
     fn table(&self) -> Table {
         match (&self.present, &self.prev_kv) {
             (Some(kv), _) => key_value::table([&kv.0], Values::Whole, None),
-            (None, Some(kv)) => {
-                key_value::table([&kv.0], Values::Whole, None).renamed("VALUE", "WAS")
-            }
+            (None, Some(kv)) => key_value::table([&kv.0], Values::Previous, None),
             (None, None) => table!("WRITTEN" => Cell::flag(self.written)),
         }
     }

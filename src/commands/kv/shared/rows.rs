@@ -11,7 +11,7 @@ use crate::output::{Cell, Header, List, Table, Text};
 
 /// A row of a list.
 pub trait Row: Sized + 'static {
-    /// Options of the plain text.
+    /// Options of the plain text and the table.
     type Style: Copy + Default;
 
     /// The row in JSON and YAML.
@@ -24,12 +24,7 @@ pub trait Row: Sized + 'static {
         None
     }
 
-    fn table<'r>(rows: impl IntoIterator<Item = &'r Self>) -> Table;
-
-    /// The table that replaces plain text with several columns on a terminal.
-    fn terminal_table<'r>(_style: Self::Style, rows: impl IntoIterator<Item = &'r Self>) -> Table {
-        Self::table(rows)
-    }
+    fn table<'r>(style: Self::Style, rows: impl IntoIterator<Item = &'r Self>) -> Table;
 }
 
 /// A table of keys with these columns, and with one for the names of Kubernetes objects if there
@@ -73,14 +68,11 @@ pub struct Rows<R: Row> {
     entries: [(); 0],
     #[serde(skip)]
     style: R::Style,
-    /// Whether the table is [`Row::terminal_table`].
-    #[serde(skip)]
-    pub(super) replaces_plain: bool,
 }
 
 impl<R: Row> Rows<R> {
     pub fn new(style: R::Style) -> Self {
-        Self { header: Header::default(), entries: [], style, replaces_plain: false }
+        Self { header: Header::default(), entries: [], style }
     }
 }
 
@@ -111,6 +103,6 @@ impl<R: Row> List for Rows<R> {
     }
 
     fn table<'i>(&self, rows: impl IntoIterator<Item = &'i R>) -> Table {
-        if self.replaces_plain { R::terminal_table(self.style, rows) } else { R::table(rows) }
+        R::table(self.style, rows)
     }
 }

@@ -16,12 +16,9 @@ impl<'a, R: Row> ShowRows<'a, R> {
         Ok(Self { rows: Rows::new(style), list: printer.list()? })
     }
 
-    /// Shows the rows as [`Row::terminal_table`].
+    /// Shows the rows as a table, even if no format was requested.
     pub(crate) fn as_table(style: R::Style, printer: &'a mut Printer) -> Result<Self> {
-        let mut rows = Rows::new(style);
-        rows.replaces_plain = true;
-        let list = printer.table_list()?;
-        Ok(Self { rows, list })
+        Ok(Self { rows: Rows::new(style), list: printer.table_list()? })
     }
 
     pub(crate) fn begin(&mut self, header: PbResponseHeader) -> Result<()> {

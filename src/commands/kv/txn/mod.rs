@@ -28,7 +28,7 @@ use super::shared::kubernetes::connect_to_put;
 use crate::commands::shared::line;
 use crate::output::Printer;
 use crate::settings::context::Context;
-use crate::settings::options::{OutputChoice, os_string};
+use crate::settings::options::os_string;
 
 const EXAMPLES: &str = r#"Examples:
   etcdtool txn <<'END'
@@ -135,13 +135,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
     exact_reads::narrow(&mut response, &request);
 
     let failed = !response.succeeded;
-    if printer.audience().is_person_with(&[OutputChoice::Table])
-        || (printer.audience().is_person_with(&[OutputChoice::Auto]) && !printer.is_hex())
-    {
-        terminal::show(&request, &response, printer)?;
-    } else {
-        printer.print(&TxnOutput { response })?;
-    }
+    TxnOutput { request, response }.print(printer)?;
     if failed {
         // The output already shows the failed comparison, so print no error. Under the name etcdctl
         // this counts as success, even with etcdtool's flags.

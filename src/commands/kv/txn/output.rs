@@ -3,19 +3,32 @@
 use std::io::{self, Write};
 
 use etcd_client::proto::{PbTxnOpResponse, PbTxnResponse};
-use etcdtool_client::base::counted;
+use etcdtool_client::Result;
+use etcdtool_client::kv::TxnRequest;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::terminal;
 use crate::commands::kv::{del, get, put};
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::{self, KeyValue};
-use crate::output::{Header, Output, Table, Text, View, table};
-use crate::settings::options::WriteOut;
+use crate::output::{Header, Output, Printer, Table, Text, View};
+use crate::settings::options::{OutputChoice, WriteOut};
 
 #[derive(Debug)]
 pub struct TxnOutput {
+    pub request: TxnRequest,
     pub response: PbTxnResponse,
+}
+
+impl TxnOutput {
+    /// Prints the output. A table gets a headline, because its rows do not show which branch ran.
+    pub fn print(&self, printer: &mut Printer) -> Result<()> {
+        if printer.audience().is_person_with(&[OutputChoice::Table]) {
+            printer.text(|out| terminal::write_headline(&self.request, &self.response, out))?;
+        }
+        printer.print(self)
+    }
 }
 
 /// The output of `txn`.
@@ -95,24 +108,12 @@ impl Output for TxnOutput {
         write_text(&self.response, out)
     }
 
+    fn on_terminal(&self, out: &mut Text<'_>) -> io::Result<()> {
+        terminal::write(&self.request, &self.response, out)
+    }
+
     fn table(&self) -> Table {
-        let branch = if self.response.succeeded { "success" } else { "failure" };
-        let mut rows: Vec<_> = (self.view().responses.iter())
-            .map(|response| match response {
-                OperationView::Put { .. } => ("put", "OK".to_owned()),
-                OperationView::Get { count, .. } => ("get", counted(*count, "key", "keys")),
-                OperationView::Delete { deleted, .. } => ("delete", format!("{deleted} deleted")),
-                OperationView::Other => ("?", String::new()),
-            })
-            .collect();
-        if rows.is_empty() {
-            rows.push(("", String::new()));
-        }
-        table!(rows, |(request, answer)| {
-            "BRANCH" => branch,
-            "REQUEST" => request,
-            "ANSWER" => answer,
-        })
+        terminal::table(&self.request, &self.response)
     }
 
     fn write_out(&self, format: WriteOut, out: &mut Text<'_>) -> io::Result<()> {

@@ -4,14 +4,12 @@ use std::io::{self, Write};
 
 use etcd_client::proto::{PbKeyValue, PbRangeResponse, PbTxnOpResponse, PbTxnResponse};
 use etcdtool_auth::scope::Scope;
-use etcdtool_client::Result;
 use etcdtool_client::base::counted;
 use etcdtool_client::kv::{GetRequest, KeyRange, Operation, Pair, TxnRequest};
 use unicode_width::UnicodeWidthStr;
 
 use crate::output::entry::LargeBinary;
-use crate::output::{Cell, Printer, Table, Text, Tone, entry, literal, table};
-use crate::settings::options::OutputChoice;
+use crate::output::{Cell, Table, Text, Tone, entry, literal, table};
 
 /// A request, or one of the keys that it has returned.
 struct Line<'a> {
@@ -25,31 +23,23 @@ enum LineResult<'a> {
     Value(&'a PbKeyValue),
 }
 
-pub(super) fn show(
+/// Writes the headline, and then the table if it fits whole, or else each value below its request.
+pub(super) fn write(
     request: &TxnRequest,
     response: &PbTxnResponse,
-    printer: &mut Printer,
-) -> Result<()> {
+    out: &mut Text<'_>,
+) -> io::Result<()> {
+    write_headline(request, response, out)?;
     let lines = lines(request, response);
-    // Running a transaction again with `-o wide` would repeat its writes, so its values are cut
-    // only if it has none.
-    let may_cut = !request.has_writes();
-    let table = table_of(&lines, may_cut);
-    let large = if may_cut { LargeBinary::Beginning } else { LargeBinary::Whole };
-    printer.text(|out| write_headline(request, response, out))?;
-    if printer.audience().is_person_with(&[OutputChoice::Table]) {
-        return printer.table(table);
+    let table = table(request, response);
+    if lines.iter().all(Line::is_one_line) && out.fits_whole(&table) {
+        return out.table(table);
     }
-    printer.text(|out| {
-        if lines.iter().all(Line::is_one_line) && out.fits_whole(&table) {
-            out.table(table)
-        } else {
-            lines.iter().try_for_each(|line| line.write(out, large))
-        }
-    })
+    let large = if request.has_writes() { LargeBinary::Whole } else { LargeBinary::Beginning };
+    lines.iter().try_for_each(|line| line.write(out, large))
 }
 
-fn write_headline(
+pub(super) fn write_headline(
     request: &TxnRequest,
     response: &PbTxnResponse,
     out: &mut Text<'_>,
@@ -66,8 +56,11 @@ fn write_headline(
     writeln!(out, "; revision {revision}")
 }
 
-fn table_of(lines: &[Line<'_>], may_cut: bool) -> Table {
-    let table = table!(lines, |line| {
+pub(super) fn table(request: &TxnRequest, response: &PbTxnResponse) -> Table {
+    // Running a transaction again with `-o wide` would repeat its writes, so its values are cut
+    // only if it has none.
+    let may_cut = !request.has_writes();
+    let table = table!(lines(request, response), |line| {
         "REQUEST" => line.request,
         "KEY" => Cell::unwrapped(&line.keys),
         "RESULT" => match &line.result {

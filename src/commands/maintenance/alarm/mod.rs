@@ -147,15 +147,12 @@ impl AlarmCommand {
             }
         }
 
-        let output = AlarmOutput::new(response, &members);
-        let is_table_for_person =
-            printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]);
-        if matches!(self, Self::List(_)) || !is_table_for_person {
-            printer.print(&output)?;
-        } else if printer.audience().is_person_with(&[OutputChoice::Auto]) {
+        let mut output = AlarmOutput::new(response, &members);
+        output.is_disarmed = matches!(self, Self::Disarm(_));
+        if output.is_disarmed && printer.audience().is_person_with(&[OutputChoice::Auto]) {
             printer.text(|out| output.write_disarmed(out))?;
         } else {
-            printer.table(output.table_of_disarmed())?;
+            printer.print(&output)?;
         }
         checked.map(|()| Outcome::DONE)
     }

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields};
-use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone, table};
+use crate::output::{Auto, Cell, Id, Lines, Output, Table, Text, Tone};
 use crate::settings::options::WriteOut;
 
 /// The output of `alarm list` and `alarm disarm`. With jsonl each alarm is a line.
@@ -18,6 +18,8 @@ pub struct AlarmOutput {
     alarms: Vec<Alarm>,
     #[serde(skip)]
     response: PbAlarmResponse,
+    #[serde(skip)]
+    pub(super) is_disarmed: bool,
 }
 
 /// An alarm of a member.
@@ -43,7 +45,7 @@ impl AlarmOutput {
             name: name(alarm.member_id),
             alarm: AlarmKind::of_number(alarm.alarm).into(),
         });
-        Self { alarms: alarms.collect(), response }
+        Self { alarms: alarms.collect(), response, is_disarmed: false }
     }
 
     /// Writes a sentence for each disarmed alarm, because a table would look like the active alarms
@@ -54,12 +56,6 @@ impl AlarmOutput {
             let member = out.member(name, alarm.member_id.to_string());
             out.sentence(&format!("disarmed {}: {member}", alarm.alarm))
         })
-    }
-
-    /// The table of `alarm disarm` on a terminal, with another heading than the table of active
-    /// alarms.
-    pub(super) fn table_of_disarmed(&self) -> Table {
-        self.table().renamed("ALARM", "DISARMED").if_empty("")
     }
 }
 
@@ -75,14 +71,14 @@ impl Output for AlarmOutput {
     }
 
     fn table(&self) -> Table {
-        table!(&self.alarms, |alarm| {
-            "MEMBER ID" => alarm.member_id,
-            "NAME" => alarm.name.as_deref().unwrap_or_default(),
-            "ALARM" => Cell::new(&alarm.alarm, Tone::Bad),
-        })
-        .of_members()
-        .renamed("MEMBER ID", "ID")
-        .if_empty("no alarms")
+        let (heading, if_empty) =
+            if self.is_disarmed { ("DISARMED", "") } else { ("ALARM", "no alarms") };
+        let mut table = Table::new(&["NAME", "ID", heading]).of_members().if_empty(if_empty);
+        for alarm in &self.alarms {
+            let name = alarm.name.as_deref().unwrap_or_default();
+            table.row([name.into(), alarm.member_id.into(), Cell::new(&alarm.alarm, Tone::Bad)]);
+        }
+        table
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

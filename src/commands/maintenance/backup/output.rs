@@ -122,7 +122,7 @@ impl Output for BackupListOutput {
             "NOTES" => Cell::verdict(it.notes(), it.error.is_none()),
         })
         .if_empty("no backups");
-        table.expendable(["ETCD", "SIZE", "REVISION"]).only_on_terminal("AGE")
+        table.expendable(["ETCD", "SIZE", "REVISION"])
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -79,10 +79,9 @@ impl Output for DefragFileOutput {
     fn table(&self) -> Table {
         table!(
             "FILE" => &self.file,
-            "DATABASE" => self.sizes(),
+            "SIZE" => self.sizes(),
             "TOOK" => readable_duration(self.took),
         )
-        .renamed("DATABASE", "SIZE")
     }
 
     /// etcdutl prints nothing.

@@ -140,8 +140,8 @@ impl Output for DefragOutput {
         table!(
             "ENDPOINT" => self.endpoint_cell.clone(),
             "NAME" => self.name.as_deref().unwrap_or_default(),
-            "DATABASE" => match self.state {
-                State::Failed => Cell::error(self.outcome()).on_terminal("failed"),
+            "SIZE" => match self.state {
+                State::Failed => Cell::failed("failed", self.outcome()),
                 _ => Cell::from(self.outcome()),
             },
             "TOOK" => match self.state {
@@ -150,7 +150,6 @@ impl Output for DefragOutput {
             },
         )
         .of_members()
-        .renamed("DATABASE", "SIZE")
         .expendable(names::expendable(&["ENDPOINT"], [self.name.as_deref()]))
     }
 

@@ -36,7 +36,7 @@ failed at all of them.";
 
 /// Test the connection to each endpoint step by step
 ///
-/// On a terminal, the table has the steps only for endpoints that fail, or with -v.
+/// On a terminal, the table has the steps only for endpoints that fail, or with -v or -o wide.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct PingArgs {
@@ -61,8 +61,8 @@ pub async fn run(args: &PingArgs, cx: &Context, printer: &mut Printer) -> Result
         let endpoints = endpoint::endpoints(args.cluster, cx).await?;
         let mut pinged = ping(&endpoints, args, cx).await?;
         if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
-            pinged.members = Some(listed_members(&endpoints, &pinged, cx).await);
-            pinged.is_brief = cx.settings().output.verbose == 0;
+            pinged.members = listed_members(&endpoints, &pinged, cx).await;
+            pinged.is_brief = cx.settings().output.verbose == 0 && !printer.is_wide();
         }
         printer.print(&pinged)?;
         if pinged.is_brief && pinged.is_well() {
@@ -128,7 +128,7 @@ async fn ping(endpoints: &[Endpoint], args: &PingArgs, cx: &Context) -> Result<P
     let pinged = pinged.into_iter().map(|(endpoint, probed)| Ok((endpoint, probed?)));
     Ok(PingOutput {
         endpoints: pinged.collect::<Result<_>>()?,
-        members: None,
+        members: Vec::new(),
         is_brief: false,
         flags: cx.connection_flags().clone(),
     })

@@ -85,14 +85,6 @@ pub async fn run(args: &SpaceArgs, cx: &Context, printer: &mut Printer) -> Resul
     let strays = alarms.into_iter().filter(|alarm| !survey.has_member(alarm.member));
     let output = SpaceOutput { databases, stray_alarms: strays.collect(), keys };
     printer.print(&output)?;
-    // Report errors on stderr, because the table on a terminal has no column for them.
-    if printer.audience().is_person() {
-        for database in &output.databases {
-            if let Err(error) = &database.sizes {
-                cx.reporter().problem(&format!("{}: {}", database.name, error.reason()));
-            }
-        }
-    }
     if has_errors { Err(Error::already_reported(Kind::Unhealthy)) } else { Ok(Outcome::DONE) }
 }
 

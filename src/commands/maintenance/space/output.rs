@@ -297,19 +297,18 @@ impl Output for SpaceOutput {
         };
 
         let mut table = table!(&self.databases, |database| {
-            "DATABASE" => printable(database.name.as_bytes()),
+            "NAME" => printable(database.name.as_bytes()),
             "ENDPOINT" => database.endpoint.as_ref().map_or_else(|| "".into(), Cell::endpoint),
             "SIZE" => match &database.sizes {
                 Ok(sizes) => readable_size(sizes.size).into(),
-                Err(_) => Cell::new("", Tone::Bad).on_terminal("unknown"),
+                Err(error) => Cell::failed("unknown", error.reason()),
             },
             "IN USE" => sizes(database, |sizes| sizes.in_use),
             "FREE" => sizes(database, Sizes::free),
             "QUOTA" => quota(database).unwrap_or_default(),
             "ALARMS" => match &database.sizes {
                 Ok(sizes) => Cell::new(sizes.alarms.join("\n"), Tone::Bad),
-                // Scripts read the error from this column. On a terminal it goes to stderr instead.
-                Err(error) => Cell::new(error.reason(), Tone::Bad).on_terminal(""),
+                Err(_) => "".into(),
             },
         });
 
@@ -322,11 +321,7 @@ impl Output for SpaceOutput {
             table.row(row.map(Cell::from).chain([alarm]));
         }
 
-        table
-            .of_members()
-            .renamed("DATABASE", "NAME")
-            .optional("ENDPOINT")
-            .expendable(["ENDPOINT", "FREE"])
+        table.of_members().optional("ENDPOINT").expendable(["ENDPOINT", "FREE"])
     }
 }
 

@@ -1,5 +1,4 @@
-//! Chooses the columns of a table on a terminal: their order, their widths, and which of them are
-//! hidden.
+//! Chooses the columns of a table: their order, their widths, and which of them are hidden.
 
 use unicode_width::UnicodeWidthStr;
 
@@ -37,14 +36,13 @@ impl Columns {
     /// Fits the table into `width`. If even its essential columns are wider, its rows are wider
     /// than the terminal.
     pub(super) fn choose(table: &Table, more: MoreRows, width: Option<usize>) -> Self {
-        let header = table.terminal_header();
         let mut all = Vec::new();
         let mut hidden = Vec::new();
-        for index in order(table, &header) {
+        for index in order(table) {
             if is_left_out(table, index, more) {
                 hidden.push(index);
             } else {
-                let heading = header.get(index).copied().unwrap_or_default();
+                let heading = table.header.get(index).copied().unwrap_or_default();
                 all.push(measure(table, index, heading, more));
             }
         }
@@ -66,10 +64,10 @@ impl Columns {
 
 /// The indexes of all columns from left to right. A member's name comes first, and a value last,
 /// where it can use the rest of the line.
-fn order(table: &Table, header: &[&str]) -> Vec<usize> {
-    let mut indexes: Vec<usize> = (0..header.len()).collect();
+fn order(table: &Table) -> Vec<usize> {
+    let mut indexes: Vec<usize> = (0..table.header.len()).collect();
     indexes.sort_by_key(|index| {
-        let is_name = table.lists_members && header.get(*index) == Some(&"NAME");
+        let is_name = table.lists_members && table.header.get(*index) == Some(&"NAME");
         (!is_name, has_values(table, *index))
     });
     indexes
@@ -80,7 +78,7 @@ fn has_values(table: &Table, index: usize) -> bool {
 }
 
 fn is_empty(table: &Table, index: usize) -> bool {
-    table.column(index).all(|cell| cell.shown().is_empty())
+    table.column(index).all(|cell| cell.text.is_empty())
 }
 
 /// Whether a column is left out at any width, because it is empty, and is optional or only holds
@@ -97,10 +95,10 @@ fn measure(table: &Table, index: usize, heading: &str, more: MoreRows) -> Column
     let mut column = Column::new(index, [heading].into_iter());
     let mut key_widths = Vec::new();
     for cell in table.column(index) {
-        let whole = cell.shown().lines().map(str::width).max().unwrap_or(0);
+        let whole = cell.text.lines().map(str::width).max().unwrap_or(0);
         column = match cell.kind {
             Kind::Text | Kind::Error | Kind::Blank => {
-                let text = Column::new(index, [cell.shown()].into_iter());
+                let text = Column::new(index, [cell.text.as_str()].into_iter());
                 column.at_least(text.width, whole)
             }
             Kind::Command => column.at_least(whole, whole),
@@ -207,9 +205,8 @@ fn total_width(columns: &[Column]) -> usize {
 /// Whether at least two thirds of the column are numbers. A failure, such as `unknown` for a dead
 /// member, does not count.
 fn is_numeric(table: &Table, index: usize) -> bool {
-    let filled =
-        table.column(index).filter(|cell| !cell.shown().is_empty() && cell.tone != Tone::Bad);
-    let is_number = |cell: &&Cell| cell.kind == Kind::Text && is_quantity(cell.shown());
+    let filled = table.column(index).filter(|cell| !cell.text.is_empty() && cell.tone != Tone::Bad);
+    let is_number = |cell: &&Cell| cell.kind == Kind::Text && is_quantity(&cell.text);
     let numbers = filled.clone().filter(is_number).count();
     numbers > 0 && numbers * 3 >= filled.count() * 2
 }

@@ -1,5 +1,5 @@
-//! Draws a table for a person: without borders, and within the terminal's width. Whatever is hidden
-//! or cut for that is announced on stderr.
+//! Draws a table within the terminal's width. Whatever is hidden or cut for that is announced on
+//! stderr. A pipe gets the same table, complete and with borders.
 
 mod columns;
 mod losses;
@@ -15,6 +15,7 @@ use unicode_width::UnicodeWidthStr;
 
 use self::columns::{Columns, GAP, PREFERRED_VALUE};
 use self::losses::Losses;
+use super::bordered::Borders;
 use super::cell::Kind;
 use super::layout::{self, MIN_TEXT, TableStyle};
 use super::{Cell, Sink, Table, Tone};
@@ -37,6 +38,7 @@ pub(super) struct TerminalTable {
     width: Option<usize>,
     wraps_after_key: bool,
     style: TableStyle,
+    borders: Option<Borders>,
     /// The lines below the table.
     errors: Vec<String>,
     losses: Losses,
@@ -52,7 +54,11 @@ impl TerminalTable {
     ) -> io::Result<Self> {
         sort_members(table);
         let mut drawn = Self::new(table, more, style);
-        if table.len() > 0 {
+        if table.len() > 0 && style.has_borders {
+            let borders = Borders::new(&drawn.header, &drawn.columns.shown, style.color);
+            out.drawn(&borders.top)?;
+            drawn.borders = Some(borders);
+        } else if table.len() > 0 {
             let headings: Vec<Cell> = drawn
                 .header
                 .iter()
@@ -71,11 +77,12 @@ impl TerminalTable {
     fn new(table: &Table, more: MoreRows, style: TableStyle) -> Self {
         let width = if style.is_wide { None } else { style.columns };
         Self {
-            header: table.terminal_header(),
+            header: table.header.clone(),
             columns: Columns::choose(table, more, width),
             width,
             wraps_after_key: table.wraps_after_key && width.is_some(),
             style,
+            borders: None,
             errors: Vec::new(),
             losses: Losses::default(),
         }
@@ -87,7 +94,7 @@ impl TerminalTable {
         let mut drawn = Self::new(table, MoreRows::None, style);
         let width = drawn.width.unwrap_or(usize::MAX);
         for row in &table.rows {
-            match drawn.row(&row.cells).as_slice() {
+            match drawn.row(row).as_slice() {
                 [line] if line.width() <= width => {}
                 _ => return false,
             }
@@ -100,6 +107,9 @@ impl TerminalTable {
     }
 
     pub(super) fn end(&mut self, out: &mut Sink) -> io::Result<()> {
+        if let Some(borders) = &self.borders {
+            out.drawn(&borders.bottom)?;
+        }
         for error in &self.errors {
             let error = wrap_message(error, self.style.columns.unwrap_or(usize::MAX));
             out.drawn(&Cell::new(error, Tone::Bad).render(self.style.color))?;
@@ -120,9 +130,12 @@ impl TerminalTable {
     /// The lines of a row, followed by the essential cells of hidden columns. Keeps the row's
     /// errors for the end.
     fn row(&mut self, row: &[Cell]) -> Vec<String> {
-        let mut lines = self.wrapped_lines(row);
+        let mut lines = match &self.borders {
+            Some(borders) => vec![borders.row(row)],
+            None => self.wrapped_lines(row),
+        };
         for &index in &self.columns.hidden {
-            let Some(cell) = row.get(index).filter(|cell| !cell.shown().is_empty()) else {
+            let Some(cell) = row.get(index).filter(|cell| !cell.text.is_empty()) else {
                 continue;
             };
             if !cell.is_essential {
@@ -130,17 +143,15 @@ impl TerminalTable {
                 continue;
             }
             let heading = self.header.get(index).copied().unwrap_or_default();
-            for line in cell.shown().lines() {
+            for line in cell.text.lines() {
                 lines.push(match cell.kind {
                     Kind::Command => format!("  {line}"),
                     _ => format!("  {heading}: {line}"),
                 });
             }
         }
-        for cell in row.iter().filter(|cell| cell.kind == Kind::Error) {
-            for error in cell.text.lines() {
-                self.errors.push(format!("{}: {error}", self.label(row)));
-            }
+        for error in row.iter().flat_map(|cell| cell.error.lines()) {
+            self.errors.push(format!("{}: {error}", self.label(row)));
         }
         lines
     }
@@ -151,7 +162,7 @@ impl TerminalTable {
             .shown
             .iter()
             .filter_map(|it| row.get(it.index))
-            .map(Cell::shown)
+            .map(|cell| cell.text.as_str())
             .find(|text| !text.is_empty())
             .unwrap_or_default()
     }
@@ -161,7 +172,7 @@ impl TerminalTable {
     fn wrapped_lines(&mut self, row: &[Cell]) -> Vec<String> {
         if self.wraps_after_key
             && let Some((key, others)) = row.split_first()
-            && self.columns.shown.first().is_some_and(|column| key.shown().width() > column.width)
+            && self.columns.shown.first().is_some_and(|column| key.text.width() > column.width)
         {
             let mut lines = self.lines(std::slice::from_ref(key));
             lines.extend(self.lines(&[&[Cell::blank()], others].concat()));
@@ -206,7 +217,7 @@ impl TerminalTable {
                 let gap = begin.saturating_sub(*used).max(GAP.min(start));
                 line.extend(std::iter::repeat_n(' ', gap));
                 *used += gap + width;
-                if self.style.color && cell.tone != Tone::Plain && !cell.shown().is_empty() {
+                if self.style.color && cell.tone != Tone::Plain && !cell.text.is_empty() {
                     *line += &cell.tone.paint(&part);
                 } else {
                     *line += &part;
@@ -219,12 +230,12 @@ impl TerminalTable {
 }
 
 fn sort_members(table: &mut Table) {
-    let header = table.terminal_header();
     if table.lists_members
-        && let Some(index) = header.iter().position(|heading| *heading == "NAME")
+        && let Some(index) = table.header.iter().position(|heading| *heading == "NAME")
     {
         table.rows.sort_by(|one, other| {
-            let [one, other] = [one, other].map(|row| row.cells.get(index).map_or("", Cell::shown));
+            let [one, other] =
+                [one, other].map(|row| row.get(index).map_or("", |it| it.text.as_str()));
             name_order(one).cmp(&name_order(other))
         });
     }
@@ -236,7 +247,7 @@ fn shortened(cell: &Cell, room: usize, style: TableStyle) -> Option<String> {
     let room = if room < MIN_VALUE { PREFERRED_VALUE } else { room };
     match cell.kind {
         Kind::Binary { size } if !style.is_wide => Some(literal::binary_label(size)),
-        Kind::Value if cell.shown().width() > room => Some(cut(cell.shown(), room)),
+        Kind::Value if cell.text.width() > room => Some(cut(&cell.text, room)),
         _ => None,
     }
 }
@@ -249,10 +260,10 @@ fn cut(text: &str, room: usize) -> String {
 
 /// The lines of a cell that is shown whole.
 fn parts(cell: &Cell, room: usize) -> Vec<Cow<'_, str>> {
-    let text = cell.shown();
+    let text = &cell.text;
     match cell.kind {
         Kind::Blank => Vec::new(),
-        _ if text.is_empty() => vec!["-".into()],
+        _ if cell.has_dash() => vec!["-".into()],
         Kind::Text | Kind::Error => text
             .lines()
             .flat_map(|line| fill(layout::unbreakable(line), room.max(MIN_TEXT), 0))

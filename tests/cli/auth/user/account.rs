@@ -101,7 +101,7 @@ fn terminal_shows_a_preview_and_the_roles_of_users() {
     let (shown, _) = Terminal::start(tool(server, words("user list"))).end();
     let has_role = |line: &str| line.matches("seen").count() == 2;
     assert!(shown.contains("ROLES") && shown.lines().any(has_role), "{shown}");
-    assert!(!stdout_of(server, "user list -o table").contains("ROLES"));
+    assert!(stdout_of(server, "user list -o table").contains("ROLES"));
 }
 
 #[test]

@@ -225,7 +225,7 @@ fn member_dry_run_in_every_format() {
         │ healthy voters                      ┆ 1      ┆ 1       │
         │ quorum                              ┆ 1      ┆ 2       │
         │ more may fail                       ┆ 0      ┆ 0       │
-        │ add member m2 at http://127.0.0.1:[port] ┆        ┆ refused │
+        │ add member m2 at http://127.0.0.1:[port] ┆ -      ┆ refused │
         └─────────────────────────────────────┴────────┴─────────┘
         --- stderr
         refused without --force: the cluster would lose its quorum: 1 of 2 voters would be healthy, and 2 are needed

@@ -123,7 +123,10 @@ fn history_needs_only_the_permission_for_its_keys() {
     let calls = || successful_calls(&server, "Status");
     let before = calls();
     let as_user = |line: &str| stdout_of(&server, &format!("{line} --user app:secret"));
-    assert_eq!(as_user("history app/a"), "2 put app/a\n    1\n3 delete app/a\n");
+    assert_eq!(
+        as_user("history app/a"),
+        "revision 2: put app/a\n    1\nrevision 3: delete app/a\n"
+    );
     assert_eq!(as_user("history app/none"), "");
     assert!(as_user("undelete app/a").starts_with("written 1"));
     assert_eq!(calls(), before);

@@ -35,9 +35,9 @@ fn context_is_created_used_changed_and_deleted() {
         ┌─────────┬──────┬─────────────┬──────┬───────────┐
         │ CURRENT ┆ NAME ┆ ENDPOINTS   ┆ USER ┆ PROTECTED │
         ╞═════════╪══════╪═════════════╪══════╪═══════════╡
-        │         ┆ prod ┆ https://a:1 ┆      ┆ true      │
+        │         ┆ prod ┆ https://a:1 ┆ -    ┆ yes       │
         │         ┆      ┆ b:2         ┆      ┆           │
-        │ *       ┆ dev  ┆ c:3         ┆      ┆ false     │
+        │ *       ┆ dev  ┆ c:3         ┆ -    ┆ no        │
         └─────────┴──────┴─────────────┴──────┴───────────┘
         "#);
     check_schemas(&home);

@@ -101,7 +101,7 @@ fn hashkv_compare_names_members_that_differ() {
     }
     // The names come from the cluster that answered first, so they differ between runs.
     let names = transcript.text().replace("http://127.0.0.1:[port]: hash", "[name]: hash");
-    let names = names.replace("m1: hash", "[name]: hash").replace("┆ m1   ┆", "┆      ┆");
+    let names = names.replace("m1: hash", "[name]: hash").replace("│ m1   ┆", "│ -    ┆");
     let names = names.replace("\"m1\"", "null").replace("name: m1", "name: null");
     insta::assert_snapshot!(names, @r#"
         $ etcdtool endpoint hashkv --compare -o plain
@@ -116,12 +116,12 @@ fn hashkv_compare_names_members_that_differ() {
         $ etcdtool endpoint hashkv --compare -o table
         code: 6
         --- stdout
-        ┌────────────────────────┬──────┬──────────────────┬────────────┬─────────────┬──────────────┬────────────────────┐
-        │ ENDPOINT               ┆ NAME ┆ MEMBER ID        ┆ HASH       ┆ AT REVISION ┆ COMPACTED AT ┆ VERDICT            │
-        ╞════════════════════════╪══════╪══════════════════╪════════════╪═════════════╪══════════════╪════════════════════╡
-        │ http://127.0.0.1:[port] ┆      ┆ [id] ┆ 1393549452 ┆ 4           ┆              ┆ the members differ │
-        │ http://127.0.0.1:[port] ┆      ┆ [id] ┆ 2832135975 ┆ 4           ┆              ┆ the members differ │
-        └────────────────────────┴──────┴──────────────────┴────────────┴─────────────┴──────────────┴────────────────────┘
+        ┌──────┬────────────────────────┬──────────────────┬────────────┬─────────────┬──────────────┬────────────────────┐
+        │ NAME ┆ ENDPOINT               ┆ ID               ┆ HASH       ┆ AT REVISION ┆ COMPACTED AT ┆ VERDICT            │
+        ╞══════╪════════════════════════╪══════════════════╪════════════╪═════════════╪══════════════╪════════════════════╡
+        │ -    ┆ http://127.0.0.1:[port] ┆ [id] ┆ 1393549452 ┆ 4           ┆ -            ┆ the members differ │
+        │ -    ┆ http://127.0.0.1:[port] ┆ [id] ┆ 2832135975 ┆ 4           ┆ -            ┆ the members differ │
+        └──────┴────────────────────────┴──────────────────┴────────────┴─────────────┴──────────────┴────────────────────┘
         --- stderr
         warning: http://127.0.0.1:[port] and http://127.0.0.1:[port] are separate servers with the same IDs, as after the same restore on two machines: a write to one does not reach the other
         error: the members differ, first in the keys a, b, c

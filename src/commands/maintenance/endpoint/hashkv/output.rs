@@ -152,10 +152,10 @@ fn views(hashes: &Hashes) -> Vec<HashView<'_>> {
 fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
     let views = views(hashes);
     let names = views.iter().map(|view| view.name);
-    let expendable = names::expendable(&["MEMBER ID", "ENDPOINT", "COMPACTED AT"], names);
+    let expendable = names::expendable(&["ID", "ENDPOINT", "COMPACTED AT"], names);
     let text = |number: Option<i64>| number.map_or_else(String::new, |number| number.to_string());
     let mut table =
-        Table::new(&["ENDPOINT", "NAME", "MEMBER ID", "HASH", "AT REVISION", "COMPACTED AT", last]);
+        Table::new(&["ENDPOINT", "NAME", "ID", "HASH", "AT REVISION", "COMPACTED AT", last]);
     for view in views {
         let hash = view.hash.as_ref();
         table.row([
@@ -164,7 +164,7 @@ fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
             hash.map_or("", |hash| &hash.member_id).into(),
             match hash {
                 Some(hash) => hash.hash.into(),
-                None => Cell::new("", Tone::Bad).on_terminal("no hash"),
+                None => Cell::new("no hash", Tone::Bad),
             },
             text(hash.map(|hash| hash.hash_revision)).into(),
             text(hash.and_then(|hash| hash.compact_revision)).into(),
@@ -174,7 +174,7 @@ fn table(hashes: &Hashes, last: &'static str, verdict: &Cell) -> Table {
             },
         ]);
     }
-    table.of_members().renamed("MEMBER ID", "ID").expendable(expendable)
+    table.of_members().expendable(expendable)
 }
 
 const ETCDCTL_COLUMNS: &[&str] = &["endpoint", "hash", "hash_revision"];

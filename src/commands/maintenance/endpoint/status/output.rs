@@ -268,7 +268,7 @@ impl Output for EndpointStatusOutput {
         let names = endpoints.iter().map(|endpoint| endpoint.name);
         let mut expendable = names::expendable(
             &[
-                "STORAGE", "TERM", "APPLIED", "ID", "QUOTA", "IN USE", "ENDPOINT", "LAG", "DB",
+                "STORAGE", "TERM", "APPLIED", "ID", "QUOTA", "IN USE", "ENDPOINT", "LAG", "SIZE",
                 "VERSION",
             ],
             names,
@@ -293,9 +293,9 @@ impl Output for EndpointStatusOutput {
             "STORAGE" => text(view, |status| status.storage_version),
             "ROLE" => match response {
                 Ok(status) => role(status).into(),
-                Err(error) => Cell::new("", Tone::Bad).on_terminal(names::failure(error)),
+                Err(error) => Cell::new(names::failure(error), Tone::Bad),
             },
-            "DB" => text(view, |status| humanize::bytes(status.db_size)),
+            "SIZE" => text(view, |status| humanize::bytes(status.db_size)),
             "IN USE" => text(view, |status| humanize::bytes(status.db_size_in_use)),
             "QUOTA" => text(view, MemberStatus::quota),
             "TERM" => text(view, |status| status.raft_term),
@@ -311,7 +311,6 @@ impl Output for EndpointStatusOutput {
             "ERRORS" => Cell::error(view.errors(&members)),
         })
         .of_members()
-        .renamed("DB", "SIZE")
         .optional("DOWNGRADE");
         table.expendable(expendable)
     }

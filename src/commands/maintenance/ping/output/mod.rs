@@ -26,8 +26,8 @@ const MAX_HEADING: usize = 30;
 pub struct PingOutput {
     /// The endpoints, as on the command line, and their steps.
     pub endpoints: Vec<(String, PingReport)>,
-    /// The members, to show their names in the table on a terminal.
-    pub members: Option<Vec<PbMember>>,
+    /// The members, to show their names in the table.
+    pub members: Vec<PbMember>,
     /// Whether the table leaves out the steps of good endpoints.
     pub is_brief: bool,
     /// The connection flags to add to the commands in hints.
@@ -57,7 +57,7 @@ impl PingOutput {
     fn summary(&self, endpoints: &[EndpointPing<'_>]) -> Table {
         let table = table!(endpoints, |it| {
             "ENDPOINT" => it.endpoint,
-            "NAME" => it.name(self.members.as_deref()).unwrap_or_default(),
+            "NAME" => it.name(&self.members).unwrap_or_default(),
             "RESULT" => Cell::verdict("ok", true),
             "TOOK" => milliseconds(it.took_seconds),
             "ROLE" => it.member.as_ref().map_or("", |member| member.role),
@@ -228,26 +228,19 @@ impl<'a> EndpointPing<'a> {
         Ok(())
     }
 
-    fn name<'m>(&self, members: Option<&'m [PbMember]>) -> Option<&'m str> {
+    fn name<'m>(&self, members: &'m [PbMember]) -> Option<&'m str> {
         let id = &self.member.as_ref()?.member_id;
-        let member = members?.iter().find(|it| Id(it.id).to_string() == *id)?;
+        let member = members.iter().find(|it| Id(it.id).to_string() == *id)?;
         Some(&member.name)
     }
 
-    /// Adds this endpoint's rows. `members` is set only on a terminal; in a pipe, a healthy
-    /// endpoint is shown as `well`, like the JSON field.
-    fn rows(&self, table: &mut Table, members: Option<&[PbMember]>, is_brief: bool) {
-        let result = match (self.well, members) {
-            (true, Some(_)) => "ok",
-            (true, None) => "well",
-            (false, _) => "failed",
-        };
+    /// Adds this endpoint's rows.
+    fn rows(&self, table: &mut Table, members: &[PbMember], is_brief: bool) {
+        let result = if self.ok { "ok" } else { "failed" };
         let (heading, detail) = match self.name(members) {
             Some(name) if name.len() <= MAX_HEADING => (name, self.endpoint.to_owned()),
             Some(name) => ("ENDPOINT", format!("{name} at {}", self.endpoint)),
-            None if members.is_some() && self.endpoint.len() <= MAX_HEADING => {
-                (self.endpoint, String::new())
-            }
+            None if self.endpoint.len() <= MAX_HEADING => (self.endpoint, String::new()),
             None => ("ENDPOINT", self.endpoint.to_owned()),
         };
         table.row([
@@ -322,7 +315,7 @@ impl Output for PingOutput {
         }
         let mut table = Table::new(&["STEP", "RESULT", "TOOK", "DETAIL"]);
         for endpoint in view.endpoints {
-            endpoint.rows(&mut table, self.members.as_deref(), self.is_brief);
+            endpoint.rows(&mut table, &self.members, self.is_brief);
         }
         for remark in view.remarks {
             table.row(["NOTE".into(), "".into(), "".into(), remark.into()]);

@@ -94,12 +94,12 @@ impl Output for SnapshotSaveOutput {
         let table = table!(
             "FILE" => &self.file,
             "ENDPOINT" => self.endpoint.as_deref().unwrap_or_default(),
-            "MEMBER ID" => self.member_id.map(|id| id.to_string()).unwrap_or_default(),
+            "ID" => self.member_id.map(|id| id.to_string()).unwrap_or_default(),
             "REVISION" => self.revision.map(|revision| revision.to_string()).unwrap_or_default(),
             "SIZE" => readable_size(self.size),
             "VERSION" => self.version.as_deref().unwrap_or_default(),
             "TOOK" => readable_duration(self.took),
         );
-        table.renamed("MEMBER ID", "ID").expendable(["TOOK", "VERSION", "MEMBER ID", "ENDPOINT"])
+        table.expendable(["TOOK", "VERSION", "ID", "ENDPOINT"])
     }
 }

@@ -305,7 +305,6 @@ impl Output for SnapshotStatusOutput {
             "ALARMS" => Cell::new(self.alarms(), Tone::Bad),
         );
         table
-            .only_on_terminal("ALARMS")
             .optional("ALARMS")
             .expendable(["USERS", "LEASES", "IN USE", "FILE", "MEMBERS", "VERSION", "HASH"])
     }

@@ -163,11 +163,11 @@ impl Output for SpaceReclaimOutput {
 
     fn table(&self) -> Table {
         table!(&self.members, |member| {
-            "MEMBER" => member.target.label(),
+            "NAME" => member.target.label(),
             "BEFORE" => readable_size(size(member.target.status.db_size)),
             "AFTER" => member.after.as_ref().map_or_else(String::new, |after| readable_size(size(after.db_size))),
             "QUOTA" => quota_used(member.quota, size(member.size())),
-        }).of_members().renamed("MEMBER", "NAME")
+        }).of_members()
     }
 }
 

@@ -14,9 +14,9 @@ fn columns(cells: impl IntoIterator<Item = impl Display>) -> String {
     cells.into_iter().map(|it| format!("{it:>9} ")).collect()
 }
 
-/// The heading of plain text, with a third column that depends on the command.
-pub(crate) fn heading(third: Option<&str>) -> String {
-    columns(["KEYS", "SIZE"].into_iter().chain(third)) + "PREFIX"
+/// The heading of the plain text of `du`.
+pub(crate) fn heading() -> String {
+    columns(["KEYS", "SIZE", "REVISIONS"]) + "PREFIX"
 }
 
 /// Writes a row without its line break. `note` labels a row that is not a directory, such as the
@@ -34,7 +34,7 @@ pub(crate) fn write_row(
     out.key(name)
 }
 
-/// The first cell of a row on a terminal: the name, followed by the note if there is one.
+/// The first cell of a row: the name, followed by the note if there is one.
 pub(crate) fn label(out: &Text<'_>, name: &[u8], note: &str) -> Cell {
     Cell::unwrapped(match (out.key_text(name), note) {
         (name, "") => name,
@@ -48,12 +48,11 @@ pub(crate) fn note_cell(note: &str) -> Cell {
     if note.is_empty() { Cell::blank() } else { note.into() }
 }
 
-/// Writes the table of the largest prefixes on a terminal. With a total, the other keys get a row,
-/// too.
+/// Writes the table of the largest prefixes, with a row for the other keys and one for the total.
 pub(crate) fn write_table(
     out: &mut Text<'_>,
     prefixes: &[Prefix],
-    total: Option<&KeySizes>,
+    total: &KeySizes,
     with_written: bool,
 ) -> io::Result<()> {
     let mut headings = vec!["PREFIX", "KEYS", "SIZE"];
@@ -66,13 +65,11 @@ pub(crate) fn write_table(
         let note = if name.is_empty() { "keys without /" } else { "" };
         rows.push((*sizes, note, name.as_slice()));
     }
-    if let Some(&total) = total {
-        let rest = rest(prefixes, total);
-        if !prefixes.is_empty() && rest != KeySizes::default() {
-            rows.push((rest, OTHER_KEYS, b""));
-        }
-        rows.push((total, TOTAL, b""));
+    let rest = rest(prefixes, *total);
+    if !prefixes.is_empty() && rest != KeySizes::default() {
+        rows.push((rest, OTHER_KEYS, b""));
     }
+    rows.push((*total, TOTAL, b""));
 
     let mut table = Table::new(&headings);
     for (sizes, note, name) in rows {

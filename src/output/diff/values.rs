@@ -23,19 +23,12 @@ const CONTEXT: usize = 3;
 /// minimal.
 const TIMEOUT: Duration = Duration::from_millis(200);
 
-/// Writes the lines of a text, or the size of a binary value.
+/// Writes the lines of a text, or a summary of a binary value.
 pub(crate) fn write_value(value: &[u8], out: &mut Text<'_>) -> io::Result<()> {
-    if out.audience().is_person() {
-        if is_binary(value) {
-            return writeln!(out, "{INDENT}{}", literal::summary(value));
-        }
-        return entry::write_text(out, INDENT, &String::from_utf8_lossy(value));
+    if is_binary(value) {
+        return writeln!(out, "{INDENT}{}", literal::summary(value));
     }
-
-    let Ok(text) = std::str::from_utf8(value) else {
-        return writeln!(out, "{INDENT}binary value: {}", readable_size(value.len() as u64));
-    };
-    text.lines().try_for_each(|line| writeln!(out, "{INDENT}{line}"))
+    entry::write_text(out, INDENT, &String::from_utf8_lossy(value))
 }
 
 /// Writes how the values differ.

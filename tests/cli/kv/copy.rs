@@ -74,11 +74,11 @@ fn copy_keeps_values_and_leases() {
         assert_eq!(below(server, "to/")[0].1, "other");
         assert_eq!(
             stdout_of(server, "copy from/ to/"),
-            "copied: 0 new, 1 changed, 2 equal\n"
+            "copied 1 key, overwriting 1; 2 already equal\n"
         );
         assert_eq!(
             stdout_of(server, "copy from/ to/"),
-            "copied: 0 new, 0 changed, 3 equal\n"
+            "copied 0 keys; 3 already equal\n"
         );
         let mut copies = below(server, "to/");
         assert_eq!(copies.remove(3).1, "stays");
@@ -86,7 +86,7 @@ fn copy_keeps_values_and_leases() {
         assert_ne!(copies[2].2, "");
         assert_eq!(
             stdout_of(server, "copy none/ to/"),
-            "copied: 0 new, 0 changed, 0 equal\n"
+            "copied 0 keys\n"
         );
         // Such a copy would read keys that it has written.
         for line in [
@@ -105,15 +105,15 @@ fn copy_to_another_cluster_leaves_out_leased_keys_unless_told_otherwise() {
     fill(source, "far/");
     let to = destination.endpoints.join(",");
     for (flags, code, counts, keys) in [
-        ("--dry-run", 5, "2 new, 0 changed, 0 equal, 1 with a lease left out", 0),
-        ("", 5, "2 new, 0 changed, 0 equal, 1 with a lease left out", 2),
-        ("--skip-leased", 0, "0 new, 0 changed, 2 equal, 1 with a lease left out", 2),
-        ("--leases drop", 0, "1 new, 0 changed, 2 equal", 3),
+        ("--dry-run", 5, "would copy 2 keys; 1 with a lease left out", 0),
+        ("", 5, "copied 2 keys; 1 with a lease left out", 2),
+        ("--skip-leased", 0, "copied 0 keys; 2 already equal; 1 with a lease left out", 2),
+        ("--leases drop", 0, "copied 1 key; 2 already equal", 3),
         // The key has that value already.
-        ("", 0, "0 new, 0 changed, 3 equal", 3),
+        ("", 0, "copied 0 keys; 3 already equal", 3),
     ] {
         let ended = run(source, &format!("copy far/ far/ --to {to} {flags}")).expect(code);
-        assert!(ended.stdout_text().ends_with(&format!("copied: {counts}\n")), "{ended}");
+        assert_eq!(ended.stdout_text(), format!("{counts}\n"));
         let names_flags =
             ["--skip-leased", "--leases drop"].map(|it| ended.stderr_text().contains(it));
         assert_eq!(names_flags, [code == 5; 2], "{ended}");
@@ -132,7 +132,7 @@ fn copy_to_another_cluster_leaves_out_leased_keys_unless_told_otherwise() {
     std::fs::write(&file, text).unwrap();
     let file = file.to_str().unwrap();
     let line = format!("copy far/ far/ --to there --config {file}");
-    assert_eq!(stdout_of(source, &line), "copied: 0 new, 0 changed, 3 equal\n");
+    assert_eq!(stdout_of(source, &line), "copied 0 keys; 3 already equal\n");
     run(source, &format!("copy far/ far/ --to here --config {file}")).expect(2);
 }
 
@@ -165,7 +165,7 @@ fn copy_and_rename_exit_with_8_after_a_lost_response() {
     assert!(copied.ends_with(hints), "{copied}");
     wait_for("the copies", || below(&server, "again/") == before);
     let dry = run(&server, "copy found/ again/ --dry-run").expect(0);
-    assert_eq!(dry.stdout_text(), "would be copied: 0 new, 0 changed, 3 equal\n");
+    assert_eq!(dry.stdout_text(), "would copy 0 keys; 3 already equal\n");
 }
 
 /// Clusters that were started with the same flags have the same ID, but different revisions.
@@ -249,7 +249,7 @@ fn interrupted_copy_and_rename_can_be_continued() {
         assert_eq!(code, 130, "{stderr}");
         let there = count_keys(&server, &prefix);
         assert!((2_000..4_000).contains(&there), "{there}");
-        assert!(stdout.starts_with(&format!("{done}: {there} new")), "{stdout}");
+        assert!(stdout.replace(',', "").starts_with(&format!("{done} {there} keys")), "{stdout}");
         let (thousands, rest) = (there / 1_000, there % 1_000);
         let message = format!(
             "interrupted: {thousands},{rest:03} of 4,000 keys {done}; run the same command again to finish\n"

@@ -23,14 +23,14 @@ fn history_has_each_change_and_ends() {
         let deleted = &deleted["header"]["revision"];
         let last = put(server, "past/a", "3");
         let expected = format!(
-            "{first} put past/a\n    1\n{deleted} delete past/a\n{last} put past/a\n    3\n"
+            "revision {first}: put past/a\n    1\nrevision {deleted}: delete past/a\nrevision {last}: put past/a\n    3\n"
         );
         assert_eq!(stdout_of(server, "history past/a"), expected);
         let all = stdout_of(server, "history past/ --prefix");
-        assert!(all.contains(&format!("{second} put past/b\n    2\n")), "{all}");
+        assert!(all.contains(&format!("revision {second}: put past/b\n    2\n")), "{all}");
         assert_eq!(all.matches(" put ").count(), 3);
         let late = stdout_of(server, &format!("history past/a --rev {last}"));
-        assert_eq!(late, format!("{last} put past/a\n    3\n"));
+        assert_eq!(late, format!("revision {last}: put past/a\n    3\n"));
         let later = run(server, &format!("history past/a --rev {}", last + 1)).expect(0);
         assert_eq!(later.stdout_text(), "");
         let future = run(server, "history past/a --rev 999999999").expect(0);
@@ -140,10 +140,10 @@ fn backups_have_earlier_changes_and_times() {
 
         let line = format!("history saved/a --backups {directory}");
         let expected = format!(
-            "{first} put saved/a (before {monday})\n    1\n\
-             {second} put saved/a (before {monday})\n    2\n\
-             {} put saved/a (between {monday} and {tuesday})\n    4\n\
-             {last} put saved/a (after {tuesday})\n    5\n",
+            "revision {first}: put saved/a (before {monday})\n    1\n\
+             revision {second}: put saved/a (before {monday})\n    2\n\
+             revision {}: put saved/a (between {monday} and {tuesday})\n    4\n\
+             revision {last}: put saved/a (after {tuesday})\n    5\n",
             third + 1
         );
         assert_eq!(stdout_of(&server, &line), expected);

@@ -15,10 +15,7 @@ fn rename_is_atomic_unless_batched() {
     SERVERS.each(|server| {
         fill(server, "old/");
         let before = below(server, "old/");
-        assert_eq!(
-            stdout_of(server, "rename old/ new/ --dry-run"),
-            "would be renamed: 3 new, 0 changed, 0 equal\n"
-        );
+        assert_eq!(stdout_of(server, "rename old/ new/ --dry-run"), "would rename 3 keys\n");
         assert_eq!(below(server, "old/"), before);
         run(server, "put new/b taken").expect(0);
         for dry_run in ["--dry-run", ""] {
@@ -29,13 +26,13 @@ fn rename_is_atomic_unless_batched() {
         assert_eq!(below(server, "old/"), before);
         assert_eq!(
             stdout_of(server, "rename old/ new/ --overwrite"),
-            "renamed: 2 new, 1 changed, 0 equal\n"
+            "renamed 3 keys, overwriting 1\n"
         );
         assert_eq!(below(server, "new/"), before);
         assert_eq!(below(server, "old/"), []);
         let get = |key: &str| run(server, &format!("get new/{key} -o json")).expect(0).json();
         assert_eq!(get("a")["kvs"][0]["mod_revision"], get("c/d")["kvs"][0]["mod_revision"]);
-        assert_eq!(stdout_of(server, "rename old/ new/"), "renamed: 0 new, 0 changed, 0 equal\n");
+        assert_eq!(stdout_of(server, "rename old/ new/"), "renamed 0 keys\n");
         // More operations than a transaction may have.
         for ten in 0..10 {
             let put = |n: u32| format!("put many/{ten}{n} \"x\"\n");
@@ -49,12 +46,9 @@ fn rename_is_atomic_unless_batched() {
         assert_eq!(below(server, "moved/"), []);
         assert_eq!(
             stdout_of(server, "rename many/ moved/ --batched --dry-run"),
-            "would be renamed: 100 new, 0 changed, 0 equal\n"
+            "would rename 100 keys\n"
         );
-        assert_eq!(
-            stdout_of(server, "rename many/ moved/ --batched"),
-            "renamed: 100 new, 0 changed, 0 equal\n"
-        );
+        assert_eq!(stdout_of(server, "rename many/ moved/ --batched"), "renamed 100 keys\n");
         assert_eq!(below(server, "moved/").len(), 100);
         assert_eq!(below(server, "many/"), []);
     });
@@ -67,7 +61,7 @@ fn rename_adds_no_operations_to_a_full_transaction() {
     let puts: String = (0..140).map(|n| format!("put fit/{n:03} x\n")).collect();
     let puts = tool(&server, ["txn"]).stdin(format!("\n{puts}\n\n"));
     puts.run().expect(0);
-    assert_eq!(stdout_of(&server, "rename fit/ fits/"), "renamed: 140 new, 0 changed, 0 equal\n");
+    assert_eq!(stdout_of(&server, "rename fit/ fits/"), "renamed 140 keys\n");
 }
 
 #[test]

@@ -187,8 +187,9 @@ fn users_are_shown_and_passwords_are_not() {
         logged.run("snapshot save flushed.db --user root:hunter2");
         let history = logged.run("history '' --prefix --from m1 --wal");
         let lines = history.stdout_text().lines();
-        let lines: Vec<_> =
-            lines.map(|line| line.trim_start_matches(char::is_numeric).trim()).collect();
+        let lines: Vec<_> = lines
+            .map(|line| line.split_once(": ").map_or(line.trim(), |(_, write)| write))
+            .collect();
         let expected =
             ["put k (by root)", "allowed", "put k (by bob, if the user had permission)", "denied"];
         assert_eq!(lines, expected, "{version}");

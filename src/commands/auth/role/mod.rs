@@ -5,19 +5,19 @@ pub mod permission;
 
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
-use etcd_client::proto::PbAuthUserListResponse;
+use etcd_client::proto::{PbAuthRoleGetResponse, PbAuthUserListResponse};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, printable, some_of};
 use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
-use self::output::{RoleDetails, RoleGetOutput, RoleListOutput, RoleView};
+use self::output::{RoleDetails, RoleGetOutput, RoleListOutput};
 use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
 use super::user::output::UserListOutput;
 use super::{CONCURRENT, ROOT, connect, if_quick, with_roles};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions};
+use crate::settings::options::{Candidates, GuardOptions, OutputChoice};
 
 /// How many users a confirmation prompt names.
 const MAX_NAMED: usize = 10;
@@ -158,7 +158,7 @@ async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
         response => response?.0,
     };
 
-    printer.print(&RoleView::of(printer.audience()).role(&args.role, stored))?;
+    printer.print(&RoleGetOutput::new(&args.role, stored))?;
     Ok(Outcome::DONE)
 }
 
@@ -166,7 +166,7 @@ async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<RoleListOutput>()?;
     let mut auth = connect(cx).await?;
     let mut roles = RoleListOutput::from(auth.role_list().await?.0);
-    if RoleView::of(printer.audience()) == RoleView::Effective {
+    if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
         roles.details = if_quick(read_details(&roles.roles, &mut auth), cx).await;
     }
     printer.print(&roles)?;
@@ -184,7 +184,7 @@ async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<Rol
     roles.dedup();
 
     let mut details = Vec::new();
-    for role in read_roles(&roles, RoleView::Effective, auth).await? {
+    for role in read_roles(&roles, true, auth).await? {
         let users = users
             .iter()
             .filter(|(_, held)| held.iter().any(|it| it == role.name()))
@@ -195,17 +195,20 @@ async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<Rol
     Ok(details)
 }
 
-/// Reads the permissions of each role.
+/// Reads the permissions of each role. With `assumes_root`, it is no error that the role root was
+/// never added, because its users have all permissions anyway.
 pub(super) async fn read_roles(
     roles: &[String],
-    view: RoleView,
+    assumes_root: bool,
     auth: &AuthClient,
 ) -> Result<Vec<RoleGetOutput>> {
     let requests = roles.iter().map(async |role| {
-        if view.ignores_stored(role) {
-            return Ok(RoleGetOutput::root());
-        }
-        let response = auth.clone().role_get(role.as_str()).await?.0;
+        let response = match auth.clone().role_get(role.as_str()).await.map_err(Error::from) {
+            Err(error) if assumes_root && role == ROOT && error.kind() == Kind::NotFound => {
+                PbAuthRoleGetResponse::default()
+            }
+            response => response?.0,
+        };
         Ok(RoleGetOutput::new(role, response))
     });
     stream::iter(requests).buffered(CONCURRENT).try_collect().await

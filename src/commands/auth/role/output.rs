@@ -14,40 +14,10 @@ use serde::Serialize;
 
 use crate::output::etcdctl::{self, fields};
 use crate::output::key_value::text_or_base64;
-use crate::output::{Audience, Auto, Cell, Header, Lines, Output, Table, Text, table};
-use crate::settings::options::{OutputChoice, WriteOut};
+use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
+use crate::settings::options::WriteOut;
 
 const NO_PERMISSIONS: &str = "no permissions";
-
-/// Which permissions of a role to show. They differ only for the role root.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::commands::auth) enum RoleView {
-    Stored,
-    Effective,
-}
-
-impl RoleView {
-    pub(in crate::commands::auth) fn of(audience: Audience) -> Self {
-        let is_table = audience.is_person_with(&[OutputChoice::Auto, OutputChoice::Table]);
-        if is_table { Self::Effective } else { Self::Stored }
-    }
-
-    pub(in crate::commands::auth) fn role(
-        self,
-        role: &str,
-        stored: PbAuthRoleGetResponse,
-    ) -> RoleGetOutput {
-        if self.ignores_stored(role) {
-            RoleGetOutput::root()
-        } else {
-            RoleGetOutput::new(role, stored)
-        }
-    }
-
-    pub(super) fn ignores_stored(self, role: &str) -> bool {
-        self == Self::Effective && role == ROOT
-    }
-}
 
 /// The output of `role get`. With jsonl each permission is a line.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -112,7 +82,8 @@ impl fmt::Display for Permission {
 
 impl RoleGetOutput {
     pub fn new(role: &str, response: PbAuthRoleGetResponse) -> Self {
-        let permissions = if is_root(role, &response) {
+        // etcd gives the role root access to all keys, whatever is stored for it.
+        let permissions = if role == ROOT {
             vec![Permission::new(PermissionType::Readwrite.into(), b"", b"\0")]
         } else {
             response
@@ -124,12 +95,6 @@ impl RoleGetOutput {
         Self { header: response.header.into(), role: role.to_owned(), permissions, response }
     }
 
-    /// The role root as etcd applies it: with access to all keys, whatever is stored for the role,
-    /// and even if it was never added.
-    pub(in crate::commands::auth) fn root() -> Self {
-        Self::new(ROOT, PbAuthRoleGetResponse::default())
-    }
-
     pub(super) fn name(&self) -> &str {
         &self.role
     }
@@ -138,11 +103,6 @@ impl RoleGetOutput {
     pub(crate) fn permissions(&self) -> impl Iterator<Item = (&str, &Permission)> {
         self.permissions.iter().map(|permission| (self.role.as_str(), permission))
     }
-}
-
-/// Whether this is the root role, whose permissions etcd does not list.
-fn is_root(role: &str, response: &PbAuthRoleGetResponse) -> bool {
-    role == ROOT && response.perm.is_empty()
 }
 
 /// A table of the roles' permissions.
@@ -170,7 +130,7 @@ impl Output for RoleGetOutput {
             [("KV Read:", PermissionType::Read), ("KV Write:", PermissionType::Write)]
         {
             writeln!(out, "{title}")?;
-            if is_root(&self.role, &self.response) {
+            if self.role == ROOT && self.response.perm.is_empty() {
                 writeln!(out, "\t[, <open ended>")?;
             }
             for perm in &self.response.perm {
@@ -241,7 +201,7 @@ pub struct RoleListOutput {
     header: Header,
     /// Role names.
     pub(super) roles: Vec<String>,
-    /// The permissions and users of the roles, for the table on a terminal.
+    /// The permissions and users of the roles, for the table.
     #[serde(skip)]
     pub(super) details: Option<Vec<RoleDetails>>,
 }

@@ -12,7 +12,7 @@ use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 
 use super::output::{UserDetailOutput, UserGetOutput};
-use crate::commands::auth::role::output::{RoleGetOutput, RoleView};
+use crate::commands::auth::role::output::RoleGetOutput;
 use crate::commands::auth::role::permission::PermissionOptions;
 use crate::commands::auth::{ROOT, holders, if_found};
 use crate::output::DoneOutput;
@@ -179,19 +179,19 @@ impl Account {
         Ok(())
     }
 
-    fn role_outputs(&self, view: RoleView) -> Vec<RoleGetOutput> {
-        self.roles.iter().map(|(name, role)| view.role(name, role.clone())).collect()
+    fn role_outputs(&self) -> Vec<RoleGetOutput> {
+        self.roles.iter().map(|(name, role)| RoleGetOutput::new(name, role.clone())).collect()
     }
 
     /// The user as `user get --detail` will show it.
-    pub(super) fn preview(&self, view: RoleView) -> UserDetailOutput {
+    pub(super) fn preview(&self) -> UserDetailOutput {
         let user =
             PbAuthUserGetResponse { header: None, roles: self.roles.keys().cloned().collect() };
-        UserDetailOutput::new(UserGetOutput::new(&self.user, user), self.role_outputs(view))
+        UserDetailOutput::new(UserGetOutput::new(&self.user, user), self.role_outputs())
     }
 
     pub(super) fn confirm(&self, cx: &Context) -> Result<()> {
-        let roles = self.role_outputs(RoleView::Effective);
+        let roles = self.role_outputs();
         for (role, permission) in roles.iter().flat_map(RoleGetOutput::permissions) {
             let new = if self.missing.contains(role) { "new " } else { "" };
             cx.reporter().line(&format!("  {new}role {role}: {permission}"));

@@ -11,7 +11,6 @@ use super::account::{AccessOptions, Account};
 use super::new_password::{NewPasswordOptions, check_not_empty};
 use super::output::UserDetailOutput;
 use crate::commands::auth::own_access::require_root_certificate;
-use crate::commands::auth::role::output::RoleView;
 use crate::commands::auth::{ROOT, connect, holders, if_found};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
@@ -61,7 +60,7 @@ pub(super) async fn run(args: &AddArgs, cx: &Context, printer: &mut Printer) -> 
         printer.check::<UserDetailOutput>()?;
         let account = plan(args, cx).await?;
         cx.reporter().status("this user would be added");
-        printer.print(&account.preview(RoleView::of(printer.audience())))?;
+        printer.print(&account.preview())?;
         return Ok(Outcome::DONE);
     }
     if !args.access.is_empty() {

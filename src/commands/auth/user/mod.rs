@@ -15,10 +15,10 @@ use secrecy::{ExposeSecret, SecretString};
 use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput};
 use super::own_access::warn_of_lockout;
-use super::role::output::RoleView;
 use super::role::read_roles;
 use super::{connect, if_quick, with_roles};
 use crate::output::{DoneOutput, Printer};
+use crate::settings::Format;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, OutputChoice};
 
@@ -183,11 +183,12 @@ async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     let mut auth = connect(cx).await?;
     let user = read(&args.name, &mut auth).await?;
 
-    let view = RoleView::of(printer.audience());
+    // etcdctl fails if the role root was never added.
+    let assumes_root = matches!(printer.format(), Format::Ours(_));
     let roles = if args.detail {
-        Some(read_roles(&user.roles, view, &auth).await?)
-    } else if view == RoleView::Effective {
-        if_quick(read_roles(&user.roles, view, &auth), cx).await
+        Some(read_roles(&user.roles, assumes_root, &auth).await?)
+    } else if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
+        if_quick(read_roles(&user.roles, assumes_root, &auth), cx).await
     } else {
         None
     };

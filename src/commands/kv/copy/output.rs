@@ -1,6 +1,6 @@
 //! The output of `copy` and `rename`.
 
-use std::io::{self, Write};
+use std::io;
 
 use etcdtool_client::base::counted;
 use etcdtool_keys::copy_rename::CopyStats;
@@ -61,30 +61,7 @@ impl CopyOutput {
 
 impl Output for CopyOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if out.audience().is_person() {
-            return out.sentence(&self.sentence());
-        }
-        let done = match (self.what, self.dry_run) {
-            (Relocation::Copy, false) => "copied",
-            (Relocation::Copy, true) => "would be copied",
-            (Relocation::Rename, false) => "renamed",
-            (Relocation::Rename, true) => "would be renamed",
-        };
-        let counts = &self.counts;
-        let new = counts.new;
-        let changed = counts.changed;
-        let equal = counts.equal;
-        write!(out, "{done}: {new} new, {changed} changed, {equal} equal")?;
-        if counts.unmet > 0 {
-            write!(out, ", {} left as they were", counts.unmet)?;
-        }
-        if counts.left_out > 0 {
-            write!(out, ", {} with a lease left out", counts.left_out)?;
-        }
-        if counts.refused > 0 {
-            write!(out, ", {} refused", counts.refused)?;
-        }
-        writeln!(out)
+        out.sentence(&self.sentence())
     }
 
     fn table(&self) -> Table {

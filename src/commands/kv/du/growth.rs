@@ -79,7 +79,7 @@ impl Row for Growth {
     }
 
     fn heading((): ()) -> Option<String> {
-        Some(prefixes::heading(Some("REVISIONS")))
+        Some(prefixes::heading())
     }
 
     fn table<'r>((): (), rows: impl IntoIterator<Item = &'r Self>) -> Table {

@@ -88,7 +88,7 @@ impl Row for Used {
     }
 
     fn heading((): ()) -> Option<String> {
-        Some(prefixes::heading(Some("REVISIONS")))
+        Some(prefixes::heading())
     }
 
     fn table<'r>((): (), rows: impl IntoIterator<Item = &'r Self>) -> Table {

@@ -171,11 +171,7 @@ impl List for LogHistoryOutput {
     fn plain(&self, write: Self::Item<'_>, out: &mut Text<'_>) -> io::Result<()> {
         let change = change_type(write);
         let notes = notes(write);
-        if out.audience().is_person() {
-            write!(out, "entry {}: ", write.index)?;
-        } else {
-            write!(out, "{} ", write.index)?;
-        }
+        write!(out, "entry {}: ", write.index)?;
         out.in_tone(change.tone(), |out| {
             write!(out, "{} ", change.name())?;
             out.key(write.key)

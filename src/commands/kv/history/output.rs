@@ -159,11 +159,7 @@ impl List for HistoryOutput {
     fn plain(&self, event: &Event, out: &mut Text<'_>) -> io::Result<()> {
         let change = ChangeType::of(event);
         let kv = pair(event);
-        if out.audience().is_person() {
-            write!(out, "revision {}: ", kv.mod_revision)?;
-        } else {
-            write!(out, "{} ", kv.mod_revision)?;
-        }
+        write!(out, "revision {}: ", kv.mod_revision)?;
         out.in_tone(change.tone(), |out| {
             write!(out, "{} ", change.name())?;
             out.key(kv.key)

@@ -7,7 +7,7 @@ use etcdtool_client::base::printable;
 use etcdtool_client::{Endpoint, Error};
 use etcdtool_cluster::alarms::Alarm;
 use etcdtool_cluster::quota::Quota;
-use etcdtool_keys::prefixes::{KeySizes, Prefix};
+use etcdtool_keys::prefixes::Prefix;
 use etcdtool_keys::space::KeySpace;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -202,32 +202,6 @@ pub(super) fn quota_used(quota: Quota, size: u64) -> String {
 }
 
 impl SpaceOutput {
-    /// Writes the databases for scripts.
-    fn write_databases(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let [size, in_use, free, quota] = ["SIZE", "IN USE", "FREE", "QUOTA"];
-        out.heading(&format!("{size:>9} {in_use:>9} {free:>9}  {quota:<18} DATABASE"))?;
-        for Database { name, sizes, .. } in &self.databases {
-            match sizes {
-                Ok(sizes) => {
-                    let quota =
-                        sizes.quota.map(|quota| quota_used(quota, sizes.size)).unwrap_or_default();
-                    let alarms = sizes.alarms.join(" ");
-                    let [size, in_use, free] =
-                        [sizes.size, sizes.in_use, sizes.free()].map(readable_size);
-                    let line =
-                        format!("{size:>9} {in_use:>9} {free:>9}  {quota:<18} {name} {alarms}");
-                    writeln!(out, "{}", line.trim_end())?;
-                }
-                Err(error) => writeln!(out, "{:>49} {name} {}", "", error.reason())?,
-            }
-        }
-        for Alarm { member, kind } in &self.stray_alarms {
-            let name = kind.name();
-            writeln!(out, "{:>49} {member} {name} (not a member)", "")?;
-        }
-        Ok(())
-    }
-
     /// Describes the size of old revisions. For a cluster, it is estimated as the size in use minus
     /// the current keys.
     fn old_revisions(&self) -> Option<String> {
@@ -268,20 +242,12 @@ impl View for SpaceOutput {
 
 impl Output for SpaceOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        if out.audience().is_person() {
-            out.table(self.table())?;
-        } else {
-            self.write_databases(out)?;
-        }
+        out.table(self.table())?;
         let (Some(keys), Some(old)) = (&self.keys, self.old_revisions()) else {
             return Ok(());
         };
         writeln!(out)?;
-        if out.audience().is_person() {
-            prefixes::write_table(out, &keys.prefixes, Some(&keys.total), true)?;
-        } else {
-            write_for_scripts(keys, out)?;
-        }
+        prefixes::write_table(out, &keys.prefixes, &keys.total, true)?;
         writeln!(out)?;
         out.sentence(&format!("{old}. WRITTEN is since revision {}.", keys.since))
     }
@@ -323,25 +289,4 @@ impl Output for SpaceOutput {
 
         table.of_members().optional("ENDPOINT").expendable(["ENDPOINT", "FREE"])
     }
-}
-
-/// Writes the prefixes with the size in the first column, where scripts expect it.
-fn write_for_scripts(keys: &KeySpace, out: &mut Text<'_>) -> io::Result<()> {
-    let [size, written, count] = ["SIZE", "WRITTEN", "KEYS"];
-    writeln!(out, "{size:>9} {written:>9} {count:>9}  PREFIX")?;
-    for Prefix { name, sizes } in &keys.prefixes {
-        write!(out, "{}  ", columns(sizes))?;
-        match name.as_slice() {
-            b"" => write!(out, "keys without /")?,
-            name => out.key(name)?,
-        }
-        writeln!(out)?;
-    }
-    writeln!(out, "{}  all keys", columns(&keys.total))
-}
-
-fn columns(sizes: &KeySizes) -> String {
-    let bytes = readable_size(sizes.bytes);
-    let written = readable_size(sizes.written);
-    format!("{bytes:>9} {written:>9} {:>9}", sizes.keys)
 }

@@ -53,5 +53,5 @@ fn last_write_is_read_after_a_second_compaction() {
     let requests = Arc::new(AtomicUsize::new(0));
     let proxy = compacting(&server, last, move |_| requests.fetch_add(1, Ordering::SeqCst) == 2);
     let history = stdout_of(&server, &format!("history quiet --endpoints {}", proxy.url()));
-    assert_eq!(history, "2 put quiet\n    1\n");
+    assert_eq!(history, "revision 2: put quiet\n    1\n");
 }

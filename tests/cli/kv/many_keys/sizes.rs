@@ -207,6 +207,6 @@ fn large_values_are_copied_in_little_memory() {
     let nothing = held("copy none/ to/ --dry-run");
     let most = held("copy from/ to/");
     let output = std::fs::read_to_string(&shown).unwrap();
-    assert_eq!(output, format!("copied: 0 new, {LARGE} changed, 0 equal\n"));
+    assert_eq!(output, format!("copied {LARGE} keys, overwriting {LARGE}\n"));
     assert!(most < nothing + COPY_MEMORY, "{most} B, {nothing} B without keys");
 }

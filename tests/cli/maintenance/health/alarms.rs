@@ -42,7 +42,7 @@ fn alarm_of_a_member_that_is_gone_counts() {
         let stray = serde_json::json!([{"member_id": "77", "alarm": "NOSPACE"}]);
         assert_eq!(space["stray_alarms"], stray);
         for (line, code, text) in [
-            ("space", 0, "77 NOSPACE (not a member)"),
+            ("space", 0, "77 (not a member)"),
             ("space -o table", 0, "77 (not a member)"),
             ("endpoint status -o table", 0, "alarm NOSPACE of 77"),
             ("endpoint health", 6, "alarm raised: NOSPACE"),

@@ -8,7 +8,6 @@ use etcd_files::{Alarm, Checksum};
 use etcdtool_client::base::printable;
 use etcdtool_client::maintenance::AlarmKind;
 use etcdtool_keys::contents::Contents;
-use etcdtool_keys::prefixes::Prefix;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -250,7 +249,6 @@ impl Output for SnapshotStatusOutput {
         };
         let version = view.storage_version.or(view.cluster_version);
         let auth = if view.auth_enabled { "enabled" } else { "disabled" };
-        let shows_none = view.alarms.is_empty() && out.audience().is_person();
         let lines = [
             ("Checksum", format!("{}{}", view.checksum.text(), writer(self.is_in_use))),
             ("Hash", self.hash()),
@@ -261,7 +259,7 @@ impl Output for SnapshotStatusOutput {
             ("In use", readable_size(view.size_in_use)),
             ("Version", printable(version.unwrap_or_default().as_bytes()).into_owned()),
             ("Members", self.members()),
-            ("Alarms", if shows_none { "none".to_owned() } else { self.alarms() }),
+            ("Alarms", if view.alarms.is_empty() { "none".to_owned() } else { self.alarms() }),
             ("Leases", view.leases.to_string()),
             ("Users", format!("{}, authentication {auth}", view.users)),
             ("Kubernetes", yes(view.kubernetes)),
@@ -275,17 +273,7 @@ impl Output for SnapshotStatusOutput {
             return Ok(());
         }
         writeln!(out)?;
-        if out.audience().is_person() {
-            let total = Some(&self.contents.total);
-            return prefixes::write_table(out, &self.contents.prefixes, total, false);
-        }
-        writeln!(out, "{}", prefixes::heading(None))?;
-        self.contents.prefixes.iter().try_for_each(|Prefix { name, sizes }| {
-            let size = readable_size(sizes.bytes);
-            let name = printable(name);
-            let keys = sizes.keys;
-            writeln!(out, "{}", format!("{keys:>9} {size:>9} {name}").trim_end())
-        })
+        prefixes::write_table(out, &self.contents.prefixes, &self.contents.total, false)
     }
 
     fn table(&self) -> Table {

@@ -23,7 +23,7 @@ fn outage_is_bridged_and_compaction_is_a_named_gap() {
     assert_ends(it.run("backup status b"), 0, &["the follower had an outage"]);
     assert_ends(it.run(&format!("get k {in_outage} --backups b")), 0, &["upper bounds"]);
     let history = it.run("history k --backups b").expect(0);
-    assert!(history.stdout_text().contains("3 put k (at or before "), "{history}");
+    assert!(history.stdout_text().contains("revision 3: put k (at or before "), "{history}");
 
     let lost = it.write("put k 3");
     let in_gap = pause();

@@ -1,11 +1,11 @@
-//! Whatever worked keeps working: each line of `lines.toml` has the result that a release gave.
+//! A script that follows the manual keeps working: each line of `lines.toml` has its promised
+//! result.
 
 use std::path::Path;
 use std::process::Stdio;
 use std::time::Duration;
 
 use regex::{Captures, Regex};
-use ring::digest::{SHA1_FOR_LEGACY_USE_ONLY, digest};
 use serde_json::Value;
 use toml_edit::DocumentMut;
 
@@ -14,7 +14,7 @@ use crate::support::{
     wait_for_storage_version,
 };
 
-/// A line of a script, and its released result.
+/// A line of a script, and its promised result.
 struct Line {
     run: String,
     code: i64,
@@ -22,7 +22,7 @@ struct Line {
 }
 
 impl Line {
-    /// Whether a script that was written for the release still works with this result.
+    /// Whether a script that relies on the promised result works with this one.
     fn accepts(&self, code: i32, stdout: &str) -> bool {
         if self.code != i64::from(code) {
             return false;
@@ -37,7 +37,7 @@ impl Line {
     }
 }
 
-fn released_lines() -> Vec<Line> {
+fn read_lines() -> Vec<Line> {
     let file: DocumentMut = include_str!("lines.toml").parse().unwrap();
     assert_eq!(file.len(), 1, "each table must be a [[line]]");
 
@@ -89,30 +89,16 @@ fn normalize(stdout: &str, directory: &Path) -> String {
         (r"\b59[0-9](s?)\b", "599$1"),
         (r#""(hash|size|size_in_use|[a-z_]*bytes)": "?[[:word:]]+"?"#, r#""$1": 0"#),
         (r"\([0-9]+ B\) as of", "(SIZE) as of"),
-        (r#""tool_version":"[0-9.]+""#, r#""tool_version":"VERSION""#),
-        // The lines were recorded with this patch.
-        (r#""server_version":"3\.7\.[0-9]+""#, r#""server_version":"3.7.3""#),
+        (r#""(tool|server)_version":"[0-9.]+""#, r#""${1}_version":"VERSION""#),
     ] {
         text = Regex::new(pattern).unwrap().replace_all(&text, replacement).into_owned();
     }
     text
 }
 
-/// A free peer URL that gives its member an ID of 16 digits. etcd hashes the URL and the cluster's
-/// token, and an ID with a leading zero would make the table of members narrower.
-fn peer_url_for_long_id() -> String {
-    loop {
-        let url = free_url();
-        let hash = digest(&SHA1_FOR_LEGACY_USE_ONLY, format!("{url}etcd-cluster").as_bytes());
-        if hash.as_ref()[0] >= 0x10 {
-            return url;
-        }
-    }
-}
-
-/// Starts a member with etcd's default settings, as for the recordings. Returns its address, too.
+/// Starts a member with etcd's default settings. Returns its address, too.
 fn start_member(data: &Path) -> (KilledOnDrop, String) {
-    let (url, peer_url) = (free_url(), peer_url_for_long_id());
+    let (url, peer_url) = (free_url(), free_url());
     let line = EtcdLine::new(&installed(&[3, 7]), data, &url)
         .peer_url(&peer_url)
         .flags(["--initial-cluster", &format!("default={peer_url}")]);
@@ -125,7 +111,7 @@ fn start_member(data: &Path) -> (KilledOnDrop, String) {
 
 #[test]
 #[ignore = "slow, timed: the lines have short timeouts and check the health"]
-fn lines_of_scripts_have_their_released_results() {
+fn lines_of_scripts_have_their_promised_results() {
     let directory = tempfile::tempdir().unwrap();
     let work = directory.path();
     let (_one, endpoint) = start_member(&work.join("one"));
@@ -135,7 +121,7 @@ fn lines_of_scripts_have_their_released_results() {
     let path = format!("{}/bin:{}", work.display(), std::env::var("PATH").unwrap());
 
     let mut changes = Vec::new();
-    for line in released_lines() {
+    for line in read_lines() {
         let finished = Program::new("bash", ["-c", &format!("exec </dev/null; {}", line.run)])
             .in_folder(work)
             .env("PATH", &path)
@@ -149,7 +135,7 @@ fn lines_of_scripts_have_their_released_results() {
         let stdout = normalize(finished.stdout_text(), work);
         if !line.accepts(finished.code, &stdout) {
             changes.push(format!(
-                "$ {}\nreleased: code {}, {:?}\nnow:      code {}, {stdout:?}\n{}",
+                "$ {}\npromised: code {}, {:?}\nactual:   code {}, {stdout:?}\n{}",
                 line.run,
                 line.code,
                 line.stdout,

@@ -6,10 +6,11 @@ use std::time::Duration;
 
 use tokio::net::TcpStream;
 
+use crate::manual::shell;
 use crate::recovery::assert_ends;
 use crate::support::{
     Cluster, Servers, Terminal, count_keys, drop_in, grpc_proxy, newest, put, revision, run,
-    started_calls, stdout_of, tool, txn_from_stdin, words, write_keys,
+    scratch, started_calls, stdout_of, tool, txn_from_stdin, words, write_keys,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -52,6 +53,20 @@ fn one_undelete_restores_the_keys_of_all_batches() {
         run(server, "undelete many/ --prefix").expect(0);
         assert_eq!(count_keys(server, "many/"), 1000);
     });
+}
+
+#[test]
+fn quiet_json_has_the_undo_command() {
+    let server = SERVERS.newest();
+    fill(server, "quiet/", 300);
+    let delete = || run(server, "del quiet/ --prefix --batched --quiet -o json").expect(0);
+    let deleted = delete();
+    assert_eq!(deleted.stderr_text(), "");
+    assert_eq!(delete().json().get("undo_command"), Some(&serde_json::Value::Null));
+
+    let undo = shell(scratch(), deleted.json()["undo_command"].as_str().unwrap());
+    undo.at(server).run().expect(0);
+    assert_eq!(count_keys(server, "quiet/"), 300);
 }
 
 #[test]

@@ -91,7 +91,8 @@ async fn delete(
         }
     }
 
-    undo::report(&revisions, checksum, writer.has_unknown_revisions(), &scope, cx);
+    let undo_command =
+        undo::report(&revisions, checksum, writer.has_unknown_revisions(), &scope, cx);
     let is_stopped = *stop.borrow();
     match refused.and(written) {
         // After a signal the writer stops waiting for the cluster, so report the interruption
@@ -114,11 +115,13 @@ async fn delete(
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
 
-    printer.print(&DelOutput::from(PbDeleteResponse {
+    let mut output = DelOutput::from(PbDeleteResponse {
         header: Some(header),
         deleted: i64::try_from(deleted).unwrap_or(i64::MAX),
         prev_kvs: Vec::new(),
-    }))
+    });
+    output.undo_command = undo_command;
+    printer.print(&output)
 }
 
 /// Passes the deletions to the writer, so that no transaction after the first has a single key.

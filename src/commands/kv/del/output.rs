@@ -22,6 +22,9 @@ pub struct DelOutput {
     pub deleted: i64,
     /// The deleted keys and their values, with `--prev-kv`.
     prev_kvs: Vec<OwnedKeyValue>,
+    /// The command that restores the deleted keys, with `--batched`, `--match` or `--grep`; null
+    /// otherwise, and if no key was deleted.
+    pub(super) undo_command: Option<String>,
 }
 
 impl From<PbDeleteResponse> for DelOutput {
@@ -30,6 +33,7 @@ impl From<PbDeleteResponse> for DelOutput {
             header: response.header.into(),
             deleted: response.deleted,
             prev_kvs: response.prev_kvs.into_iter().map(OwnedKeyValue).collect(),
+            undo_command: None,
         }
     }
 }

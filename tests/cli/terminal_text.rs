@@ -155,7 +155,8 @@ fn revert_and_undelete_show_sizes_instead_of_values() {
         "revert a",
         "restored 1 key in revision 4\n  a (3 B)\nvalues: etcdtool get a\n",
     );
-    assert_eq!(stdout_of(&server, "revert a"), "written 1 (revisions 5 to 5)\n");
+    let piped = "restored 1 key in revision 5\n  a (3 B)\nvalues: etcdtool get a\n";
+    assert_eq!(stdout_of(&server, "revert a"), piped);
     result(&server, "del a", "deleted 1 key\n");
     result(
         &server,
@@ -196,7 +197,7 @@ fn results_of_writes_and_history_have_nouns() {
     let expected = format!("imported 1 key in revision {}\n", revision(server, "imported"));
     assert!(shown.contains(&expected), "{shown}");
     let piped = import().run().expect(0);
-    assert!(piped.stdout_text().starts_with("written 1 (revisions "), "{piped}");
+    assert!(piped.stdout_text().starts_with("imported 1 key in revision "), "{piped}");
 }
 
 #[test]

@@ -34,8 +34,8 @@ fn earlier_values_come_from_another_member() {
     let revert = format!("revert precious/a --rev {first}");
     for (line, printed) in [
         ("history precious/a", history.as_str()),
-        (&revert, "written 1 "),
-        ("undelete precious/b", "written 1 "),
+        (&revert, "restored 1 key "),
+        ("undelete precious/b", "restored 1 key "),
         ("edit precious/a", "OK\n"),
         ("wait precious/a --value edited", "precious/a\nedited\n"),
     ] {

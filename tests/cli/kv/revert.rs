@@ -31,8 +31,7 @@ fn revert_restores_changed_deleted_and_new_keys() {
         let now = content(server, "r/");
         let undo = undo.to_str().unwrap();
         let done = run(server, &format!("{line} --undo {undo}")).expect(0);
-        assert!(done.stdout_text().starts_with("written 3 "), "{done}");
-        assert!(done.stdout_text().ends_with(", 1 of them deleted\n"), "{done}");
+        assert!(done.stdout_text().starts_with("restored 2 keys and deleted 1 "), "{done}");
         assert_eq!(content(server, "r/"), "r/changed old r/deleted old r/same old ");
         run(server, &format!("import {undo}")).expect(0);
         assert_eq!(content(server, "r/"), now);
@@ -118,10 +117,10 @@ fn revert_takes_only_the_given_changes_back() {
     let planned = run(server, &format!("{line} --dry-run")).expect(0);
     assert!(planned.stderr_text().contains("leave 1 key"), "{planned}");
     // The second run finds the keys restored.
-    for written in ["written 2 ", "written 0"] {
+    for written in ["restored 1 key and deleted 1 ", "restored 0 keys"] {
         let done = run(server, &line).expect(5);
         assert!(done.stdout_text().starts_with(written), "{done}");
-        assert!(done.stdout_text().ends_with("conflicts 1\n"), "{done}");
+        assert!(done.stdout_text().contains("; 1 changed by other clients"), "{done}");
         assert_eq!(content(server, "only/"), "only/a old only/c 1 only/other 1 ");
     }
     run(server, &format!("revert only/b --changes {first}")).expect(4);

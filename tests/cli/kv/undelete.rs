@@ -30,7 +30,7 @@ fn undelete_restores_the_last_deletion() {
         run(server, "put u/leased x --lease 7e57").expect(0);
         run(server, "lease revoke 7e57").expect(0);
         let done = run(server, "undelete u/ --prefix").expect(0);
-        assert!(done.stdout_text().starts_with("written 3 "), "{done}");
+        assert!(done.stdout_text().starts_with("restored 3 keys "), "{done}");
         let (_, earlier) = done.stderr_text().split_once("previous one is revision ").unwrap();
         let (deletion, advice) = earlier.split_once(':').unwrap();
         assert!(advice.starts_with(" its keys were created again"), "{done}");

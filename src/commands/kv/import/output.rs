@@ -124,30 +124,7 @@ impl View for ImportOutput {
 
 impl Output for ImportOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let tally = &self.tally;
-        if out.audience().is_person() {
-            return summary::write(tally, self.restored.as_ref(), out);
-        }
-        write!(out, "written {}", tally.written)?;
-        if tally.last_revision > 0 {
-            let first = tally.first_revision;
-            let last = tally.last_revision;
-            write!(out, " (revisions {first} to {last})")?;
-        }
-        if tally.deleted > 0 {
-            write!(out, ", {} of them deleted", tally.deleted)?;
-        }
-        for (name, count) in [
-            ("unchanged", tally.unchanged),
-            ("skipped", tally.skipped),
-            ("conflicts", tally.conflicts),
-            ("failed", tally.failed),
-        ] {
-            if count > 0 {
-                write!(out, ", {name} {count}")?;
-            }
-        }
-        writeln!(out)
+        summary::write(&self.tally, self.restored.as_ref(), out)
     }
 
     fn table(&self) -> Table {

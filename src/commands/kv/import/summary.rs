@@ -1,4 +1,4 @@
-//! The result of `import`, `revert` and `undelete` on a terminal.
+//! The result of `import`, `revert` and `undelete` as text.
 
 use std::io::{self, Write};
 

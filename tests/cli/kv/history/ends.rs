@@ -128,7 +128,7 @@ fn history_needs_only_the_permission_for_its_keys() {
         "revision 2: put app/a\n    1\nrevision 3: delete app/a\n"
     );
     assert_eq!(as_user("history app/none"), "");
-    assert!(as_user("undelete app/a").starts_with("written 1"));
+    assert!(as_user("undelete app/a").starts_with("restored 1 key "));
     assert_eq!(calls(), before);
 }
 

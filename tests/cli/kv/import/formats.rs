@@ -148,7 +148,7 @@ fn format_flag_wins_over_the_recognized_format() {
         import_text(server, "{\"key\":\"wins\",\"value\":\"b\"}", "")
             .expect(0)
             .stdout_text()
-            .starts_with("written 1")
+            .starts_with("imported 1 key ")
     );
 }
 

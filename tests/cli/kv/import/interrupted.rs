@@ -144,7 +144,11 @@ fn import_reports_keys_that_it_may_have_written() {
             .expect(8)
     };
     let finished = import("doubt/plain/", "plain");
-    assert_eq!(finished.stdout_text(), "written 0, unchanged 49, skipped 1\n", "{finished}");
+    assert_eq!(
+        finished.stdout_text(),
+        "imported 0 keys; 49 already equal; 1 skipped\n",
+        "{finished}"
+    );
     let warning = "49 unchanged keys may have been written by this command: a response was lost";
     assert!(finished.stderr_text().contains(warning), "{finished}");
     assert!(finished.stderr_text().contains("history --prefix ''"), "{finished}");

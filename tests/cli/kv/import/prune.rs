@@ -26,7 +26,7 @@ fn prune_deletes_other_keys_below_the_prefix_and_is_undone() {
 
         let flags = format!("--prefix pruned/ --prune --undo {}", undo.display());
         let done = import(server, &keys, &flags).expect(0);
-        assert!(done.stdout_text().ends_with(", 301 of them deleted\n"), "{done}");
+        assert!(done.stdout_text().starts_with("imported 2 keys and deleted 301 "), "{done}");
         assert!(done.stderr_text().contains("keeps 1 key with a lease"), "{done}");
         let left = "pruned/a\npruned/b\npruned/lock\npruned0\n";
         assert_eq!(stdout_of(server, "get pruned --prefix --keys-only"), left);

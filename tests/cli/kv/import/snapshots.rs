@@ -31,7 +31,7 @@ fn import_brings_keys_back_from_a_snapshot() {
             let preview = preview.run().expect(0).json();
             assert_eq!((&preview["new"], &preview["changed"]), (&2.into(), &1.into()));
             let imported = import(server, file, "--prefix snap/a/ --if-absent").run().expect(0);
-            assert!(imported.stdout_text().starts_with("written 2"), "{imported}");
+            assert!(imported.stdout_text().starts_with("imported 2 keys "), "{imported}");
             assert_eq!(
                 stdout_of(server, "get snap/ --prefix --keys-only"),
                 "snap/a/1\nsnap/a/2\nsnap/a/3\n"

@@ -170,6 +170,12 @@ impl ImportStats {
         }
     }
 
+    /// Whether `--prune` may delete keys. It may not if a key was left unwritten, because that key
+    /// can be the replacement for a stale one.
+    pub fn allows_pruning(&self) -> bool {
+        self.failed + self.conflicts + self.leased.foreign.count + self.leased.held.count == 0
+    }
+
     /// The first problems, in the order of the files and their lines.
     pub fn problems(&self) -> Vec<&LineProblem> {
         let mut problems: Vec<_> = self.problems.iter().collect();

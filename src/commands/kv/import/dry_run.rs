@@ -30,8 +30,11 @@ pub(super) async fn run(
     let Prepared { inspected, stale, .. } = prepared;
     let total = total_keys(sources, inspected);
     let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
-    preview.pruned = stale.len() as u64;
-    preview.first_pruned = stale.iter().take(MAX_LISTED_KEYS).map(|it| it.key().to_vec()).collect();
+    if preview.failed.allows_pruning() {
+        preview.pruned = stale.len() as u64;
+        let first = stale.iter().take(MAX_LISTED_KEYS);
+        preview.first_pruned = first.map(|it| it.key().to_vec()).collect();
+    }
 
     report_problems(&preview.failed, cx);
     announce(args, plan, &preview, cx).await;
@@ -55,6 +58,9 @@ pub(super) async fn announce(
     let effect = "keys with a missing lease would not be written; --lease-ttl creates it";
     expiry::warn_of_missing(preview.needed_leases.clone(), effect, cx).await;
     warn_left_out(args, &preview.failed, &preview.formats, cx);
+    if args.prune && !preview.failed.allows_pruning() {
+        cx.reporter().warn("--prune would delete nothing, because not all keys can be written");
+    }
 
     let shared = &preview.shared_keys.keys;
     if shared.count > 0 {

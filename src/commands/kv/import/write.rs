@@ -138,10 +138,7 @@ impl Writer<'_> {
         if stale.is_empty() || *self.stop.borrow() {
             return Ok(());
         }
-        // Prune only if all keys were written, because an unwritten key may be the replacement for
-        // a stale one.
-        let stats = self.importer.stats();
-        if check_tally(stats).is_ok() && stats.leased.foreign.count + stats.leased.held.count == 0 {
+        if self.importer.stats().allows_pruning() {
             Box::pin(self.importer.prune(stale, &self.stop, &self.progress)).await?;
         } else {
             self.cx

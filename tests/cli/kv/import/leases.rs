@@ -35,6 +35,10 @@ fn export_keeps_live_leases_and_leaves_out_the_others() {
 
         // The key that is left out may be the replacement for a stale one.
         put(server, "kept/stale", "1");
+        let flags = "--prefix kept/ --prune --dry-run -o json";
+        let preview = import_text(server, &of_other_cluster, flags).expect(5);
+        assert_eq!(count(&preview, "pruned"), 0, "{preview}");
+        assert!(preview.stderr_text().contains("--prune would delete nothing"), "{preview}");
         import_text(server, &of_other_cluster, "--prefix kept/ --prune").expect(5);
         assert!(state(server, "kept/").len() > expected.len());
 

@@ -10,6 +10,7 @@ use etcdtool_client::kv::{Pair, Write};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 
+use super::atomic::Changes;
 use super::feed::RecordChunk;
 use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
@@ -68,6 +69,8 @@ pub struct ImportPreview {
     /// The first keys that would be overwritten, with both values. A lease that the import would
     /// replace still has its ID from the file.
     pub first_changes: Vec<KeyDifference>,
+    /// The new and changed keys. Collected only for `--atomic`.
+    pub changes: Changes,
     /// Keys that would be deleted.
     pub pruned: u64,
     pub first_pruned: Vec<Vec<u8>>,
@@ -77,7 +80,11 @@ pub struct ImportPreview {
 
 impl ImportPreview {
     /// Counts a record that changes its key, or creates it.
-    fn add_write(&mut self, record: &Record, current: Option<Pair<'_>>, leases: LeaseMode) {
+    fn add_write(&mut self, record: &Record, current: Option<Pair<'_>>, options: &ImportOptions) {
+        if options.is_atomic {
+            self.changes.put(record, current);
+        }
+        let leases = options.leases;
         let lease = if leases == LeaseMode::Drop { 0 } else { record.lease };
         self.lease_changes.add(&record.key, current.map(|current| current.lease), lease != 0);
         if lease != 0 && leases == LeaseMode::Keep(None) {
@@ -121,13 +128,12 @@ impl Importer {
         options: ImportOptions,
         undo: Option<UndoLog>,
     ) -> Self {
-        let lease_timeout = options.bulk.give_up_after.unwrap_or(Duration::MAX);
         let skips_existing = options.write_if == WriteIf::Absent;
         let mut writer = LineWriter::new(connection, timeout, options.bulk.clone(), skips_existing);
         writer.stats.checksum = options.prune.is_some().then(WriteChecksum::default);
         writer.skips_ended_leases = options.leases == LeaseMode::Live;
         Self {
-            leases: Leases::new(options.leases, lease_timeout),
+            leases: Leases::new(options.leases, &options.bulk),
             live: None,
             writer,
             options,
@@ -195,7 +201,7 @@ impl Importer {
                     Ok(Some(pair)) if spares_leased && record.removes_lease(Some(pair)) => {
                         stats.add_held(&record.key, pair.value == record.value);
                     }
-                    Ok(current) => preview.add_write(record, current, self.options.leases),
+                    Ok(current) => preview.add_write(record, current, &self.options),
                     Err(error) => {
                         let reason = error.reason();
                         stats.add_problem(LineProblem::failed(record.line, &record.key, reason));
@@ -326,9 +332,12 @@ impl Importer {
                     return Ok(());
                 }
                 stats.skipped += 1;
+                if skips_existing && current.is_some() {
+                    return Ok(());
+                }
                 if live.has_ended(record.lease, export) {
                     stats.leased.ended.add(&record.key);
-                } else if !(skips_existing && current.is_some()) {
+                } else {
                     stats.leased.foreign.add(&record.key);
                 }
                 Ok(())
@@ -374,12 +383,14 @@ impl Importer {
         records
     }
 
-    /// Removes the records whose key has a later value, and returns their number.
+    /// Removes the records that another record overrides, and returns their number.
     fn remove_overridden(&mut self, records: &mut Vec<Record>, progress: &Progress) -> u64 {
         let count = records.len();
+        let first_wins = self.options.write_if == WriteIf::Absent;
         // A record that is skipped for its lease overrides nothing, and was not counted.
         records.retain(|record| {
-            self.options.skips(record, None) || !self.options.overridden.is_overridden(&record.key)
+            self.options.skips(record, None)
+                || !self.options.overridden.is_overridden(&record.key, first_wins)
         });
         let removed = (count - records.len()) as u64;
         progress.advance(removed);

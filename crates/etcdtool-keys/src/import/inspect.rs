@@ -28,7 +28,7 @@ pub struct Inspected {
     pub keys: u64,
     /// The keys under the names they will have in the cluster. Collected only for `--prune`.
     pub names: HashSet<Vec<u8>>,
-    /// The key of each record, if only the last value of a key is written and there can be several.
+    /// The key of each record, if only one value of a key is written and there can be several.
     pub key_hashes: Vec<KeyHash>,
     /// The first few top-level folders whose keys could overwrite Kubernetes objects with other
     /// data.
@@ -59,7 +59,7 @@ pub async fn inspect(
     // A single export or snapshot has each key once, so it needs no memory for its keys.
     let is_unique =
         label.is_none() && (feed.header().is_some() || feed.format() == RecordFormat::Snapshot);
-    let collects_hashes = options.writes_last_values() && !is_unique;
+    let collects_hashes = options.merges_duplicates && !is_unique;
     inspected.invalid.begin_file(label);
 
     while let Some(chunk) = feed.next(stop).await {

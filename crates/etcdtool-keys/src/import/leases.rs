@@ -7,6 +7,7 @@ use etcdtool_client::base::error::ServerError;
 use etcdtool_client::lease::{self, new_id};
 use etcdtool_client::{Connection, Result};
 
+use crate::bulk::BulkOptions;
 use crate::retry::retry_repeatable;
 
 /// What happens to the leases in a file.
@@ -30,7 +31,8 @@ pub(super) struct Leases {
 }
 
 impl Leases {
-    pub(super) fn new(mode: LeaseMode, timeout: Duration) -> Self {
+    pub(super) fn new(mode: LeaseMode, bulk: &BulkOptions) -> Self {
+        let timeout = bulk.give_up_after.unwrap_or(Duration::MAX);
         Self { mode, timeout, granted: HashMap::new() }
     }
 

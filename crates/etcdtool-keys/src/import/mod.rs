@@ -1,5 +1,6 @@
 //! Writes the records of files to a cluster, and can undo that.
 
+pub mod atomic;
 mod feed;
 mod importer;
 mod inspect;

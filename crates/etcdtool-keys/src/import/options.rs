@@ -25,7 +25,11 @@ pub struct ImportOptions {
     pub prune: Option<Vec<u8>>,
     /// The revision at which the user confirmed the overwrite. Keys written after it are conflicts.
     pub confirmed_at: Option<i64>,
-    /// The records that are skipped, because a later one has the same key.
+    /// Whether all changes go into one transaction.
+    pub is_atomic: bool,
+    /// Whether only one record of each key counts.
+    pub merges_duplicates: bool,
+    /// The records that are skipped, because another one has the same key.
     pub overridden: OverriddenRecords,
     pub bulk: BulkOptions,
 }
@@ -43,11 +47,6 @@ pub enum WriteIf {
 }
 
 impl ImportOptions {
-    /// Whether only the last record of each key is written.
-    pub(super) fn writes_last_values(&self) -> bool {
-        self.write_if == WriteIf::Different || self.prune.is_some()
-    }
-
     /// Whether the key is left alone because of a lease.
     pub(super) fn skips(&self, record: &Record, current: Option<Pair<'_>>) -> bool {
         self.skips_leased && (record.lease != 0 || current.is_some_and(|it| it.lease != 0))

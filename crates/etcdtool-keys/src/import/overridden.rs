@@ -1,5 +1,6 @@
 //! The records that a later record of the same key overrides. `--skip-equal` and `--prune` leave
-//! them out, because watchers would otherwise see the overridden value on every run.
+//! them out, because watchers would otherwise see the overridden value on every run. `--atomic`
+//! does, because a transaction can write each key only once.
 
 use std::collections::HashMap;
 
@@ -35,13 +36,14 @@ impl OverriddenRecords {
         Self(counts)
     }
 
-    /// Whether a later record overrides this one. Call it once for each record, in the order of the
-    /// files.
-    pub(super) fn is_overridden(&mut self, key: &[u8]) -> bool {
+    /// Whether a later record overrides this one, or an earlier one if `first_wins`. Call it once
+    /// for each record, in the order of the files.
+    pub(super) fn is_overridden(&mut self, key: &[u8], first_wins: bool) -> bool {
         if self.0.is_empty() {
             return false;
         }
         match self.0.get_mut(&KeyHash::of(key)) {
+            Some(left) if first_wins => std::mem::take(left) == 0,
             Some(left @ 1..) => {
                 *left -= 1;
                 true

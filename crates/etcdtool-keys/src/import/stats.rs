@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use etcdtool_client::Error;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::shortened;
 use etcdtool_client::kv::{Pair, Write};
 
@@ -68,6 +70,34 @@ pub struct LeasedKeys {
     pub foreign: CountedKeys,
     /// They have a lease in the cluster, and the file has another value without a lease.
     pub held: CountedKeys,
+}
+
+impl LeasedKeys {
+    /// Describes the keys that are left out although their lease may be alive.
+    pub fn reasons(&self) -> Vec<String> {
+        let Self { foreign, held, .. } = self;
+        let mut reasons = Vec::new();
+        if foreign.count > 0 {
+            reasons.push(format!("{foreign} whose lease was not found in this cluster"));
+        }
+        if held.count > 0 {
+            reasons.push(format!("{held} with a lease in the cluster, but none in the file"));
+        }
+        reasons
+    }
+
+    /// The error about these keys. Its hint names the flags that decide what happens to them.
+    pub fn error(&self, message: String) -> Error {
+        let new = if self.foreign.count > 0 {
+            ", --leases new --lease-ttl TTL to give them new leases"
+        } else {
+            ""
+        };
+        let reason = (self.held.count == 0).then_some(Reason::LeaseNotFound);
+        Error::new(Kind::ConditionNotMet, message).with_reason(reason).hint(format!(
+            "add --skip-leased to skip all keys with a lease{new}, or --leases drop to write them so that they never expire"
+        ))
+    }
 }
 
 /// Why a line was not written.

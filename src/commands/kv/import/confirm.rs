@@ -8,7 +8,7 @@ use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
-use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
+use etcdtool_keys::import::{ImportOptions, ImportPreview, Inspected, WriteIf};
 use etcdtool_keys::kubernetes::has_objects;
 
 use super::ImportArgs;
@@ -51,9 +51,20 @@ pub(super) async fn confirm(
 
     let (preview, _) = preview(args, plan, sources, total, cx, stop).await?;
     kubernetes::refuse(&preview.broken_objects, args.force, cx)?;
+    ask(args, plan, &preview, stale, cx).await
+}
+
+/// Prompts if the preview calls for it, and returns the revision at the time of the prompt.
+pub(super) async fn ask(
+    args: &ImportArgs,
+    plan: &ImportOptions,
+    preview: &ImportPreview,
+    stale: &[KeyDifference],
+    cx: &Context,
+) -> Result<Option<i64>> {
     let changed = preview.changed;
     let is_harmful = preview.broken_objects.count() > 0 || preview.lease_changes.removed.count > 0;
-    let must_ask = asks && (changed > 1 || is_harmful || !stale.is_empty());
+    let must_ask = cx.must_ask(args.guard) && (changed > 1 || is_harmful || !stale.is_empty());
     if !must_ask {
         return Ok(None);
     }
@@ -61,7 +72,7 @@ pub(super) async fn confirm(
         return Ok(None);
     };
 
-    announce(args, plan, &preview, cx).await;
+    announce(args, plan, preview, cx).await;
     let key = KeyRange::single(first.key());
     let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
 

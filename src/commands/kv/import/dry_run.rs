@@ -3,7 +3,7 @@
 use etcdtool_client::Result;
 use etcdtool_client::base::MAX_LISTED_KEYS;
 use etcdtool_keys::bulk::Stop;
-use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer, LeaseMode, WriteIf};
+use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer, LeaseMode, WriteIf, atomic};
 
 use super::cluster::check_cluster;
 use super::output::ImportDryRunOutput;
@@ -30,7 +30,7 @@ pub(super) async fn run(
     let Prepared { inspected, stale, .. } = prepared;
     let total = total_keys(sources, inspected);
     let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
-    if preview.failed.allows_pruning() {
+    if args.atomic || preview.failed.allows_pruning() {
         preview.pruned = stale.len() as u64;
         let first = stale.iter().take(MAX_LISTED_KEYS);
         preview.first_pruned = first.map(|it| it.key().to_vec()).collect();
@@ -43,6 +43,11 @@ pub(super) async fn run(
     ended?;
     prepared.refuse(args, cx)?;
     kubernetes::refuse(&preview.broken_objects, args.force, cx)?;
+    if args.atomic {
+        for warning in atomic::plan(preview.changes, stale, &preview.failed)?.size_warnings() {
+            cx.reporter().warn(&warning);
+        }
+    }
     most_severe(check_tally(&preview.failed), check_leased(&preview.failed.leased, cx), cx)
 }
 
@@ -58,7 +63,7 @@ pub(super) async fn announce(
     let effect = "keys with a missing lease would not be written; --lease-ttl creates it";
     expiry::warn_of_missing(preview.needed_leases.clone(), effect, cx).await;
     warn_left_out(args, &preview.failed, &preview.formats, cx);
-    if args.prune && !preview.failed.allows_pruning() {
+    if args.prune && !args.atomic && !preview.failed.allows_pruning() {
         cx.reporter().warn("--prune would delete nothing, because not all keys can be written");
     }
 
@@ -68,6 +73,7 @@ pub(super) async fn announce(
             WriteIf::Always | WriteIf::Different => "the later file",
             // The first write makes the condition of the next one fail.
             WriteIf::Absent => "the earlier file",
+            WriteIf::Unchanged if plan.is_atomic => "the later file",
             WriteIf::Unchanged => "the first file that changes a key",
         };
         cx.reporter().status(&format!("note: several files have {shared}: {winner} wins"));

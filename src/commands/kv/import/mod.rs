@@ -1,5 +1,6 @@
 //! `import`: keys from files into a cluster.
 
+mod atomic;
 mod cluster;
 mod confirm;
 mod dry_run;
@@ -43,7 +44,7 @@ Examples:
   etcdtool import jobs.jsonl.zst
   etcdtool import settings.yaml --dry-run   # show what would change
   etcdtool import app.yaml --prefix app/ --prune   # and delete other keys
-  etcdtool import app.yaml --prefix app/ --prune --max-deletes 5 --skip-leased
+  etcdtool import app.yaml --prefix app/ --prune --max-deletes 5 --atomic
   etcdtool import jobs.jsonl --skip-equal --undo before.jsonl
   etcdtool import before.jsonl              # undo that import
   etcdtool import jobs.*-of-*.jsonl.zst     # files of export --jobs
@@ -95,6 +96,13 @@ pub struct ImportArgs {
     /// The exit code is then 5.
     #[arg(long, value_name = "N", requires = "prune")]
     max_deletes: Option<usize>,
+    /// Write all changes and deletions in one transaction, or nothing
+    ///
+    /// Equal keys are left alone. The exit code is 5 if another client changes one of the other
+    /// keys meanwhile, or if a key would be left out because of a lease. By default, servers accept
+    /// 128 changes (--max-txn-ops) and 1.5 MiB (--max-request-bytes).
+    #[arg(long, conflicts_with_all = ["keep_going", "partial", "max_rate"])]
+    atomic: bool,
     /// Skip keys that have a lease, in the cluster or in the file
     #[arg(long, conflicts_with_all = ["leases", "lease_ttl"])]
     skip_leased: bool,
@@ -174,6 +182,9 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     if args.guard.dry_run {
         dry_run::run(args, &plan, &sources, &prepared, cx, printer, &stop).await?;
         return Ok(Outcome::DONE);
+    }
+    if args.atomic {
+        return atomic::run(args, &plan, &sources, &prepared, cx, printer, stopper).await;
     }
     write::run(args, plan, &sources, prepared, cx, printer, stopper).await
 }

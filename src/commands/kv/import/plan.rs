@@ -42,6 +42,8 @@ impl ImportArgs {
             leases: self.lease_plan()?,
             skips_leased: self.skip_leased,
             confirmed_at: None,
+            is_atomic: self.atomic,
+            merges_duplicates: self.skip_equal || self.prune || self.atomic,
             overridden: OverriddenRecords::default(),
             bulk: self.bulk(stop),
         })
@@ -90,6 +92,7 @@ impl ImportArgs {
             (!self.strip_prefix.is_empty(), "--strip-prefix"),
             (!self.add_prefix.is_empty(), "--add-prefix"),
             (self.prune, "--prune"),
+            (self.atomic, "--atomic"),
             (self.keep_going, "--keep-going"),
             (self.partial, "--partial"),
             (self.force, "--force"),

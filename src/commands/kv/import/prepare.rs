@@ -1,7 +1,7 @@
 //! The checks and warnings before anything is written. The import and its preview share them.
 
-use etcdtool_client::Result;
 use etcdtool_client::base::Refusal;
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::prune::plan::check_limit;
@@ -46,6 +46,12 @@ pub(super) async fn prepare(
     let mut inspected = Vec::new();
     for source in sources {
         source.read_pipe(args, cx)?;
+        if args.atomic && source.is_stream() {
+            let name = source.name();
+            let message =
+                format!("--atomic reads its input twice, but {name} is too long for that");
+            return Err(Error::usage(message).hint("save it to a file, and import that"));
+        }
         if let Some(file) = source.inspect(plan, cx, stop).await? {
             source.check(args, &file, cx)?;
             inspected.push(file);

@@ -144,36 +144,19 @@ pub(super) fn check_tally(tally: &ImportStats) -> Result<()> {
 
 /// Reports the keys that are left out because of a lease. Fails unless that lease is known to have
 /// ended.
-pub(super) fn check_leased(
-    LeasedKeys { ended, foreign, held }: &LeasedKeys,
-    cx: &Context,
-) -> Result<()> {
+pub(super) fn check_leased(leased: &LeasedKeys, cx: &Context) -> Result<()> {
+    let ended = &leased.ended;
     if ended.count > 0 {
         cx.reporter().status(&format!(
             "note: left out {ended} whose lease has ended; --leases drop imports such keys without a lease"
         ));
     }
 
-    let mut reasons = Vec::new();
-    if foreign.count > 0 {
-        reasons.push(format!("{foreign} whose lease was not found in this cluster"));
-    }
-    if held.count > 0 {
-        reasons.push(format!("{held} with a lease in the cluster, but none in the file"));
-    }
+    let reasons = leased.reasons();
     if reasons.is_empty() {
         return Ok(());
     }
-    let new = if foreign.count > 0 {
-        ", --leases new --lease-ttl TTL to give them new leases"
-    } else {
-        ""
-    };
-    let message = format!("left out {}", reasons.join(", and "));
-    let reason = (held.count == 0).then_some(Reason::LeaseNotFound);
-    Err(Error::new(Kind::ConditionNotMet, message).with_reason(reason).hint(format!(
-        "add --skip-leased to skip all keys with a lease{new}, or --leases drop to write them so that they never expire"
-    )))
+    Err(leased.error(format!("left out {}", reasons.join(", and "))))
 }
 
 /// Fails if a finished import has repeated a write whose first copy can still arrive.

@@ -71,7 +71,7 @@ async fn write(
     let mut written = Written {
         total,
         is_confirmed: plan.confirmed_at.is_some(),
-        pruned_prefix: if args.undo.is_none() { plan.prune.clone() } else { None },
+        pruned_prefix: plan.prune.clone(),
         is_whole: !lacks_parts,
         ..Written::default()
     };
@@ -151,26 +151,26 @@ impl Writer<'_> {
 
 /// What the report needs besides the importer's counts.
 #[derive(Default)]
-struct Written {
+pub(super) struct Written {
     /// The number of keys to write or delete, if it was known in advance.
-    total: Option<u64>,
-    formats: Vec<RecordFormat>,
-    /// The prefix of `--prune`, unless `--undo` has saved the deleted keys.
-    pruned_prefix: Option<Vec<u8>>,
+    pub(super) total: Option<u64>,
+    pub(super) formats: Vec<RecordFormat>,
+    /// The prefix of `--prune`.
+    pub(super) pruned_prefix: Option<Vec<u8>>,
     /// Why a file is broken. The keys before that point are written.
-    file_error: Option<Error>,
+    pub(super) file_error: Option<Error>,
     /// Whether each file was read to its end, and no part of an export is missing.
-    is_whole: bool,
+    pub(super) is_whole: bool,
     /// Whether the user was asked. Some warnings were then shown before the prompt.
-    is_confirmed: bool,
+    pub(super) is_confirmed: bool,
     /// Whether a key was left alone because another client has written it since the prompt.
-    has_kept_later_write: bool,
-    is_stopped: bool,
+    pub(super) has_kept_later_write: bool,
+    pub(super) is_stopped: bool,
 }
 
 impl Written {
     /// Prints the warnings and the output. `result` has the error that has aborted the import.
-    fn report(
+    pub(super) fn report(
         self,
         result: Result<()>,
         tally: &ImportStats,
@@ -189,7 +189,9 @@ impl Written {
             let keys = counted(tally.with_lease, "key has kept its", "keys have kept their");
             cx.reporter().status(&format!("note: {keys} lease, and will expire with it"));
         }
-        if let Some(prefix) = &self.pruned_prefix {
+        if let Some(prefix) = &self.pruned_prefix
+            && args.undo.is_none()
+        {
             prune::report_undo(prefix, tally, cx);
         }
 

@@ -1,0 +1,115 @@
+//! Sends the transaction, and explains a failure.
+
+use std::time::Duration;
+
+use etcdtool_client::base::error::{Kind, ServerError};
+use etcdtool_client::kv::Pair;
+use etcdtool_client::{Connection, Error, Result};
+
+use super::{Change, DEFAULT_REQUEST_BYTES, Transaction, WITHOUT_ATOMIC, conflict};
+use crate::WriteChecksum;
+use crate::import::UndoLog;
+use crate::import::leases::{LeaseMode, Leases};
+use crate::import::options::ImportOptions;
+use crate::import::stats::{ImportStats, LineProblem};
+use crate::lookup::read_keys;
+use crate::scan::ScanOptions;
+
+impl Transaction {
+    /// Sends the transaction at most once, and adds its result to `stats`. Returns false if a stop
+    /// has arrived first. The connection must have no deadline; `timeout` applies to each response.
+    pub async fn commit(
+        mut self,
+        connection: &Connection,
+        timeout: Duration,
+        options: &ImportOptions,
+        undo: Option<UndoLog>,
+        stats: &mut ImportStats,
+    ) -> Result<bool> {
+        if self.changes.is_empty() {
+            return Ok(true);
+        }
+        let mut leases = Leases::new(options.leases, &options.bulk);
+        for change in &mut self.changes {
+            change.lease = leases.replace(connection, change.lease).await?;
+        }
+        let reading = ScanOptions::new(timeout);
+        if let Some(mut undo) = undo {
+            self.read_again(connection, reading, Some(&mut undo), stats).await?;
+            if stats.conflicts > 0 {
+                return Err(conflict(stats.conflicts));
+            }
+            undo.sync()?;
+        }
+        if options.bulk.stop.as_ref().is_some_and(|stop| *stop.borrow()) {
+            return Ok(false);
+        }
+
+        let batch = self.batch();
+        let sent = connection.with_command_timeout().write(&batch).await;
+        let answer = sent.map_err(|error| explain(error.into(), batch.bytes(), options.leases))?;
+        if !answer.succeeded {
+            // Ignore a failure, because this read only names the changed keys.
+            let _ = self.read_again(connection, reading, None, stats).await;
+            return Err(conflict(stats.conflicts));
+        }
+        stats.checksum = options.prune.is_some().then(WriteChecksum::default);
+        for change in &self.changes {
+            stats.add_written(answer.revision, &change.write());
+        }
+        Ok(true)
+    }
+
+    /// Adds the keys that have changed since the plan to `stats`, and saves the others in `undo`.
+    /// The plan does not keep their old values, because those can be much larger than the new ones.
+    async fn read_again(
+        &self,
+        connection: &Connection,
+        reading: ScanOptions,
+        mut undo: Option<&mut UndoLog>,
+        stats: &mut ImportStats,
+    ) -> Result<()> {
+        let each = |change: &Change, current: Result<Option<Pair<'_>>>| {
+            let current = current?;
+            if current.map_or(0, |current| current.mod_revision) != change.revision {
+                stats.add_problem(LineProblem::changed(change.line, &change.key, current));
+            } else if let Some(undo) = &mut undo {
+                let lease = change.lease;
+                let new =
+                    change.value.as_ref().map(|value| Pair { value, lease, ..Pair::default() });
+                undo.add(&change.key, current, new)?;
+            }
+            Ok(())
+        };
+        read_keys(connection, reading, &self.changes, |change| change.key.as_slice(), each).await
+    }
+}
+
+/// Adapts the error of a transaction with this many `bytes` to an import.
+fn explain(error: Error, bytes: usize, leases: LeaseMode) -> Error {
+    let too_large = |limit: &str| {
+        Error::failed("nothing was written: the changes do not fit into one transaction")
+            .because(&error)
+            .hint(format!("raise the servers' {limit} unless set, or {WITHOUT_ATOMIC}"))
+    };
+    match error.server_error() {
+        Some(ServerError::TooManyOperations) => too_large("--max-txn-ops, which is 128"),
+        Some(ServerError::TooLarge) => too_large("--max-request-bytes, which is 1.5 MiB"),
+        Some(ServerError::Kine) => {
+            error.hint(format!("kine changes only one key in a transaction: {WITHOUT_ATOMIC}"))
+        }
+        Some(ServerError::LeaseNotFound) if leases == LeaseMode::Live => {
+            Error::new(Kind::ConditionNotMet, "nothing was written: the lease of a key has ended")
+                .because(&error)
+                .hint("add --skip-leased to skip all keys with a lease")
+        }
+        _ if error.kind() == Kind::OutcomeUnknown => error.hint(
+            "either all changes were written or none, and they can still arrive; --dry-run shows whether keys differ, and running the command again is safe",
+        ),
+        // A proxy has a size limit of its own, and reports it in other words.
+        None if error.kind() == Kind::Failed && bytes > DEFAULT_REQUEST_BYTES => error.add_hint(format!(
+            "the changes have more than 1.5 MiB: raise the servers' --max-request-bytes and the limit of a proxy, or {WITHOUT_ATOMIC}"
+        )),
+        _ => error,
+    }
+}

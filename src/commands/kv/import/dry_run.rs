@@ -1,7 +1,7 @@
 //! `import --dry-run`: compares the files with the cluster.
 
 use etcdtool_client::Result;
-use etcdtool_client::base::MAX_LISTED_KEYS;
+use etcdtool_client::base::{MAX_LISTED_KEYS, Outcome};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer, LeaseMode, WriteIf, atomic};
 
@@ -9,8 +9,8 @@ use super::cluster::check_cluster;
 use super::output::ImportDryRunOutput;
 use super::prepare::Prepared;
 use super::report::{
-    check_end, check_leased, check_tally, most_severe, report_problems, warn_left_out,
-    warn_removed_leases,
+    check_end, check_exit_code, check_leased, check_tally, most_severe, report_problems,
+    warn_left_out, warn_removed_leases,
 };
 use super::source::{Check, ImportSource, progress, total_keys};
 use super::{ImportArgs, parts};
@@ -26,7 +26,7 @@ pub(super) async fn run(
     cx: &Context,
     printer: &mut Printer,
     stop: &Stop,
-) -> Result<()> {
+) -> Result<Outcome> {
     let Prepared { inspected, stale, .. } = prepared;
     let total = total_keys(sources, inspected);
     let (mut preview, ended) = preview(args, plan, sources, total, cx, stop).await?;
@@ -48,7 +48,8 @@ pub(super) async fn run(
             cx.reporter().warn(&warning);
         }
     }
-    most_severe(check_tally(&preview.failed), check_leased(&preview.failed.leased, cx), cx)
+    most_severe(check_tally(&preview.failed), check_leased(&preview.failed.leased, cx), cx)?;
+    check_exit_code(args, preview.new + preview.changed + preview.pruned)
 }
 
 /// Reports the effects that the counts do not show, in a preview or before the prompt.

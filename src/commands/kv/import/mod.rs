@@ -148,6 +148,9 @@ pub struct ImportArgs {
     /// Also accepts that items of a replaced list remain in the cluster.
     #[arg(long)]
     force: bool,
+    /// With --dry-run, exit with code 5 if a key would change
+    #[arg(long, requires = "dry_run")]
+    exit_code: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -163,8 +166,9 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
         let name = source.name();
         if let Some(flag) = args.flag_without_effect_on_undo() {
             let message = format!("{flag} has no effect: {name} undoes an import");
-            return Err(Error::usage(message)
-                .hint("use only --dry-run, --yes, --max-rate and --in-flight with it"));
+            return Err(Error::usage(message).hint(
+                "use only --dry-run, --exit-code, --yes, --max-rate and --in-flight with it",
+            ));
         }
         if sources.len() > 1 {
             let message = format!("{name} undoes an import: import it separately");
@@ -180,8 +184,7 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
     let prepared = prepare(args, &mut plan, &mut sources, cx, &stop).await?;
     if args.guard.dry_run {
-        dry_run::run(args, &plan, &sources, &prepared, cx, printer, &stop).await?;
-        return Ok(Outcome::DONE);
+        return dry_run::run(args, &plan, &sources, &prepared, cx, printer, &stop).await;
     }
     if args.atomic {
         return atomic::run(args, &plan, &sources, &prepared, cx, printer, stopper).await;

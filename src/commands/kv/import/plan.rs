@@ -34,6 +34,8 @@ impl ImportArgs {
         let prefix = bytes_of(&self.prefix);
         let rewrite = PrefixRewrite::new(bytes_of(&self.strip_prefix), bytes_of(&self.add_prefix));
         let prune = if self.prune { Some(pruned_prefix(&prefix, &rewrite)?) } else { None };
+        // `--exit-code` judges the final state, to which an overridden value makes no difference.
+        let judges_last_values = self.exit_code && write_if == WriteIf::Always;
         Ok(ImportOptions {
             write_if,
             prefix,
@@ -43,7 +45,7 @@ impl ImportArgs {
             skips_leased: self.skip_leased,
             confirmed_at: None,
             is_atomic: self.atomic,
-            merges_duplicates: self.skip_equal || self.prune || self.atomic,
+            merges_duplicates: self.skip_equal || self.prune || self.atomic || judges_last_values,
             overridden: OverriddenRecords::default(),
             bulk: self.bulk(stop),
         })

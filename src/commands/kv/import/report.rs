@@ -1,7 +1,7 @@
 //! Problems of an import: the messages, and the error at the end.
 
 use etcdtool_client::base::error::{Kind, Reason};
-use etcdtool_client::base::{Suggestion, counted, message, printable};
+use etcdtool_client::base::{Outcome, Suggestion, counted, message, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::{ImportStats, LeasedKeys, LineProblem, RepeatedKey, RepeatedKeys};
 use etcdtool_keys::records::{RecordError, RecordFormat};
@@ -169,6 +169,11 @@ pub(super) fn check_late_copy(tally: &ImportStats) -> Result<()> {
         "a minute after all members and tunnels work again, check the latest writes with `{}`",
         Suggestion::on_cluster("history --prefix").operand(b"")
     )))
+}
+
+/// Fails without a message if `--exit-code` is given and the preview has shown `changes`.
+pub(super) fn check_exit_code(args: &ImportArgs, changes: u64) -> Result<Outcome> {
+    Outcome::unless((args.exit_code && changes > 0).then_some(Kind::ConditionNotMet))
 }
 
 /// Returns the first error, which decides the exit code. Prints the other one if both have failed.

@@ -11,7 +11,7 @@ use tokio::sync::watch;
 use super::ImportArgs;
 use super::cluster::cluster_id;
 use super::output::ImportOutput;
-use super::report::{check_late_copy, most_severe, report_restored};
+use super::report::{check_exit_code, check_late_copy, most_severe, report_restored};
 use super::source::progress;
 use super::summary::RestoredKeys;
 use crate::commands::kv::shared::expiry;
@@ -74,6 +74,7 @@ async fn undo(
     let late_copy = if is_finished { check_late_copy(revert.stats()) } else { Ok(()) };
     let reported = report_restored(worked, revert.stats(), is_stopped, keys, cx, printer);
     most_severe(late_copy, reported, cx)?;
+    check_exit_code(args, revert.stats().written)?;
 
     if let Some(path) = args.files.first()
         && !is_dry

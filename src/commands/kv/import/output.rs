@@ -23,6 +23,7 @@ pub struct ImportOutput {
     pub warnings: Vec<String>,
     /// The restored keys of `revert`, `undelete` or an undo file; `None` for a normal import.
     pub restored: Option<RestoredKeys>,
+    pub undo_command: Option<String>,
 }
 
 /// The output of `import`.
@@ -50,6 +51,8 @@ pub struct ImportDocument<'a> {
     first_revision: i64,
     /// Revision of the last write; 0 without writes.
     last_revision: i64,
+    /// The command that undoes `import --prune`; null without writes, and for other commands.
+    undo_command: Option<&'a str>,
     /// The first conflicts and failures, at most 20.
     problems: Vec<ProblemView<'a>>,
     /// The format of each file, as a value of `--format`.
@@ -113,6 +116,7 @@ impl View for ImportOutput {
             failed: tally.failed,
             first_revision: tally.first_revision,
             last_revision: tally.last_revision,
+            undo_command: self.undo_command.as_deref(),
             problems: problems(tally),
             formats: names(&self.formats),
             warnings: &self.warnings,

@@ -1,7 +1,9 @@
 //! `import --prune`: deletes the keys below a prefix that the files do not have.
 
+use std::path::Path;
+
 use etcdtool_client::Result;
-use etcdtool_client::base::Refusal;
+use etcdtool_client::base::{Refusal, Suggestion};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::prune::find_stale;
 use etcdtool_keys::import::prune::plan::{check_has_keys, plan};
@@ -29,10 +31,18 @@ pub(super) async fn find(
     Ok((plan.deletions, plan.refusal))
 }
 
-/// Prints the command that undoes the import, if keys were written or deleted.
-pub(super) fn report_undo(prefix: &[u8], tally: &ImportStats, cx: &Context) {
-    if let Some(checksum) = tally.checksum {
-        let scope = Scope::Prefix(prefix.to_vec());
-        undo::report(&tally.revisions, checksum, tally.has_unknown_revisions, &scope, cx);
+/// Prints and returns the command that undoes the import, if keys were written or deleted. With the
+/// `undo_file` of `--undo`, only returns the command that imports that file.
+pub(super) fn report_undo(
+    prefix: &[u8],
+    undo_file: Option<&Path>,
+    tally: &ImportStats,
+    cx: &Context,
+) -> Option<String> {
+    if let Some(path) = undo_file {
+        let import = Suggestion::on_cluster("import").operand(path.as_os_str().as_encoded_bytes());
+        return (tally.written > 0).then(|| import.render(cx.connection_flags()));
     }
+    let scope = Scope::Prefix(prefix.to_vec());
+    undo::report(&tally.revisions, tally.checksum?, tally.has_unknown_revisions, &scope, cx)
 }

@@ -207,6 +207,7 @@ pub(in crate::commands::kv) fn report_restored(
         tally: tally.clone(),
         formats: Vec::new(),
         restored: Some(keys),
+        undo_command: None,
         warnings: cx.reporter().warnings(),
     })?;
     if is_stopped {

@@ -189,11 +189,9 @@ impl Written {
             let keys = counted(tally.with_lease, "key has kept its", "keys have kept their");
             cx.reporter().status(&format!("note: {keys} lease, and will expire with it"));
         }
-        if let Some(prefix) = &self.pruned_prefix
-            && args.undo.is_none()
-        {
-            prune::report_undo(prefix, tally, cx);
-        }
+        let undo_command = self
+            .pruned_prefix
+            .and_then(|prefix| prune::report_undo(&prefix, args.undo.as_deref(), tally, cx));
 
         match result {
             // After a signal the writer stops waiting for the cluster, so report the interruption
@@ -210,6 +208,7 @@ impl Written {
         }
         printer.print(&ImportOutput {
             restored: None,
+            undo_command,
             is_complete: !self.is_stopped && self.is_whole,
             tally: tally.clone(),
             formats: self.formats,

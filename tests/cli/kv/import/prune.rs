@@ -41,6 +41,11 @@ fn prune_deletes_other_keys_below_the_prefix_and_is_undone() {
         let undo = lines.find_map(|line| line.strip_prefix("undo: etcdtool "));
         run(server, undo.unwrap()).expect(0);
         assert_eq!(state(server, "pruned"), before);
+
+        let done = import(server, &keys, "--add-prefix pruned/ --prune --quiet -o json").expect(0);
+        let undo = done.json()["undo_command"].as_str().unwrap().replace("etcdtool ", "");
+        run(server, &undo).expect(0);
+        assert_eq!(state(server, "pruned"), before);
     });
 }
 

@@ -17,12 +17,14 @@ fn command_that_can_prompt_refuses_endpoints_of_two_clusters() {
     }
     let keys = file("two-clusters.env", "A=1\n");
     let import = format!("import {} --add-prefix app/", keys.display());
+    let atomic = format!("{import} --atomic");
 
     let at_source = [
         "del app/ --prefix",
         "del app/ --prefix --dry-run",
         "del app/ --prefix --batched --yes",
         &import,
+        &atomic,
         "copy app/ app2/",
         "rename app/ app2/",
         "revert app/k --rev 1",

@@ -140,6 +140,13 @@ fn revert_and_undo_restore_a_key_on_the_newer_kine() {
         assert_eq!(kine.stdout("get /k/ --prefix"), "/k/a\nold\n");
         std::fs::remove_file(kine.folder.path().join("undo.jsonl")).unwrap();
     }
+
+    // An atomic import can change only one key.
+    let import = |keys: &str| kine.tool("import - --atomic --add-prefix /k/").stdin(keys).run();
+    let refused = import(r#"{"a":"1","b":"1"}"#).expect(1);
+    assert!(refused.stderr_text().contains("without --atomic"), "{refused}");
+    import(r#"{"a":"old","b":"1"}"#).expect(0);
+    assert_eq!(kine.stdout("get /k/ --prefix"), "/k/a\nold\n/k/b\n1\n");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! `import`: every key of a file is written, also after interruptions; undo files revert an import.
 
+mod atomic;
 mod drift;
 mod encodings;
 mod formats;

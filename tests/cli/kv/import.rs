@@ -7,6 +7,7 @@ mod formats;
 mod interrupted;
 mod leases;
 mod prune;
+mod recipe;
 mod refused;
 mod several_files;
 mod snapshots;

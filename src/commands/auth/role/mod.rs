@@ -15,6 +15,7 @@ use self::output::{RoleDetails, RoleGetOutput, RoleListOutput};
 use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
 use super::user::output::UserListOutput;
 use super::{CONCURRENT, ROOT, connect, if_quick, with_roles};
+use crate::commands::shared::detail;
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, GuardOptions, OutputChoice};
@@ -82,7 +83,11 @@ pub struct GetArgs {
 Examples:
   etcdtool role list
   etcdtool role list -o jsonl")]
-pub struct ListArgs {}
+pub struct ListArgs {
+    /// Add each role's users and permissions to JSON and YAML, as `details`
+    #[arg(long)]
+    detail: bool,
+}
 
 impl RoleCommand {
     pub async fn run(&self, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
@@ -90,7 +95,7 @@ impl RoleCommand {
             Self::Add(args) => add(args, cx, printer).await,
             Self::Delete(args) => delete(args, cx, printer).await,
             Self::Get(args) => get(args, cx, printer).await,
-            Self::List(_) => list(cx, printer).await,
+            Self::List(args) => list(args, cx, printer).await,
             Self::GrantPermission(args) => printer.run(permission::grant(args, cx)).await,
             Self::RevokePermission(args) => printer.run(permission::revoke(args, cx)).await,
         }
@@ -162,11 +167,13 @@ async fn get(args: &GetArgs, cx: &Context, printer: &mut Printer) -> Result<Outc
     Ok(Outcome::DONE)
 }
 
-async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+async fn list(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<RoleListOutput>()?;
     let mut auth = connect(cx).await?;
     let mut roles = RoleListOutput::from(auth.role_list().await?.0);
-    if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
+    if detail::is_requested_for_names::<RoleListOutput>(args.detail, cx, printer) {
+        roles.details = Some(read_details(&roles.roles, &mut auth).await?);
+    } else if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
         roles.details = if_quick(read_details(&roles.roles, &mut auth), cx).await;
     }
     printer.print(&roles)?;
@@ -190,7 +197,7 @@ async fn read_details(roles: &[String], auth: &mut AuthClient) -> Result<Vec<Rol
             .filter(|(_, held)| held.iter().any(|it| it == role.name()))
             .map(|(user, _)| user.clone())
             .collect();
-        details.push(RoleDetails { role, users });
+        details.push(RoleDetails::new(role, users));
     }
     Ok(details)
 }

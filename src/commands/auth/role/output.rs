@@ -201,21 +201,28 @@ pub struct RoleListOutput {
     header: Header,
     /// Role names.
     pub(super) roles: Vec<String>,
-    /// The permissions and users of the roles, for the table.
-    #[serde(skip)]
+    /// The roles with their users and permissions, with `--detail`; else null.
     pub(super) details: Option<Vec<RoleDetails>>,
 }
 
 /// A role with the users who have it.
-#[derive(Debug)]
+#[derive(Debug, Serialize, JsonSchema)]
 pub(super) struct RoleDetails {
-    pub(super) role: RoleGetOutput,
-    pub(super) users: Vec<String>,
+    /// Role name.
+    role: String,
+    /// Names of the users who have the role.
+    users: Vec<String>,
+    /// The permissions of the role.
+    permissions: Vec<Permission>,
 }
 
 impl RoleDetails {
+    pub(super) fn new(role: RoleGetOutput, users: Vec<String>) -> Self {
+        Self { role: role.role, users, permissions: role.permissions }
+    }
+
     fn permissions(&self) -> String {
-        let lines: Vec<String> = self.role.permissions.iter().map(Permission::to_string).collect();
+        let lines: Vec<String> = self.permissions.iter().map(Permission::to_string).collect();
         if lines.is_empty() { NO_PERMISSIONS.to_owned() } else { lines.join("\n") }
     }
 }
@@ -237,7 +244,7 @@ impl Output for RoleListOutput {
     fn table(&self) -> Table {
         let table = match &self.details {
             Some(roles) => table!(roles, |details| {
-                "ROLE" => &details.role.role,
+                "ROLE" => &details.role,
                 "USERS" => details.users.join(", "),
                 "PERMISSIONS" => Cell::unwrapped(details.permissions()),
             }),

@@ -13,10 +13,11 @@ use etcdtool_client::{Connection, Result};
 use secrecy::{ExposeSecret, SecretString};
 
 use self::new_password::NewPasswordOptions;
-use self::output::{UserDetailOutput, UserGetOutput, UserListOutput};
+use self::output::{UserDetailOutput, UserGetOutput, UserListOutput, UserRoles};
 use super::own_access::warn_of_lockout;
 use super::role::read_roles;
 use super::{connect, if_quick, with_roles};
+use crate::commands::shared::detail;
 use crate::output::{DoneOutput, Printer};
 use crate::settings::Format;
 use crate::settings::context::Context;
@@ -78,7 +79,11 @@ pub struct GetArgs {
 Examples:
   etcdtool user list
   etcdtool user list -o json | jq -r '.users[]'")]
-pub struct ListArgs {}
+pub struct ListArgs {
+    /// Add each user's roles to JSON and YAML, as `details`
+    #[arg(long)]
+    detail: bool,
+}
 
 /// Change the password of a user
 ///
@@ -131,7 +136,7 @@ impl UserCommand {
             Self::Add(args) => add::run(args, cx, printer).await,
             Self::Delete(args) => delete(args, cx, printer).await,
             Self::Get(args) => get(args, cx, printer).await,
-            Self::List(_) => list(cx, printer).await,
+            Self::List(args) => list(args, cx, printer).await,
             Self::Passwd(args) => passwd(args, cx, printer).await,
             Self::GrantRole(args) => grant_role(args, cx, printer).await,
             Self::RevokeRole(args) => revoke_role(args, cx, printer).await,
@@ -203,12 +208,15 @@ async fn read(name: &str, auth: &mut AuthClient) -> Result<UserGetOutput> {
     Ok(UserGetOutput::new(name, auth.user_get(name).await?.0))
 }
 
-async fn list(cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+async fn list(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<UserListOutput>()?;
     let mut auth = connect(cx).await?;
     let mut users = UserListOutput::from(auth.user_list().await?.0);
-    if printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table]) {
-        users.roles = Some(with_roles(&users.users, &auth).await?);
+    if detail::is_requested_for_names::<UserListOutput>(args.detail, cx, printer)
+        || printer.audience().is_person_with(&[OutputChoice::Auto, OutputChoice::Table])
+    {
+        let found = with_roles(&users.users, &auth).await?.into_iter();
+        users.details = Some(found.map(|(user, roles)| UserRoles { user, roles }).collect());
     }
     printer.print(&users)?;
     Ok(Outcome::DONE)

@@ -126,14 +126,22 @@ pub struct UserListOutput {
     header: Header,
     /// User names.
     pub(super) users: Vec<String>,
-    /// The users with their roles, for the table on a terminal.
-    #[serde(skip)]
-    pub(super) roles: Option<Vec<(String, Vec<String>)>>,
+    /// The users with their roles, with `--detail`; else null.
+    pub(super) details: Option<Vec<UserRoles>>,
+}
+
+/// A user and its roles.
+#[derive(Debug, Serialize, JsonSchema)]
+pub(super) struct UserRoles {
+    /// User name.
+    pub(super) user: String,
+    /// Names of the user's roles.
+    pub(super) roles: Vec<String>,
 }
 
 impl From<PbAuthUserListResponse> for UserListOutput {
     fn from(response: PbAuthUserListResponse) -> Self {
-        Self { header: response.header.into(), users: response.users, roles: None }
+        Self { header: response.header.into(), users: response.users, details: None }
     }
 }
 
@@ -146,9 +154,9 @@ impl Output for UserListOutput {
     }
 
     fn table(&self) -> Table {
-        match &self.roles {
+        match &self.details {
             Some(users) => {
-                table!(users, |(user, roles)| { "USER" => user, "ROLES" => roles.join(", ") })
+                table!(users, |it| { "USER" => &it.user, "ROLES" => it.roles.join(", ") })
                     .if_empty("no users")
             }
             None => table!(&self.users, |user| { "USER" => user }).if_empty("no users"),

@@ -103,7 +103,7 @@ fn wrong_flags_and_subcommands_lead_on() {
         ("kube describe", "did you mean get?"),
         // Of another command.
         ("snapshot restore a.db --at 1h", "a flag of `etcdtool backup restore`"),
-        ("user list --detail", "a flag of `etcdtool user get`"),
+        ("user delete a --detail", "a flag of `etcdtool user get`"),
         ("snapshot diff a b", "`etcdtool diff`"),
         ("backup /var/backups", "are: create, follow, list"),
         // An unknown flag that cannot be a value, or a flag of COMMAND.

@@ -114,10 +114,11 @@ fn mounted_config_map_is_read_through_its_links() {
 
 #[test]
 fn link_that_leaves_the_directory_needs_force() {
-    let checkout = Checkout::with(&["config/a", "config-private/token"]);
+    let checkout = Checkout::with(&["config/a", "config/.git/config", "config-private/token"]);
     checkout.link("config/.hidden", "../config-private");
     let absolute = checkout.path("config-private/token");
-    for target in [absolute.to_str().unwrap(), ".hidden/token", "../config-private"] {
+    for target in [absolute.to_str().unwrap(), ".hidden/token", ".git/config", "../config-private"]
+    {
         let _ = fs::remove_file(checkout.path("config/link"));
         checkout.link("config/link", target);
         checkout.expect_error("config --format files", "leaving/", 1, "config/link leaves config");

@@ -127,7 +127,9 @@ impl Listing {
             real.map_err(|error| cannot_follow().local_cause(system_reason(&error)))
         };
         let target = resolve(link)?;
-        if !target.starts_with(&self.root) {
+        // Treat `.git` as outside, because CI systems put their token into its `config`.
+        let below_root = target.strip_prefix(&self.root);
+        if !below_root.is_ok_and(|path| path.iter().all(|part| part != ".git")) {
             if !self.is_forced {
                 let (link, top, target) = (shown(link), shown(top), shown(&target));
                 return Err(Error::failed(format!("the link {link} leaves {top}: it leads to {target}"))

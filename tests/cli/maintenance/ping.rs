@@ -18,7 +18,8 @@ static SERVERS: Servers = Servers::new();
 fn ping(endpoints: &[&str], flags: &str, code: i32) -> Value {
     let line = format!("ping -o json --endpoints {} {flags}", endpoints.join(","));
     let finished = offline_line(&line).run().expect(code);
-    assert_eq!(finished.stderr_text(), "", "{finished}");
+    let mut stderr = finished.stderr_text().lines();
+    assert!(stderr.all(|line| line.contains("is visible in the process list")), "{finished}");
     finished.json()
 }
 

@@ -65,9 +65,13 @@ fn file_name<'a>(key: &'a [u8], prefix: &[u8]) -> Result<&'a [u8]> {
     match check_file_name(name) {
         Ok(()) => Ok(name),
         Err(reason) if name.starts_with(b"/") => {
-            Err(no_file(key, reason).hint("remove the leading slash with --strip-prefix"))
+            Err(no_file(key, reason)
+                .hint("end --strip-prefix with the slash that begins this name"))
         }
-        Err(reason) => Err(no_file(key, reason)),
+        // Suggest `--match` only here, because `import --prune` spares only these missing keys.
+        Err(reason) => Err(no_file(key, reason).hint(
+            "leave the key out with --match '!GLOB', or export JSON lines, which can hold any key",
+        )),
     }
 }
 
@@ -97,7 +101,6 @@ fn unwritten(key: &[u8], error: &io::Error) -> Error {
 }
 
 fn no_file(key: &[u8], reason: &str) -> Error {
-    Error::failed(format!("cannot export '{}' as a file: {reason}", printable(key))).hint(
-        "leave the key out with --match '!GLOB', or export JSON lines, which can hold any key",
-    )
+    Error::failed(format!("cannot export '{}' as a file: {reason}", printable(key)))
+        .hint("rename the key, or export JSON lines, which can hold any key")
 }

@@ -113,8 +113,8 @@ fn key_that_cannot_be_a_file_leaves_nothing() {
         ("z//y", "an empty part"),
         ("z/", "an empty part"),
         ("", "an empty part"),
-        ("/z", "remove the leading slash with --strip-prefix"),
-        ("a/b/c", "another key is one of its directories"),
+        ("/z", "end --strip-prefix with the slash"),
+        ("a/b/c", "hint: rename the key, or"),
         (&long_path, "the file system refuses its name"),
     ];
     for (number, (name, reason)) in cases.into_iter().enumerate() {
@@ -153,7 +153,9 @@ fn keys_with_a_lease_are_left_out_as_in_a_tree() {
 #[test]
 fn signal_leaves_no_files() {
     let (server, folder) = (SERVERS.newest(), folder("export-files-signal"));
-    let keys = (0..40).map(|number| format!("signal/{number:02}").into_bytes());
+    // The small keys fill the first page, so that files exist while the proxy holds the large keys.
+    write_keys(server, (0..100).map(|number| format!("signal/{number:02}").into_bytes()), b"v");
+    let keys = (0..40).map(|number| format!("signal/large{number}").into_bytes());
     write_keys(server, keys, &[b'v'; 100_000]);
     fs::create_dir(folder.join("empty")).unwrap();
     let proxy = Proxy::filtering(&server.endpoints[0], |_, before| match before {
@@ -161,7 +163,8 @@ fn signal_leaves_no_files() {
         _ => Action::Hold,
     });
     for target in ["new", "empty"] {
-        let export = offline_line(&format!("export {target} --format files --prefix signal/"));
+        let line = format!("export {target} --format files --prefix signal/ --command-timeout 1m");
+        let export = offline_line(&line);
         let export = export.env("ETCDTOOL_ENDPOINTS", proxy.endpoint()).in_folder(&folder);
         let running = Running::start(export);
         wait_for("the first file", || listing(&folder).contains("signal/00"));

@@ -65,11 +65,13 @@ fn existing_object_missing_lease_and_held_lock_have_their_words() {
         run(&server, line).expect(0);
     }
     let members = run(&server, "member list -o json").expect(0).json();
+    let name = members["members"][0]["name"].as_str().unwrap();
     let url = members["members"][0]["peer_urls"][0].as_str().unwrap();
     let leased = r#"{"key":"c","value":"1","lease":"77"}"#;
     #[rustfmt::skip]
     assert_reasons(&server, &[
         ("already_exists", "role add r", ""),
+        ("already_exists", &format!("member add {name} --peer-urls http://127.0.0.1:1 --learner"), ""),
         ("already_exists", "user add u --no-password", ""),
         ("already_exists", "user add u --no-password --read a", ""),
         ("already_exists", "lease grant 600 --id 11", ""),

@@ -57,7 +57,7 @@ impl MembershipPlan {
     }
 
     /// Whether a new member has the name of another one. etcd accepts that.
-    fn has_name_in_use(&self) -> bool {
+    pub fn has_name_in_use(&self) -> bool {
         let name = &self.member.name;
         let has_name = |it: &MemberStatus| !name.is_empty() && it.member.name == *name;
         // If the URL is also taken, the command is just being repeated, and etcd rejects that

@@ -4,7 +4,7 @@
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::Outcome;
-use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::{Connection, Deadline, Endpoint};
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::Survey;
@@ -152,7 +152,12 @@ impl ChangeOptions {
 
     fn check_addition(self, plan: &MembershipPlan, cx: &Context) -> Result<()> {
         match plan.addition_refusal() {
-            Some(refusal) => refusal.unless_forced(self.force, cx.reporter()),
+            Some(refusal) => {
+                let reason = plan.has_name_in_use().then_some(Reason::AlreadyExists);
+                refusal
+                    .unless_forced(self.force, cx.reporter())
+                    .map_err(|it| it.with_reason(reason))
+            }
             None => Ok(()),
         }
     }

@@ -201,7 +201,8 @@ pub struct RoleListOutput {
     header: Header,
     /// Role names.
     pub(super) roles: Vec<String>,
-    /// The roles with their users and permissions, with `--detail`; else null.
+    /// The roles with their users and permissions, with `--detail`; else null. It also has root
+    /// if a user has that role although it was never added.
     pub(super) details: Option<Vec<RoleDetails>>,
 }
 

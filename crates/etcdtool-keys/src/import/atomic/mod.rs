@@ -47,7 +47,7 @@ impl Change {
     }
 }
 
-/// The collected changes. Above [`MAX_BYTES`], only their size is added up.
+/// The collected changes. Above `MAX_BYTES`, only their size is added up.
 #[derive(Clone, Debug, Default)]
 pub struct Changes {
     kept: Vec<Change>,

@@ -1,5 +1,5 @@
 .NOTPARALLEL:
-.PHONY: help build-tools tools etcd minio slow-servers servers build demo playground test-docs test-release test-outdated test test-plain test-slow test-full test-all packages test-packages test-windows mutants lint lint-workflows check-oldest-rust check-platforms outdated bench bench-package bench-cargo-install generated clean
+.PHONY: help build-tools tools etcd minio slow-servers servers build demo playground test-docs test-release test-outdated test test-plain test-slow test-full test-all packages test-packages test-windows mutants lint lint-workflows check-platforms outdated bench bench-package bench-cargo-install generated clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "%-19s %s\n", $$1, $$2 }' Makefile
@@ -60,7 +60,7 @@ test-slow: test slow-servers ## After make test: the slow tests that CI runs, on
 # The tier of scripts/test that test-full runs.
 FULL_TIER = full
 
-test-full: demo lint lint-workflows check-oldest-rust check-platforms test-docs test-release test-outdated servers ## Run all checks for a release
+test-full: demo lint lint-workflows check-platforms test-docs test-release test-outdated servers ## Run all checks for a release
 	scripts/test $(FULL_TIER)
 	scripts/get-etcd distribution
 	scripts/test plain-full
@@ -91,14 +91,11 @@ lint: build-tools ## Check format, lints, documentation and dependencies
 lint-workflows: ## Check the workflows for GitHub
 	scripts/lint/workflows
 
-check-oldest-rust: build-tools ## Check that the code compiles with the oldest supported Rust
-	scripts/check-oldest-rust
-
 check-platforms: ## Check that the program compiles for macOS and Windows, without warnings
 	scripts/compile --check aarch64-darwin
 	scripts/compile --check x86_64-windows
 
-outdated: ## Look for new releases of etcd, kine and Kubernetes; needs Go and the network
+outdated: ## Look for new releases of etcd, kine, Kubernetes, Rust and crates; needs Go and the network
 	scripts/outdated
 
 # The builds that `make bench` measures. Only the benchmarks `startup`, `bulk` and `kubernetes` use more than the first one.

@@ -12,4 +12,5 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - run: rustup toolchain install --profile minimal 1.100 && rustup default 1.100
       - run: scripts/deny --for-release

@@ -15,6 +15,7 @@ permissions:
   contents: read
 env:
   CARGO_INCREMENTAL: 0
+  RUSTUP_TOOLCHAIN: "1.100"
 concurrency:
   group: checks-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
@@ -25,7 +26,7 @@ jobs:
       fail-fast: false
       matrix:
         # test-slow runs test first.
-        target: [lint, lint-workflows, check-oldest-rust, demo, test-release, test-plain, test-slow]
+        target: [lint, lint-workflows, demo, test-release, test-plain, test-slow]
         # Without an input, this names an existing job, and so adds none.
         include:
           - target: ${{ inputs.target || 'test-slow' }}
@@ -33,11 +34,8 @@ jobs:
     timeout-minutes: ${{ matrix.target == 'test-full' && 240 || 90 }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
-      - name: Pin Rust for the lints, so that a new clippy cannot fail an unchanged commit
-        if: matrix.target == 'lint' || matrix.target == 'test-full'
-        run: |
-          rustup toolchain install 1.95.0 --profile minimal --component clippy,rustfmt
-          rustup default 1.95.0
+      - name: Install the oldest supported Rust, so that a new clippy cannot fail an unchanged commit
+        run: rustup toolchain install --profile minimal --component clippy,rustfmt "$RUSTUP_TOOLCHAIN"
       - name: Cache the downloaded crates, the tools and the test servers
         uses: actions/cache@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
         with:
@@ -51,7 +49,7 @@ jobs:
         if: matrix.target == 'test-slow' || matrix.target == 'test-full'
         uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
         with:
-          go-version: stable
+          go-version: "1.27"
           cache: false
       - name: Allow the tests to trace members and to create namespaces
         if: matrix.target == 'test-slow' || matrix.target == 'test-full'
@@ -74,4 +72,5 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+      - run: rustup toolchain install --profile minimal ${{ env.RUSTUP_TOOLCHAIN }}
       - run: cargo check --locked --bin etcdtool

@@ -51,8 +51,8 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
     loop {
         tokio::select! {
             ended = &mut work => {
-                ended?;
-                return Ok(Outcome::DONE);
+                let Err(error) = ended;
+                return Err(error);
             }
             _ = ticks.tick() => show.next(&MirrorOutput::written(&stats))?,
         }

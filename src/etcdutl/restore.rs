@@ -11,6 +11,7 @@ use etcdtool_backups::snapshot::open::{self, Opened};
 use etcdtool_backups::{Address, Storage};
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::golang::integer;
+use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::runtime::block_on;
 use etcdtool_client::base::{Outcome, Reporter};
 use etcdtool_client::{Error, Result};
@@ -81,12 +82,13 @@ impl RestoreArgs {
         let wal_dir = given(&self.wal_dir);
 
         let has_files = |dir: &Path| dir.read_dir().is_ok_and(|mut it| it.next().is_some());
+        let quoted = |dir: &Path| quote(dir.as_os_str().as_encoded_bytes());
         if has_files(&data_dir) {
-            let message = format!("data-dir {data_dir:?} not empty or could not be read");
+            let message = format!("data-dir {} not empty or could not be read", quoted(&data_dir));
             return Err(Error::failed(message));
         }
         if let Some(wal_dir) = wal_dir.as_ref().filter(|dir| has_files(dir)) {
-            return Err(Error::failed(format!("wal-dir {wal_dir:?} exists")));
+            return Err(Error::failed(format!("wal-dir {} exists", quoted(wal_dir))));
         }
 
         let member_dir = data_dir.join("member");
@@ -156,8 +158,8 @@ impl RestoreArgs {
         let members = new_members::parse("--initial-cluster", &self.initial_cluster)?;
         let Some((_, urls)) = members.iter().find(|(name, _)| *name == self.name) else {
             let message = format!(
-                "couldn't find local name {:?} in the initial cluster configuration",
-                self.name
+                "couldn't find local name {} in the initial cluster configuration",
+                quote(self.name.as_bytes())
             );
             return Err(Error::usage(message));
         };

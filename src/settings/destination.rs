@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use etcdtool_client::base::env::{DEST_PASSWORD, DEST_USER, Environment, VIA};
 use etcdtool_client::base::files::shown_name;
+use etcdtool_client::base::printable;
 use etcdtool_client::base::{ConnectionFlags, Reporter};
 use etcdtool_client::{ConnectionSettings, Result};
 use secrecy::{ExposeSecret, SecretString};
@@ -92,7 +93,7 @@ impl Settings {
                 }
                 return Err(error.hint(format!(
                     "if '{}' is a host, add its port; if it is a context, check that HOME is your own, or use --config",
-                    name.escape_debug()
+                    printable(name.as_bytes())
                 )));
             }
             Err(error) => return Err(error),

@@ -9,6 +9,7 @@ use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::exit;
 use etcdtool_client::base::files::shown_name;
 use etcdtool_client::base::golang::boolean;
+use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::{Error, Result, Via, path_on_host};
 
@@ -219,7 +220,10 @@ fn invalid(
             Error::usage(format!("empty string is passed to --{name} option"))
         }
         Origin::Flag(_) => Error::usage(format!("invalid value '{value}' for --{name}: {reason}"))
-            .etcdctl_message(format!("invalid argument {value:?} for \"--{name}\" flag: {etcdctl}"))
+            .etcdctl_message(format!(
+                "invalid argument {} for \"--{name}\" flag: {etcdctl}",
+                quote(value.as_bytes())
+            ))
             .etcdctl_code(exit::etcdctl::ERROR),
         Origin::Variable(variable) => Error::usage(format!(
             "invalid value in the environment variable {variable}"

@@ -5,9 +5,9 @@ use std::path::Path;
 use rustix::process::Signal;
 
 use crate::support::{
-    Cluster, Layout, Members, Program, Site, Terminal, Version, free_ports, free_url, newest,
-    newest_since, offline, run, signal, stdout_of, successful_calls, tool, versions, wait_for,
-    words,
+    Cluster, Layout, Members, Program, Site, Terminal, Version, emulator, free_ports, free_url,
+    newest, newest_since, offline, run, signal, stdout_of, successful_calls, tool, versions,
+    wait_for, words,
 };
 
 /// `member list` and `endpoint status` wait for a part of the timeout, which must be enough on a
@@ -19,7 +19,7 @@ fn screen(program: Program, code: i32) -> Vec<String> {
     let program = program.env("NO_COLOR", "1");
     let (shown, actual) = Terminal::start(program.with_size(24, 80)).end();
     assert_eq!(actual, code, "{shown}");
-    let mut parser = vt100::Parser::new(300, 80, 0);
+    let mut parser = emulator(300, 80);
     parser.process(shown.as_bytes());
     let rows = parser.screen().rows(0, 80);
     rows.filter(|row| !row.is_empty()).collect()

@@ -69,5 +69,5 @@ pub use dial::tunnel::{ApiServer, KubeRecord, Tunnel, api_server, current_contex
 pub use dial::via::Via;
 pub use tls::{
     Certificate, CertificateFields, PASSPHRASE_SOURCES, Passphrase, Tls, TlsSettings,
-    certificates_in, expires_soon, judge_certificate, private_key_in,
+    certificates_in, expires_soon, judge_certificate, private_key_in, ring_provider,
 };

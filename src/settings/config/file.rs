@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf, is_separator};
 use etcdtool_client::base::env::Environment;
 use etcdtool_client::base::error::Stage;
 use etcdtool_client::base::files::{SavedFile, shown_name};
+use etcdtool_client::base::printable;
 use etcdtool_client::base::{Message, Suggestion, message, nearest};
 use etcdtool_client::{Error, Result};
 
@@ -52,7 +53,7 @@ impl ConfigFile {
         let file = self.path.display();
         let all = names.join(", ");
         let error =
-            Error::usage(format!("there is no context '{}' in {file}", name.escape_debug()));
+            Error::usage(format!("there is no context '{}' in {file}", printable(name.as_bytes())));
         Err(match nearest(name, names.iter().copied()) {
             Some(near) => error.hint(format!("did you mean {near}? the contexts are {all}")),
             None if is_null_device(&self.path) => error.hint(OTHER_FILE),

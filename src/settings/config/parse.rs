@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use etcdtool_client::base::golang::{boolean, list};
 use etcdtool_client::base::nearest;
+use etcdtool_client::base::printable;
 use toml_edit::{Array, Document, InlineTable, Item, TableLike, Value as TomlValue};
 
 use super::{CONTEXTS, CURRENT_CONTEXT};
@@ -133,7 +134,7 @@ pub fn parse(text: &str) -> Result<Config, Mistake> {
             }
             _ => {
                 let reason =
-                    format!("there is no key '{}' outside of contexts", name.escape_debug());
+                    format!("there is no key '{}' outside of contexts", printable(name.as_bytes()));
                 let hint = match nearest(name, [CURRENT_CONTEXT, CONTEXTS]) {
                     Some(near) => format!("did you mean {near}?"),
                     None => format!("the keys are {CURRENT_CONTEXT} and [{CONTEXTS}.NAME]"),
@@ -181,7 +182,7 @@ pub fn key(name: &str) -> Result<&'static Setting, (String, String)> {
             format!("the keys are {}", names.join(", "))
         }
     };
-    Err((format!("there is no key '{}'", name.escape_debug()), hint))
+    Err((format!("there is no key '{}'", printable(name.as_bytes())), hint))
 }
 
 fn entry(name: &str, item: &Item, line: usize) -> Result<Entry, Mistake> {
@@ -328,7 +329,7 @@ pub fn check_name(name: &str) -> std::result::Result<(), String> {
         return Err("a context needs a name".to_owned());
     }
     if name.trim() != name || name.chars().any(char::is_control) {
-        let name = name.escape_debug();
+        let name = printable(name.as_bytes());
         return Err(format!(
             "'{name}' is not a valid name for a context: remove control characters and spaces around it"
         ));

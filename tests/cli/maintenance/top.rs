@@ -231,8 +231,10 @@ fn keys_change_the_view() {
     screen.press("?");
     screen.wait_for_loss("longer or shorter interval");
     screen.resize(12, 50);
-    let small = screen.wait_for("q quit");
-    assert!(small.contains("NAME") && !small.contains("VERSION"), "{small}");
+    // Wait for all of it, because the emulator keeps a part of the old screen until the next draw.
+    screen.wait_until("small screen", |shown| {
+        shown.contains("q quit") && shown.contains("NAME") && !shown.contains("VERSION")
+    });
     screen.press_control('c');
     assert_eq!(screen.end(), 130);
 }

@@ -76,7 +76,7 @@ pub(crate) use program::{
 pub(crate) use proxy::{Action, Proxy, Requests};
 pub(crate) use relay::Relay;
 pub(crate) use runner::skip;
-pub(crate) use screen::Screen;
+pub(crate) use screen::{Screen, emulator};
 pub(crate) use shorthand::{
     file, lines, offline_line, run_within, stderr_of, stdout_of, txn_from_file, txn_from_stdin,
     write_script,

@@ -24,7 +24,7 @@ impl Screen {
     pub(crate) fn with_size(program: Program, rows: u16, columns: u16) -> Self {
         Self {
             terminal: Terminal::start(program.with_size(rows.into(), columns.into())),
-            content: vt100::Parser::new(rows, columns, 0),
+            content: emulator(rows, columns),
         }
     }
 
@@ -65,7 +65,7 @@ impl Screen {
     pub(crate) fn color_of(&mut self, text: &str) -> vt100::Color {
         self.wait_for(text);
         let screen = self.content.screen();
-        let mut rows = screen.rows(0, screen.size().1).zip(0..);
+        let mut rows = screen.rows(0, screen.size().1.get()).zip(0..);
         let place =
             |(line, row): (String, u16)| Some((row, line[..line.find(text)?].chars().count()));
         let (row, column) = rows.find_map(place).unwrap();
@@ -91,7 +91,7 @@ impl Screen {
     }
 
     pub(crate) fn resize(&mut self, rows: u16, columns: u16) {
-        self.content.screen_mut().set_size(rows, columns);
+        self.content.screen_mut().set_size(rows.try_into().unwrap(), columns.try_into().unwrap());
         self.set_size(rows, columns);
     }
 
@@ -130,4 +130,9 @@ impl Screen {
         assert_eq!(screen.mouse_protocol_mode(), vt100::MouseProtocolMode::None);
         code
     }
+}
+
+/// A terminal emulator without a scrollback.
+pub(crate) fn emulator(rows: u16, columns: u16) -> vt100::Parser {
+    vt100::Parser::new(rows.try_into().unwrap(), columns.try_into().unwrap(), 0)
 }

@@ -4,6 +4,7 @@ use std::net::TcpListener;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use etcdtool_client::ring_provider;
 use rcgen::SerialNumber;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 use tokio_rustls::rustls::{ServerConfig, ServerConnection};
@@ -60,7 +61,8 @@ fn balancer_without_members_is_down() {
 fn terminating_balancer() -> String {
     let own = rcgen::generate_simple_self_signed(["balancer".to_owned()]).unwrap();
     let key = PrivateKeyDer::Pkcs8(own.signing_key.serialize_der().into());
-    let config = ServerConfig::builder().with_no_client_auth();
+    let config = ServerConfig::builder_with_provider(ring_provider().into());
+    let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let config = Arc::new(config.with_single_cert(vec![own.cert.der().clone()], key).unwrap());
 
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();

@@ -1,6 +1,6 @@
 module etcdtool.invalid/kine-0.14
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/k3s-io/kine
 

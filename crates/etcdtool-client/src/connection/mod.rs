@@ -50,6 +50,7 @@ use tokio::time::Instant;
 use tower::util::BoxCloneSyncService;
 
 use crate::base::error::ServerError;
+use crate::base::printable;
 use crate::base::{ConnectionFlags, Reporter};
 use crate::connection::backoff::LONGEST_PAUSE;
 use crate::connection::call::attempts::Endpoints;
@@ -213,7 +214,7 @@ impl Connection {
         let Some(name) = &self.shared.settings.unmatched_confirmation else {
             return Ok(());
         };
-        let name = name.escape_debug();
+        let name = printable(name.as_bytes());
         let endpoints: Vec<_> =
             self.shared.settings.endpoints.iter().map(Endpoint::as_str).collect();
         let message = format!(

@@ -7,6 +7,7 @@ use tokio::time::Instant;
 
 use crate::base::Reporter;
 use crate::base::error::{Kind, Stage};
+use crate::base::printable;
 use crate::base::prompt;
 use crate::{Error, Result};
 
@@ -51,7 +52,8 @@ impl Protection {
         match &self.confirmed {
             Some(confirmed) if *confirmed == self.context => return Ok(()),
             Some(other) => {
-                let reason = format!("--confirm-context names {} instead", other.escape_debug());
+                let reason =
+                    format!("--confirm-context names {} instead", printable(other.as_bytes()));
                 return Err(self.refused().cause(Stage::Settings, None, reason));
             }
             None => {}

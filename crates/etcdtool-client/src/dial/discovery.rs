@@ -7,6 +7,7 @@ use simple_dns::Name;
 
 use super::dns::{self, Records, Resolver};
 use crate::base::error::{Kind, Stage};
+use crate::base::golang::quote::quote;
 use crate::base::{Reporter, exit, no_response_within};
 use crate::dial::endpoint::Endpoint;
 use crate::{Error, Result};
@@ -63,8 +64,8 @@ impl Discovery {
                 if endpoint.is_tls() || self.insecure {
                     endpoints.push(endpoint);
                 } else {
-                    let shown = endpoint.as_str();
-                    let message = format!("ignoring discovered insecure endpoint {shown:?}");
+                    let shown = quote(endpoint.as_str().as_bytes());
+                    let message = format!("ignoring discovered insecure endpoint {shown}");
                     if self.is_lenient {
                         reporter.line(&message);
                     } else {

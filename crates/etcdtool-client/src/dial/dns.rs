@@ -83,8 +83,12 @@ impl Resolver {
         let question = Question::new(name.clone(), TYPE::SRV.into(), CLASS::IN.into(), false);
         query.questions.push(question);
         if !self.is_tcp_only {
-            *query.opt_mut() =
-                Some(OPT { opt_codes: Vec::new(), udp_packet_size: UDP_SIZE, version: 0 });
+            *query.opt_mut() = Some(OPT {
+                opt_codes: Vec::new(),
+                udp_packet_size: UDP_SIZE,
+                version: 0,
+                flags: 0,
+            });
             let response = over_udp(server, &query).await?;
             if !needs_tcp(&response) {
                 return Ok(response);

@@ -6,13 +6,12 @@ use p521::ecdsa::signature::hazmat::PrehashVerifier;
 use ring::signature::{self, RsaParameters, UnparsedPublicKey};
 use sha2::{Digest, Sha256, Sha384, Sha512};
 use tokio_rustls::rustls::SignatureScheme;
-use tokio_rustls::rustls::crypto::{self, WebPkiSupportedAlgorithms};
+use tokio_rustls::rustls::crypto::WebPkiSupportedAlgorithms;
 use tokio_rustls::rustls::pki_types::{
     AlgorithmIdentifier, InvalidSignature, SignatureVerificationAlgorithm, alg_id,
 };
 
-/// Length of a number modulo the order of P-521.
-const P521_LENGTH: usize = 66;
+use super::ring_provider;
 
 type Algorithm = &'static dyn SignatureVerificationAlgorithm;
 
@@ -95,7 +94,7 @@ pub(super) fn supported() -> WebPkiSupportedAlgorithms {
 }
 
 fn of_rustls() -> WebPkiSupportedAlgorithms {
-    crypto::ring::default_provider().signature_verification_algorithms
+    ring_provider().signature_verification_algorithms
 }
 
 /// Takes the public key, the message and the signature. `None` if the signature is wrong.
@@ -142,10 +141,7 @@ fn verify_p384(key: &[u8], hash: &[u8], signature: &[u8]) -> Option<()> {
 fn verify_p521(key: &[u8], hash: &[u8], signature: &[u8]) -> Option<()> {
     let key = p521::ecdsa::VerifyingKey::from_sec1_bytes(key).ok()?;
     let signature = p521::ecdsa::DerSignature::try_from(signature).ok()?;
-    // Padded to the length of the curve, since a hash shorter than half of it would be rejected.
-    let mut number = vec![0; P521_LENGTH - hash.len()];
-    number.extend_from_slice(hash);
-    key.verify_prehash(&number, &signature).ok()
+    key.verify_prehash(hash, &signature).ok()
 }
 
 fn verify_rsa(

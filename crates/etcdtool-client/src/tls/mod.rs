@@ -407,8 +407,17 @@ fn client_config(
     Ok(Arc::new(config))
 }
 
+/// rustls's cryptography from ring, with only the signature algorithms that rustls accepts.
+#[expect(
+    deprecated,
+    reason = "ring has no post-quantum key exchange, but the other provider would add a second library for cryptography in C"
+)]
+pub fn ring_provider() -> CryptoProvider {
+    crypto::ring::default_provider()
+}
+
 fn provider() -> Arc<CryptoProvider> {
-    let mut provider = crypto::ring::default_provider();
+    let mut provider = ring_provider();
     provider.signature_verification_algorithms = algorithms::supported();
     Arc::new(provider)
 }

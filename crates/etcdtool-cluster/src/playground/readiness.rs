@@ -7,12 +7,12 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail};
 use bytes::Bytes;
 use etcdtool_client::base::files::MEDIUM;
+use etcdtool_client::ring_provider;
 use etcdtool_client::{Stream, http1};
 use http_body_util::{BodyExt, Empty, Limited};
 use tokio::net::TcpStream;
 use tokio::time;
 use tokio_rustls::TlsConnector;
-use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore};
@@ -75,7 +75,7 @@ fn connector(files: &TlsFiles) -> Result<TlsConnector> {
     roots.add(CertificateDer::from_pem_file(&files.authority)?)?;
     let chain = vec![CertificateDer::from_pem_file(&files.client_certificate)?];
     let key = PrivateKeyDer::from_pem_file(&files.client_key)?;
-    let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+    let config = ClientConfig::builder_with_provider(Arc::new(ring_provider()))
         .with_safe_default_protocol_versions()?
         .with_root_certificates(roots)
         .with_client_auth_cert(chain, key)?;

@@ -96,8 +96,7 @@ impl DraftDirectory {
             // Skip dotted files, because macOS adds them on some file systems.
             let is_dotted = entry.file_name().as_encoded_bytes().starts_with(b".");
             if entry.file_type().is_file() && !is_dotted {
-                let name = entry.path().strip_prefix(&self.path).map_err(io::Error::other)?;
-                names = names.wrapping_add(hash(name));
+                names = names.wrapping_add(hash(entry.relative_path()));
             }
         }
         Ok(names)

@@ -4,6 +4,7 @@ use std::io::{self, BufRead};
 use std::str::FromStr;
 
 use etcdtool_client::base::files::{Peeked, peek};
+use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::printable;
 
 use super::error::HAS_NUL;
@@ -255,7 +256,8 @@ impl Columns {
         };
         if let Some(title) = ignored.iter().find(|title| is_meaningful(title)) {
             return Err(format!(
-                "the column {title:?} may say when a key expires or how a value is encoded, but import cannot apply it: to ignore it, {select}"
+                "the column {} may say when a key expires or how a value is encoded, but import cannot apply it: to ignore it, {select}",
+                quote(title.as_bytes())
             ));
         }
 

@@ -9,6 +9,7 @@ use std::path::Path;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcdtool_client::base::files::{EXPORT_START, peek_until};
+use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::base::{printable, shell_word};
 
 pub(super) use self::sample::Sample;
@@ -214,7 +215,7 @@ fn wrapped_list(text: &[u8]) -> Option<RecordError> {
     let is_word = name.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
     let filter = match printable(&name) {
         name if is_word && name.starts_with(|c: char| !c.is_ascii_digit()) => format!(".{name}"),
-        name => shell_word(&format!(".[{name:?}]")).to_string(),
+        name => shell_word(&format!(".[{}]", quote(name.as_bytes()))).to_string(),
     };
     let reason = "ambiguous: this is a tree of settings, or a wrapper around a list of keys";
     let hint = format!(

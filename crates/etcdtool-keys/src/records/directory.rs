@@ -1,6 +1,6 @@
 //! The format `files`: each file below a directory is one key.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
@@ -8,7 +8,7 @@ use std::time::SystemTime;
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::{counted, printable};
 use etcdtool_client::{Error, Result};
-use walkdir::{DirEntry, WalkDir};
+use walkdir::cursor::{Cursor, Dir, DirEntry};
 
 use super::lines::{MAX_LINE, too_long};
 use super::{Record, check_file_name};
@@ -25,13 +25,12 @@ pub struct Directory {
 impl Directory {
     /// Reads all files below `path`. Unless `is_forced`, a link that leaves it is an error.
     pub fn read(path: &Path, is_forced: bool) -> Result<Self> {
-        let listing = Listing::of(path, is_forced)?;
+        let listing = Listing::of(path, is_forced, Pass::Names)?;
         if listing.files.is_empty() {
             return Err(Error::failed(format!("{} has no files", shown(path)))
                 .hint("check the path; names that begin with a dot are skipped"));
         }
-        let records = listing.files.iter().map(ListedFile::read).collect::<Result<_>>()?;
-        listing.check_unchanged(path)?;
+        let records = listing.read(path)?;
 
         let warning = listing.leaving_links.first().map(|first| {
             let links = counted(listing.leaving_links.len(), "link", "links");
@@ -44,36 +43,34 @@ impl Directory {
 #[derive(Debug, PartialEq, Eq)]
 struct ListedFile {
     key: Vec<u8>,
-    path: PathBuf,
     size: u64,
     modified: Option<SystemTime>,
 }
 
-impl ListedFile {
-    fn read(&self) -> Result<Record> {
-        let mut value = Vec::with_capacity(usize::try_from(self.size).unwrap_or_default());
-        // Limit the read, because the file can have grown since it was listed.
-        File::open(&self.path)
-            .and_then(|file| file.take(MAX_LINE as u64 + 1).read_to_end(&mut value))
-            .map_err(|error| unreadable(&self.path, &error))?;
-        check_size(&self.path, value.len() as u64)?;
-        Ok(Record { key: self.key.clone(), value, ..Record::default() })
-    }
+/// What a walk through the directory reads.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pass {
+    Names,
+    Content,
 }
 
-/// The files below a directory, without their content.
+/// The files below a directory.
 struct Listing {
     /// The directory's path without links.
     root: PathBuf,
     is_forced: bool,
+    pass: Pass,
+    /// In the order of the walk.
     files: Vec<ListedFile>,
+    /// The content of each file, if the pass reads it.
+    values: Vec<Vec<u8>>,
     leaving_links: Vec<PathBuf>,
     /// For each link on the way to the current file, the real path of the folder that has the link.
     link_folders: Vec<PathBuf>,
 }
 
 impl Listing {
-    fn of(path: &Path, is_forced: bool) -> Result<Self> {
+    fn of(path: &Path, is_forced: bool, pass: Pass) -> Result<Self> {
         let cannot_read = || Error::usage(format!("cannot read {}", shown(path)));
         let root = fs::canonicalize(path)
             .map_err(|error| cannot_read().local_cause(system_reason(&error)))?;
@@ -83,44 +80,58 @@ impl Listing {
         let mut listing = Self {
             root,
             is_forced,
+            pass,
             files: Vec::new(),
+            values: Vec::new(),
             leaving_links: Vec::new(),
             link_folders: Vec::new(),
         };
         listing.add_folder(path, path)?;
-        // A walk has `a/b` before `a.b`, while etcd has them the other way round.
-        listing.files.sort_unstable_by(|one, other| one.key.cmp(&other.key));
         Ok(listing)
     }
 
-    /// Fails if a checkout or an update of a ConfigMap has changed the files since this listing.
-    fn check_unchanged(&self, path: &Path) -> Result<()> {
-        if Self::of(path, self.is_forced)?.files == self.files {
-            return Ok(());
+    /// Reads the files in a second walk. Fails if a checkout or an update of a ConfigMap has
+    /// changed them since this listing.
+    fn read(&self, path: &Path) -> Result<Vec<Record>> {
+        let Self { files, values, .. } = Self::of(path, self.is_forced, Pass::Content)?;
+        if files != self.files {
+            let message = format!("{} changed while it was being read", shown(path));
+            return Err(Error::failed(message).hint("run the command again"));
         }
-        let message = format!("{} changed while it was being read", shown(path));
-        Err(Error::failed(message).hint("run the command again"))
+        let mut records = Vec::with_capacity(files.len());
+        for (file, value) in files.into_iter().zip(values) {
+            records.push(Record { key: file.key, value, ..Record::default() });
+        }
+        // A walk has `a/b` before `a.b`, while etcd has them the other way round.
+        records.sort_unstable_by(|one, other| one.key.cmp(&other.key));
+        Ok(records)
     }
 
-    /// Adds the files below `folder`, with their paths below `top` as keys.
+    /// Adds the files below `folder`, with their paths below `top` as keys. Each is opened through
+    /// the handle of its folder, so a folder that is replaced by a link meanwhile is not followed.
     fn add_folder(&mut self, folder: &Path, top: &Path) -> Result<()> {
-        // Follow links here, because walkdir would fail on a broken one before filtering its name.
-        let entries = WalkDir::new(folder).min_depth(1).sort_by_file_name().into_iter();
-        for entry in entries.filter_entry(|entry| !is_hidden(entry)) {
-            let entry = entry.map_err(|error| {
+        // Follow links here, because walkdir would fail on a broken one before its name is seen.
+        let mut cursor = Cursor::builder().min_depth(1).sort_by_file_name().build(folder);
+        while let Some(found) = cursor.next() {
+            let found = found.map_err(|error| {
                 let path = error.path().unwrap_or(folder).to_owned();
                 unreadable(&path, &error.into_io_error().unwrap_or(io::ErrorKind::Other.into()))
             })?;
-            if entry.path_is_symlink() {
-                self.add_link(entry.path(), top)?;
-            } else if !entry.file_type().is_dir() {
-                self.add_file(entry.path(), top)?;
+            let entry = found.dir_entry();
+            let parent = found.parent().ok_or_else(|| invalid(folder, "it was closed"))?;
+            let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
+            match (entry.file_type().is_dir(), is_hidden) {
+                (true, true) => cursor.skip_current_dir(),
+                (true, false) | (false, true) => {}
+                (false, false) if entry.path_is_symlink() => self.add_link(parent, entry, top)?,
+                (false, false) => self.add_file(parent, entry, top)?,
             }
         }
         Ok(())
     }
 
-    fn add_link(&mut self, link: &Path, top: &Path) -> Result<()> {
+    fn add_link(&mut self, parent: &Dir, entry: &DirEntry, top: &Path) -> Result<()> {
+        let link = entry.path();
         let cannot_follow = || Error::failed(format!("cannot follow the link {}", shown(link)));
         let resolve = |path: &Path| {
             let real = fs::canonicalize(path);
@@ -138,7 +149,7 @@ impl Listing {
             self.leaving_links.push(link.to_owned());
         }
         if !target.is_dir() {
-            return self.add_file(link, top);
+            return self.add_file(parent, entry, top);
         }
 
         self.link_folders.push(resolve(link.parent().unwrap_or(top))?);
@@ -150,8 +161,18 @@ impl Listing {
         Ok(())
     }
 
-    fn add_file(&mut self, path: &Path, top: &Path) -> Result<()> {
-        let metadata = fs::metadata(path).map_err(|error| unreadable(path, &error))?;
+    fn add_file(&mut self, parent: &Dir, entry: &DirEntry, top: &Path) -> Result<()> {
+        let (path, name) = (entry.path(), entry.file_name());
+        let read_metadata = || {
+            // Only a link that `add_link` has checked is followed.
+            let metadata = if entry.path_is_symlink() {
+                parent.metadata(name)
+            } else {
+                parent.symlink_metadata(name)
+            };
+            metadata.map_err(|error| unreadable(path, &error))
+        };
+        let mut metadata = read_metadata()?;
         // Never open another kind of file, because reading a named pipe or a device may not end.
         if !metadata.is_file() {
             return Err(invalid(path, "it is not a regular file"));
@@ -163,18 +184,25 @@ impl Listing {
         check_file_name(&key).map_err(|reason| {
             Error::failed(format!("the name {} cannot be a key", shown(path))).local_cause(reason)
         })?;
+
+        if self.pass == Pass::Content {
+            let mut value = Vec::with_capacity(usize::try_from(metadata.len()).unwrap_or_default());
+            // Limit the read, because the file can have grown since it was listed.
+            parent
+                .open_file(name)
+                .and_then(|file| file.take(MAX_LINE as u64 + 1).read_to_end(&mut value))
+                .map_err(|error| unreadable(path, &error))?;
+            self.values.push(value);
+            // Look again, so that a write during the read counts as a change.
+            metadata = read_metadata()?;
+        }
         self.files.push(ListedFile {
             key,
-            path: path.to_owned(),
             size: metadata.len(),
             modified: metadata.modified().ok(),
         });
         Ok(())
     }
-}
-
-fn is_hidden(entry: &DirEntry) -> bool {
-    entry.file_name().as_encoded_bytes().starts_with(b".")
 }
 
 fn check_size(path: &Path, size: u64) -> Result<()> {
@@ -205,10 +233,10 @@ mod tests {
         for (name, text) in [("a", "longer"), ("new", "1")] {
             let folder = tempfile::tempdir().unwrap();
             fs::write(folder.path().join("a"), "1").unwrap();
-            let listing = Listing::of(folder.path(), false).unwrap();
-            listing.check_unchanged(folder.path()).unwrap();
+            let listing = Listing::of(folder.path(), false, Pass::Names).unwrap();
+            listing.read(folder.path()).unwrap();
             fs::write(folder.path().join(name), text).unwrap();
-            assert!(listing.check_unchanged(folder.path()).is_err(), "{name}");
+            assert!(listing.read(folder.path()).is_err(), "{name}");
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Responses of etcd's v2 API: `/v2/keys/?recursive=true`.
 
+use etcdtool_client::base::golang::quote::quote;
+
 use super::document::{self, Document, Event};
 use super::{Input, Reader, Record, RecordError};
 
@@ -113,7 +115,8 @@ impl Reader for V2Keys<'_> {
             Some((line, key)) if !self.is_recursive => {
                 let key = String::from_utf8_lossy(&key);
                 let reason = format!(
-                    "the keys of the directory {key:?} are missing: read them with /v2/keys/?recursive=true; if all directories are empty, use --format etcd-v2"
+                    "the keys of the directory {} are missing: read them with /v2/keys/?recursive=true; if all directories are empty, use --format etcd-v2",
+                    quote(key.as_bytes())
                 );
                 Err(RecordError::file(line, reason))
             }

@@ -1,5 +1,6 @@
 //! The first line of an export.
 
+use etcdtool_client::base::golang::quote::quote;
 use etcdtool_client::kv::KeyRange;
 use serde::ser::SerializeMap as _;
 use serde::{Deserialize, Serialize, Serializer};
@@ -127,7 +128,8 @@ impl Header {
                 None => "none".to_owned(),
             };
             return Err(format!(
-                "unsupported format {format:?}, version {version}: expected {FORMAT:?}, version {FORMAT_VERSION}"
+                "unsupported format {}, version {version}: expected \"{FORMAT}\", version {FORMAT_VERSION}",
+                quote(format.as_bytes())
             ));
         }
         let header = serde_json::from_slice(line);

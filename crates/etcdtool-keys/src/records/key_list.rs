@@ -3,6 +3,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use etcdtool_client::base::golang::quote::quote;
 use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
@@ -73,7 +74,10 @@ impl<'r> KeyList<'r> {
 
             let name = String::from_utf8_lossy(&name);
             let Some((Event::Scalar(scalar), _)) = self.document.next()? else {
-                let reason = format!("{name:?} is a map or a list: only text can be imported");
+                let reason = format!(
+                    "{} is a map or a list: only text can be imported",
+                    quote(name.as_bytes())
+                );
                 return Err(RecordError::file(line, reason));
             };
             // A single plain value ends the file, because other plain values such as "true" are
@@ -87,7 +91,7 @@ impl<'r> KeyList<'r> {
             match self.field(&name, scalar) {
                 Ok(Some((field, value))) => {
                     if fields.insert(field.to_owned(), value).is_some() {
-                        problem = Some(format!("it has {name:?} twice"));
+                        problem = Some(format!("it has {} twice", quote(name.as_bytes())));
                     }
                 }
                 Ok(None) => {}
@@ -147,7 +151,7 @@ impl<'r> KeyList<'r> {
             // Ignore Consul's own fields.
             "flags" | "namespace" | "partition" | "Flags" | "LockIndex" | "Session"
             | "CreateIndex" | "ModifyIndex" | "Namespace" | "Partition" => return Ok(None),
-            _ => return Err(format!("unknown field {name:?}")),
+            _ => return Err(format!("unknown field {}", quote(name.as_bytes()))),
         };
         Ok(Some((field, value)))
     }

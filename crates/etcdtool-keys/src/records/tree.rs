@@ -6,6 +6,7 @@ use std::io::{BufRead, ErrorKind};
 
 use bytes::{Buf as _, Bytes};
 use clap::ValueEnum;
+use etcdtool_client::base::golang;
 use etcdtool_client::base::printable;
 use foldhash::quality::RandomState;
 
@@ -166,7 +167,10 @@ impl Reader for Tree {
             }
             if let Some(first) = self.lines.insert(self.hasher.hash_one(&self.path), line) {
                 let key = String::from_utf8_lossy(&self.path);
-                let reason = format!("duplicate key {key:?} (first seen on line {first})");
+                let reason = format!(
+                    "duplicate key {} (first seen on line {first})",
+                    golang::quote::quote(key.as_bytes())
+                );
                 return Err(RecordError::file(line, reason));
             }
             return Ok(Some(Record { key: self.path.clone(), value, line, ..Record::default() }));

@@ -6,6 +6,7 @@ use std::io;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
+use etcdtool_client::ring_provider;
 use flate2::{Decompress, FlushDecompress};
 use tokio::io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
@@ -35,7 +36,8 @@ pub(super) fn start(kubectl: &Path, ports: Ports) -> u16 {
     let dictionary = Arc::new(dictionary(kubectl));
     let own = rcgen::generate_simple_self_signed(["node".to_owned()]).unwrap();
     let key = PrivateKeyDer::Pkcs8(own.signing_key.serialize_der().into());
-    let config = ServerConfig::builder().with_no_client_auth();
+    let config = ServerConfig::builder_with_provider(ring_provider().into());
+    let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let config = config.with_single_cert(vec![own.cert.der().clone()], key);
     let tls = TlsAcceptor::from(Arc::new(config.unwrap()));
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();

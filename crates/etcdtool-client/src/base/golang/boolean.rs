@@ -1,8 +1,10 @@
 //! Booleans as Go's flags accept them.
 
+use super::quote::quote;
+
 /// Go's error for any other text.
 pub fn mistake(text: &str) -> String {
-    format!("strconv.ParseBool: parsing {text:?}: invalid syntax")
+    format!("strconv.ParseBool: parsing {}: invalid syntax", quote(text.as_bytes()))
 }
 
 pub fn parse(text: &str) -> Option<bool> {

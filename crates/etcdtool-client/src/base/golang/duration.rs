@@ -3,6 +3,8 @@
 use std::fmt;
 use std::time::Duration;
 
+use super::quote::quote;
+
 const SECOND: u64 = 1_000_000_000;
 
 /// The largest magnitude that a duration can have, in nanoseconds. Only a negative duration reaches
@@ -36,7 +38,7 @@ impl fmt::Display for DurationError {
             Self::Malformed => f.write_str("expected a duration such as 5s, 1m30s or 500ms"),
             Self::MissingUnit => f.write_str("expected a unit after the number, as in 5s"),
             Self::UnknownUnit(unit) => {
-                write!(f, "unknown unit {unit:?}: expected ns, us, ms, s, m or h")
+                write!(f, "unknown unit {}: expected ns, us, ms, s, m or h", quote(unit.as_bytes()))
             }
             Self::TooLong => f.write_str("the duration is longer than 292 years"),
         }
@@ -47,10 +49,13 @@ impl std::error::Error for DurationError {}
 
 impl DurationError {
     pub fn in_gos_words(&self, text: &str) -> String {
+        let text = quote(text.as_bytes());
         match self {
-            Self::MissingUnit => format!("time: missing unit in duration {text:?}"),
-            Self::UnknownUnit(unit) => format!("time: unknown unit {unit:?} in duration {text:?}"),
-            Self::Malformed | Self::TooLong => format!("time: invalid duration {text:?}"),
+            Self::MissingUnit => format!("time: missing unit in duration {text}"),
+            Self::UnknownUnit(unit) => {
+                format!("time: unknown unit {} in duration {text}", quote(unit.as_bytes()))
+            }
+            Self::Malformed | Self::TooLong => format!("time: invalid duration {text}"),
         }
     }
 }

@@ -162,9 +162,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
 
 impl Follower<'_> {
     async fn serve(&self, server: Option<Server>) -> std::convert::Infallible {
-        let Some(server) = server else {
-            return std::future::pending().await;
-        };
+        let Some(server) = server else { std::future::pending().await };
         self.cx.reporter().status(&format!("metrics are at {}", server.url()));
         let metrics = Arc::clone(&self.metrics);
         server.serve(move || metrics.text()).await

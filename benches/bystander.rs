@@ -122,7 +122,7 @@ fn observe(job: &Job, client: Client, keys: usize) -> Noticed {
 /// Writes through m1, and returns the longest time of a write. A failed write counts as a timeout.
 fn write_until(is_over: &AtomicBool, cluster: &Cluster) -> Duration {
     block_on(async {
-        let mut kv = connection(cluster, Duration::from_secs(3600)).kv().await.unwrap();
+        let mut kv = connection(cluster, Duration::from_hours(1)).kv().await.unwrap();
         let mut longest = Duration::ZERO;
         while !is_over.load(Ordering::Relaxed) {
             let start = Instant::now();

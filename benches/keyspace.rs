@@ -15,7 +15,7 @@ use crate::support::{Cluster, block_on, connection, drop_in, etcdctl, newest, to
 use crate::table::{self, Row, Targets};
 
 const REPETITIONS: usize = 3;
-const LONG: Duration = Duration::from_secs(600);
+const LONG: Duration = Duration::from_mins(10);
 /// The size and the number of concurrent transactions of the loop that an import is compared with.
 const OPERATIONS: usize = 512;
 const IN_FLIGHT: usize = 8;

@@ -65,7 +65,7 @@ async fn lags(source: &Cluster, destination: &Cluster, keys: u32) -> Vec<Duratio
     let arrivals = async {
         let mut lags = Vec::new();
         while lags.len() < keys as usize {
-            let response = timeout(Duration::from_secs(60), copies.message()).await;
+            let response = timeout(Duration::from_mins(1), copies.message()).await;
             let response = response.unwrap().unwrap().unwrap();
             for event in
                 response.events().iter().filter(|event| event.event_type() == EventType::Put)

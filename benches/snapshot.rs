@@ -57,7 +57,7 @@ fn row(
 fn load(cluster: &Cluster, megabytes: usize) {
     block_on(async {
         let mut bulk =
-            BulkWriter::new(connection(cluster, Duration::from_secs(3600)), BulkOptions::default());
+            BulkWriter::new(connection(cluster, Duration::from_hours(1)), BulkOptions::default());
         for number in 0..megabytes {
             let (key, value) = (format!("bench/{number}"), vec![number as u8; VALUE - 1000]);
             let writes = [Write::Put { key: key.as_bytes(), value: &value, lease: 0 }];

@@ -28,7 +28,7 @@ fn numbered(prefix: &str, keys: usize) -> impl Iterator<Item = (String, Vec<u8>)
 
 fn write(cluster: &Cluster, pairs: impl Iterator<Item = (String, Vec<u8>)>, plan: BulkOptions) {
     block_on(async {
-        let mut bulk = BulkWriter::new(connection(cluster, Duration::from_secs(3600)), plan);
+        let mut bulk = BulkWriter::new(connection(cluster, Duration::from_hours(1)), plan);
         for (key, value) in pairs {
             let (key, value, lease) = (key.as_bytes(), &value[..], 0);
             let writes = [Write::Put { key, value, lease }];

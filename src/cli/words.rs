@@ -84,7 +84,7 @@ fn split_short<'a>(
         let (letter, rest) = letters.split_first()?;
         let name = format!("-{}", char::from(*letter));
         if rest.is_empty() || find(&name).is_none_or(takes_value) {
-            let value = rest.strip_prefix(b"=").unwrap_or(rest);
+            let value = rest.trim_prefix(b"=");
             return Some((name, (!rest.is_empty()).then_some(value)));
         }
         letters = rest;

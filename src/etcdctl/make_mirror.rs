@@ -3,7 +3,7 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use etcdtool_client::base::{Outcome, shell_bytes};
+use etcdtool_client::base::shell_bytes;
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_keys::mirror::{ConfirmedWrites, MakeMirror, SharedStats};
 use tokio::time::{Instant, interval_at};
@@ -52,7 +52,7 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
         tokio::select! {
             ended = &mut work => {
                 let Err(error) = ended;
-                return Err(error);
+                return Err(error.into());
             }
             _ = ticks.tick() => show.next(&MirrorOutput::written(&stats))?,
         }

@@ -134,7 +134,7 @@ pub fn check_line(line: &[u8], cx: &Context) -> std::result::Result<(), String> 
 }
 
 fn read(line: &[u8], cx: &Context) -> std::result::Result<Line, Mistake> {
-    let line = line.strip_suffix(b"\n").unwrap_or(line);
+    let line = line.trim_suffix(b"\n");
     let text = str::from_utf8(line).map_err(|_| invalid("the line is not UTF-8"))?;
     let words = words::split(text).map_err(|_| invalid("invalid syntax"))?;
     let ignored =

@@ -44,7 +44,7 @@ fn json(fields: Fields<'_>) -> String {
     let mut serializer = serde_json::Serializer::with_formatter(&mut text, Spaced);
     // Writing to memory does not fail.
     let _ = serializer.collect_map(fields.iter().map(|(name, value)| (name, value)));
-    String::from_utf8_lossy(&text).into_owned()
+    String::from_utf8_lossy_owned(text)
 }
 
 /// JSON in one line with a space after each comma and colon.

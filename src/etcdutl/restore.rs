@@ -76,7 +76,7 @@ impl RestoreArgs {
 
     fn restore(&self, file: PathBuf, log: &Log<'_>) -> Result<Outcome> {
         let cluster = self.cluster()?;
-        let given = |dir: &Option<PathBuf>| dir.clone().filter(|dir| !dir.as_os_str().is_empty());
+        let given = |dir: &Option<PathBuf>| dir.clone().filter(|dir| !dir.is_empty());
         let data_dir = given(&self.data_dir);
         let data_dir = data_dir.unwrap_or_else(|| format!("{}.etcd", self.name).into());
         let wal_dir = given(&self.wal_dir);

@@ -33,7 +33,7 @@ pub(crate) enum LargeBinary {
 
 /// Whether a value is text of one line, which a table or a headline can show as well as a block.
 pub(crate) fn is_one_line(value: &[u8]) -> bool {
-    let text = value.strip_suffix(b"\n").unwrap_or(value);
+    let text = value.trim_suffix(b"\n");
     !is_binary(value) && !text.contains(&b'\n')
 }
 

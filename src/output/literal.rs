@@ -48,7 +48,7 @@ fn is_ambiguous(text: &str) -> bool {
 /// One line of a longer value. A mark follows white space at its end. The line is quoted only if it
 /// has invisible characters other than tabs and a final CR, or looks like such a quoted line.
 pub(crate) fn line(line: &str) -> Cow<'_, str> {
-    let text = line.strip_suffix('\r').unwrap_or(line);
+    let text = line.trim_suffix('\r');
     let has_escapes = text.split('\t').any(|part| printable(part.as_bytes()) != part);
     let looks_quoted = line.starts_with('"') && line.ends_with('"') && line.contains('\\');
 

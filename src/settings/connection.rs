@@ -23,7 +23,7 @@ use super::{Format, identity, values};
 /// connection.
 const MIN_KEEPALIVE_TIME: Duration = Duration::from_secs(10);
 /// Stands for "no limit", and is small enough to add to any instant without overflow.
-const A_YEAR: Duration = Duration::from_secs(365 * 24 * 60 * 60);
+const A_YEAR: Duration = Duration::from_hours(365 * 24);
 
 pub(super) fn connection(
     values: &Values,

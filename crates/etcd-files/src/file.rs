@@ -102,17 +102,17 @@ impl MappedFile {
     /// timestamps cannot set back.
     pub fn changed_at(&self) -> io::Result<SystemTime> {
         let metadata = self.file.metadata()?;
-        #[cfg(unix)]
-        {
-            use std::os::unix::fs::MetadataExt;
-            use std::time::Duration;
-            let seconds = Duration::from_secs(metadata.ctime().unsigned_abs());
-            let time = seconds + Duration::from_nanos(metadata.ctime_nsec().unsigned_abs());
-            let time = SystemTime::UNIX_EPOCH.checked_add(time);
-            time.ok_or_else(|| io::ErrorKind::InvalidData.into())
+        cfg_select! {
+            unix => {
+                use std::os::unix::fs::MetadataExt;
+                use std::time::Duration;
+                let seconds = Duration::from_secs(metadata.ctime().unsigned_abs());
+                let time = seconds + Duration::from_nanos(metadata.ctime_nsec().unsigned_abs());
+                let time = SystemTime::UNIX_EPOCH.checked_add(time);
+                time.ok_or_else(|| io::ErrorKind::InvalidData.into())
+            }
+            _ => metadata.modified(),
         }
-        #[cfg(not(unix))]
-        metadata.modified()
     }
 
     /// Whether another process, such as a running etcd, has locked the file to write to it.

@@ -201,7 +201,7 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
     if answered.is_empty() || !errors.clone().all(is_transient) {
         return Some(Verdict::NoAnswer);
     }
-    let is_equal = answered.windows(2).all(|pair| pair.first() == pair.last());
+    let is_equal = answered.array_windows().all(|[one, next]| one == next);
     (is_equal && errors.count() == 0).then_some(Verdict::Equal)
 }
 

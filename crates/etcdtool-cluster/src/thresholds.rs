@@ -84,7 +84,7 @@ impl Default for Limits {
             certificates: None,
             network: PEER_ROUND_TRIP,
             // A day, plus time for the backup itself. `backup status` has the same default.
-            backups: Duration::from_secs(26 * 3600),
+            backups: Duration::from_hours(26),
         }
     }
 }

@@ -1,6 +1,5 @@
 //! Serves metrics in Prometheus's text format, and a liveness probe.
 
-use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::str::FromStr;
 use std::time::Duration;
@@ -76,10 +75,7 @@ impl Server {
     }
 
     /// Answers each request with the current metrics in Prometheus's text format, version 0.0.4.
-    pub async fn serve(
-        self,
-        metrics: impl Fn() -> String + Clone + Send + Sync + 'static,
-    ) -> Infallible {
+    pub async fn serve(self, metrics: impl Fn() -> String + Clone + Send + Sync + 'static) -> ! {
         let mut connections = JoinSet::new();
         loop {
             while connections.len() >= MAX_CONNECTIONS {

@@ -37,7 +37,7 @@ impl PrefixRewrite {
     }
 
     pub fn apply(&self, key: &[u8]) -> Vec<u8> {
-        let rest = key.strip_prefix(self.from.as_slice()).unwrap_or(key);
+        let rest = key.trim_prefix(self.from.as_slice());
         [self.to.as_slice(), rest].concat()
     }
 

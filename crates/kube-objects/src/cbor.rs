@@ -94,7 +94,7 @@ fn text(input: &mut Decoder<'_>) -> Result<String, minicbor::decode::Error> {
         }
         _ => input.bytes_iter()?.collect::<Result<Vec<_>, _>>()?.concat(),
     };
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    Ok(String::from_utf8_lossy_owned(bytes))
 }
 
 #[cfg(test)]

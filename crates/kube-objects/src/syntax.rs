@@ -13,7 +13,7 @@ fn split_digits(text: &str) -> (&str, &str) {
 pub(crate) fn is_quantity(text: &str) -> bool {
     const SUFFIXES: &[&str] =
         &["", "n", "u", "m", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
-    let (whole, rest) = split_digits(text.strip_prefix(['+', '-']).unwrap_or(text));
+    let (whole, rest) = split_digits(text.trim_prefix(['+', '-']));
     let (fraction, suffix) = rest.strip_prefix('.').map_or(("", rest), split_digits);
     let has_digit = !whole.is_empty() || !fraction.is_empty();
     let exponent = suffix.strip_prefix(['e', 'E']);

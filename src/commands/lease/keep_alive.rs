@@ -1,7 +1,5 @@
 //! `lease keep-alive`: renews a lease.
 
-use std::convert::Infallible;
-
 use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
@@ -62,7 +60,7 @@ pub(crate) async fn renew_until_lost(
     id: i64,
     cx: &Context,
     show: &mut Show<'_, LeaseKeepAliveOutput>,
-) -> Result<Infallible> {
+) -> Result<!> {
     let mut keeper = Keeper::keep(cx.endless_connection(), id).await?;
     loop {
         show.next(&keeper.next().await?.into())?;

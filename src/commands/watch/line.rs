@@ -31,7 +31,7 @@ struct WatchLine {
 }
 
 pub(super) fn read(line: &[u8], cx: &Context) -> Result<Line> {
-    let line = line.strip_suffix(b"\n").unwrap_or(line);
+    let line = line.trim_suffix(b"\n");
     let text = str::from_utf8(line).map_err(|_| {
         Error::usage("the line is not UTF-8").hint(r#"write other bytes as "\xff""#)
     })?;

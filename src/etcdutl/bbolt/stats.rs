@@ -128,5 +128,5 @@ pub(super) fn inspect(database: &Database<'_>) -> Result<String, Damage> {
     let format = PrettyFormatter::with_indent(b"    ");
     // Serializing cannot fail, because it writes to memory and all names are strings.
     let _ = root.serialize(&mut Serializer::with_formatter(&mut json, format));
-    Ok(String::from_utf8_lossy(&json).into_owned())
+    Ok(String::from_utf8_lossy_owned(json))
 }

@@ -127,7 +127,7 @@ fn write_lines(old: &str, new: &str, out: &mut Text<'_>) -> io::Result<()> {
             writeln!(out, "{INDENT}{}", UnifiedHunkHeader::new(&hunk))?;
         }
         for change in hunk.iter().flat_map(|op| op.iter_changes(&old, &new)) {
-            let line = change.value().strip_suffix('\n').unwrap_or(change.value());
+            let line = change.value().trim_suffix('\n');
             let line = if is_for_person { literal::line(line) } else { line.into() };
             write_line(change.tag(), &line, out)?;
             if marks_missing_end && !change.value().ends_with('\n') {

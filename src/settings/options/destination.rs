@@ -81,7 +81,7 @@ impl DestinationOptions {
 }
 
 /// Reads a secret from the command line.
-pub fn secret(text: &str) -> Result<SecretString, std::convert::Infallible> {
+pub fn secret(text: &str) -> Result<SecretString, !> {
     Ok(text.into())
 }
 

@@ -19,7 +19,7 @@ struct Empty {}
 /// Some calls wait for events that don't occur. A timeout shows that the server has them.
 const TIMEOUT: Duration = Duration::from_secs(3);
 /// For calls that the server refuses. A busy machine delays the refusal.
-const LONG: Duration = Duration::from_secs(60);
+const LONG: Duration = Duration::from_mins(1);
 
 fn first_version(rpc: &Rpc) -> Option<String> {
     rpc.since_minor.map(|minor| format!("3.{minor}"))

@@ -159,7 +159,7 @@ fn only_a_requested_handover_goes_to_a_follower_that_stalls() {
 #[ignore = "slow: waits for the command timeout"]
 fn handover_ends_after_the_command_timeout() {
     let three = Three::start(&newest(), &[]);
-    let flags = three.delaying(&[2], "/MoveLeader", Duration::from_secs(3600));
+    let flags = three.delaying(&[2], "/MoveLeader", Duration::from_hours(1));
     let start = Instant::now();
     let removed = three.run(&format!("member remove m3 {flags}")).expect(0);
     assert_eq!(warnings(&removed), 1, "{removed}");

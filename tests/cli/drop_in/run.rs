@@ -10,7 +10,7 @@ use super::compare::Outcome;
 use crate::support::Program;
 
 /// Longer than any case takes.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 
 pub(super) fn run(program: Program, case: &Case) -> Outcome {
     let mut command = program.command();

@@ -186,7 +186,7 @@ fn hash_that_hangs_stops_no_snapshot_and_no_backup() {
     incident.raise_alarm(1);
     fs::create_dir(incident.members.folder().join("backups")).unwrap();
 
-    let proxy = |url: &String| SlowProxy::delaying(url, &["/HashKV"], Duration::from_secs(3600));
+    let proxy = |url: &String| SlowProxy::delaying(url, &["/HashKV"], Duration::from_hours(1));
     let proxies = Vec::from_iter(incident.members.client_urls.iter().map(proxy));
     let endpoints = Vec::from_iter(proxies.iter().map(SlowProxy::endpoint)).join(",");
     for line in ["snapshot save a.db", "backup create backups"] {

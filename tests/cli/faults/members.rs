@@ -22,7 +22,7 @@ pub(super) const DEFAULT: Intervals = ["100", "1000"];
 
 const SIZE: usize = 3;
 /// Longer than a restart takes on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 
 /// The members. They end when this is dropped, or with the test run.
 pub(super) struct Members {

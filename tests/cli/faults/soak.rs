@@ -25,7 +25,7 @@ const TTL: &str = "40";
 /// Both survive this time without a leader, since they are renewed after a third of the TTL.
 const SURVIVED: Duration = Duration::from_secs(25);
 /// Longer than a watch waits for a silent member.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 
 /// Set at the end of the test, also if it fails.
 #[derive(Default)]

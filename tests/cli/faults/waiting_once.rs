@@ -30,7 +30,7 @@ fn deletion_of_a_range_is_not_sent_to_a_member_without_a_leader() {
 fn lock_waits_once_for_a_login_that_hangs() {
     let server = SERVERS.newest();
     let hanging =
-        || SlowProxy::delaying(&server.endpoints[0], &["Authenticate"], Duration::from_secs(60));
+        || SlowProxy::delaying(&server.endpoints[0], &["Authenticate"], Duration::from_mins(1));
     let endpoints = [hanging().endpoint(), hanging().endpoint()].join(",");
 
     let lock = tool(server, words("lock job --endpoints").chain([&endpoints, "--", "true"]));

@@ -11,7 +11,7 @@ use std::time::Duration;
 use crate::support::Program;
 
 /// Longer than any event takes.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 
 /// A running program whose lines are read as they arrive; killed when dropped.
 pub(super) struct Watch {

@@ -14,7 +14,7 @@ use crate::support::{Cluster, Program, Proxy, drop_in, newest, signal, tool, ver
 /// The keys that are written between two faults.
 const KEYS: usize = 60;
 /// Longer than any election takes.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_mins(1);
 
 /// A cluster behind proxies that record the member of the watch.
 struct WatchedCluster {

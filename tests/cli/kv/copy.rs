@@ -176,7 +176,7 @@ fn copy_reads_the_latest_revision_of_the_destination() {
     // Equal only at the revision of the source.
     run(&destination, "put alike/k v").expect(0);
     run(&destination, "put alike/k other").expect(0);
-    let timeout = Duration::from_secs(60);
+    let timeout = Duration::from_mins(1);
     let request = CopyRequest {
         source: connection(&source, timeout),
         destination: connection(&destination, timeout),

@@ -234,7 +234,7 @@ fn ls_lists_a_level_of_many_pages() {
 /// The user gave no revision, so the message must not suggest another one.
 fn compact_between_pages(server: &Cluster) {
     block_on(async {
-        let minute = std::time::Duration::from_secs(60);
+        let minute = std::time::Duration::from_mins(1);
         let request = GetRequest::of(KeyRange::prefix("long/"));
         let mut store = Store::open(connection(server, minute), request, minute).await.unwrap();
         run(server, "put later x").expect(0);

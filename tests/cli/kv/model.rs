@@ -133,7 +133,7 @@ impl Model {
     /// Reads with etcd-client, which shares no code for ranges with the commands.
     fn state_of_server(&self, revision: i64) -> (i64, State) {
         let found = block_on(async {
-            let kv = connection(&self.server, Duration::from_secs(60)).kv().await;
+            let kv = connection(&self.server, Duration::from_mins(1)).kv().await;
             let all = GetOptions::new().with_all_keys().with_revision(revision);
             kv.unwrap().get("", Some(all)).await.unwrap().0
         });

@@ -95,7 +95,7 @@ fn mirror_of_large_revisions_stops_at_the_quota() {
         // Only a write raises the alarm, and only after a commit has counted the writes before it.
         // Five revisions exceed the quota, so the sixth is refused at the latest.
         for written in 1..=6 {
-            let source = connection(&source, Duration::from_secs(60));
+            let source = connection(&source, Duration::from_mins(1));
             block_on(source.write_atomically(&revision)).unwrap();
             wait_for("a commit or the alarm", || {
                 has_alarm() || written < 6 && db_size(&destination) >= written * 900_000

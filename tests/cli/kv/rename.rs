@@ -68,7 +68,7 @@ fn rename_adds_no_operations_to_a_full_transaction() {
 fn rename_fails_if_keys_change_meanwhile() {
     SERVERS.each(|server| {
         fill(server, "racing/");
-        let connection = connection(server, Duration::from_secs(60));
+        let connection = connection(server, Duration::from_mins(1));
         let request = CopyRequest {
             source: connection.clone(),
             destination: connection.clone(),
@@ -76,7 +76,7 @@ fn rename_fails_if_keys_change_meanwhile() {
             leased: LeasedKeys::Keep,
             is_exact: false,
             rewrite: PrefixRewrite::new("racing/", "raced/"),
-            timeout: Duration::from_secs(60),
+            timeout: Duration::from_mins(1),
         };
         let copies =
             block_on(preview_rename(&request, &hidden_progress())).unwrap().copies.unwrap();

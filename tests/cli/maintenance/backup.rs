@@ -310,7 +310,7 @@ fn backups_with_a_higher_revision_are_not_replaced() {
     let first = create(server, &folder, "-o json").run().expect(0).json();
     let first = first["name"].as_str().unwrap();
     let (_, cluster) = first.rsplit_once('-').unwrap();
-    let ahead = jiff::Timestamp::now() + Duration::from_secs(300);
+    let ahead = jiff::Timestamp::now() + Duration::from_mins(5);
     let old = format!("etcd-{}-{cluster}", ahead.strftime("%Y%m%dT%H%M%SZ"));
     copy(&folder, first, &old);
     let record = folder.path(&format!("{old}.json"));
@@ -385,7 +385,7 @@ fn interrupted_or_damaged_backup_leaves_no_file() {
 }
 
 fn set_old(path: &Path) {
-    let time = SystemTime::now() - Duration::from_secs(25 * 3600);
+    let time = SystemTime::now() - Duration::from_hours(25);
     let file = std::fs::File::options().write(true).open(path).unwrap();
     file.set_modified(time).unwrap();
 }

@@ -37,7 +37,7 @@ fn compact(server: &Cluster) {
 
 #[test]
 fn blocked_output_moves_only_the_deadlines_of_requests() {
-    let minute = Duration::from_secs(60);
+    let minute = Duration::from_mins(1);
     let pause = Duration::from_millis(50);
     let deadlines =
         [Deadline::after(minute), Deadline::soft(minute), Deadline::in_real_time(minute)];

@@ -130,7 +130,7 @@ fn lines_of_scripts_have_their_promised_results() {
             .env("OTHER", &other)
             .without_env("TERM")
             .without_terminal()
-            .run_with_timeout(Duration::from_secs(60));
+            .run_with_timeout(Duration::from_mins(1));
 
         let stdout = normalize(finished.stdout_text(), work);
         if !line.accepts(finished.code, &stdout) {

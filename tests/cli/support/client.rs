@@ -118,7 +118,7 @@ pub(crate) fn count_keys(server: &Cluster, prefix: &str) -> u64 {
 /// Writes keys with the same value, much faster than through the program.
 pub(crate) fn write_keys(server: &Cluster, keys: impl Iterator<Item = Vec<u8>>, value: &[u8]) {
     block_on(async {
-        let connection = connection(server, Duration::from_secs(120));
+        let connection = connection(server, Duration::from_mins(2));
         let mut bulk = BulkWriter::new(connection, BulkOptions::default());
         for key in keys {
             let (key, lease) = (&key, 0);
@@ -132,7 +132,7 @@ pub(crate) fn write_keys(server: &Cluster, keys: impl Iterator<Item = Vec<u8>>, 
 /// Writes the key in this number of revisions.
 pub(crate) fn write_revisions(server: &Cluster, key: &str, revisions: usize) {
     block_on(async {
-        let kv = connection(server, Duration::from_secs(300)).kv().await;
+        let kv = connection(server, Duration::from_mins(5)).kv().await;
         let kv = kv.unwrap();
         for done in (0..revisions).step_by(100) {
             let puts = (done..revisions.min(done + 100)).map(async |_| {
@@ -152,7 +152,7 @@ pub(crate) const LARGE_SIZE: usize = 100_000;
 /// Writes the [`LARGE`] keys.
 pub(crate) fn write_large(server: &Cluster, prefix: &str) {
     block_on(async {
-        let mut kv = connection(server, Duration::from_secs(120)).kv().await.unwrap();
+        let mut kv = connection(server, Duration::from_mins(2)).kv().await.unwrap();
         for number in LARGE {
             let value = "v".repeat(LARGE_SIZE);
             kv.put(format!("{prefix}{number}"), value, None).await.unwrap();
@@ -168,7 +168,7 @@ pub(crate) fn block_on<F: Future>(work: F) -> F::Output {
 /// Grants leases with this TTL in seconds.
 pub(crate) fn grant_leases(server: &Cluster, leases: usize, ttl: i64) {
     block_on(async {
-        let connection = connection(server, Duration::from_secs(600));
+        let connection = connection(server, Duration::from_mins(10));
         let grants = (0..leases).map(|_| grant_lease(&connection, ttl, 0));
         let grants = stream::iter(grants).buffer_unordered(256);
         grants.for_each(async |granted| drop(granted.unwrap())).await;

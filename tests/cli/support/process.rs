@@ -13,7 +13,7 @@ use super::program::Program;
 
 /// How long to wait for a condition or for output. Far more than anything takes, also on a busy
 /// machine.
-pub(super) const TIMEOUT: Duration = Duration::from_secs(120);
+pub(super) const TIMEOUT: Duration = Duration::from_mins(2);
 
 /// A running program; it is killed when dropped. Its output is read only as a test asks for it, so
 /// a test can make the program wait until its output is read.

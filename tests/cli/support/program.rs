@@ -19,7 +19,7 @@ use super::versions::Version;
 pub(crate) const ANNOUNCEMENT: &str = "-- started --\r\n";
 
 /// How long [`Program::run`] waits. Benchmarks have no limit, because their data can have any size.
-const RUN_TIMEOUT: Duration = if IS_TEST { Duration::from_secs(600) } else { Duration::MAX };
+const RUN_TIMEOUT: Duration = if IS_TEST { Duration::from_mins(10) } else { Duration::MAX };
 
 /// A program that has not started yet.
 pub(crate) struct Program {

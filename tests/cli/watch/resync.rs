@@ -24,7 +24,7 @@ fn compact(server: &Cluster) -> i64 {
     now.json()["header"]["revision"].as_i64().unwrap()
 }
 
-const LONG: Duration = Duration::from_secs(120);
+const LONG: Duration = Duration::from_mins(2);
 
 /// The cursor of a stopped watch of `s/`.
 struct Stopped {

@@ -42,7 +42,7 @@ fn past_events_are_shown_or_reported_if_the_check_for_a_proxy_is_slow() {
     let shown = watch(Duration::from_secs(2), "").expect(0);
     assert_eq!((shown.stdout_text(), shown.stderr_text()), ("PUT\nheld/a\n1\n", ""));
 
-    let held = watch(Duration::from_secs(60), "--command-timeout 1s").expect(5);
+    let held = watch(Duration::from_mins(1), "--command-timeout 1s").expect(5);
     assert_eq!(held.stdout_text(), "");
     assert!(held.stderr_text().contains("were still waiting"), "{held}");
 }

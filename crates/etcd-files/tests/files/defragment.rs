@@ -1,5 +1,6 @@
 //! Databases without their free pages.
 
+use std::assert_matches;
 use std::fs::File;
 use std::io::{Cursor, ErrorKind, Read, Seek};
 use std::os::unix::fs::MetadataExt;
@@ -85,12 +86,12 @@ fn failure_changes_nothing() {
     assert_eq!(error.kind(), ErrorKind::WouldBlock);
     drop(etcd);
     let cancelled = defragment(&path, &AtomicBool::new(true));
-    assert!(matches!(cancelled, Err(Error::Io(_))));
+    assert_matches!(cancelled, Err(Error::Io(_)));
     // The number of a page in the middle.
     let middle = content.len() / 2 / 1024 * 1024;
     content[middle] ^= 1;
     std::fs::write(&path, &content).unwrap();
-    assert!(matches!(defragment(&path, &RUN), Err(Error::Damage(_))));
+    assert_matches!(defragment(&path, &RUN), Err(Error::Damage(_)));
     assert_eq!(std::fs::read(&path).unwrap(), content);
     assert_eq!(folder.path().read_dir().unwrap().count(), 1);
 }

@@ -1,5 +1,6 @@
 //! Changes of databases, and new data directories.
 
+use std::assert_matches;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -184,7 +185,7 @@ fn log_can_be_anywhere() {
         assert!(wal_dir.join(log).is_file() && data_dir.join("member/snap/db").is_file());
         assert!(names(&root).iter().all(|name| !name.contains("part")), "{number}");
         let again = restore.run(&source, &AtomicBool::new(false));
-        assert!(matches!(again, Err(RestoreError::NotEmpty(_))));
+        assert_matches!(again, Err(RestoreError::NotEmpty(_)));
     }
 }
 
@@ -214,18 +215,18 @@ fn failure_leaves_nothing_behind() {
     let mut flipped = sound.clone();
     let value = sound.windows(5).position(|it| it == b"value").unwrap();
     flipped[value] ^= 1;
-    assert!(matches!(run(restore, &flipped, false), RestoreError::WrongChecksum));
+    assert_matches!(run(restore, &flipped, false), RestoreError::WrongChecksum);
     let without = &sound[..sound.len() - 32];
-    assert!(matches!(run(restore, without, false), RestoreError::NoChecksum));
-    assert!(matches!(run(restore, &sound[..PAGE], false), RestoreError::Damaged(_)));
-    assert!(matches!(run(restore, &sound, true), RestoreError::Cancelled));
+    assert_matches!(run(restore, without, false), RestoreError::NoChecksum);
+    assert_matches!(run(restore, &sound[..PAGE], false), RestoreError::Damaged(_));
+    assert_matches!(run(restore, &sound, true), RestoreError::Cancelled);
     let too_high = Restore { bump_revision: i64::MAX as u64, ..restore };
-    assert!(matches!(run(too_high, &sound, false), RestoreError::RevisionTooHigh));
+    assert_matches!(run(too_high, &sound, false), RestoreError::RevisionTooHigh);
     let unknown = Restore { name: "m4", ..restore };
-    assert!(matches!(run(unknown, &sound, false), RestoreError::UnknownMember));
+    assert_matches!(run(unknown, &sound, false), RestoreError::UnknownMember);
     let nowhere = folder.path().join("missing/../data");
     let nowhere = Restore { data_dir: &nowhere, ..restore };
-    assert!(matches!(run(nowhere, &sound, false), RestoreError::Io(_)));
+    assert_matches!(run(nowhere, &sound, false), RestoreError::Io(_));
 }
 
 #[test]

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use super::*;
 use crate::AuthFile;
 use crate::change::Request;
@@ -213,7 +215,7 @@ fn user_that_another_client_added_first_is_not_left_pending() {
         panic!("the pending role comes first");
     };
     let cleanup = change.cleanup_if_user_exists();
-    assert!(matches!(cleanup, Some(Request::DeleteRole(role)) if role == added));
+    assert_matches!(cleanup, Some(Request::DeleteRole(role)) if role == added);
 }
 
 #[test]

@@ -20,7 +20,7 @@ use crate::snapshot::Snapshot;
 use crate::store::is_archived;
 
 /// The age after which an unfinished file or backup counts as abandoned by its job.
-pub(super) const ABANDONED: Duration = Duration::from_secs(24 * 3600);
+pub(super) const ABANDONED: Duration = Duration::from_hours(24);
 pub(super) const NO_RECORD: &str = "the JSON file is missing";
 pub(super) const UNCONFIRMED: &str = "no majority confirmed its data during the alarm CORRUPT";
 

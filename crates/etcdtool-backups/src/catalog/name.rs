@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(name.cluster, 0xcdf8_1819_4e3a_8c32);
         let now = BackupName::now(1);
         assert_eq!(now.to_string().parse(), Ok(now));
-        assert!(now > name && now.age() < Duration::from_secs(60));
+        assert!(now > name && now.age() < Duration::from_mins(1));
         for other in [
             "",
             "etcd-20260801T120305Z",

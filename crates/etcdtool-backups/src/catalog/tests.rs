@@ -1,5 +1,7 @@
 //! The rules that choose a backup.
 
+use std::assert_matches;
+
 use etcdtool_client::Error;
 use etcdtool_client::base::error::Kind;
 
@@ -64,7 +66,7 @@ fn restore_needs_a_snapshot_and_one_cluster() {
     let chosen = known_times.last_before(None).unwrap().chosen;
     assert_eq!(chosen.revision, 10);
     let skipped = catalog.skipped(chosen.name, hour(3));
-    assert!(matches!(&*skipped, [a, b] if a.ends_with("a command") && b.ends_with("damaged")));
+    assert_matches!(&*skipped, [a, b] if a.ends_with("a command") && b.ends_with("damaged"));
     let known_times = catalog.of_cluster(Some(0xb)).restorable(None).unwrap();
     assert_eq!(known_times.times().len(), 1);
 }
@@ -79,7 +81,7 @@ fn backups_from_before_a_restore_are_told_apart() {
     assert!(!known_times.is_before_restore(newest.chosen, Some(&at(8))));
     assert!(known_times.is_before_restore(newest.chosen, Some(&at(7))));
     let kept = known_times.since_last_restore(|it| Ok(it.revision != 8)).unwrap();
-    assert!(matches!(kept.times(), [only] if only.revision == 5));
+    assert_matches!(kept.times(), [only] if only.revision == 5);
 }
 
 #[test]

@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::name::{RECEIVED_LATE, UNCONFIRMED};
 use super::{Changes, Period};
 
-const DEFAULT_LAG: Duration = Duration::from_secs(600);
+const DEFAULT_LAG: Duration = Duration::from_mins(10);
 /// Clock skew up to this many seconds is not reported.
 const CLOCK_TOLERANCE: u64 = 5;
 const STOPPED: &str =

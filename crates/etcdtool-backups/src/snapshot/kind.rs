@@ -74,7 +74,7 @@ pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
     if start.get(257..262) == Some(b"ustar") {
         return Some(("a tar archive".to_owned(), Remedy::Untar));
     }
-    if is_base64(start.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(start).trim_ascii_start()) {
+    if is_base64(start.trim_prefix(b"\xEF\xBB\xBF").trim_ascii_start()) {
         return Some(("a snapshot in base64".to_owned(), Remedy::Unpack("base64 -d")));
     }
     if is_encrypted(start) {

@@ -104,7 +104,7 @@ fn is_reserved_page(bytes: &[u8], database: &Database<'_>) -> bool {
 /// LF.
 fn is_crlf(content: &[u8]) -> bool {
     let mut has_crlf = false;
-    for pair in content.windows(2) {
+    for pair in content.array_windows() {
         match pair {
             [b'\r', b'\n'] => has_crlf = true,
             [_, b'\n'] => return false,

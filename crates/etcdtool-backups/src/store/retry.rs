@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 /// lost for good.
 pub(super) const SHORT: Duration = Duration::from_secs(10);
 /// The retry time for uploads, and for downloads that have begun.
-pub(super) const LONG: Duration = Duration::from_secs(60);
+pub(super) const LONG: Duration = Duration::from_mins(1);
 
 const FIRST_DELAY: Duration = Duration::from_millis(100);
 const MAX_DELAY: Duration = Duration::from_secs(4);

@@ -14,7 +14,7 @@ pub fn printable(bytes: &[u8]) -> Cow<'_, str> {
         _ => {
             let quoted = quote(bytes);
             let inner = quoted.trim_start_matches('"');
-            Cow::Owned(inner.strip_suffix('"').unwrap_or(inner).to_owned())
+            Cow::Owned(inner.trim_suffix('"').to_owned())
         }
     }
 }

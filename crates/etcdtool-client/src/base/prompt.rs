@@ -38,10 +38,7 @@ pub fn from_terminal(ask: impl FnOnce()) -> Result<SecretString> {
 
 /// Reads a visible line from the terminal, even if standard input is redirected.
 pub fn line_from_terminal(ask: impl FnOnce()) -> Result<String> {
-    #[cfg(unix)]
-    const TERMINAL: &str = "/dev/tty";
-    #[cfg(not(unix))]
-    const TERMINAL: &str = "CONIN$";
+    const TERMINAL: &str = if cfg!(unix) { "/dev/tty" } else { "CONIN$" };
     let terminal = File::options().read(true).open(TERMINAL);
     let terminal = terminal.map_err(|error| {
         Error::usage("there is no terminal for the prompt").local_cause(error.to_string())

@@ -46,7 +46,7 @@ pub(super) fn parse_at(text: &str, now: i64) -> Result<i64, String> {
     let text = text.trim();
     let time = if text == "now" {
         Some(now)
-    } else if let Some(age) = age(text.strip_suffix("ago").unwrap_or(text).trim()) {
+    } else if let Some(age) = age(text.trim_suffix("ago").trim()) {
         Some((now - age).max(0))
     } else if let Some(seconds) = text.strip_prefix('@') {
         let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));

@@ -28,7 +28,7 @@ impl FromStr for Minor {
 
     /// Parses `3.7`. Also accepts a patch version, as in `3.7.1`, and a leading `v`.
     fn from_str(text: &str) -> Result<Self, String> {
-        let numbers = text.strip_prefix('v').unwrap_or(text);
+        let numbers = text.trim_prefix('v');
         match version_numbers(numbers)[..] {
             [major, minor, ..] => Ok(Self::new(major, minor)),
             _ => Err("expected a minor version such as 3.7".to_owned()),
@@ -53,7 +53,7 @@ impl FromStr for Release {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let numbers = version_numbers(text.strip_prefix('v').unwrap_or(text));
+        let numbers = version_numbers(text.trim_prefix('v'));
         Ok(Self { minor: text.parse()?, patch: numbers.get(2).copied() })
     }
 }

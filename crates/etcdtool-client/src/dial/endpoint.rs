@@ -193,7 +193,7 @@ impl Endpoint {
     pub fn server_name(&self) -> &str {
         match &self.address {
             _ if self.stands_for.is_some() => self.stands_for.as_deref().unwrap_or_default(),
-            Address::Tcp(host, _) => host.strip_suffix('.').unwrap_or(host),
+            Address::Tcp(host, _) => host.trim_suffix('.'),
             Address::Unix(path) => {
                 let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
                 name.split_once(':').map_or(name, |(host, _)| host)

@@ -376,6 +376,8 @@ impl Connection {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn batch(guard: usize, entries: usize, conditions: usize, writes: usize) -> Batch {
@@ -459,7 +461,7 @@ mod tests {
             let nested = PbTxnRequest::decode(&*batch.nested().encode_to_vec()).unwrap();
             assert!(counted(&nested) <= OPERATIONS, "{writes}");
             let first = nested.success.first().and_then(|it| it.request.as_ref());
-            assert!(matches!(first, Some(PbTxnOpRequest::RequestPut(_))));
+            assert_matches!(first, Some(PbTxnOpRequest::RequestPut(_)));
         }
     }
 }

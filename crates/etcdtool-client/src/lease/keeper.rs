@@ -1,6 +1,5 @@
 //! Keeps a lease alive in the background, through any member that responds.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use etcd_client::proto::{PbLeaseGrantResponse, PbLeaseKeepAliveResponse};
@@ -137,7 +136,7 @@ impl Clock {
 }
 
 fn far() -> Instant {
-    Instant::now() + Duration::from_secs(100 * 365 * 24 * 3600)
+    Instant::now() + Duration::from_hours(100 * 365 * 24)
 }
 
 struct Task {
@@ -174,7 +173,7 @@ impl Task {
         }
     }
 
-    async fn keep_through(&mut self, connection: &Connection) -> Result<Infallible> {
+    async fn keep_through(&mut self, connection: &Connection) -> Result<!> {
         time::sleep_until(self.clock.due).await;
         let requested_at = Instant::now();
         let urgent = connection.pausing_at_most(self.clock.ttl / RETRIES_PER_TTL);

@@ -243,7 +243,7 @@ fn text_of(body: &[u8]) -> std::result::Result<String, String> {
     if text.len() > MAX_SIZE {
         return Err(TOO_LARGE.to_owned());
     }
-    Ok(String::from_utf8_lossy(&text).into_owned())
+    Ok(String::from_utf8_lossy_owned(text))
 }
 
 fn is_closed(error: &Error) -> bool {

@@ -42,7 +42,7 @@ pub(super) fn shown(name: &ServerName<'_>) -> String {
 }
 
 fn with_suffix(name: &str) -> Option<ServerName<'static>> {
-    let name = name.strip_suffix('.').unwrap_or(name);
+    let name = name.trim_suffix('.');
     Some(DnsName::try_from(format!("{name}{SUFFIX}")).ok()?.into())
 }
 

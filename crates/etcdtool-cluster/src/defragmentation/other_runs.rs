@@ -16,7 +16,7 @@ use crate::activity::DEFRAG_IN_FLIGHT;
 use crate::metrics::Sample;
 
 /// The default limit of a wait. A member with a hung disk reports its defragmentation forever.
-const MAX_WAIT: Duration = Duration::from_secs(5 * 60);
+const MAX_WAIT: Duration = Duration::from_mins(5);
 /// The timeout for the metrics and the member list, which the command can do without.
 const SIDE_TIMEOUT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(250);

@@ -84,7 +84,7 @@ pub(super) fn words(lines: &[(usize, String)]) -> Vec<Word<'_>> {
             let (mut text, after) = tail.split_at(length);
             // In `${NAME:-DEFAULT}`, the dash is not part of the default.
             if before.ends_with(':') {
-                text = text.strip_prefix('-').unwrap_or(text);
+                text = text.trim_prefix('-');
             }
             words.push(Word { before, text, after, line: *line, next_line });
             rest = after;

@@ -1,7 +1,6 @@
 //! Distinguishes a member that is down from one that is only unreachable from here, by checking
 //! whether another member receives its messages.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, Stage};
@@ -171,7 +170,7 @@ impl Witness {
         tokio::select! {
             biased;
             _ = limit.limit(wait) => {}
-            never = Box::pin(self.trigger_heartbeats()) => match never {},
+            never = Box::pin(self.trigger_heartbeats()) => never,
         }
 
         // Silence is evidence only if a second sample has arrived in time.
@@ -191,7 +190,7 @@ impl Witness {
 
     /// Causes heartbeats now, because with a long `--heartbeat-interval`, none may be due within
     /// `MAX_SILENCE`. Never returns, so that it neither ends nor prolongs the sampling.
-    async fn trigger_heartbeats(&self) -> Infallible {
+    async fn trigger_heartbeats(&self) -> ! {
         // A learner refuses the read, and would count it as a failed request.
         if !self.is_learner {
             self.connection.trigger_heartbeats().await;

@@ -145,7 +145,7 @@ impl From<&RecordError> for LineProblem {
     fn from(error: &RecordError) -> Self {
         let message = error.to_string();
         let line_prefix = format!("line {}: ", error.line);
-        let reason = message.strip_prefix(&line_prefix).unwrap_or(&message);
+        let reason = message.trim_prefix(&line_prefix);
         Self::failed(error.line, b"", reason)
     }
 }

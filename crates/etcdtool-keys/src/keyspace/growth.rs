@@ -144,9 +144,9 @@ mod tests {
             revisions: 0,
         };
         let order = ["a/b/", "a/c/", "a/", "a0/", "b/", "total"].map(used);
-        for pair in order.windows(2) {
-            assert_eq!(by_end(&pair[0], &pair[1]), Ordering::Less, "{pair:?}");
-            assert_eq!(by_end(&pair[1], &pair[0]), Ordering::Greater, "{pair:?}");
+        for [one, next] in order.array_windows() {
+            assert_eq!(by_end(one, next), Ordering::Less, "{one:?}");
+            assert_eq!(by_end(next, one), Ordering::Greater, "{one:?}");
         }
     }
 }

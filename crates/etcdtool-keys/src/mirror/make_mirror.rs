@@ -1,7 +1,6 @@
 //! `make-mirror`: copies keys like etcdctl does.
 
 use std::cell::Cell;
-use std::convert::Infallible;
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Reason, ServerError, Stage};
@@ -25,7 +24,7 @@ const IN_FLIGHT: usize = 8;
 /// default.
 const MAX_BYTES: usize = 1 << 20;
 /// How long to wait for a source or a destination that has responded before.
-pub const RESTART_TIMEOUT: Duration = Duration::from_secs(300);
+pub const RESTART_TIMEOUT: Duration = Duration::from_mins(5);
 const POSITION_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often a transaction is sent with a guard. A second writer can make every guard fail, and
 /// must not stall the mirror.
@@ -65,7 +64,7 @@ pub struct ConfirmedWrites {
 
 impl MakeMirror<'_> {
     /// Mirrors until an error occurs.
-    pub async fn run(&self) -> Result<Infallible> {
+    pub async fn run(&self) -> Result<!> {
         let retry_policy = self.options.retry_policy;
         let mut watcher = Watcher::new(self.source.clone(), self.reporter.clone(), retry_policy);
         let range = KeyRange::prefix(self.options.rewrite.from());

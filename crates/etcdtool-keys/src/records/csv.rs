@@ -16,7 +16,7 @@ use super::{FileWarning, Reader, Record, RecordError};
 /// How many bytes to inspect when detecting the delimiter.
 const SAMPLE: usize = 1 << 12;
 
-const DELIMITERS: [u8; 3] = [b',', b';', b'\t'];
+const DELIMITERS: [u8; 3] = *b",;\t";
 
 /// How many rows are searched for a header that is not the first row.
 const ROWS_TO_SEARCH: usize = 10;

@@ -559,9 +559,10 @@ fn may_be_pairs(sample: &Sample<'_>) -> bool {
         .zip(lines.iter().skip(1))
         .any(|(before, line)| !before.ends_with(b"\\") && !is_property(line));
     let alternates = folder(first).is_some_and(|folder| {
-        let is_pair = |pair: &[&[u8]]| matches!(pair, [key, value] if key.starts_with(folder) && !value.starts_with(folder));
+        let is_pair =
+            |[key, value]: &[&[u8]; 2]| key.starts_with(folder) && !value.starts_with(folder);
         let has_value = lines.iter().skip(1).step_by(2).any(|line| !is_ignored(line));
-        lines.len() >= 4 && has_value && lines.chunks_exact(2).all(is_pair)
+        lines.len() >= 4 && has_value && lines.as_chunks().0.iter().all(is_pair)
     });
     has_other_line || alternates
 }
@@ -571,7 +572,7 @@ fn may_be_pairs(sample: &Sample<'_>) -> bool {
 fn is_etcdctl_get(sample: &Sample<'_>) -> bool {
     let lines: Vec<_> = sample.text.split(|byte| *byte == b'\n').collect();
     let key = lines.first().map(|line| line.trim_ascii_end());
-    let lines = lines.strip_suffix(&[&[][..]]).unwrap_or(&lines);
+    let lines = lines.trim_suffix(&[&[][..]]);
     key.is_some_and(is_likely_key) && lines.len() > 1 && !(lines.len() > 3 && lines.is_sorted())
 }
 

@@ -139,7 +139,7 @@ fn add(digest: &mut Option<Digest>, line: &[u8]) -> Result<(), RecordError> {
         return Ok(());
     };
     // Ignore a CR in the checksum, because an editor may have saved the file with CRLF.
-    let line = line.strip_suffix(b"\r").unwrap_or(line);
+    let line = line.trim_suffix(b"\r");
     let added = digest.add(line).and_then(|()| digest.add(b"\n"));
     added.map_err(|error| RecordError::unreadable(1, error))
 }

@@ -70,7 +70,7 @@ impl<R: BufRead> LineReader<R> {
 
 impl Line<'_> {
     pub(super) fn text(&self) -> Result<&str, RecordError> {
-        let bytes = self.bytes.strip_suffix(b"\r").unwrap_or(self.bytes);
+        let bytes = self.bytes.trim_suffix(b"\r");
         match std::str::from_utf8(bytes) {
             _ if bytes.contains(&0) => Err(RecordError::file(self.number, HAS_NUL)),
             Err(_) => Err(RecordError::file(self.number, not_utf_8("this"))),

@@ -90,7 +90,7 @@ fn split(text: &str) -> (&str, &str) {
     });
     let (name, rest) = text.split_at(end.unwrap_or(text.len()));
     let rest = rest.trim_start_matches(is_blank);
-    let value = rest.strip_prefix(['=', ':']).unwrap_or(rest);
+    let value = rest.trim_prefix(['=', ':']);
     (name, value.trim_start_matches(is_blank))
 }
 

@@ -166,7 +166,7 @@ fn locate(text: &str, error: &serde_json::Error) -> SyntaxError {
     SyntaxError {
         line: Some(error.line().max(1)),
         column: column.count() + 1,
-        message: without_text(message.strip_suffix(&position).unwrap_or(&message)),
+        message: without_text(message.trim_suffix(&position)),
     }
 }
 

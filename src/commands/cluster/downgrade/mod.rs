@@ -230,7 +230,7 @@ fn refuse_missing_members(survey: &Survey) -> Result<()> {
 }
 
 /// How long members may take to convert their data, which they usually do within 10 seconds.
-const CONVERSION_TIME: Duration = Duration::from_secs(60);
+const CONVERSION_TIME: Duration = Duration::from_mins(1);
 const PAUSE: Duration = Duration::from_millis(250);
 
 /// Waits until all members have converted their data, because the older etcd cannot start on

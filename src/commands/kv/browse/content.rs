@@ -118,8 +118,7 @@ pub(super) fn number_of_keys(count: u64) -> String {
 
 /// The lines of a text, which is shortened to a size that a terminal can show.
 pub(super) fn lines(text: &str, styled: fn(&str) -> Line<'static>) -> Vec<Line<'static>> {
-    let end = (0..=text.len().min(MAX_TEXT)).rev().find(|end| text.is_char_boundary(*end));
-    let (shown, rest) = text.split_at(end.unwrap_or_default());
+    let (shown, rest) = text.split_at(text.floor_char_boundary(MAX_TEXT));
     let shown = without_controls(shown.as_bytes());
     let mut lines: Vec<_> = shown.lines().map(|line| styled(&line.replace('\t', TAB))).collect();
     if !rest.is_empty() {

@@ -172,7 +172,7 @@ fn in_form_of(before: &[u8], output: Vec<u8>) -> Vec<u8> {
     }
     match text.strip_suffix('\n') {
         Some(line) if before.ends_with('\r') => line.into(),
-        Some(line) => line.strip_suffix('\r').unwrap_or(line).into(),
+        Some(line) => line.trim_suffix('\r').into(),
         None => output,
     }
 }

@@ -336,7 +336,7 @@ fn without_additions(edited: &str, before: &str) -> String {
     const BOM: char = '\u{feff}';
     let mut text = edited;
     if !before.starts_with(BOM) {
-        text = text.strip_prefix(BOM).unwrap_or(text);
+        text = text.trim_prefix(BOM);
     }
     let has_only_crlf = text.matches('\n').count() == text.matches("\r\n").count();
     if !before.ends_with('\n')
@@ -344,7 +344,7 @@ fn without_additions(edited: &str, before: &str) -> String {
     {
         // If the original value ends with a CR, keep that CR: it is not part of the added line
         // break.
-        text = if before.ends_with('\r') { line } else { line.strip_suffix('\r').unwrap_or(line) };
+        text = if before.ends_with('\r') { line } else { line.trim_suffix('\r') };
     }
     // If the editor has only converted mixed line breaks to CRLF, keep the original value.
     if has_only_crlf

@@ -15,7 +15,7 @@ pub(super) fn check(args: &ExportArgs) -> Result<()> {
         return Err(Error::usage("--format files writes a directory, not standard output")
             .hint("specify a new or an empty directory"));
     };
-    if directory.as_os_str().is_empty() {
+    if directory.is_empty() {
         return Err(Error::usage("the directory name is empty"));
     }
     if is_compressed(directory) {

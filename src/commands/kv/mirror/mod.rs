@@ -254,7 +254,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
             let counts = Arc::clone(&counts);
             tokio::select! {
                 outcome = shown => outcome?,
-                never = metrics.serve(move || counts.metrics()) => match never {},
+                never = metrics.serve(move || counts.metrics()) => never,
             }
         }
     };

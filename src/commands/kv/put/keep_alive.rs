@@ -3,7 +3,6 @@
 //! Only the first write can replace a value; later writes require the key to be absent. The key is
 //! deleted only by revoking the lease, so a key that another client has taken over is left alone.
 
-use std::convert::Infallible;
 use std::io;
 use std::time::Duration;
 
@@ -90,7 +89,7 @@ impl Registration<'_> {
         let [program, arguments @ ..] = args.command.as_slice() else {
             return tokio::select! {
                 signal = signals.next() => Err(signal.into()),
-                never = self.keep() => match never {},
+                never = self.keep() => never,
             };
         };
         let failed = |error: io::Error| {
@@ -102,7 +101,7 @@ impl Registration<'_> {
         let mut job = Job::spawn_supervised(&mut command, self.cx.reporter()).map_err(failed)?;
         tokio::select! {
             code = job.supervise(signals, OnHangup::Forward) => code.map(Outcome::exit_code).map_err(failed),
-            never = self.keep() => match never {},
+            never = self.keep() => never,
         }
     }
 
@@ -118,7 +117,7 @@ impl Registration<'_> {
     }
 
     /// Writes the key again whenever it is absent. Reports each problem once.
-    async fn keep(&mut self) -> Infallible {
+    async fn keep(&mut self) -> ! {
         let interval = MAX_INTERVAL.min(Duration::from_secs(self.ttl.unsigned_abs()) / 3);
         let key = printable(&self.request.key).into_owned();
         let reporter = self.cx.reporter();

@@ -2,9 +2,9 @@
 //! storage.
 
 use std::ffi::OsStr;
+use std::mem::DropGuard;
 
 use etcdtool_backups::catalog::{BackupName, BackupRecord, Samples};
-use etcdtool_client::base::Reporter;
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::files::Encoding;
 use etcdtool_client::base::process::{self, Consumer, ConsumerError};
@@ -35,36 +35,24 @@ pub(super) async fn pipe(
     cx: &Context,
 ) -> Result<BackupRecord> {
     let revision = source.status.header.unwrap_or_default().revision;
-    // The warning is created first, so that it is dropped last and does not delay the kill.
-    let mut warning = IncompleteWarning { name, reporter: cx.reporter(), is_due: false };
+    // Warn in a guard, so that a signal cannot skip the warning. Killing the command is not always
+    // enough: if systemd ends the first program of a pipeline, the next one can publish its input
+    // before we have killed it. The guard is created first, so that it does not delay the kill.
+    let mut may_be_incomplete = DropGuard::new(false, |may_be_incomplete| {
+        if may_be_incomplete {
+            cx.reporter().warn_always(&format!(
+                "if the --pipe command has stored anything for {name}, it can be incomplete"
+            ));
+        }
+    });
     let mut receiver = Receiver::start(command, name, revision, cx)?;
-    warning.is_due = true;
+    *may_be_incomplete = true;
     let write = async |chunk: &[u8]| receiver.write(chunk).await;
     let mut record = source.send(name, &Encoding::default(), samples, cx, write).await?;
     receiver.finish().await?;
-    warning.is_due = false;
+    *may_be_incomplete = false;
     record.piped = true;
     Ok(record)
-}
-
-/// Warns when it is dropped, so that a signal cannot skip the warning. Killing the command is not
-/// always enough: if systemd ends the first program of a pipeline, the next one can publish its
-/// input before we have killed it.
-struct IncompleteWarning<'a> {
-    name: BackupName,
-    reporter: &'a Reporter,
-    is_due: bool,
-}
-
-impl Drop for IncompleteWarning<'_> {
-    fn drop(&mut self) {
-        if self.is_due {
-            self.reporter.warn_always(&format!(
-                "if the --pipe command has stored anything for {}, it can be incomplete",
-                self.name
-            ));
-        }
-    }
 }
 
 /// The running `--pipe` command.

@@ -1,7 +1,5 @@
 //! `bench watch`: how long events take from a put to the watchers.
 
-use std::convert::Infallible;
-
 use clap::Args;
 use etcd_client::{GetOptions, KvClient};
 use etcdtool_client::base::Outcome;
@@ -185,7 +183,7 @@ impl Puts<'_> {
 }
 
 /// Counts the events of a stream, until it fails permanently.
-async fn receive(watcher: &mut Watcher, events: &Events) -> Result<Infallible> {
+async fn receive(watcher: &mut Watcher, events: &Events) -> Result<!> {
     loop {
         let message = watcher.next().await?;
         for event in &message.response.events {

@@ -7,7 +7,7 @@ use etcdtool_cluster::thresholds::{Limits, QUOTA_USED_PERCENT, Threshold};
 use crate::settings::options::positive;
 
 const EXPECTED: &str = "expected CHECK=LIMIT for one of four checks, as in space=60%, certificates=7d, network=300ms or backups=8d";
-const MINUTE: Duration = Duration::from_secs(60);
+const MINUTE: Duration = Duration::from_mins(1);
 
 /// One value of `--threshold`.
 #[derive(Clone, Copy, Debug, PartialEq)]

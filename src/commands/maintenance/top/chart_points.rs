@@ -10,7 +10,7 @@ use crate::output::Id;
 
 /// The time span that the charts cover once enough values are collected. With long intervals they
 /// cover more.
-const PERIOD: Duration = Duration::from_secs(5 * 60);
+const PERIOD: Duration = Duration::from_mins(5);
 /// The maximum number of points per member: enough to cover `PERIOD` at the shortest interval.
 const MAX_POINTS: usize = 3_000;
 /// How late an interval may end, for example because a member does not respond. A longer delay, as

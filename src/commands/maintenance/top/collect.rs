@@ -68,7 +68,7 @@ impl<'c> Collector<'c> {
         };
         let (now, seen) = tokio::select! {
             collected = collect => collected,
-            never = self.writes.count(options.levels) => match never {},
+            never = self.writes.count(options.levels) => never,
         };
         self.last = Some(now);
         self.elections.update(seen.members.as_deref().unwrap_or_default(), now);

@@ -10,7 +10,7 @@ use tokio::time::Instant;
 /// The maximum number of elections to count per interval.
 const MAX_ELECTIONS: u64 = 100;
 /// The period in which elections and restarts are counted.
-const RECENT: Duration = Duration::from_secs(15 * 60);
+const RECENT: Duration = Duration::from_mins(15);
 
 #[derive(Default)]
 pub(super) struct Elections {

@@ -2,7 +2,6 @@
 //!
 //! A watch cannot leave out values, so the member sends everything that is written.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use etcdtool_client::base::error::ServerError;
@@ -92,7 +91,7 @@ impl<'c> WriteCounter<'c> {
     }
 
     /// Counts writes until the future is dropped. Cancel-safe: no write is lost.
-    pub(super) async fn count(&mut self, levels: usize) -> Infallible {
+    pub(super) async fn count(&mut self, levels: usize) -> ! {
         if std::mem::replace(&mut self.levels, levels) != levels {
             self.prefixes = PrefixCounts::default();
         }

@@ -57,7 +57,7 @@ pub fn reason(error: &clap::Error, has_secrets: bool) -> String {
         _ => {
             let rendered = error.to_string().replace("[=<BOOL>]", "");
             let message = one_line(rendered.split("\n\n").next().unwrap_or_default());
-            message.strip_prefix("error: ").unwrap_or(&message).to_owned()
+            message.trim_prefix("error: ").to_owned()
         }
     }
 }

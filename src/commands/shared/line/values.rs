@@ -105,7 +105,7 @@ fn unmarked(word: OsString) -> OsString {
 }
 
 fn unmarked_text(text: &str) -> &str {
-    text.strip_prefix(MARK).unwrap_or(text)
+    text.trim_prefix(MARK)
 }
 
 #[cfg(test)]

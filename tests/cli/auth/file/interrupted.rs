@@ -62,7 +62,7 @@ fn access_that_the_file_keeps_exists_after_each_request() {
 
 fn auth_revision(endpoint: &str) -> u64 {
     block_on(async {
-        let deadline = Deadline::after(Duration::from_secs(60));
+        let deadline = Deadline::after(Duration::from_mins(1));
         let connection: Connection = connection_to(&[endpoint], deadline, Reporter::silent());
         let status: AuthStatusResponse = connection.call(rpc::AUTH_STATUS, ()).await.unwrap();
         status.auth_revision

@@ -10,7 +10,7 @@ use crate::support::{Finished, Member, Proxy, offline_line};
 /// so that a command which gives up after one attempt ends sooner.
 const SHORT_WAIT: Duration = Duration::from_secs(7);
 /// The limit for a command that is expected to succeed.
-const LONG_WAIT: Duration = Duration::from_secs(180);
+const LONG_WAIT: Duration = Duration::from_mins(3);
 
 /// Beside `versions`, as in the README, the checks that would measure the load of this machine, or
 /// the failed requests of the other commands.

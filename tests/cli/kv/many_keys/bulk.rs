@@ -23,7 +23,7 @@ use crate::support::{
 static SERVERS: Servers = Servers::new();
 static REFUSING: Servers = Servers::new();
 
-const LONG: Duration = Duration::from_secs(60);
+const LONG: Duration = Duration::from_mins(1);
 
 fn put<'a>(key: &'a [u8], value: &'a [u8]) -> Write<'a> {
     let lease = 0;

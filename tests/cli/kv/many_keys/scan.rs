@@ -26,7 +26,7 @@ static CHANGING: Servers = Servers::new();
 static OVERTAKING: Servers = Servers::new();
 static SLOW: Servers = Servers::new();
 
-const LONG: Duration = Duration::from_secs(60);
+const LONG: Duration = Duration::from_mins(1);
 const ROUNDS: usize = 20;
 const KEYS: u32 = 400;
 

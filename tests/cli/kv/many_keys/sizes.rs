@@ -9,7 +9,7 @@ use crate::support::{
 
 static SERVERS: Servers = Servers::new();
 
-const LONG: Duration = Duration::from_secs(60);
+const LONG: Duration = Duration::from_mins(1);
 
 #[test]
 fn too_large_values_are_refused_with_a_hint() {

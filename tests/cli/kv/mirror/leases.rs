@@ -228,7 +228,7 @@ fn expired_counterpart_loses_no_change() {
 fn counterpart_gets_the_minimum_if_the_source_does_not_report_the_ttl() {
     let (source, destination) = (cluster(), cluster());
     let silent =
-        SlowProxy::delaying(&source.endpoints[0], &["LeaseTimeToLive"], Duration::from_secs(600));
+        SlowProxy::delaying(&source.endpoints[0], &["LeaseTimeToLive"], Duration::from_mins(10));
     let line = format!(
         "mirror {} --prefix k/ --endpoints {} --command-timeout 10m",
         destination.endpoints[0],

@@ -69,7 +69,7 @@ fn mirror_once_ends_at_a_certificate_that_is_refused_later() {
         trusted.file("ca.pem").display()
     );
     let mirror = Running::start(tool(&source, words(&line)));
-    held.recv_timeout(Duration::from_secs(60)).unwrap();
+    held.recv_timeout(Duration::from_mins(1)).unwrap();
     // Without a restart, the mirror would resume its TLS session and receive no certificate.
     destination.end(Signal::KILL);
     std::fs::copy(&untrusted.cert, &shown.cert).unwrap();

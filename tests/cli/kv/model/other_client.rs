@@ -15,7 +15,7 @@ const MAX_WRITES: usize = 100;
 /// Writes or deletes the key, and again while `goes_on` is set.
 fn write(model: &Model, key: &[u8], entry: Option<&Entry>, goes_on: &AtomicBool) {
     block_on(async {
-        let connection = connection(&model.server, Duration::from_secs(60));
+        let connection = connection(&model.server, Duration::from_mins(1));
         let mut kv = connection.kv().await.unwrap();
         for _ in 0..MAX_WRITES {
             if let Some((value, lease)) = entry {

@@ -90,11 +90,11 @@ fn killed_holder_keeps_the_lock_until_its_ttl_ends() {
     let server = SERVERS.newest();
     let check = |is_etcdtool| {
         let took = handover_time(server, is_etcdtool, 600, Signal::TERM);
-        assert!(took < Duration::from_secs(60), "{took:?}");
+        assert!(took < Duration::from_mins(1), "{took:?}");
         // The last renewal may be a third of the TTL ago.
         let took = handover_time(server, is_etcdtool, 4, Signal::KILL);
         assert!(took > Duration::from_millis(1500), "{took:?}");
-        assert!(took < Duration::from_secs(60), "{took:?}");
+        assert!(took < Duration::from_mins(1), "{took:?}");
     };
     both(|| check(true), || check(false));
 }

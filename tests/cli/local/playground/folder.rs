@@ -12,7 +12,7 @@ use tempfile::TempDir;
 use crate::support::{Program, Version, offline};
 
 /// Far more than anything here takes.
-const TIMEOUT: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The `TMPDIR` of a test's playgrounds.
 pub(super) struct TempFolder(TempDir);

@@ -1,5 +1,6 @@
 //! `backup create --pipe`: commands get the whole snapshot, or are killed before the end.
 
+use std::assert_matches;
 use std::sync::atomic::Ordering;
 
 use rustix::process::Signal;
@@ -45,7 +46,7 @@ fn command_gets_the_snapshot_and_its_name() {
     in_directory.run().expect(0);
     let entries = std::fs::read_dir(&directory).unwrap();
     let names: Vec<_> = entries.map(|it| it.unwrap().file_name()).collect();
-    assert!(matches!(&names[..], [name] if name.to_str().unwrap().ends_with(".json")));
+    assert_matches!(&names[..], [name] if name.to_str().unwrap().ends_with(".json"));
     let status = ["backup", "status", directory.to_str().unwrap()];
     offline(status).run().expect(0);
 }

@@ -63,7 +63,7 @@ fn unconfirmed_backup_fails_the_checks_and_is_restored_only_by_its_name() {
 fn endpoint_that_fails_a_read_is_replaced_or_reported() {
     for (size, code, text) in [(3, 0, "from the member list"), (1, 6, "missing confirmed writes")] {
         let (members, folder) = (Members::start(&newest(), size, &[]), Folder::new());
-        let hour = Duration::from_secs(3600);
+        let hour = Duration::from_hours(1);
         let proxy = SlowProxy::delaying(&members.client_urls[0], &["/Range"], hour);
         for command in ["snapshot save a.db", "snapshot save -", "backup create ."] {
             let line = format!("{command} --command-timeout 4s --endpoints {}", proxy.endpoint());

@@ -125,7 +125,7 @@ fn corrupt_alarm_is_found_although_the_status_needs_a_login() {
 
     // Without evidence of the alarm, the probe passes.
     let (missing, _) = Proxy::replacing(member, b"/readyz", b"/absent");
-    let silent = Proxy::before_request_with(member, "/readyz", || sleep(Duration::from_secs(60)));
+    let silent = Proxy::before_request_with(member, "/readyz", || sleep(Duration::from_mins(1)));
     let unnamed = Proxy::filtering(member, |response, _| {
         if let Some(start) = memchr::memmem::find(response, b"CORRUPT") {
             response[start..start + 7].copy_from_slice(b"offline");

@@ -122,7 +122,7 @@ fn unconfirmed_write_is_a_warning_only_if_another_voter_confirms_one() {
         let members = Members::start(&newest(), size, &[]);
         wait_for("the leader", || members.tool(words("move-leader m1")).run().code == 0);
         let proxy =
-            SlowProxy::delaying(&members.client_urls[0], &["Alarm"], Duration::from_secs(600));
+            SlowProxy::delaying(&members.client_urls[0], &["Alarm"], Duration::from_mins(10));
         let url = format!("http://{}", proxy.endpoint());
         let map = format!("{}={url}", members.client_urls[0]);
         let line = format!(

@@ -50,7 +50,7 @@ fn newest_backup_of_each_period_is_kept() {
         weekly: 3,
         monthly: 1,
         yearly: 2,
-        within: Some(Duration::from_secs(3600)),
+        within: Some(Duration::from_hours(1)),
         ..RetentionPolicy::default()
     };
     // 28 December 2025 was a Sunday, and 31 December belongs to the first week of 2026.

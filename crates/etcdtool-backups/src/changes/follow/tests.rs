@@ -42,8 +42,8 @@ impl Follower {
     /// It has begun at second 100 and revision 2, and has saved a snapshot.
     fn started() -> Self {
         let state = FollowState::new(FollowOptions {
-            snapshot_interval: Duration::from_secs(3600),
-            check_interval: Duration::from_secs(300),
+            snapshot_interval: Duration::from_hours(1),
+            check_interval: Duration::from_mins(5),
             encoding: Encoding::default(),
         });
         let mut follower = Self { state, uptime: Duration::ZERO, files: Vec::new() };
@@ -105,7 +105,7 @@ fn quiet_cluster_gets_a_file_in_each_interval() {
 #[test]
 fn broken_chain_leads_to_one_snapshot() {
     let mut follower = Follower::started();
-    follower.uptime = Duration::from_secs(300);
+    follower.uptime = Duration::from_mins(5);
     assert_eq!(follower.ask(400, 2), "check 2; 400000 2..2");
     let warning = follower.handle(401, Event::Broken { period: 2 });
     assert!(warning.ends_with("a new snapshot follows"), "{warning}");
@@ -154,7 +154,7 @@ fn large_batch_is_stored_before_its_time_with_its_leases() {
 fn snapshot_is_due_by_the_uptime_and_after_a_change_of_users() {
     let mut follower = Follower::started();
     assert_eq!(follower.ask(9000, 2), "9000000 2..2");
-    follower.uptime = Duration::from_secs(3600);
+    follower.uptime = Duration::from_hours(1);
     assert_eq!(follower.ask(9001, 2), "snapshot 2; 9001000 2..2");
     let with_users = |second| Event::Asked(position(second, 2), Some(5));
     assert_eq!(follower.handle(9002, with_users(9002)), "9002000 2..2", "one is still running");
@@ -201,7 +201,7 @@ fn gap_is_reported_and_needs_a_snapshot_from_after_it() {
 fn snapshot_from_before_a_new_watch_is_named_only_up_to_the_verified_revision() {
     for (revision, named) in [(2, true), (3, false)] {
         let mut follower = Follower::started();
-        follower.uptime = Duration::from_secs(3600);
+        follower.uptime = Duration::from_hours(1);
         assert_eq!(follower.ask(102, 2), "snapshot 2; 102000 2..2");
         follower.handle(103, Event::Started(position(103, 2), Start::Continued));
         follower.receive(104, 3);

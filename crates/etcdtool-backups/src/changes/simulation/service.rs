@@ -17,7 +17,7 @@ fn world(rng: &mut Rng) -> World {
     let mut world = World::new(rng);
     world.followers[0] = Some(Follower::with_snapshots_every(Duration::MAX));
     world.policy = None;
-    world.run(Duration::from_secs(60), &[], rng);
+    world.run(Duration::from_mins(1), &[], rng);
     world
 }
 
@@ -54,7 +54,7 @@ fn store_that_is_away_for_an_hour_leaves_no_gap() {
         let start = world.cluster.clock.real;
         world.store.is_away = true;
         for _ in 0..12 {
-            world.run(Duration::from_secs(300), &[], rng);
+            world.run(Duration::from_mins(5), &[], rng);
             // As Kubernetes does, so that a follower could not read these changes again.
             world.cluster.compact(world.cluster.state().revision - 50);
         }

@@ -13,7 +13,7 @@ use super::job::Job;
 use super::store::policy;
 use super::{Fault, World};
 
-const MINUTE: Duration = Duration::from_secs(60);
+const MINUTE: Duration = Duration::from_mins(1);
 
 impl World {
     /// A world in which only `back_up` makes backups.

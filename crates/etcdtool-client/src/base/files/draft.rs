@@ -37,7 +37,7 @@ impl Draft {
     }
 
     fn at(target: &Path, destination: PathBuf) -> Result<Self> {
-        if target.as_os_str().is_empty() {
+        if target.is_empty() {
             return Err(Error::usage("the file name is empty").etcdctl_message(
                 "could not rename .part to  (rename .part : no such file or directory)",
             ));

@@ -81,7 +81,7 @@ fn is_foreign(folder_mode: u32, folder_owner: u32, owner: u32, user: u32) -> boo
 }
 
 pub(super) fn folder_of(path: &Path) -> &Path {
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
+    let folder = path.parent().filter(|folder| !folder.is_empty());
     folder.unwrap_or(Path::new("."))
 }
 

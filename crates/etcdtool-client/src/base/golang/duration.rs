@@ -64,7 +64,7 @@ impl DurationError {
 pub fn parse(text: &str) -> Result<i64, DurationError> {
     let (negative, unsigned) = match text.strip_prefix('-') {
         Some(rest) => (true, rest),
-        None => (false, text.strip_prefix('+').unwrap_or(text)),
+        None => (false, text.trim_prefix('+')),
     };
     // Only a lone zero needs no unit.
     let total = if unsigned == "0" { 0 } else { parse_sum(unsigned)? };

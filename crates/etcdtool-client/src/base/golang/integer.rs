@@ -46,7 +46,7 @@ pub fn parse(text: &str) -> Result<i64, String> {
     let failed = |why: &str| mistake(text, why);
     let (negative, digits) = match text.strip_prefix('-') {
         Some(digits) => (true, digits),
-        None => (false, text.strip_prefix('+').unwrap_or(text)),
+        None => (false, text.trim_prefix('+')),
     };
     let (radix, digits) = radix(digits);
     let plain = well_placed(digits, radix).ok_or_else(|| failed("invalid syntax"))?;

@@ -261,8 +261,8 @@ fn plain(message: &str) -> String {
         Some(rest) => rest.split_once(" desc = ").map_or(rest, |(_, desc)| desc),
         None => message,
     };
-    let message = message.strip_prefix("etcdserver: ").unwrap_or(message);
-    let message = message.strip_prefix("mvcc: ").unwrap_or(message);
+    let message = message.trim_prefix("etcdserver: ");
+    let message = message.trim_prefix("mvcc: ");
     if message == OUT_OF_TIME {
         return "the cluster did not confirm the request in time".to_owned();
     }

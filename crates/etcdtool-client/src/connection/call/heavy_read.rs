@@ -1,7 +1,6 @@
 //! Keeps a range read at one member while that member answers small reads. The range is then slow
 //! because it is large, and each further member would load all of it, too.
 
-use std::convert::Infallible;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -37,7 +36,7 @@ impl HeavyRead {
 
     /// Sends small reads to the member. The first is sent after half the interval, so that a failed
     /// member is left as early as without them.
-    pub(super) async fn probe(&self, live: &OpenSession) -> Infallible {
+    pub(super) async fn probe(&self, live: &OpenSession) -> ! {
         loop {
             sleep(self.interval / 2).await;
             let read = live.session.read_health_key(live.token.value.clone(), self.is_serializable);

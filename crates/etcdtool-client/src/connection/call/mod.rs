@@ -261,7 +261,7 @@ impl Call<'_> {
         tokio::select! {
             biased;
             answer = answer => answer,
-            never = probe => match never {},
+            never = probe => never,
         }
     }
 

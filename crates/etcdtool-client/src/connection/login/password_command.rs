@@ -13,7 +13,7 @@ use crate::base::error::Stage;
 use crate::base::{go_duration, prompt};
 use crate::{Error, Result};
 
-const TIMEOUT: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_mins(1);
 /// How often to check whether the program has exited.
 const PAUSE: Duration = Duration::from_millis(5);
 

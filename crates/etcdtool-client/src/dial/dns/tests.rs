@@ -36,7 +36,7 @@ async fn server(respond: fn(&[u8], usize) -> Vec<Vec<u8>>) -> SocketAddr {
     };
     let address = udp.local_addr().unwrap();
     tokio::spawn(async move {
-        for number in 0.. {
+        for number in 0..usize::MAX {
             let mut query = Vec::with_capacity(512);
             let (_, client) = udp.recv_buf_from(&mut query).await.unwrap();
             for packet in respond(&query, number) {
@@ -58,7 +58,7 @@ async fn server(respond: fn(&[u8], usize) -> Vec<Vec<u8>>) -> SocketAddr {
 async fn port_from(servers: &[SocketAddr]) -> Result<u16, String> {
     let resolver = Resolver { servers: servers.to_vec(), is_tcp_only: false, search: Vec::new() };
     let name = parse_name(NAME).unwrap();
-    let records = timeout(Duration::from_secs(60), resolver.srv_records(&name));
+    let records = timeout(Duration::from_mins(1), resolver.srv_records(&name));
     Ok(records.await.unwrap()?[0].1)
 }
 

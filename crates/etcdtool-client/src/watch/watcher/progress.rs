@@ -19,7 +19,7 @@ use crate::cluster::has_fix;
 const ORDERED_SINCE: [[u32; 3]; 3] = [[3, 4, 31], [3, 5, 13], [3, 6, 0]];
 const INTERVAL: Duration = Duration::from_secs(5);
 /// The polling interval doubles up to this limit while requests go unanswered or cannot be sent.
-const MAX_INTERVAL: Duration = Duration::from_secs(300);
+const MAX_INTERVAL: Duration = Duration::from_mins(5);
 /// Kept short, because events are held up while the status is requested.
 const STATUS_TIMEOUT: Duration = Duration::from_secs(1);
 

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use etcdtool_client::base::error::Kind;
 
 use super::plan::{PrunePlan, check_has_keys, check_limit, plan, pruned_prefix};
@@ -149,8 +151,8 @@ fn keys_outside_of_the_prefix_are_a_risk_only_with_deletions() {
         prune("app/", &PrefixRewrite::default(), &[file]).notices
     };
     let (deleting, harmless) = (notices("app/db/a app/new"), notices("app/db/a app/web/a"));
-    assert!(matches!(&*deleting, [Notice::Risk(text)] if text.contains("out 1 key ('web/a')")));
-    assert!(matches!(&*harmless, [Notice::Warning(_)]));
+    assert_matches!(&*deleting, [Notice::Risk(text)] if text.contains("out 1 key ('web/a')"));
+    assert_matches!(&*harmless, [Notice::Warning(_)]);
 }
 
 #[test]

@@ -46,7 +46,7 @@ impl CheckpointFile {
         if self.path.metadata().is_ok_and(|metadata| !metadata.is_file()) {
             return Err(self.unusable("it is not a regular file"));
         }
-        if self.path.parent().is_some_and(|it| !it.as_os_str().is_empty() && !it.exists()) {
+        if self.path.parent().is_some_and(|it| !it.is_empty() && !it.exists()) {
             return Err(self.unusable("its directory does not exist"));
         }
         let Some(bytes) = Locked::peek(&self.path).map_err(|error| self.unusable(error))? else {

@@ -25,7 +25,7 @@ const MAX_WAITING: usize = 8 << 20;
 /// The number of waiting changes whose leases are granted together.
 const GRANT_AHEAD: usize = 4_096;
 /// The time between two checkpoints while no key changes.
-const IDLE_INTERVAL: Duration = Duration::from_secs(60);
+const IDLE_INTERVAL: Duration = Duration::from_mins(1);
 
 /// Why changes are missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -41,7 +41,7 @@ impl Reader {
     async fn run(self, destination_revision: i64) {
         tokio::select! {
             () = self.read_with_retry(destination_revision) => {}
-            never = Box::pin(renew_listed(&self.destination, &self.rules.ids)) => match never {},
+            never = Box::pin(renew_listed(&self.destination, &self.rules.ids)) => never,
         }
     }
 

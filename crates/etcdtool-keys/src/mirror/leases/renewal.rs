@@ -1,7 +1,6 @@
 //! Renews the counterparts that copies have, and revokes the others. This needs only the
 //! destination, so the copies outlast an outage of the source.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use etcdtool_client::base::error::{Kind, Stage};
@@ -32,10 +31,7 @@ const PROBE_DELAY: Duration = Duration::from_secs(2);
 
 /// Keeps renewing all counterparts that the destination lists. A restarted mirror knows one only
 /// after it has read its copy, which can take longer than the TTL if there are many keys.
-pub(in crate::mirror) async fn renew_listed(
-    destination: &Connection,
-    ids: &LeaseIds,
-) -> Infallible {
+pub(in crate::mirror) async fn renew_listed(destination: &Connection, ids: &LeaseIds) -> ! {
     loop {
         // Ignore errors, because a user may lack the permission, and the repair writes lost copies.
         let listed = list_leases(&destination.with_command_timeout()).await.unwrap_or_default();
@@ -61,7 +57,7 @@ impl Leases {
         tokio::select! {
             ended = work => ended,
             Err(error) = Box::pin(self.keep_renewing()), if self.handling != LeaseHandling::Drop => Err(error),
-            never = Box::pin(self.keep_revoking()) => match never {},
+            never = Box::pin(self.keep_revoking()) => never,
         }
     }
 
@@ -91,7 +87,7 @@ impl Leases {
         ));
     }
 
-    async fn keep_renewing(&self) -> Result<Infallible> {
+    async fn keep_renewing(&self) -> Result<!> {
         loop {
             let due = self.due();
             if let Some(error) = self.renew(&due).await? {
@@ -197,7 +193,7 @@ impl Leases {
         is_ignored && before.raft_term == after.raft_term
     }
 
-    async fn keep_revoking(&self) -> Infallible {
+    async fn keep_revoking(&self) -> ! {
         loop {
             sleep(TICK).await;
             self.revoke_unused(GRACE).await;

@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use super::*;
 use crate::past::fixtures::differences;
 
@@ -34,7 +36,7 @@ fn permanent_keys_have_no_lease_and_stay_in_order() {
     let expected = differences(&["a x -", "b x -", "c x y", "d x -"]);
     assert_eq!(plan.differences, expected);
     assert!(plan.renewals.is_empty());
-    assert!(matches!(plan.notice, Some(Notice::Warning(text)) if text.starts_with("3 keys had")));
+    assert_matches!(plan.notice, Some(Notice::Warning(text)) if text.starts_with("3 keys had"));
 }
 
 #[test]
@@ -42,7 +44,7 @@ fn skipped_keys_are_counted() {
     let plan = restore(KEYS, EndedLeases::Skip);
     assert_eq!(plan.differences, differences(&["b x -"]));
     assert_eq!(plan.left_out, LeftOut { alive: 0, ended: 3 });
-    assert!(matches!(plan.notice, Some(Notice::Warning(text)) if text.contains("out 3 keys")));
+    assert_matches!(plan.notice, Some(Notice::Warning(text)) if text.contains("out 3 keys"));
 }
 
 #[test]
@@ -69,6 +71,6 @@ fn lease_is_renewed_once_and_only_with_a_known_ttl() {
     let expected = differences(&["a x@1 -", "b x -", "d x@1 -"]);
     assert_eq!(plan.differences, expected);
     assert_eq!(plan.renewals, HashMap::from([(1, 60)]));
-    assert!(matches!(plan.notice, Some(Notice::Risk(text)) if text.contains("out 1 key ")));
+    assert_matches!(plan.notice, Some(Notice::Risk(text)) if text.contains("out 1 key "));
     assert_eq!(restore(&["a x@1 -"], EndedLeases::Renew).notice, None);
 }

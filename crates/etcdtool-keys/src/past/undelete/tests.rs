@@ -1,3 +1,4 @@
+use std::assert_matches;
 use std::collections::BTreeSet;
 
 use etcd_files::model::Model;
@@ -274,7 +275,7 @@ fn only_doubtful_entries_of_the_deletion_are_reported() {
     };
     assert_eq!(warning(&[9, 13]), None);
     for (entries, last) in [(&[10][..], "entry 10:"), (&[10, 12, 13], "entry 12:")] {
-        assert!(matches!(warning(entries), Some(Notice::Risk(text)) if text.contains(last)));
+        assert_matches!(warning(entries), Some(Notice::Risk(text)) if text.contains(last));
     }
 }
 
@@ -285,7 +286,7 @@ fn key_lost_after_the_end_of_the_log_shows_a_later_deletion() {
     let harmless = check(&["changed 1 2", "created - 1", "expired 1@5 -"]);
     assert_eq!(harmless.unwrap(), None);
     let probable = check(&["doubtful 1 -"]).unwrap();
-    assert!(matches!(probable, Some(Notice::Risk(text)) if text.contains("was probably deleted")));
+    assert_matches!(probable, Some(Notice::Risk(text)) if text.contains("was probably deleted"));
     let text = "'lost' was deleted after the end of the write-ahead log; \
                 --until-index 20 restores the keys of later deletions, and --until-index 9 those";
     let certain = check(&["doubtful 1 -", "lost 1 -"]);

@@ -15,7 +15,7 @@ use crate::commands::maintenance::backup::in_thread;
 
 /// The longest backoff after a failed snapshot. It is long because each attempt puts load on a
 /// member.
-const SNAPSHOT_PAUSE: Duration = Duration::from_secs(300);
+const SNAPSHOT_PAUSE: Duration = Duration::from_mins(5);
 
 /// A background job. Each `u64` is the recorder's period in which the job was requested.
 pub(super) enum Job {

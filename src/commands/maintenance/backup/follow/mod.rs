@@ -85,7 +85,7 @@ pub struct FollowArgs {
 }
 
 fn interval(text: &str) -> std::result::Result<Duration, String> {
-    let allowed = Duration::from_millis(100)..=Duration::from_secs(60);
+    let allowed = Duration::from_millis(100)..=Duration::from_mins(1);
     let interval = positive(text)?;
     if !allowed.contains(&interval) {
         return Err("expected a duration from 100ms to 1m".to_owned());
@@ -133,7 +133,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
     let signal = tokio::select! {
         ended = &mut recording => return ended.map(|()| Outcome::DONE),
         error = Box::pin(run_jobs(&follower, waiting, report)) => return Err(error),
-        never = follower.serve(server) => match never {},
+        never = follower.serve(server) => never,
         error = &mut storing => return Err(error),
         signal = signals.next() => signal,
     };
@@ -161,7 +161,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
 }
 
 impl Follower<'_> {
-    async fn serve(&self, server: Option<Server>) -> std::convert::Infallible {
+    async fn serve(&self, server: Option<Server>) -> ! {
         let Some(server) = server else { std::future::pending().await };
         self.cx.reporter().status(&format!("metrics are at {}", server.url()));
         let metrics = Arc::clone(&self.metrics);

@@ -1,6 +1,5 @@
 //! Watches the cluster for a [`FollowState`], and performs its actions.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use etcdtool_backups::catalog::Location;
@@ -177,7 +176,7 @@ impl<'a> Recorder<'a> {
         // Poll the probe concurrently: while it is connecting, all other requests wait for it, so
         // it must keep running.
         tokio::select! {
-            never = Box::pin(probe(&cluster, started, sender)), if needs_probes => match never {},
+            never = Box::pin(probe(&cluster, started, sender)), if needs_probes => never,
             ended = Box::pin(self.record(session, &cluster, probes)) => ended,
         }
     }
@@ -309,7 +308,7 @@ async fn ask(cluster: &Connection) -> Result<TimedPosition> {
 
 /// Sends an [`Event::Probed`] every `PROBE_INTERVAL`. Errors are ignored, because they only make
 /// the recorded times less exact.
-async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) -> Infallible {
+async fn probe(cluster: &Connection, started: Instant, probes: Sender<Event>) -> ! {
     loop {
         sleep(PROBE_INTERVAL).await;
         let sent = read_clocks(started);

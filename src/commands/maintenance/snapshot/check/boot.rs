@@ -24,7 +24,7 @@ use crate::commands::maintenance::snapshot::restore::{cancellable, explain};
 use crate::settings::context::Context;
 
 /// How long to wait for etcd to start. It is long because etcd reads the whole database first.
-pub(crate) const START_TIMEOUT: Duration = Duration::from_secs(600);
+pub(crate) const START_TIMEOUT: Duration = Duration::from_mins(10);
 
 /// Starts etcd, and reads all keys.
 pub(crate) async fn boot(

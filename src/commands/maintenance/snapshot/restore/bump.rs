@@ -23,7 +23,7 @@ pub(super) enum BumpKind {
 const MINIMUM: u64 = 1_000_000_000;
 /// How fast the target revision grows. No cluster sustains a higher write rate.
 const PER_MILLISECOND: u64 = 10;
-const YEAR_2020: Duration = Duration::from_secs(1_577_836_800);
+const YEAR_2020: Duration = Duration::from_hours(438288);
 
 impl Bump {
     /// A bump by an explicit amount.

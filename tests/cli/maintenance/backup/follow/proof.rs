@@ -43,7 +43,7 @@ async fn retried<T>(mut call: impl AsyncFnMut() -> Result<T, etcd_client::Error>
     loop {
         match call().await {
             Ok(response) => return response,
-            Err(error) => assert!(start.elapsed() < Duration::from_secs(120), "{error}"),
+            Err(error) => assert!(start.elapsed() < Duration::from_mins(2), "{error}"),
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
     }

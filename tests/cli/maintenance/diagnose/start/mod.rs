@@ -155,7 +155,7 @@ impl Incident {
         let connection = connection_to(&Vec::from_iter(urls), Deadline::never(), reporter);
         // One revision for each key, without a process for each.
         block_on(async {
-            let end = Instant::now() + Duration::from_secs(120);
+            let end = Instant::now() + Duration::from_mins(2);
             for number in self.keys + 1..=self.keys + count {
                 let put = async || -> Result<_> {
                     let mut kv = connection.kv().await?;

@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 use crate::base::to_hex;
 
 /// Maximum age of a cached token. etcd's simple tokens expire sooner when they are not used.
-const MAX_AGE: Duration = Duration::from_secs(60 * 60);
+const MAX_AGE: Duration = Duration::from_hours(1);
 const EXTENSION: &str = "token";
 const MAX_FILE_SIZE: u64 = 1 << 16;
 

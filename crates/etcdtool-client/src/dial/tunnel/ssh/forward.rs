@@ -43,7 +43,7 @@ pub(super) async fn forward(
     let mut lines = BufReader::new((&mut stderr).take(MAX_MESSAGES)).split(b'\n');
     let mut messages = Vec::new();
     while let Ok(Some(line)) = lines.next_segment().await {
-        let line = String::from_utf8_lossy(&line).into_owned();
+        let line = String::from_utf8_lossy_owned(line);
         if !line.starts_with("debug") && !line.starts_with("OpenSSH") {
             messages.push(line);
         } else if OPENED.iter().any(|text| line.contains(text)) {

@@ -12,14 +12,14 @@ use crate::dial::via::SshHost;
 
 const SOCKET: &str = "socket";
 /// Timeout for a log-in that may prompt. Servers allow less.
-const PROMPT_TIMEOUT: Duration = Duration::from_secs(600);
+const PROMPT_TIMEOUT: Duration = Duration::from_mins(10);
 /// How many keepalive probes in a row may stay unanswered.
 const ALIVE_COUNT: u64 = 3;
 /// The keepalive's tolerance in seconds where ssh may prompt. ssh applies it to the login too, and
 /// a server is silent while the user approves a second factor.
 const SECOND_FACTOR_SECONDS: u64 = 60;
 /// A long delay after a refused login, because servers ban addresses with many failed logins.
-const DELAY_AFTER_REFUSAL: Duration = Duration::from_secs(60);
+const DELAY_AFTER_REFUSAL: Duration = Duration::from_mins(1);
 /// An askpass script that kills a jump host's ssh at its first password prompt. Otherwise ssh would
 /// send three empty passwords.
 const NO_PASSWORD: &str = r#"#!/bin/sh

@@ -360,7 +360,7 @@ async fn ask(host: &SshHost, words: &[&str]) -> Result<String, DialError> {
     let mut command = Command::new(SSH);
     command.args(words).args(destination(host));
     let output = program::output(SSH, command, None).await?;
-    Ok(String::from_utf8_lossy(&output).into_owned())
+    Ok(String::from_utf8_lossy_owned(output))
 }
 
 /// The name or address that the user's configuration gives to an alias.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use etcdtool_client::base::error::Stage;
+use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::{Error, Result};
 
 use super::{Backup, BackupName, Catalog, KnownTimes};
@@ -51,6 +51,39 @@ impl Catalog {
                 .hint("remove --cluster-id and --last-file"));
         }
         Ok(flag.or(named.map(|name| name.cluster)))
+    }
+
+    /// Fails unless all backups, of any time, are of one cluster, and no other ID has `responded`.
+    /// That ID must not choose among them: a cluster that has started empty has its first ID again,
+    /// whose backups end at its last restore.
+    pub fn require_only_cluster(&self, responded: Option<u64>, until: Option<i64>) -> Result<()> {
+        let mut newest = BTreeMap::from_iter(responded.map(|cluster| (cluster, None)));
+        for backup in &self.backups {
+            let newest = newest.entry(backup.name.cluster).or_default();
+            if backup.name.is_until(until) && backup.may_be_good() {
+                *newest = Some(backup);
+            }
+        }
+        if newest.len() < 2 {
+            return Ok(());
+        }
+
+        let message = "it is unclear which cluster's backups to restore, because a restore or an empty start can change a cluster's ID";
+        let mut error = Error::new(Kind::ConditionNotMet, message);
+        for (cluster, backup) in newest {
+            let mark = if Some(cluster) == responded { " (has responded)" } else { "" };
+            let mut facts = match backup {
+                Some(backup) => format!("its newest backup is from {}", backup.name.timestamp()),
+                None if until.is_some() => "it has no good backup up to that time".to_owned(),
+                None => "it has no good backup".to_owned(),
+            };
+            if let Some(revision) = backup.and_then(|backup| backup.revision) {
+                facts += &format!(", at revision {revision}");
+            }
+            error =
+                error.cause(Stage::Settings, None, format!("cluster {cluster:x}{mark}: {facts}"));
+        }
+        Err(error.hint("select one with --cluster-id"))
     }
 
     /// The good backups of a cluster.

@@ -54,8 +54,8 @@ pub struct SelectionArgs {
     location: Address,
     /// Use only backups of this cluster (ID in hex)
     ///
-    /// Without it, `prune`, `restore` and `status` ask the cluster that --context, ETCDTOOL_CONTEXT
-    /// or --endpoints names for its ID, unless a backup is named.
+    /// Without it, `prune` and `status` use the ID of the cluster that --context, ETCDTOOL_CONTEXT
+    /// or --endpoints names. `restore` only checks that ID, because a restore can change it.
     #[arg(long = "cluster-id", value_name = "ID", value_parser = cluster_id)]
     cluster: Option<u64>,
     /// Whether a cluster was named by `--context` or its like, and has been asked for its ID.

@@ -9,28 +9,42 @@ use etcdtool_client::{Connection, Error, Result};
 use super::SelectionArgs;
 use crate::settings::context::Context;
 
+/// A cluster that the line or `ETCDTOOL_CONTEXT` names.
+pub(super) struct NamedCluster {
+    /// `None` if the cluster has not responded.
+    pub(super) id: Option<u64>,
+}
+
 impl SelectionArgs {
-    /// This selection with the ID of the named cluster as its `--cluster-id`, unless it has one.
-    pub(super) async fn of_named_cluster(&self, cx: &Context) -> Result<Self> {
+    /// Asks the named cluster for its ID. `None` if no cluster is named, or `--cluster-id` decides.
+    pub(super) async fn named_cluster(&self, cx: &Context) -> Result<Option<NamedCluster>> {
         if self.cluster.is_some() {
-            return Ok(self.clone());
+            return Ok(None);
         }
         let named = cx.settings().of_named_cluster(cx.environment());
         let named =
             named.map_err(|error| error.add_hint("or select the backups with --cluster-id"))?;
         let Some(mut settings) = named else {
-            return Ok(self.clone());
+            return Ok(None);
         };
 
-        let mut cluster = None;
+        let mut id = None;
         if settings.connection.discover(cx.reporter()).await.is_ok() {
             let connection = Connection::silent(&settings.connection, cx.reporter());
-            cluster = connection.ask_for_cluster_id().await?;
+            id = connection.ask_for_cluster_id().await?;
         }
-        if cluster.is_none() {
+        Ok(Some(NamedCluster { id }))
+    }
+
+    /// This selection with the ID of the named cluster as its `--cluster-id`, unless it has one.
+    pub(super) async fn of_named_cluster(&self, cx: &Context) -> Result<Self> {
+        let Some(NamedCluster { id }) = self.named_cluster(cx).await? else {
+            return Ok(self.clone());
+        };
+        if id.is_none() {
             self.require_one_cluster(cx)?;
         }
-        Ok(Self { cluster, is_of_named_cluster: true, ..self.clone() })
+        Ok(Self { cluster: id, is_of_named_cluster: true, ..self.clone() })
     }
 
     fn require_one_cluster(&self, cx: &Context) -> Result<()> {

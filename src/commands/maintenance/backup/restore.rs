@@ -27,9 +27,8 @@ Examples:
     --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
 
 Options and output are the same as for 'snapshot restore'. Exit code 4 if there
-is no good backup, 5 if an earlier timeline has a higher revision than the
-newest backup, and 6 if the chosen one is damaged. An encrypted backup needs
---identity FILE.
+is no good backup, 5 if you must choose between clusters or timelines, and 6 if
+the chosen backup is damaged. An encrypted backup needs --identity FILE.
 
 With the changes of 'backup follow', it restores the latest saved state, or the
 state at --at or --rev. Exit code 4 if that is in a gap.";
@@ -101,14 +100,14 @@ pub(super) async fn run(
 
     // The name of a backup has its cluster's ID, so no cluster needs to be asked.
     let named = args.at.as_ref().and_then(BackupName::of_time);
-    let mut args = args.clone();
-    if named.is_none() {
-        args.selection = args.selection.of_named_cluster(cx).await?;
-    }
-    let args = &args;
+    let named_cluster =
+        if named.is_none() { args.selection.named_cluster(cx).await? } else { None };
 
     args.confirm_time(cx)?;
     let catalog = args.selection.all_until(args.at(), cx)?;
+    if let Some(named_cluster) = named_cluster {
+        catalog.require_only_cluster(named_cluster.id, args.at())?;
+    }
     let cluster = catalog.selected_cluster(args.selection.cluster, named)?;
     let listing = ChangeListing::of(&catalog)?;
     let all = catalog.with_restores_in(&listing);

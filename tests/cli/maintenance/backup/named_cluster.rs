@@ -47,8 +47,10 @@ fn named_cluster_selects_its_own_backups() {
     let prod_id = site.back_up(&prod);
     site.back_up(&prod);
     site.run("backup status b --context dead").run().expect(0);
-    let other = stderr_of(site.run("backup restore b --data-dir other --context staging"), 4);
-    assert!(other.contains(&format!("the backups are of {prod_id}")), "{other}");
+    let other = stderr_of(site.run("backup restore b --data-dir other --context staging"), 5);
+    assert!(other.contains(&format!("cluster {prod_id}: its newest backup")), "{other}");
+    assert!(other.contains("(has responded): it has no good backup"), "{other}");
+    site.run("backup restore b --data-dir only --context prod").run().expect(0);
 
     let listed = site.run("backup list b -o json").run().expect(0).json();
     let name = listed["backups"][0]["name"].as_str().unwrap();
@@ -74,8 +76,12 @@ fn named_cluster_selects_its_own_backups() {
     assert_eq!([site.count(&prod_id), site.count(&staging_id)], [2, 1]);
     let status = site.run("lock l --context prod -- TOOL backup status b -o json").run().expect(0);
     assert_eq!(status.json()["clusters"].as_array().unwrap().len(), 1, "{status}");
-    site.run(&format!("backup restore b --data-dir new --endpoints {}", prod.endpoint_list()))
-        .run()
-        .expect(0);
+
+    // The cluster that responds may have started empty under an old ID.
+    let restore = format!("backup restore b --data-dir new --endpoints {}", prod.endpoint_list());
+    let unclear = stderr_of(site.run(&restore), 5);
+    assert!(unclear.contains(&format!("cluster {prod_id} (has responded): ")), "{unclear}");
+    assert!(unclear.contains(&staging_id) && unclear.contains("at revision 2"), "{unclear}");
+    site.run(&format!("{restore} --cluster-id {prod_id}")).run().expect(0);
     assert_eq!(site.run("get origin --raw --from new").run().expect(0).stdout_text(), "prod");
 }

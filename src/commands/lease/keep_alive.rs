@@ -4,7 +4,7 @@ use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::Signals;
-use etcdtool_client::lease::{self, Keeper, lease_id};
+use etcdtool_client::lease::{self, Keeper, StreamEnd, lease_id};
 use etcdtool_client::{Error, Result};
 
 use super::output::LeaseKeepAliveOutput;
@@ -53,7 +53,7 @@ pub async fn run(args: &KeepAliveArgs, cx: &Context, printer: &mut Printer) -> R
 }
 
 pub(crate) async fn renew(id: i64, cx: &Context) -> Result<LeaseKeepAliveOutput> {
-    Ok(lease::renew(&cx.connection(), id).await?.into())
+    Ok(lease::renew(&cx.connection(), id, StreamEnd::Awaited).await?.into())
 }
 
 pub(crate) async fn renew_until_lost(

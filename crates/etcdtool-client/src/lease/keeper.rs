@@ -55,7 +55,7 @@ impl Keeper {
     /// should have no deadline.
     pub async fn keep(connection: Connection, id: i64) -> Result<Self> {
         let requested_at = Instant::now();
-        let renewed = renew(&connection, id).await?;
+        let renewed = renew(&connection, id, super::StreamEnd::InBackground).await?;
         Ok(Self::start(connection, renewed, requested_at))
     }
 

@@ -9,7 +9,7 @@ pub(crate) use calls::{
     grant_lease_repeatedly, keep_leases, release_lease, release_lease_repeatedly,
 };
 pub use keeper::Keeper;
-pub use renewals::{PROXY_LIMIT, Renewals, renew, renew_unchecked};
+pub use renewals::{PROXY_LIMIT, Renewals, StreamEnd, renew, renew_unchecked};
 
 use crate::base::error::{Kind, Reason};
 use crate::base::golang::integer;

@@ -14,22 +14,56 @@ use crate::{Connection, Error, Messages, Result};
 /// The usual reason why a server takes writes, but renews no lease.
 pub const PROXY_LIMIT: &str = "with authentication, `etcd grpc-proxy` does not renew leases: if the endpoint is such a proxy, connect to the members instead";
 
+/// Whether a single renewal waits for the end of its stream.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StreamEnd {
+    /// For a command that exits next, which would cancel the stream.
+    Awaited,
+    /// For a command that keeps running. It saves a round trip.
+    InBackground,
+}
+
 /// Renews the lease once, within the command timeout; [`Kind::NotFound`] if there is none.
-pub async fn renew_unchecked(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
+pub async fn renew_unchecked(
+    connection: &Connection,
+    id: i64,
+    end: StreamEnd,
+) -> Result<PbLeaseKeepAliveResponse> {
     connection.with_command_timeout().connect().await?;
     let allowed = connection.command_timeout();
-    let opened = time::timeout(allowed, Renewals::open(connection, id)).await;
-    let (_, renewed) = opened.unwrap_or_else(|_| Err(too_late(connection, id, allowed)))?;
-    Ok(renewed)
+    let renew = async {
+        let mut stream = Renewals::start(connection, id).await?;
+        let renewed = stream.answer().await;
+        Ok((stream, renewed))
+    };
+    let answered = time::timeout(allowed, renew).await;
+    let (stream, renewed) = answered.unwrap_or_else(|_| Err(too_late(connection, id, allowed)))?;
+
+    // End the stream only after the response, because `etcd grpc-proxy` would otherwise drop it.
+    let limit = renewed.as_ref().map_or(allowed, |renewed| allowed.min(until_due(renewed)));
+    let ended = time::timeout(limit, stream.end());
+    match end {
+        StreamEnd::Awaited => drop(ended.await),
+        StreamEnd::InBackground => drop(tokio::spawn(ended)),
+    }
+    renewed
+}
+
+/// The time until the next renewal is due.
+fn until_due(renewed: &PbLeaseKeepAliveResponse) -> Duration {
+    Duration::from_secs(renewed.ttl.unsigned_abs()) / 3
 }
 
 /// Like [`renew_unchecked`], but also fails if a proxy is found to have ignored the renewal.
-pub async fn renew(connection: &Connection, id: i64) -> Result<PbLeaseKeepAliveResponse> {
-    let renewed = renew_unchecked(connection, id).await?;
+pub async fn renew(
+    connection: &Connection,
+    id: i64,
+    end: StreamEnd,
+) -> Result<PbLeaseKeepAliveResponse> {
+    let renewed = renew_unchecked(connection, id, end).await?;
     if can_be_ignored(connection) {
         // Give up before the next renewal is due, because the granted TTL is only for a check.
-        let limit =
-            connection.command_timeout().min(Duration::from_secs(renewed.ttl.unsigned_abs()) / 3);
+        let limit = connection.command_timeout().min(until_due(&renewed));
         if let Ok(Ok(lease)) = time::timeout(limit, time_to_live(connection, id, false)).await {
             require_full_ttl(connection, &renewed, lease.granted_ttl)?;
         }
@@ -73,13 +107,26 @@ impl Renewals {
         connection: &Connection,
         id: i64,
     ) -> Result<(Self, PbLeaseKeepAliveResponse)> {
+        let mut this = Self::start(connection, id).await?;
+        let renewed = this.answer().await?;
+        Ok((this, renewed))
+    }
+
+    /// Opens the stream, and sends the first renewal.
+    async fn start(connection: &Connection, id: i64) -> Result<Self> {
         // One slot is enough, because only one renewal is in flight at a time.
         let (requests, ids) = mpsc::channel(1);
         requests.try_send(id).map_err(|_| ended(id))?;
         let answers = crate::lease::keep_leases(connection, ids).await?;
-        let mut this = Self { id, requests, answers };
-        let renewed = this.answer().await?;
-        Ok((this, renewed))
+        Ok(Self { id, requests, answers })
+    }
+
+    /// Ends our side of the stream, and waits until the server has ended its side. etcd 3.4 to 3.6
+    /// count a stream that is dropped as a failed call, which can trigger their standard alert.
+    async fn end(self) {
+        let Self { requests, mut answers, .. } = self;
+        drop(requests);
+        while let Ok(Some(_)) = answers.message().await {}
     }
 
     /// Renews another lease, which the stream keeps from then on. After [`Kind::NotFound`] the

@@ -9,6 +9,7 @@ use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, Suggestion, message, printable};
 use etcdtool_client::concurrency::{Session, lease_of_key};
 use etcdtool_client::kv::{GetRequest, KeyRange};
+use etcdtool_client::lease::StreamEnd;
 use etcdtool_client::{Connection, Error, Result, lease};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -32,8 +33,8 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
         Err(error) => return Err(claim.not_acquired(error, session.close().await)),
     };
     // Renew the lease, because waiting for the lock has used up part of the TTL.
-    let renewed =
-        lease::renew_unchecked(&session.connection().with_command_timeout(), session.id()).await;
+    let connection = session.connection().with_command_timeout();
+    let renewed = lease::renew_unchecked(&connection, session.id(), StreamEnd::Awaited).await;
     let printed = renewed.and_then(|renewed| {
         if renewed.ttl < claim.ttl {
             claim.cx.reporter().warn_always(&format!(
@@ -63,7 +64,7 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
 pub(super) async fn renew(token: &[u8], cx: &Context) -> Result<DetachedLockOutput> {
     let connection = cx.connection();
     let lease = held(token, &connection).await?;
-    let renewed = lease::renew(&connection, lease).await;
+    let renewed = lease::renew(&connection, lease, StreamEnd::Awaited).await;
     let renewed = renewed.map_err(|error| explain(token, error))?;
     Ok(DetachedLockOutput {
         token: token.to_vec(),

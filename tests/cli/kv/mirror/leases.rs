@@ -10,8 +10,9 @@ use serde_json::Value;
 
 use super::{cluster, keys, once, start};
 use crate::support::{
-    Action, Cluster, Link, Proxy, Running, SlowProxy, metric_sum, newest, newest_since, put,
-    revision, run, signal, started_calls, tool, wait_for, words,
+    Action, Cluster, Link, Proxy, Running, SlowProxy, count_keys, grant_leases, metric_sum, newest,
+    newest_since, put, revision, run, signal, started_calls, successful_calls, tool, wait_for,
+    words,
 };
 
 const PERMANENT: &str = "null";
@@ -317,8 +318,53 @@ fn mirror_repairs_copies_after_an_outage_of_the_destination() {
     is_cut.store(true, SeqCst);
     wait_for("the copy to expire", || keys(&destination, "k/").is_empty());
     is_cut.store(false, SeqCst);
+    mirror.wait_for_stderr("a longer --lease-ttl prevents that");
     mirror.wait_for_stderr("repaired 1 copy");
     assert_eq!(contents(&source), contents(&destination));
+}
+
+#[test]
+#[ignore = "slow: waits for leases to end"]
+fn repair_writes_no_copy_with_an_expired_lease() {
+    const LEASES: usize = 1500;
+    let (source, destination) = (cluster(), cluster());
+    grant_leases(&source, LEASES, 600);
+    let keys = leases(&source)
+        .into_iter()
+        .map(|id| format!(r#"{{"key":"k/{id}","value":"1","lease":"{id}"}}"#));
+    let import = tool(&source, words("import - --leases keep"));
+    import.stdin(Vec::from_iter(keys).join("\n")).run().expect(0);
+    // One short lease is due early, and starts the repair of all others.
+    let _holder = Running::start(tool(&source, words("put k/service up --ttl 5 --keep-alive")));
+    wait_for("the original", || lease_of(&source, "k/service").is_some());
+    let line = format!("mirror {} --prefix k/ --lease-ttl 5", destination.endpoints[0]);
+    let mirror = Running::start(tool(&source, words(&line)));
+    let is_complete = || count_keys(&destination, "k/") > LEASES as u64;
+    wait_for("the copies", is_complete);
+
+    mirror.send(Signal::STOP);
+    run(&destination, "lease revoke --all --with-keys --yes").expect(0);
+    let before = started_calls(&destination.endpoints[0], "Txn");
+    mirror.send(Signal::CONT);
+    wait_for("the repair", is_complete);
+    let transactions = started_calls(&destination.endpoints[0], "Txn") - before;
+    assert!(transactions < 200, "{transactions}");
+}
+
+#[test]
+fn single_renewals_end_as_successful_calls() {
+    let (source, destination) = (cluster(), cluster());
+    let lease = grant(&source, 600);
+    put_leased(&source, "k/service", "up", &lease);
+    once(&source, &destination, "--prefix k/").expect(0);
+    run(&source, &format!("lease keep-alive {lease} --once")).expect(0);
+    run(&source, "lease keep-alive 1 --once").expect(4);
+    for cluster in [&source, &destination] {
+        assert!(renewals(cluster) > 0);
+        wait_for("successful calls", || {
+            successful_calls(cluster, "LeaseKeepAlive") == renewals(cluster)
+        });
+    }
 }
 
 #[test]

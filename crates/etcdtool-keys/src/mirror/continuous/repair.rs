@@ -103,6 +103,9 @@ impl<'a> Repair<'a> {
         checkpoint: &Checkpoint,
         destination_revision: i64,
     ) -> Self {
+        // After an outage, most leases can have expired. A write with such a lease fails, and is
+        // then split into single writes, which would hold up all changes.
+        leases.doubt_all();
         let position = checkpoint.data();
         let (sender, findings) = mpsc::channel(1);
         let reader = Reader {

@@ -6,7 +6,7 @@ use std::time::Duration;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::{counted, go_duration};
 use etcdtool_client::lease::{
-    PROXY_LIMIT, grant_lease, list_leases, new_id, renew, renew_unchecked, revoke_lease,
+    PROXY_LIMIT, StreamEnd, grant_lease, list_leases, new_id, renew, renew_unchecked, revoke_lease,
     time_to_live,
 };
 use etcdtool_client::{Connection, Error, Result};
@@ -39,7 +39,10 @@ pub(in crate::mirror) async fn renew_listed(destination: &Connection, ids: &Leas
             listed.leases.iter().map(|it| it.id).filter(|id| ids.is_own(*id)).collect();
         let mut pause = LIST_INTERVAL;
         for ids in own.chunks(CONCURRENT_CALLS) {
-            let renewed = join_all(ids.iter().map(|id| renew_unchecked(destination, *id))).await;
+            let renewed = join_all(
+                ids.iter().map(|id| renew_unchecked(destination, *id, StreamEnd::InBackground)),
+            )
+            .await;
             for lease in renewed.into_iter().flatten() {
                 pause = pause.min(Duration::from_secs(lease.ttl.unsigned_abs()) / 3);
             }
@@ -66,7 +69,7 @@ impl Leases {
         if self.handling != LeaseHandling::Drop {
             let used: Vec<_> = self.table.borrow().used().map(|(id, _)| id).collect();
             for ids in used.chunks(CONCURRENT_CALLS) {
-                let renew = async || self.renew(ids).await?.map_or(Ok(()), Err);
+                let renew = async || self.renew(ids, StreamEnd::Awaited).await?.map_or(Ok(()), Err);
                 retry_unreachable(&self.destination, self.retry_policy, renew).await?;
             }
         }
@@ -89,8 +92,8 @@ impl Leases {
 
     async fn keep_renewing(&self) -> Result<!> {
         loop {
-            let due = self.due();
-            if let Some(error) = self.renew(&due).await? {
+            let due = self.table.borrow().due(Instant::now(), CONCURRENT_CALLS);
+            if let Some(error) = self.renew(&due, StreamEnd::InBackground).await? {
                 let message =
                     format!("renewing a lease at the destination failed: {}", error.reason());
                 match error.kind() {
@@ -104,16 +107,10 @@ impl Leases {
         }
     }
 
-    fn due(&self) -> Vec<i64> {
-        let (table, now) = (self.table.borrow(), Instant::now());
-        let due = table.used().filter(|(_, due)| *due <= now);
-        due.map(|(id, _)| id).take(CONCURRENT_CALLS).collect()
-    }
-
     /// Renews the leases, and requests a repair if one has expired. Returns the error of a failed
     /// renewal, if there is one. Fails only if the destination renews no lease at all.
-    async fn renew(&self, ids: &[i64]) -> Result<Option<Error>> {
-        let results = join_all(ids.iter().map(|id| self.renew_one(*id))).await;
+    async fn renew(&self, ids: &[i64], end: StreamEnd) -> Result<Option<Error>> {
+        let results = join_all(ids.iter().map(|id| self.renew_one(*id, end))).await;
         let has_renewed_none = !ids.is_empty() && results.iter().all(Result::is_err);
 
         let mut expired = Vec::new();
@@ -137,19 +134,22 @@ impl Leases {
         }
         if !expired.is_empty() {
             self.table.borrow_mut().remove_expired(&expired);
+            self.destination.reporter().warn_always_once(
+                "copies of leased keys have expired before their renewal, and are missing until they are repaired; a longer --lease-ttl prevents that",
+            );
             self.request_repair();
         }
         Ok(failure)
     }
 
-    async fn renew_one(&self, id: i64) -> Result<()> {
+    async fn renew_one(&self, id: i64, end: StreamEnd) -> Result<()> {
         let sent = Instant::now();
         // A proxy that cannot renew a lease responds with its remaining time, so compare that with
         // the granted TTL. `renew` looks it up if there can be such a proxy.
         let granted_ttl = self.table.borrow().ttl(id);
         let renewed = match granted_ttl {
-            0 => Box::pin(renew(&self.destination, id)).await?,
-            _ => Box::pin(renew_unchecked(&self.destination, id)).await?,
+            0 => Box::pin(renew(&self.destination, id, end)).await?,
+            _ => Box::pin(renew_unchecked(&self.destination, id, end)).await?,
         };
         if renewed.ttl < granted_ttl {
             return Err(Error::new(
@@ -174,7 +174,7 @@ impl Leases {
         };
 
         let renewal_fails = async {
-            match renew_unchecked(destination, id).await {
+            match renew_unchecked(destination, id, StreamEnd::InBackground).await {
                 Ok(renewed) if renewed.ttl >= granted.ttl => Err(()),
                 _ => Ok(()),
             }

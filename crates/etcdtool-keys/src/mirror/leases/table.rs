@@ -121,6 +121,14 @@ impl Table {
         used.map(|(id, entry)| (*id, entry.due))
     }
 
+    /// At most `limit` leases to renew now. The earliest come first, so that none starves if more
+    /// are due.
+    pub(super) fn due(&self, now: Instant, limit: usize) -> Vec<i64> {
+        let mut due: Vec<_> = self.used().filter(|(_, due)| *due <= now).collect();
+        due.sort_unstable_by_key(|(_, due)| *due);
+        due.into_iter().take(limit).map(|(id, _)| id).collect()
+    }
+
     /// The leases that have had no copy for the time `grace`.
     pub(super) fn unused(&self, grace: Duration, now: Instant) -> Vec<i64> {
         let unused = self.leases.iter().filter(|(_, entry)| entry.is_unused(grace, now));
@@ -161,6 +169,16 @@ mod tests {
         table.note_use(1, start + SECOND);
         assert!(!table.remove_unused(1, SECOND, start + SECOND));
         assert!(table.remove_unused(1, SECOND, start + 2 * SECOND));
+    }
+
+    #[test]
+    fn earliest_leases_are_renewed_first() {
+        let (mut table, start) = (Table::default(), Instant::now());
+        for id in 1..=100_u8 {
+            table.set_copy(&[id], id.into(), start + SECOND * id.into());
+        }
+        assert_eq!(table.due(start + 90 * SECOND, 5), [1, 2, 3, 4, 5]);
+        assert_eq!(table.due(start + 2 * SECOND, 5), [1, 2]);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use std::sync::{Arc, OnceLock};
 
 use etcdtool_client::base::Reporter;
+use etcdtool_client::{Connection, Result, auth};
 
 use crate::kubernetes::moved_value_warning;
 
@@ -12,11 +13,13 @@ pub struct PrefixRewrite {
     to: Vec<u8>,
     /// Shared by all clones, so that a command with several passes warns once.
     warned: Arc<OnceLock<()>>,
+    /// Shared in the same way, because etcd logs each such question as a failed login.
+    has_authentication: Arc<OnceLock<bool>>,
 }
 
 impl PrefixRewrite {
     pub fn new(from: impl Into<Vec<u8>>, to: impl Into<Vec<u8>>) -> Self {
-        Self { from: from.into(), to: to.into(), warned: Arc::default() }
+        Self { from: from.into(), to: to.into(), ..Self::default() }
     }
 
     pub fn from(&self) -> &[u8] {
@@ -39,6 +42,20 @@ impl PrefixRewrite {
     pub fn apply(&self, key: &[u8]) -> Vec<u8> {
         let rest = key.trim_prefix(self.from.as_slice());
         [self.to.as_slice(), rest].concat()
+    }
+
+    /// Whether a copy may join the live lease of its original. With authentication, using a lease
+    /// needs the permission to write all its keys, so a key with a new name can lock its owner out.
+    pub(crate) async fn may_share_lease(&self, connection: &Connection) -> Result<bool> {
+        if self.from == self.to {
+            return Ok(true);
+        }
+        if let Some(has_authentication) = self.has_authentication.get() {
+            return Ok(!has_authentication);
+        }
+        let connection = connection.with_command_timeout();
+        let is_on = auth::has_authentication(&connection).await? && !connection.is_kine().await;
+        Ok(!self.has_authentication.get_or_init(|| is_on))
     }
 
     /// Warns of the first value that cannot be decrypted under its new key.

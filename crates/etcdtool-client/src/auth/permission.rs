@@ -135,6 +135,13 @@ fn add_operation(operation: &PbTxnRequestOp, needs: &mut Vec<String>) {
         Some(PbTxnOpRequest::RequestRange(range)) => {
             needs.push(format!("read {}", keys(&range.key, &range.range_end)));
         }
+        Some(PbTxnOpRequest::RequestPut(put)) if put.lease != 0 => {
+            let key = keys(&put.key, b"");
+            needs.push(format!("attach {key} to its lease (that needs write permission for this key and for every other key of the lease)"));
+            if put.prev_kv {
+                needs.push(format!("read {key}"));
+            }
+        }
         Some(PbTxnOpRequest::RequestPut(put)) => {
             add_write(keys(&put.key, b""), put.prev_kv, needs);
         }

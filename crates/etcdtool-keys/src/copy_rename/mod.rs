@@ -41,6 +41,8 @@ pub enum LeasedKeys {
     /// The copy gets the same lease. The lease does not exist in another cluster, so the key is
     /// left out there.
     Keep,
+    /// Like `Keep`, but leaves the key out if its copy could lock the lease's owner out.
+    KeepIfHarmless,
     Skip,
     /// The copy has no lease, and never expires.
     Drop,
@@ -62,13 +64,18 @@ impl CopyRequest {
     }
 
     /// The lease of the copy of a key with this lease; `None` if the key is left out.
-    fn new_lease(&self, lease: i64) -> Option<i64> {
-        match self.leased {
-            _ if lease == 0 => Some(0),
-            LeasedKeys::Keep if self.is_one_cluster => Some(lease),
-            LeasedKeys::Keep | LeasedKeys::Skip => None,
-            LeasedKeys::Drop => Some(0),
-        }
+    async fn new_lease(&self, lease: i64) -> Result<Option<i64>> {
+        let keeps = match self.leased {
+            _ if lease == 0 => true,
+            LeasedKeys::Drop => return Ok(Some(0)),
+            LeasedKeys::Skip => false,
+            _ if !self.is_one_cluster => false,
+            LeasedKeys::Keep => true,
+            LeasedKeys::KeepIfHarmless => {
+                Box::pin(self.rewrite.may_share_lease(&self.destination)).await?
+            }
+        };
+        Ok(keeps.then_some(lease))
     }
 
     /// The number of keys in a range at the source.
@@ -117,6 +124,9 @@ pub struct CopyStats {
     /// The first error of a refused key.
     #[serde(skip)]
     pub refusal: Option<Box<Error>>,
+    /// Whether a denied key has a lease, whose other keys can be the cause.
+    #[serde(skip)]
+    pub has_denied_lease: bool,
     #[serde(skip)]
     pub broken_objects: BrokenObjects,
     /// The keys at the destination that would begin or cease to expire. Only a dry run counts them.
@@ -131,23 +141,24 @@ impl CopyStats {
         self.lease_changes.add(&copy.new_key, copy.target_lease, copy.new_lease != 0);
     }
 
-    fn add_written(&mut self, (state, is_lease_dropped): (TargetState, bool)) {
-        match state {
+    fn add_written(&mut self, effect: Effect) {
+        match effect.state {
             TargetState::Absent => self.new += 1,
             TargetState::Different => self.changed += 1,
             TargetState::Equal => self.equal += 1,
         }
-        self.leases_dropped += u64::from(is_lease_dropped);
+        self.leases_dropped += u64::from(effect.drops_lease);
     }
 
     /// Counts the results since the last call.
-    fn add_results(&mut self, bulk: &mut BulkWriter<(TargetState, bool)>) {
-        for (written, result) in bulk.results() {
+    fn add_results(&mut self, bulk: &mut BulkWriter<Effect>) {
+        for (effect, result) in bulk.results() {
             match result {
-                WriteResult::Written(_) => self.add_written(written),
+                WriteResult::Written(_) => self.add_written(effect),
                 WriteResult::Unmet { .. } => self.unmet += 1,
                 WriteResult::Refused(error) => {
                     self.refused += 1;
+                    self.has_denied_lease |= effect.has_lease && error.kind() == Kind::Refused;
                     self.refusal.get_or_insert(error);
                 }
             }
@@ -171,6 +182,14 @@ enum TargetState {
     Different,
     /// The key already has the value and lease that it would get.
     Equal,
+}
+
+/// The facts about a write that [`CopyStats`] counts.
+#[derive(Clone, Copy, Debug)]
+struct Effect {
+    state: TargetState,
+    has_lease: bool,
+    drops_lease: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -205,8 +224,12 @@ impl KeyCopy {
         Write::Delete { key: &self.kv.key }
     }
 
-    fn result(&self) -> (TargetState, bool) {
-        (self.state, self.kv.lease != self.new_lease)
+    fn result(&self) -> Effect {
+        Effect {
+            state: self.state,
+            has_lease: self.new_lease != 0,
+            drops_lease: self.kv.lease != self.new_lease,
+        }
     }
 }
 
@@ -242,7 +265,7 @@ impl KeyCopies {
             return Ok(None);
         };
         let new_key = self.request.rewrite.apply(&kv.key);
-        let new_lease = self.request.new_lease(kv.lease);
+        let new_lease = self.request.new_lease(kv.lease).await?;
         let is_left_out = new_lease.is_none();
         if !is_left_out {
             let reporter = self.request.source.reporter();

@@ -302,7 +302,7 @@ impl Importer {
         self.live.get_or_insert_default()
     }
 
-    /// Removes and counts the records whose lease is not alive in the cluster. `export` is the
+    /// Removes and counts the records that cannot keep their lease. `export` is the
     /// header of their file.
     async fn remove_without_lease(
         &mut self,
@@ -319,11 +319,22 @@ impl Importer {
         let LineWriter { connection, reading, stats, stop, .. } = &mut self.writer;
         let retry_policy = RetryPolicy::Native { give_up_after: self.options.bulk.give_up_after };
         let skips_existing = self.options.write_if == WriteIf::Absent;
+        let rewrite = &self.options.rewrite;
 
         let remove = async {
             live.look_up(records, connection, retry_policy).await?;
-            let removed: Vec<_> =
-                records.extract_if(.., |record| !live.allows(record.lease)).collect();
+            let has_live = records.iter().any(|it| it.lease != 0 && live.allows(it.lease));
+            let may_share = has_live && rewrite.may_share_lease(connection).await?;
+            let is_left_out = |record: &mut Record| {
+                record.lease != 0 && !(may_share && live.allows(record.lease))
+            };
+            let removed: Vec<_> = records.extract_if(.., is_left_out).collect();
+            if let Some(header) = export
+                && let Some(record) = removed.iter().find(|it| live.has_ended(it.lease, export))
+            {
+                let key = rewrite.reversed().apply(&record.key);
+                live.compare_past(key, record.lease, header, connection).await;
+            }
             progress.advance(removed.len() as u64);
             let count = |record: &Record, current: Result<Option<Pair<'_>>>| {
                 let current = current.ok().flatten();
@@ -335,7 +346,9 @@ impl Importer {
                 if skips_existing && current.is_some() {
                     return Ok(());
                 }
-                if live.has_ended(record.lease, export) {
+                if live.allows(record.lease) {
+                    stats.leased.renamed.add(&record.key);
+                } else if live.has_ended(record.lease, export) {
                     stats.leased.ended.add(&record.key);
                 } else {
                     stats.leased.foreign.add(&record.key);

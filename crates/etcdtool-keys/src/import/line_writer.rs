@@ -206,7 +206,11 @@ impl<C: LineChange> LineWriter<C> {
                     }
                 }
                 WriteResult::Refused(error) => {
-                    self.stats.denied += u64::from(error.kind() == Kind::Refused);
+                    if error.kind() == Kind::Refused {
+                        self.stats.denied += 1;
+                        self.stats.has_denied_lease |=
+                            matches!(change.write(), Write::Put { lease, .. } if lease != 0);
+                    }
                     self.stats.without_lease += u64::from(error.is(ServerError::LeaseNotFound));
                     let reason = error.reason();
                     let problem = LineProblem::failed(change.line(), change.key(), reason);

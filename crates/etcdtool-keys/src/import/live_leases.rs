@@ -1,11 +1,12 @@
 //! Looks up which leases of a file are alive in the cluster.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
+use etcd_client::GetOptions;
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::watch::RetryPolicy;
-use etcdtool_client::{Connection, Result, kv, lease};
+use etcdtool_client::{Connection, Error, Result, kv, lease};
 use futures_util::{StreamExt, stream};
 
 use crate::records::{Header, Record};
@@ -23,6 +24,8 @@ pub(super) struct LiveLeases {
     missing: HashSet<i64>,
     /// The header of the last lookup.
     cluster: Option<PbResponseHeader>,
+    /// For the revision of each export that was compared, whether this cluster's past differs.
+    is_of_twin: HashMap<i64, bool>,
 }
 
 impl LiveLeases {
@@ -94,5 +97,29 @@ impl LiveLeases {
         self.missing.contains(&lease)
             && export.cluster_id == cluster.cluster_id
             && export.revision <= cluster.revision
+            && self.is_of_twin.get(&export.revision) != Some(&true)
+    }
+
+    /// Checks once for each export that `key` had this lease here, too, because all servers with
+    /// default settings have the same cluster ID. A failed read, as after a compaction, shows
+    /// nothing.
+    pub(super) async fn compare_past(
+        &mut self,
+        key: Vec<u8>,
+        lease: i64,
+        export: &Header,
+        connection: &Connection,
+    ) {
+        if self.is_of_twin.contains_key(&export.revision) {
+            return;
+        }
+        // Read the value, too, because etcd 3.7 can leave out the lease otherwise.
+        let options = GetOptions::new().with_revision(export.revision);
+        let read = async {
+            let mut kv = connection.with_command_timeout().kv().await?;
+            Ok::<_, Error>(kv.get(key, Some(options)).await?)
+        };
+        let differs = read.await.is_ok_and(|past| past.kvs().iter().all(|kv| kv.lease() != lease));
+        self.is_of_twin.insert(export.revision, differs);
     }
 }

@@ -7,6 +7,7 @@ use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::shortened;
 use etcdtool_client::kv::{Pair, Write};
 
+use crate::expiry::RENAMED_WITH_LEASE;
 use crate::records::RecordError;
 use crate::{CountedKeys, Revisions, WriteChecksum};
 
@@ -33,6 +34,8 @@ pub struct ImportStats {
     pub failed: u64,
     /// The failed lines for which the user has no permission.
     pub denied: u64,
+    /// Whether such a line has a lease, whose other keys can be the cause.
+    pub has_denied_lease: bool,
     /// The failed lines whose lease does not exist.
     pub without_lease: u64,
     /// The written keys that have a lease.
@@ -70,12 +73,14 @@ pub struct LeasedKeys {
     pub foreign: CountedKeys,
     /// They have a lease in the cluster, and the file has another value without a lease.
     pub held: CountedKeys,
+    /// They would join their live lease under another name, which can lock its owner out.
+    pub renamed: CountedKeys,
 }
 
 impl LeasedKeys {
     /// Describes the keys that are left out although their lease may be alive.
     pub fn reasons(&self) -> Vec<String> {
-        let Self { foreign, held, .. } = self;
+        let Self { foreign, held, renamed, .. } = self;
         let mut reasons = Vec::new();
         if foreign.count > 0 {
             reasons.push(format!("{foreign} whose lease was not found in this cluster"));
@@ -83,19 +88,24 @@ impl LeasedKeys {
         if held.count > 0 {
             reasons.push(format!("{held} with a lease in the cluster, but none in the file"));
         }
+        if renamed.count > 0 {
+            reasons.push(format!("{renamed} {RENAMED_WITH_LEASE}"));
+        }
         reasons
     }
 
     /// The error about these keys. Its hint names the flags that decide what happens to them.
     pub fn error(&self, message: String) -> Error {
-        let new = if self.foreign.count > 0 {
-            ", --leases new --lease-ttl TTL to give them new leases"
-        } else {
-            ""
-        };
-        let reason = (self.held.count == 0).then_some(Reason::LeaseNotFound);
+        let mut choices = "--skip-leased to skip all keys with a lease".to_owned();
+        if self.foreign.count + self.renamed.count > 0 {
+            choices += ", --leases new --lease-ttl TTL to give them new leases";
+        }
+        if self.renamed.count > 0 {
+            choices += ", --leases keep to share the lease anyway";
+        }
+        let reason = (self.held.count + self.renamed.count == 0).then_some(Reason::LeaseNotFound);
         Error::new(Kind::ConditionNotMet, message).with_reason(reason).hint(format!(
-            "add --skip-leased to skip all keys with a lease{new}, or --leases drop to write them so that they never expire"
+            "add {choices}, or --leases drop to write them so that they never expire"
         ))
     }
 }
@@ -203,7 +213,7 @@ impl ImportStats {
     /// Whether `--prune` may delete keys. It may not if a key was left unwritten, because that key
     /// can be the replacement for a stale one.
     pub fn allows_pruning(&self) -> bool {
-        self.failed + self.conflicts + self.leased.foreign.count + self.leased.held.count == 0
+        self.failed + self.conflicts == 0 && self.leased.reasons().is_empty()
     }
 
     /// The first problems, in the order of the files and their lines.

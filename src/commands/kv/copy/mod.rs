@@ -15,6 +15,7 @@ use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, LeasedKeys, copy};
+use etcdtool_keys::expiry::{DENIED_LEASE_HINT, RENAMED_WITH_LEASE};
 use etcdtool_keys::kubernetes::has_objects;
 
 use self::names::{NameOptions, select};
@@ -40,8 +41,8 @@ already are skipped, so an interrupted copy is completed by running it again. Ot
 destination stay. After exit code 8 the last writes are unknown: --dry-run counts the keys that are
 left. Keys that other clients write during the confirmation prompt are kept: exit code 5.
 
-Within a cluster, a copy has the lease of its original. A copy to another cluster leaves out keys
-with a lease, writes the others, and exits with code 5, unless --skip-leased or --leases is given.";
+Within a cluster without authentication, a copy has the lease of its original. Otherwise, keys with
+a lease are left out, and the exit code is 5, unless --skip-leased or --leases is given.";
 
 /// The folder in which a Kubernetes API server stores its objects by default.
 const REGISTRY: &[u8] = b"/registry/";
@@ -67,7 +68,7 @@ pub struct CopyArgs {
     /// Skip source keys that have a lease
     #[arg(long, conflicts_with = "leases")]
     skip_leased: bool,
-    /// What to do with leases: drop writes copies that never expire
+    /// What to do with leases
     #[arg(long, value_name = "WHAT", value_enum)]
     leases: Option<LeaseChoice>,
     #[command(flatten)]
@@ -78,6 +79,9 @@ pub struct CopyArgs {
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum LeaseChoice {
+    /// Share the lease; with authentication, its owner must be able to write the copy
+    Keep,
+    /// Write copies that never expire
     Drop,
 }
 
@@ -85,8 +89,9 @@ impl CopyArgs {
     fn leased(&self) -> LeasedKeys {
         match self.leases {
             Some(LeaseChoice::Drop) => LeasedKeys::Drop,
+            Some(LeaseChoice::Keep) => LeasedKeys::Keep,
             None if self.skip_leased => LeasedKeys::Skip,
-            None => LeasedKeys::Keep,
+            None => LeasedKeys::KeepIfHarmless,
         }
     }
 
@@ -99,7 +104,11 @@ impl CopyArgs {
         let command = Suggestion::on_cluster("copy")
             .words(if self.if_absent { "--if-absent" } else { "" })
             .words(if self.skip_leased { "--skip-leased" } else { "" })
-            .words(if self.leases.is_some() { "--leases drop" } else { "" })
+            .words(match self.leases {
+                Some(LeaseChoice::Keep) => "--leases keep",
+                Some(LeaseChoice::Drop) => "--leases drop",
+                None => "",
+            })
             .words(if self.guard.dry_run { "--dry-run" } else { "" });
         match &self.to {
             Some(to) => self.destination_options.add_to(command.words("--to").arg(to)),
@@ -191,12 +200,15 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
         if !is_complete {
             report_interruption(answer.counts.done(), Some(total), "copied", cx);
         }
-        check_refused(&answer.counts)?;
+        if let Err(error) = check_refused(&answer.counts) {
+            let has_lease = answer.counts.has_denied_lease;
+            return Err(if has_lease { error.hint(DENIED_LEASE_HINT) } else { error });
+        }
         if confirmed_at.is_some() && answer.counts.unmet > 0 {
             return Err(written_meanwhile(answer.counts.unmet));
         }
         if is_complete && answer.counts.left_out > 0 && !args.skip_leased {
-            return Err(left_out(answer.counts.left_out));
+            return Err(left_out(answer.counts.left_out, request.is_one_cluster));
         }
         Ok(())
     };
@@ -256,8 +268,14 @@ async fn ask(
     Ok(is_harmful.then_some(before.revision))
 }
 
-fn left_out(keys: u64) -> Error {
+fn left_out(keys: u64, is_one_cluster: bool) -> Error {
     let keys = counted(keys, "key", "keys");
+    if is_one_cluster {
+        let message = format!("left out {keys} {RENAMED_WITH_LEASE}");
+        return Error::new(Kind::ConditionNotMet, message).hint(
+            "add --skip-leased to accept this, --leases keep to share the lease anyway, or --leases drop to write copies that never expire",
+        );
+    }
     let message = format!("left out {keys} whose lease does not exist in the other cluster");
     Error::new(Kind::ConditionNotMet, message).with_reason(Reason::LeaseNotFound).hint(
         "add --skip-leased to accept this, or --leases drop to write copies that never expire",

@@ -117,8 +117,8 @@ pub struct ImportArgs {
     add_prefix: OsString,
     /// What to do with leases [default: keep those that are alive in the cluster]
     ///
-    /// By default, a key whose lease is not in the cluster is left out, and only an export or a
-    /// snapshot removes the lease of an existing key.
+    /// By default, a key is left out if its lease is not in the cluster, or if it gets another name
+    /// while authentication is on. Only an export or a snapshot removes the lease of an existing key.
     ///
     /// drop attaches none. keep attaches the lease with the same ID, which --lease-ttl creates if
     /// it is missing. new creates one with --lease-ttl for each lease in the file. Leases are not

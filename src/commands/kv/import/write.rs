@@ -7,6 +7,7 @@ use etcdtool_client::base::{Outcome, Progress, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::expiry::DENIED_LEASE_HINT;
 use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, UndoLog, WriteIf};
 use etcdtool_keys::records::RecordFormat;
 use tokio::sync::watch;
@@ -227,6 +228,7 @@ impl Written {
             Err(error) if self.has_kept_later_write && error.kind() == Kind::ConditionNotMet => {
                 Err(error.hint(OVERWRITE_HINT))
             }
+            Err(error) if tally.has_denied_lease => Err(error.hint(DENIED_LEASE_HINT)),
             checked => checked,
         };
         let result = self.file_error.map_or(written, Err);

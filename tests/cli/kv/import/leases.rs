@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use super::{SERVERS, count, import, import_text, state};
-use crate::support::{Terminal, file, put, run, stdout_of, tool, words};
+use crate::support::{Cluster, Terminal, file, newest, put, run, stdout_of, tool, words};
 
 #[test]
 fn export_keeps_live_leases_and_leaves_out_the_others() {
@@ -171,4 +171,76 @@ fn skip_leased_leaves_keys_with_a_lease_to_their_owners() {
         here(&format!("diff {name} --skip-leased")).expect(0);
         here(&format!("diff {name}")).expect(5);
     }
+}
+
+/// A cluster with authentication, whose user `db` may write `service/` and has a key with a lease.
+fn with_service() -> (Cluster, String) {
+    let server = Cluster::start(&newest(), 1, &["--auth"]);
+    for line in [
+        "role add db",
+        "role grant-permission db readwrite service/ --prefix",
+        "user add db:pw --role db",
+        "put service/config 1",
+        "put service/leader me --ttl 600",
+    ] {
+        run(&server, line).expect(0);
+    }
+    let (_, leader) = state(&server, "service/leader").pop_first().unwrap();
+    (server, leader[2].as_str().unwrap().to_owned())
+}
+
+#[test]
+fn copy_under_another_name_does_not_lock_the_owner_out_of_its_lease() {
+    let (server, lease) = with_service();
+    let export = stdout_of(&server, "export --prefix service/");
+    let import = "import - --strip-prefix service/ --add-prefix copy/";
+    for line in [import, "copy service/ copy/"] {
+        let copy =
+            |flags| tool(&server, words(line).chain(words(flags))).stdin(export.as_str()).run();
+        for flags in ["--dry-run", ""] {
+            let refused = copy(flags).expect(5);
+            assert!(refused.stderr_text().contains("--leases keep"), "{refused}");
+        }
+        assert_eq!(state(&server, "copy/").len(), 1);
+        run(&server, &format!("put service/leader me --lease {lease} --user db:pw")).expect(0);
+
+        copy("--leases keep").expect(0);
+        assert_eq!(state(&server, "copy/leader").pop_first().unwrap().1[2], *lease);
+        run(&server, "del copy/ --prefix").expect(0);
+    }
+    import_text(&server, &export, "").expect(0);
+    run(&server, "rename service/leader service/chief --exact").expect(0);
+}
+
+#[test]
+fn denied_key_with_a_lease_names_the_other_keys_of_the_lease() {
+    let (server, lease) = with_service();
+    let export = stdout_of(&server, "export --prefix service/");
+    run(&server, &format!("put locks/db me --lease {lease}")).expect(0);
+    run(&server, "put service/leader old --ignore-lease").expect(0);
+    for line in
+        ["import -", "import - --atomic", "copy service/leader service/old --exact --leases keep"]
+    {
+        let program = tool(&server, words(line).chain(words("--user db:pw")));
+        let denied = program.stdin(export.as_str()).run();
+        let stderr = denied.stderr_text();
+        assert!(stderr.contains("every other key of the lease"), "{denied}");
+        assert!(stderr.contains("--skip-leased") && !stderr.contains("may not write"), "{denied}");
+    }
+}
+
+#[test]
+fn lease_of_a_cluster_with_the_same_id_has_not_ended() {
+    let (server, twin) = (SERVERS.newest(), Cluster::start(&newest(), 1, &[]));
+    run(&twin, "put twin/session 1 --ttl 600").expect(0);
+    let export = stdout_of(&twin, "export --prefix twin/");
+    put(server, "twin-past", "1");
+    let own = stdout_of(server, "export --prefix twin-past");
+    let header: Value = own.lines().next().unwrap().parse().unwrap();
+    let old_id = export.lines().next().unwrap().parse::<Value>().unwrap()["cluster_id"].to_string();
+    let export = with_header(&export, "revision", header["revision"].clone());
+    let export = export.replacen(&old_id, &header["cluster_id"].to_string(), 1);
+
+    let refused = import_text(server, &export, "--add-prefix new-").expect(5);
+    assert!(refused.stderr_text().contains("not found in this cluster"), "{refused}");
 }

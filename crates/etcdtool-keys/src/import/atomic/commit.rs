@@ -8,6 +8,7 @@ use etcdtool_client::{Connection, Error, Result};
 
 use super::{Change, DEFAULT_REQUEST_BYTES, Transaction, WITHOUT_ATOMIC, conflict};
 use crate::WriteChecksum;
+use crate::expiry::DENIED_LEASE_HINT;
 use crate::import::UndoLog;
 use crate::import::leases::{LeaseMode, Leases};
 use crate::import::options::ImportOptions;
@@ -47,7 +48,15 @@ impl Transaction {
 
         let batch = self.batch();
         let sent = connection.with_command_timeout().write(&batch).await;
-        let answer = sent.map_err(|error| explain(error.into(), batch.bytes(), options.leases))?;
+        let answer = sent.map_err(|error| {
+            let error = explain(error.into(), batch.bytes(), options.leases);
+            let has_lease = self.changes.iter().any(|change| change.lease != 0);
+            if has_lease && error.kind() == Kind::Refused {
+                error.add_hint(DENIED_LEASE_HINT)
+            } else {
+                error
+            }
+        })?;
         if !answer.succeeded {
             // Ignore a failure, because this read only names the changed keys.
             let _ = self.read_again(connection, reading, None, stats).await;

@@ -9,8 +9,9 @@ use tokio::net::TcpStream;
 
 use crate::recovery::assert_ends;
 use crate::support::{
-    Cluster, Finished, Members, SlowDisk, SlowProxy, Version, drop_in, free_url, grpc_proxy,
-    in_parallel, installed, newest, run, signal, started_calls, tool_as, versions, wait_for, words,
+    Cluster, Finished, Members, Running, SlowDisk, SlowProxy, Version, drop_in, free_url,
+    grpc_proxy, in_parallel, installed, newest, run, signal, started_calls, tool_as, versions,
+    wait_for, words,
 };
 
 const UNKNOWN: u32 = 2;
@@ -303,6 +304,9 @@ fn leader_hands_over_by_default_after_a_slow_follower() {
     assert_eq!(count_handovers(&format!("defrag --cluster {distant}")), 0);
 
     let _slow_disk = slow_defragmentation(&three, 0);
+    three.run("lease grant 3600").expect(0);
+    assert_eq!(count_handovers("defrag --cluster"), 0);
+    let _holder = hold_short_lease(&three);
     for line in ["defrag --cluster", "space reclaim"] {
         assert_eq!(count_handovers(line), 1, "{line}");
         assert_eq!(count_handovers(&format!("{line} --move-leader=false")), 0, "{line}");
@@ -314,6 +318,7 @@ fn leader_hands_over_by_default_after_a_slow_follower() {
 fn default_handover_does_not_stop_the_defragmentation() {
     let three = Three::start(&newest(), &[]);
     let _slow_disk = slow_defragmentation(&three, 0);
+    let _holder = hold_short_lease(&three);
     let before = three.handovers();
 
     let refusing = three.refusing((UNKNOWN, "broken"), || {});
@@ -396,4 +401,11 @@ fn applied_removal_succeeds_behind_a_balancer_for_each_request() {
     three.run(&format!("member remove m3 --endpoints {balancer} --endpoint-map {map}")).expect(0);
     let listed = three.run(&format!("member list --endpoints {}", three.address(0))).expect(0);
     assert_eq!(listed.stdout_text().lines().count(), 2, "{listed}");
+}
+
+/// Keeps a lease alive that a slow defragmentation of the leader puts at risk.
+fn hold_short_lease(three: &Three) -> Running {
+    let holder = Running::start(three.0.tool(words("put service up --ttl 10 --keep-alive")));
+    three.run("wait service").expect(0);
+    holder
 }

@@ -3,6 +3,7 @@
 //! A member keeps voting while it defragments, but serves no clients. This cannot be cancelled: the
 //! server continues even if the connection is lost.
 
+mod handover;
 mod other_runs;
 
 use std::str::FromStr;
@@ -12,12 +13,11 @@ use etcd_client::GetOptions;
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::cluster::{self, Listing};
-use etcdtool_client::maintenance::{self, AlarmKind};
+use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
 use tokio::time::{Instant, sleep};
 
 pub use self::other_runs::OtherRuns;
-use crate::alarms::alarms;
 use crate::{Survey, Twins, naming};
 
 const PAUSE: Duration = Duration::from_millis(500);
@@ -28,25 +28,6 @@ const MAX_ABSENCE: Duration = Duration::from_secs(15);
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// A compaction counts as complete after this many consecutive polls in which no page was freed.
 const QUIET_POLLS: u32 = 4;
-
-/// A leader that renews no leases for longer than this can let short ones expire.
-const LONG_DEFRAGMENTATION: Duration = Duration::from_secs(1);
-/// About the number of bytes that etcd copies within [`LONG_DEFRAGMENTATION`].
-const LARGE_DATABASE: i64 = 100_000_000;
-
-/// Whether the member with this status should give up the leadership before it is defragmented.
-/// `slowest` is the longest request of the earlier members in this run, if any was timed.
-pub fn should_hand_over(status: &PbStatusResponse, slowest: Option<Duration>) -> bool {
-    // The successor could be the damaged member, whose data a lagging member would then copy.
-    let is_corrupt = alarms(&status.errors).iter().any(|alarm| alarm.kind == AlarmKind::Corrupt);
-    if status.leader != id(status) || is_corrupt {
-        return false;
-    }
-    match slowest {
-        Some(took) => took > LONG_DEFRAGMENTATION,
-        None => status.db_size_in_use > LARGE_DATABASE,
-    }
-}
 
 /// The result of a member's defragmentation.
 pub struct Defragmented {
@@ -360,33 +341,7 @@ fn id(status: &PbStatusResponse) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use etcd_client::proto::PbResponseHeader;
-
     use super::*;
-
-    #[test]
-    fn leader_hands_over_only_if_it_would_be_away_for_long() {
-        let leader = |megabytes: i64| PbStatusResponse {
-            header: Some(PbResponseHeader { member_id: 7, ..PbResponseHeader::default() }),
-            leader: 7,
-            db_size: 2_000_000_000,
-            db_size_in_use: megabytes * 1_000_000,
-            ..PbStatusResponse::default()
-        };
-        for (megabytes, slowest_ms, expected) in
-            [(100, None, false), (101, None, true), (900, Some(1000), false), (1, Some(1001), true)]
-        {
-            let slowest = slowest_ms.map(Duration::from_millis);
-            assert_eq!(should_hand_over(&leader(megabytes), slowest), expected, "{megabytes}");
-        }
-
-        assert!(!should_hand_over(&PbStatusResponse { leader: 8, ..leader(900) }, None));
-        for (alarm, expected) in [("CORRUPT", false), ("NOSPACE", true)] {
-            let errors = vec![format!("memberID:8 alarm:{alarm}")];
-            let status = PbStatusResponse { errors, ..leader(900) };
-            assert_eq!(should_hand_over(&status, None), expected, "{alarm}");
-        }
-    }
 
     #[test]
     fn free_space_is_compared_with_a_part_or_a_size() {

@@ -89,7 +89,10 @@ impl<'a> Handover<'a> {
             return Err(error.because(&denial).hint("run it as a user with that role"));
         }
 
-        cx.reporter().status(&format!("moving the leadership: {}", self.describe()));
+        cx.reporter().status(&format!(
+            "moving the leadership: {}; that restarts the TTL of every lease",
+            self.describe()
+        ));
         Box::pin(self.send(cx.connector().fresh_deadline(), cx)).await?;
         Ok(())
     }

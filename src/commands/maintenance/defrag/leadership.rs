@@ -8,7 +8,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::boolean;
 use etcdtool_client::{Error, Result};
 use etcdtool_cluster::Survey;
-use etcdtool_cluster::defragmentation::{DefragTarget, OtherRuns, should_hand_over};
+use etcdtool_cluster::defragmentation::{DefragTarget, OtherRuns};
 
 use super::with_cause_and_hint;
 use crate::commands::cluster::shared::handover::{Handover, leads_other_voters};
@@ -19,9 +19,10 @@ use crate::settings::context::Context;
 pub(in crate::commands) struct HandoverOptions {
     /// Always move the leadership away first; with =false, never
     ///
-    /// By default it moves if a follower took over a second to defragment, or, if none was timed,
-    /// if the leader has over 100 MB in use. It then stays during the alarm CORRUPT, and a failed
-    /// handover is only a warning.
+    /// A handover can drop the writes in flight, and restarts the TTL of every lease. So by default
+    /// it moves only if the leader would be away for over a second, and a lease's TTL is at most
+    /// ten times that pause. It then stays during the alarm CORRUPT, and a failed handover is only
+    /// a warning.
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
         default_missing_value = "true", value_parser = boolean::switch)]
     move_leader: Option<bool>,
@@ -110,7 +111,10 @@ async fn if_long(
     // Ask again, because the leader and the size can have changed. If the member does not respond,
     // the health check before its defragmentation reports that.
     let status = other_runs.when_idle(async || member.current_status(cx.connector()).await).await;
-    if !status.is_ok_and(|status| should_hand_over(&status, slowest)) {
+    let Ok(status) = status else {
+        return Ok(());
+    };
+    if !member.should_hand_over(&status, slowest, cx.connector()).await {
         return Ok(());
     }
 

@@ -39,7 +39,7 @@ one at a time, the leader last, and each has to be healthy before and after. The
 limit, because the server continues even without the client: after a lost connection, the command
 waits until the member serves reads again. After a failure no other member is started.
 
-The leader renews all leases, so it first hands the leadership over if it would be away for long.
+The leader renews all leases, so it first hands the leadership over if one could expire meanwhile.
 Prefer --cluster to one run per member, which can move the leadership each time. A new leader
 restarts the TTL of every lease, and a handover can drop the writes that are in flight. A member's
 own clients wait while it defragments, whatever its role, and so do their renewals.";

@@ -12,6 +12,8 @@ use etcdtool_client::base::golang::list;
 use etcdtool_client::{Address, Endpoint, Error, Identity, Password, Result, path_on_host};
 use serde::{Deserialize, Serialize};
 
+use super::config::ConfigFile;
+use super::contexts::address_of;
 use super::options::GlobalOptions;
 use super::table::{
     self, AUTH_JWT_TOKEN, AUTH_JWT_TOKEN_FILE, CERT, CLUSTER, CONFIG, CONTEXT, KEY,
@@ -153,19 +155,22 @@ impl GlobalOptions {
         if CLUSTER.iter().any(|it| self.has_own(it, outer, environment)) {
             return true;
         }
+        let config = self.config_file(environment);
+        let has_other_config = !is_same_file(config.as_deref(), outer.config.as_deref());
         if CLUSTER.iter().any(|it| outer.flags.contains_key(it.name)) {
-            return false;
+            return has_other_config
+                && self.has_own(CONFIG, outer, environment)
+                && config.is_some_and(|file| has_current_address(Path::new(&file)));
         }
 
         // Variables or the current context chose the outer cluster. So removing such a variable
         // leads to another cluster, too, and so does another config file.
         let has_inherited_config =
             outer.flags.contains_key(CONFIG.name) && self.settings.get(CONFIG).is_none();
-        let config = self.config_file(environment);
         let is_removed = |setting: &&Setting| {
             outer.variables.contains_key(setting.name) && variable(setting, environment).is_none()
         };
-        CLUSTER.iter().any(is_removed) || !has_inherited_config && config != outer.config
+        CLUSTER.iter().any(is_removed) || !has_inherited_config && has_other_config
     }
 
     fn config_file(&self, environment: &Environment) -> Option<String> {
@@ -196,6 +201,25 @@ fn variable(setting: &Setting, environment: &Environment) -> Option<String> {
     // A shell can change the order of the variables.
     found.sort();
     (!found.is_empty()).then(|| found.join(" "))
+}
+
+/// Whether two paths lead to one file, also through a link.
+fn is_same_file(one: Option<&str>, other: Option<&str>) -> bool {
+    let real = |path: Option<&str>| std::fs::canonicalize(path?).ok();
+    one == other || real(one).is_some_and(|one| Some(one) == real(other))
+}
+
+/// Whether the current context of a config file names a cluster. A file that cannot be read fails
+/// the command later.
+fn has_current_address(path: &Path) -> bool {
+    if !can_read_again(path) {
+        return false;
+    }
+    let Ok(Some(file)) = ConfigFile::read(path) else {
+        return false;
+    };
+    let current = file.config.current.as_ref().and_then(|(name, _)| file.context(name).ok());
+    current.is_some_and(|context| !address_of(context).is_empty())
 }
 
 /// Whether another process would read the same content from this path.

@@ -151,3 +151,25 @@ fn login_is_inherited_only_without_its_password() {
         assert_eq!(explained(&inner, "password-file"), None, "{before} {own}");
     }
 }
+
+#[test]
+fn other_config_file_with_a_current_cluster_is_not_overridden() {
+    let (prod, staging) = (SERVERS.newest(), STAGING.newest());
+    let home = home("file", prod, staging);
+    let own = home.0.join("etcdtool/config.toml");
+    fs::copy(&own, home.0.join("copy.toml")).unwrap();
+    std::os::unix::fs::symlink(&own, home.0.join("link.toml")).unwrap();
+    fs::write(home.0.join("style.toml"), "current-context = 'a'\n[contexts.a]\ncolor = 'never'\n")
+        .unwrap();
+    let line = format!("lock inherit/file-lock --endpoints {} --", staging.endpoint_list());
+    for script in [
+        r#""$0" put inherit/file/own/flag 1 --config copy.toml"#,
+        r#"ETCDTOOL_CONFIG=copy.toml "$0" put inherit/file/own/variable 1"#,
+        r#""$0" put inherit/file/same/link 1 --config link.toml"#,
+        r#""$0" put inherit/file/same/style 1 --config style.toml"#,
+    ] {
+        under(&home, &line, script).run().expect(0);
+    }
+    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/file/own/")), [2, 0]);
+    assert_eq!([prod, staging].map(|it| count_keys(it, "inherit/file/same/")), [0, 2]);
+}

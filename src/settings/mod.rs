@@ -58,8 +58,8 @@ pub struct Settings {
     pub visible_secrets: Vec<(&'static str, &'static str)>,
     /// Names the variables that are ignored because they belong to another cluster.
     pub ignored_variables: Option<String>,
-    /// Why the variables leave it unclear which cluster is meant. That is no error for a command
-    /// that only describes the settings or the program.
+    /// Why the variables leave it unclear which cluster or user is meant. That is no error for a
+    /// command that only describes the settings or the program.
     unclear_cluster: Option<Error>,
     pub contexts: Contexts,
     /// Each setting with its origin.
@@ -114,7 +114,11 @@ impl Settings {
             Some(foreign) => {
                 let own = environment.clone().without(&foreign.names);
                 match Self::merge(options, &own, mode, contexts, chosen) {
-                    Ok(settings) => Self { ignored_variables: Some(foreign.note), ..settings },
+                    Ok(settings) => Self {
+                        ignored_variables: Some(foreign.note),
+                        unclear_cluster: foreign.conflict,
+                        ..settings
+                    },
                     // A flag can need one of these variables, as `--password-file` needs a user.
                     Err(error) => return Err(error.add_hint(foreign.note)),
                 }
@@ -125,8 +129,9 @@ impl Settings {
         if mode.is_native() {
             let conflict = chosen.and_then(|it| other_cluster::conflict(it, options, environment));
             let connection = &settings.connection;
-            settings.unclear_cluster =
-                conflict.or_else(|| misspelled::address(options, environment, connection));
+            settings.unclear_cluster = conflict
+                .or(settings.unclear_cluster)
+                .or_else(|| misspelled::address(options, environment, connection));
         }
         Ok(settings)
     }

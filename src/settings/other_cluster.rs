@@ -10,7 +10,7 @@ use super::cluster_address::ClusterAddress;
 use super::contexts::address_of;
 use super::merge::given;
 use super::options::GlobalOptions;
-use super::table::{self, ADDRESS, CONTEXT, DISCOVERY_SRV, ENDPOINTS};
+use super::table::{self, ADDRESS, CONTEXT, DISCOVERY_SRV, ENDPOINTS, USER};
 use super::{Origin, Rank};
 
 /// The variables for a login and for TLS that belong to another cluster than the context's.
@@ -18,6 +18,8 @@ pub(super) struct ForeignVariables {
     pub(super) names: Vec<String>,
     /// Says that they are ignored, and why.
     pub(super) note: String,
+    /// Set if ignoring them would replace the user that was chosen for this context.
+    pub(super) conflict: Option<Error>,
 }
 
 /// Finds the variables to ignore, if a named context overrides the address in a variable, and that
@@ -56,7 +58,35 @@ pub(super) fn foreign_variables(
         "{ignored} {are} ignored, because {address} names another cluster than the context {}: add what it needs to the context, or unset {address}",
         context.name()
     );
-    Some(ForeignVariables { names, note })
+    let conflict = replaced_user(context, &address, options, environment);
+    Some(ForeignVariables { names, note, conflict })
+}
+
+/// The error if `ETCDTOOL_USER` was set beside `ETCDTOOL_CONTEXT`, and only etcdctl's variable
+/// `address` makes it foreign. The context's user would log in instead, who can be root.
+fn replaced_user(
+    context: &Chosen,
+    address: &str,
+    options: &GlobalOptions,
+    environment: &Environment,
+) -> Option<Error> {
+    let user = environment.get(USER.variable())?;
+    let is_meant_for_context = context.rank == Rank::ContextOfVariable
+        && user.name == USER.variable().of_etcdtool()
+        && ADDRESS.iter().any(|it| address == it.variable().of_etcdctl());
+    let name = user.value.split(':').next();
+    if !is_meant_for_context
+        || options.settings.get(USER).is_some()
+        || context.context.text(USER)?.split(':').next() == name
+    {
+        return None;
+    }
+    let message = format!(
+        "it is unclear who logs in: the context {} has another user than {}, and no endpoint in common with {address}",
+        context.name(),
+        user.name
+    );
+    Some(Error::usage(message).hint(format!("unset {address}, or choose with --user")))
 }
 
 /// The error if `ETCDTOOL_CONTEXT` and `ETCDTOOL_ENDPOINTS` name different clusters, and no flag

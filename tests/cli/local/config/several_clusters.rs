@@ -246,3 +246,32 @@ fn null_device_is_an_empty_config_file_that_stays_a_device() {
     let other = stderr_of(offline_line("config get-contexts --config /dev/zero"), 2);
     assert!(other.contains("it is a device") && !other.contains("chmod"), "{other}");
 }
+
+#[test]
+fn user_in_a_variable_is_not_replaced_by_that_of_the_context() {
+    let server = SERVERS.newest();
+    let home = home("replaced-user", server);
+    home.run("config set dev user=root").run().expect(0);
+    let with_user = |line: &str, user: &str| {
+        let program = home.run(line).env("ETCDTOOL_CONTEXT", "dev").env("ETCDTOOL_USER", user);
+        program.env("ETCDCTL_ENDPOINTS", "127.0.0.1:1").without_terminal()
+    };
+    let error = stderr_of(with_user("get k --password pw", "reader:hunter"), 2);
+    assert!(error.contains("unclear who logs in") && !error.contains("hunter"), "{error}");
+    with_user("get k --password pw", "root").run().expect(0);
+    for line in ["get k --user root:pw", "get k --context dev --password pw", "config explain"] {
+        with_user(line, "reader:hunter").run().expect(0);
+    }
+}
+
+#[test]
+fn backup_follow_names_the_variables_that_it_ignores() {
+    let server = SERVERS.newest();
+    let home = home("follow-profile", server);
+    let secure = server.endpoint_list().replace("http://", "https://");
+    home.run(&format!("config set dev endpoints={secure}")).run().expect(0);
+    let follow =
+        home.run("backup follow . --context dev").in_folder(&folder("follow-profile-backups"));
+    let follow = follow.env("ETCDCTL_ENDPOINTS", "127.0.0.1:1").env("ETCDCTL_CACERT", "ca.pem");
+    Running::start(follow).wait_for_stderr("ETCDCTL_CACERT is ignored");
+}

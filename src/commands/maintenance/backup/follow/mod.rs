@@ -225,6 +225,9 @@ impl<'a> Failures<'a> {
                 _ => warning.into(),
             };
             self.follower.cx.reporter().warn_always(&warning);
+            if error.is_about_tls_or_login() {
+                self.follower.cx.warn_of_foreign_variables();
+            }
         }
     }
 

@@ -8,6 +8,7 @@ use tempfile::TempDir;
 
 use crate::support::{
     Finished, Program, Servers, count_keys, put, run, stdout_of, tool, words, write_keys,
+    write_script,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -214,4 +215,21 @@ fn keys_that_no_file_can_stand_for_are_left_alone() {
 
     let without_slash = checkout.run(import).expect(5);
     assert!(without_slash.stderr_text().contains("use --add-prefix .alone/"), "{without_slash}");
+}
+
+/// As after `sudo -u` in another user's home.
+#[test]
+fn directory_and_script_below_a_closed_folder_are_used() {
+    let checkout = Checkout::with(&["home/project/config/port"]);
+    write_script(&checkout.path("home/project/deploy.sh"), "#!/bin/sh\n");
+    for line in
+        ["import config --format files --add-prefix closed/", "lock closed-lock -- ./deploy.sh"]
+    {
+        let close = ["sh", "-c", "cd home/project && chmod 0 .. && exec \"$@\"", "sh"];
+        let command = tool(SERVERS.newest(), words(line)).started_by(&close).without_privileges();
+        let done = command.in_folder(checkout.0.path()).run();
+        fs::set_permissions(checkout.path("home"), Permissions::from_mode(0o700)).unwrap();
+        done.expect(0);
+    }
+    assert_eq!(count_keys(SERVERS.newest(), "closed/"), 1);
 }

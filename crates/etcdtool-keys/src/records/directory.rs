@@ -56,8 +56,6 @@ enum Pass {
 
 /// The files below a directory.
 struct Listing {
-    /// The directory's path without links.
-    root: PathBuf,
     is_forced: bool,
     pass: Pass,
     /// In the order of the walk.
@@ -72,13 +70,12 @@ struct Listing {
 impl Listing {
     fn of(path: &Path, is_forced: bool, pass: Pass) -> Result<Self> {
         let cannot_read = || Error::usage(format!("cannot read {}", shown(path)));
-        let root = fs::canonicalize(path)
-            .map_err(|error| cannot_read().local_cause(system_reason(&error)))?;
-        if !root.is_dir() {
+        let metadata =
+            fs::metadata(path).map_err(|error| cannot_read().local_cause(system_reason(&error)))?;
+        if !metadata.is_dir() {
             return Err(cannot_read().local_cause("--format files needs a directory"));
         }
         let mut listing = Self {
-            root,
             is_forced,
             pass,
             files: Vec::new(),
@@ -137,9 +134,10 @@ impl Listing {
             let real = fs::canonicalize(path);
             real.map_err(|error| cannot_follow().local_cause(system_reason(&error)))
         };
+        // Only links are resolved, because that fails below a folder that the user cannot enter.
         let target = resolve(link)?;
         // Treat `.git` as outside, because CI systems put their token into its `config`.
-        let below_root = target.strip_prefix(&self.root);
+        let below_root = target.strip_prefix(resolve(top)?);
         if !below_root.is_ok_and(|path| path.iter().all(|part| part != ".git")) {
             if !self.is_forced {
                 let (link, top, target) = (shown(link), shown(top), shown(&target));

@@ -30,7 +30,7 @@ pub fn check_command(command: &[OsString]) -> crate::base::error::Result<()> {
     let Some(program) = command.first().map(Path::new) else {
         return Ok(());
     };
-    if which::which(program).is_ok() {
+    if can_run(program) {
         return Ok(());
     }
     let reason = match program.metadata() {
@@ -41,6 +41,16 @@ pub fn check_command(command: &[OsString]) -> crate::base::error::Result<()> {
         Err(error) => error.to_string(),
     };
     Err(Error::usage(format!("cannot run {}: {reason}", program.display())))
+}
+
+fn can_run(program: &Path) -> bool {
+    // `which` makes a path absolute, which fails below a folder that the user cannot enter.
+    #[cfg(unix)]
+    if !is_bare_name(program) {
+        return program.is_file()
+            && rustix::fs::access(program, rustix::fs::Access::EXEC_OK).is_ok();
+    }
+    which::which(program).is_ok()
 }
 
 /// The program name to pass to the system. On Windows it is resolved here, because the system only

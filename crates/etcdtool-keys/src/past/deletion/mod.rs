@@ -96,6 +96,16 @@ impl Deleted {
     }
 }
 
+/// Whether a long gap can lie between the last command in `earlier` and its transaction `next`. A
+/// few keys are in descending order by chance, so they continue only a command that was cut off.
+/// Its end is found by the keys, because a short last transaction overtakes the others.
+fn has_room_for(earlier: &[Deleted], next: &Deleted) -> bool {
+    let start = earlier.iter().rposition(Deleted::is_beginning).unwrap_or(0);
+    let parts = earlier.iter().skip(start).filter(|part| part.is_marked());
+    let lowest = parts.min_by_key(|part| part.keys.iter().min());
+    next.keys.len() >= MIN_KEYS_BEFORE_LONG_GAP || lowest.is_some_and(Deleted::is_full)
+}
+
 fn is_descending(keys: &[Vec<u8>]) -> bool {
     keys.len() > 1 && keys.is_sorted_by(|one, next| one > next)
 }
@@ -192,7 +202,9 @@ fn drop_expiries(deletions: &mut Vec<Deleted>) {
     while let Some([one, next, ..]) = deletions.get(last..)
         && one.is_marked()
         && next.is_continuation()
-        && (one.is_close_to(next) || one.may_continue_after_gap(next))
+        && (one.is_close_to(next)
+            || (one.may_continue_after_gap(next)
+                && has_room_for(deletions.split_at(last + 1).0, next)))
     {
         last += 1;
     }
@@ -211,7 +223,9 @@ fn recent_deletions(deletions: &[Deleted]) -> &[Deleted] {
 
         // Look past other clients' deletions in the gap, but not past another command's beginning.
         let earlier = candidates.split_at(start).0;
-        let is_joined = |one: &Deleted| one.may_continue_after_gap(next);
+        let has_room = has_room_for(earlier, next);
+        let is_joined =
+            |one: &Deleted| one.may_continue_after_gap(next) && (has_room || one.is_close_to(next));
         let found =
             earlier.iter().enumerate().rfind(|(_, one)| is_joined(one) || one.is_beginning());
         match found {
@@ -454,9 +468,9 @@ mod tests {
     #[test]
     fn marked_transaction_is_followed_over_a_long_gap() {
         for (earlier, gap, last, is_joined) in [
-            ("yzxwvuts", 10_000, "ba", true),
+            ("yzxwvuts", 101, "ba", false),
             ("yzxwvuts", 10_000, "hgfedcba", true),
-            ("yzxwvuts", 10_001, "ba", false),
+            ("yzxwvuts", 10_001, "hgfedcba", false),
             ("yzxwvuts", 101, "ihgfedcba", false),
             ("yzxwvut", 101, "ba", false),
             ("yzxwvut", 100, "ba", true),
@@ -469,8 +483,23 @@ mod tests {
     }
 
     #[test]
+    fn few_keys_after_a_long_gap_continue_only_a_command_that_was_cut_off() {
+        let cut_off = marked(10..266, 128);
+        let mut overtaken = marked(10..268, 128);
+        overtaken.swap(1, 2);
+        for (earlier, is_joined) in [(cut_off, true), (overtaken, false)] {
+            let transactions = earlier.into_iter().zip(10..).chain([(vec![2, 1], 3000)]);
+            let history = transactions.map(|(keys, revision)| Deleted {
+                keys: keys.iter().map(|key| key.to_be_bytes().to_vec()).collect(),
+                ..deleted(revision, "")
+            });
+            assert_eq!(clear_deletion(history.collect()).revisions.0 == 10, is_joined);
+        }
+    }
+
+    #[test]
     fn deletion_of_another_client_in_a_long_gap_does_not_hide_the_beginning() {
-        let history = vec![deleted(10, "yzxwvuts"), deleted(500, "m"), deleted(1000, "ba")];
+        let history = vec![deleted(10, "yzxwvuts"), deleted(500, "m"), deleted(1000, "hgfedcba")];
         assert!(matches!(find(history, 0).0, LastDeletion::Unclear { earliest: 10, last: 1000 }));
     }
 

@@ -3,10 +3,12 @@
 use std::io;
 use std::path::Path;
 
+use etcdtool_client::base::golang::is_printable;
 use etcdtool_client::base::{printable, yaml};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
 use serde::ser::{Serialize, SerializeMap as _, Serializer};
+use serde_saphyr::SingleQuoted;
 
 use super::tree::{MAX_TEXT, SEPARATOR};
 use super::{ReadOptions, RecordFormat, Records};
@@ -121,6 +123,12 @@ impl Serialize for Level<'_> {
                 let entries = rest.get(..count).unwrap_or_default();
                 let start = directory.len();
                 map.serialize_value(&Self { syntax, entries, start, depth: depth + 1 })?;
+            } else if let Ok(line) = str::from_utf8(value)
+                && line.contains('"')
+                && line.chars().all(is_printable)
+            {
+                // Double quotes would fill a JSON value with backslashes, so that grep misses it.
+                map.serialize_value(&SingleQuoted(line))?;
             } else {
                 map.serialize_value(&yaml::Text(value))?;
             }

@@ -23,7 +23,7 @@ fn tree_is_nested_and_readable() {
       one
 
       two
-    route: "{\"a\":1}"
+    route: '{"a":1}'
 "#;
     assert_eq!(stdout_of(server, "export --prefix /nested/ -o yaml"), yaml);
     let json = run(server, "export --prefix /nested/ --format json").expect(0);
@@ -167,4 +167,12 @@ fn keys_with_a_lease_are_left_out_unless_the_lease_is_dropped() {
         assert_eq!(std::fs::read_to_string(folder.path().join("locked.yaml")).unwrap(), tree);
     }
     run(server, "export --prefix locked/ --leases drop").expect(2);
+}
+
+#[test]
+fn json_value_is_not_escaped() {
+    let server = SERVERS.newest();
+    put(server, "unescaped/route", r#"{"uri":"/it's","vars":"^\\d+$"}"#);
+    let tree = stdout_of(server, "export --prefix unescaped/ -o yaml");
+    assert_eq!(tree.lines().last().unwrap(), r#"  route: '{"uri":"/it''s","vars":"^\\d+$"}'"#);
 }

@@ -63,7 +63,7 @@ pub(super) async fn run(
 
         let mut mistake = new_mistake(&current, &value);
         let damage = json_damage(&current.value, &value)
-            .or_else(|| mistake.take_if(|_| !may_be_variables(&current.value)));
+            .or_else(|| mistake.take_if(|_| !may_be_plain_text(&current.value)));
         if let Some(damage) = damage {
             Refusal::new(damage, "correct the filter; --dry-run --force shows its change")
                 .unless_forced(args.force, cx.reporter())?;
@@ -183,10 +183,15 @@ fn new_mistake(current: &PbKeyValue, value: &[u8]) -> Option<String> {
     mistake(syntax, &String::from_utf8_lossy(value))
 }
 
-/// Whether the value may be a .env or INI file such as `PORT=80`, which is TOML only by chance.
-fn may_be_variables(value: &[u8]) -> bool {
+/// Whether the value may be a document only by chance, as `PORT=80` of a .env file is TOML, and the
+/// line `Maintenance: Sunday` is YAML.
+fn may_be_plain_text(value: &[u8]) -> bool {
     let text = String::from_utf8_lossy(value);
-    Syntax::of(&text) == Some(Syntax::Toml) && !text.contains(" = ")
+    match Syntax::of(&text) {
+        Some(Syntax::Toml) => !text.contains(" = "),
+        Some(Syntax::Yaml) => text.lines().count() == 1,
+        Some(Syntax::Json) | None => false,
+    }
 }
 
 /// Describes how the filter has probably damaged a JSON object, array or integer: `jq .port` prints

@@ -158,3 +158,11 @@ fn default_starts_a_missing_counter_and_overwrites_nothing() {
     filter("edit filter/race --default 0", &racing).expect(0);
     assert_eq!(value("filter/race"), "51");
 }
+
+#[test]
+fn single_line_that_is_yaml_by_chance_gets_only_a_warning() {
+    put(SERVERS.newest(), "filter/motd", "Maintenance: Sunday\n");
+    let edited = filter("edit filter/motd", "cat; echo Thank you").expect(0);
+    assert!(edited.stderr_text().contains("no longer valid YAML"), "{edited}");
+    assert_eq!(value("filter/motd"), "Maintenance: Sunday\nThank you\n");
+}

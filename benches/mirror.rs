@@ -27,7 +27,7 @@ pub(crate) fn main() {
     let destination = cluster();
     let start = Instant::now();
     let words = ["mirror", "--once", "--prefix", "first/", &destination.endpoints[0]];
-    let mut ours = spawn(tool(&source, words));
+    let ours = spawn(tool(&source, words));
     let ended = ours.wait4().unwrap();
     assert!(ended.status.success());
     let ours = keys as f64 / start.elapsed().as_secs_f64();

@@ -125,6 +125,8 @@ fn unsupported_archives_are_not_called_damaged() {
         (zipped(ZipStyle::Streamed, &[("a", &backup), ("b", &backup)]), 1, "several files"),
         (changed(6, 1), 1, "encrypted"),
         (changed(8, 12), 1, "unusual format"),
+        ([compressed("a", &backup)[0].1.clone(), vec![0; 300]].concat(), 1, "`gzip -d`"),
+        ([compressed("a", &backup)[0].1.clone(), vec![0]].concat(), 1, "`gzip -d`"),
         (b"BZh91AY&SY".to_vec(), 1, "bzip2 -dc"),
         // A frame of zstd that needs a dictionary.
         (b"\x28\xb5\x2f\xfd\x21\x07\x01\x09\0\0a".to_vec(), 1, "unsupported format"),

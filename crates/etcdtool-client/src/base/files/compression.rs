@@ -2,7 +2,7 @@
 
 use std::io::{self, BufRead, Read};
 
-use flate2::bufread::MultiGzDecoder;
+use flate2::bufread::GzDecoder;
 use lzma_rust2::XzReader;
 
 use super::zip;
@@ -48,7 +48,7 @@ impl Compression {
         // Box the input, so that each decoder is compiled only once.
         let input: Box<dyn BufRead + Send + 'r> = Box::new(input);
         Ok(match self {
-            Self::Gzip => Box::new(MultiGzDecoder::new(input)),
+            Self::Gzip => Box::new(Gzip(GzDecoder::new(input))),
             Self::Zstd => {
                 let mut decoder = zstd::Decoder::with_buffer(input)?;
                 decoder.window_log_max(ZSTD_WINDOW)?;
@@ -57,6 +57,33 @@ impl Compression {
             Self::Xz => Box::new(XzReader::new_mem_limit(input, true, XZ_MEMORY)),
             Self::Zip => Box::new(zip::open(input, is_wanted)?),
         })
+    }
+}
+
+/// Reads all members of a gzip file. Unlike `MultiGzDecoder`, it does not call the file damaged if
+/// other bytes follow them, such as the padding of a tape.
+struct Gzip<'r>(GzDecoder<Box<dyn BufRead + Send + 'r>>);
+
+impl Read for Gzip<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        loop {
+            let length = self.0.read(buffer)?;
+            if length > 0 || buffer.is_empty() {
+                return Ok(length);
+            }
+            match self.0.get_mut().fill_buf()? {
+                [] => return Ok(0),
+                [0x1f] | [0x1f, 0x8b, ..] => {
+                    let rest = std::mem::replace(self.0.get_mut(), Box::new(io::empty()));
+                    self.0 = GzDecoder::new(rest);
+                }
+                _ => {
+                    let reason =
+                        "other bytes follow the end of the gzip data; `gzip -d` ignores them";
+                    return Err(io::Error::new(io::ErrorKind::Unsupported, reason));
+                }
+            }
+        }
     }
 }
 

@@ -16,7 +16,7 @@ fn strings_are_quoted_as_in_go() {
         ),
         (b"\xff\xe4\xb8 \xed\xa0\x80", r#""\xff\xe4\xb8 \xed\xa0\x80""#),
         ("\u{fffd}".as_bytes(), "\"\u{fffd}\""),
-        ("\u{1fae9}\u{e0100}\u{10ffff}".as_bytes(), "\"\\U0001fae9\u{e0100}\\U0010ffff\""),
+        ("\u{1fae9}\u{e0100}\u{10ffff}".as_bytes(), "\"\u{1fae9}\u{e0100}\\U0010ffff\""),
         ("\u{301}x".as_bytes(), "\"\u{301}x\""),
         ("\u{378}".as_bytes(), r#""\u0378""#),
     ];

@@ -1,6 +1,7 @@
-//! `import` of a directory with files of 200 bytes, beside a loop that runs `etcdctl put` for each.
+//! `import` and `apply` of a directory with files of 200 bytes, beside loops of `etcdctl put`.
 
 use std::fs;
+use std::path::Path;
 
 use crate::measure::Runs;
 use crate::support::{Cluster, Program, count_keys, newest, tool, words};
@@ -9,13 +10,52 @@ const REPETITIONS: usize = 5;
 const LOOP: &str = r#"for file in */*; do "$0" put "loop/$file" < "$file" || exit; done"#;
 
 pub(crate) fn main() {
+    import_all();
+    deploy_few_changes();
+}
+
+fn write_file(folder: &Path, number: u64, version: usize) {
+    let file = folder.join(format!("{}/{number}", number / 100));
+    fs::create_dir_all(file.parent().unwrap()).unwrap();
+    fs::write(file, format!("{number:0190}{version:010}")).unwrap();
+}
+
+/// Each run changes 10 keys, which are spread over the directory.
+fn deploy_few_changes() {
+    for files in [10_000, 100_000] {
+        let cluster = Cluster::start(&newest(), 1, &[]);
+        let folder = tempfile::tempdir().unwrap();
+        for number in 0..files {
+            write_file(folder.path(), number, 0);
+        }
+        let here = |line: &str| tool(&cluster, words(line)).in_folder(folder.path());
+        here("import . --format files --add-prefix app/").run().expect(0);
+
+        let lines = [
+            "apply . --prefix app/ --prune",
+            "import . --format files --add-prefix app/ --prune --atomic",
+        ];
+        let mut runs = [Runs::default(), Runs::default()];
+        for run in 0..2 * REPETITIONS {
+            for change in 0..10 {
+                write_file(folder.path(), change * files / 10, run + 1);
+            }
+            runs[run % 2].measure_time_and_own_memory(here(lines[run % 2]));
+            here("diff . --format files --new-prefix app/").run().expect(0);
+        }
+        for (name, runs) in ["apply", "import --atomic"].iter().zip(runs) {
+            let (time, memory) = (runs.wall_with_range(), runs.memory() >> 20);
+            println!("{files} files, 10 changes: {name} {time}, {memory} MiB");
+        }
+    }
+}
+
+fn import_all() {
     for files in [1_000, 10_000] {
         let cluster = Cluster::start(&newest(), 1, &[]);
         let folder = tempfile::tempdir().unwrap();
         for number in 0..files {
-            let file = folder.path().join(format!("{}/{number}", number / 100));
-            fs::create_dir_all(file.parent().unwrap()).unwrap();
-            fs::write(file, format!("{number:0200}")).unwrap();
+            write_file(folder.path(), number, 0);
         }
         let here = |line: &str| tool(&cluster, words(line)).in_folder(folder.path());
         let verify = |prefix: &str| {

@@ -18,7 +18,7 @@ use crate::commands::cluster::move_leader;
 use crate::commands::cluster::upgrade::UpgradeCommand;
 use crate::commands::kube::KubeCommand;
 use crate::commands::kv::{
-    browse, compaction, copy, count, del, diff, du, edit, export, get, history, import, ls,
+    apply, browse, compaction, copy, count, del, diff, du, edit, export, get, history, import, ls,
     make_mirror, mirror, put, rename, revert, tree, txn, undelete,
 };
 use crate::commands::lease::{LeaseCommand, elect, lock};
@@ -47,6 +47,7 @@ pub enum Command {
     Compaction(compaction::CompactionArgs),
     Export(export::ExportArgs),
     Import(import::ImportArgs),
+    Apply(apply::ApplyArgs),
     Copy(copy::CopyArgs),
     Rename(rename::RenameArgs),
     Count(count::CountArgs),
@@ -126,6 +127,7 @@ impl Command {
             Self::Txn(args) => Box::pin(txn::run(args, cx, printer)),
             Self::Compaction(args) => Box::pin(compaction::run(args, cx, printer)),
             Self::Export(args) => Box::pin(export::run(args, cx, printer)),
+            Self::Apply(args) => Box::pin(apply::run(args, cx, printer)),
             Self::Import(args) => Box::pin(import::run(args, cx, printer)),
             Self::Copy(args) => Box::pin(copy::run(args, cx, printer)),
             Self::Rename(args) => Box::pin(rename::run(args, cx, printer)),

@@ -89,6 +89,7 @@ impl Command {
             | Self::Txn(_)
             | Self::Compaction(_)
             | Self::Import(_)
+            | Self::Apply(_)
             | Self::Copy(_)
             | Self::Rename(_)
             | Self::Revert(_)

@@ -14,7 +14,7 @@ use crate::commands::cluster::move_leader;
 use crate::commands::cluster::upgrade::UpgradeCommand;
 use crate::commands::kube::KubeCommand;
 use crate::commands::kv::{
-    browse, compaction, copy, count, del, diff, du, edit, export, get, history, import, ls,
+    apply, browse, compaction, copy, count, del, diff, du, edit, export, get, history, import, ls,
     make_mirror, mirror, put, rename, revert, tree, txn, undelete,
 };
 use crate::commands::lease::{LeaseCommand, elect, lock};
@@ -54,6 +54,7 @@ pub(super) const GROUPS: &[(&str, &[Row])] = &[
         top("undelete", Ours, &[], undelete::UndeleteArgs::augment_args),
         top("export", Ours, &[Reads], export::ExportArgs::augment_args),
         top("import", Ours, &[], import::ImportArgs::augment_args),
+        top("apply", Ours, &[], apply::ApplyArgs::augment_args),
         top("diff", Ours, &[Reads, TableWith("--summary")], diff::DiffArgs::augment_args),
         top("mirror", Ours, &[NoTable], mirror::MirrorArgs::augment_args),
         top("make-mirror", Both, &[NoTable], make_mirror::MakeMirrorArgs::augment_args),

@@ -25,9 +25,9 @@ One tool for etcd: keys, watches, leases, members, users, maintenance
 Usage: etcdtool [--endpoints HOST:PORT,...] <COMMAND>
 
 Keys, watches and leases:
-  etcdtool put app/color blue         Write a key; also edit, del, undelete
+  etcdtool put app/color blue         Write a key; also edit, del, apply
   etcdtool get app/ --prefix          Read keys; also ls, browse, export
-  etcdtool watch app/ --prefix        Show changes as they happen
+  etcdtool watch app/ --prefix        Show changes; also history, undelete
   etcdtool lease grant 60             Create a lease; also put --ttl, lock
 
 Cluster, users and maintenance:

@@ -28,7 +28,7 @@ pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
         Command::Put(put) if put.lease != 0 && error.is(ServerError::LeaseNotFound) => {
             error.add_hint("--lease takes an ID, and --ttl a duration")
         }
-        Command::Put(_) | Command::Txn(_) if error.is(ServerError::NoSpace) => {
+        Command::Put(_) | Command::Txn(_) | Command::Apply(_) if error.is(ServerError::NoSpace) => {
             error.add_hint("the write may have been applied")
         }
         Command::Snapshot(SnapshotCommand::Save(_)) if error.login_lacks_quorum() => error

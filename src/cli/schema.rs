@@ -30,6 +30,7 @@ use crate::commands::kube::du::KubeDuOutput;
 use crate::commands::kube::encryption::KubeEncryptionOutput;
 use crate::commands::kube::objects::KubeGetOutput;
 use crate::commands::kube::undelete::output::KubeUndeleteOutput;
+use crate::commands::kv::apply::output::ApplyDocument;
 use crate::commands::kv::compaction::CompactionOutput;
 use crate::commands::kv::copy::output::CopyOutput;
 use crate::commands::kv::count::CountDocument;
@@ -105,6 +106,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("compaction", of::<CompactionOutput>()),
         ("export", of::<ExportOutput>()),
         ("export-jobs", of::<ExportJobsOutput>()),
+        ("apply", of::<ApplyDocument<'_>>()),
         ("import", of::<ImportDocument<'_>>()),
         ("import-dry-run", of::<ImportDryRunDocument<'_>>()),
         ("copy", of::<CopyOutput>()),

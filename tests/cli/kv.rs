@@ -1,5 +1,6 @@
 //! The commands for keys.
 
+mod apply;
 mod browse;
 mod bytes;
 mod compaction;

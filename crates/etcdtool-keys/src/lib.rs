@@ -3,7 +3,7 @@
 //!
 //! Start reading at [`Scan`], which reads a range from a [`KeySource`]: a cluster, or a file such
 //! as a snapshot. [`bulk`] is its counterpart for writes. [`export()`], [`import`],
-//! [`copy_rename`], [`diff`] and [`mirror`] are built on these two. [`records`] has the file
+//! [`apply`], [`copy_rename`], [`diff`] and [`mirror`] are built on these two. [`records`] has the file
 //! formats, [`txn`] parses transactions, and [`watch`] has the cursor with which a later watch
 //! continues.
 //!
@@ -15,6 +15,7 @@
 
 #![warn(unreachable_pub)]
 
+pub mod apply;
 pub mod bulk;
 pub mod contents;
 pub mod copy_rename;
@@ -36,6 +37,7 @@ mod prefix;
 pub mod prefixes;
 mod pruning;
 pub mod records;
+mod request_size;
 mod retry;
 mod revisions;
 mod scan;

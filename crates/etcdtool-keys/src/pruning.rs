@@ -1,11 +1,12 @@
-//! The checks of every command that deletes the keys which its source lacks: `import --prune`,
-//! `mirror --prune` and `revert`. They refuse to delete keys that the source does not cover.
+//! The checks of every command that deletes the keys which its source lacks: `apply --prune`,
+//! `import --prune`, `mirror --prune` and `revert`. They refuse to delete keys that the source does not cover.
 
 use std::fmt::Display;
 
 use etcdtool_client::base::{Message, Refusal, printable, shell_bytes};
 use etcdtool_client::kv::KeyRange;
 
+use crate::records::Directory;
 use crate::{CountedKeys, PrefixRewrite};
 
 /// The keys that a pruning can delete.
@@ -219,6 +220,38 @@ pub(crate) fn outside_of_export<'a>(
         "import each export with its own --prefix, or leave out --prune".to_owned()
     };
     Some(Refusal::new(danger, remedy))
+}
+
+/// Refuses to delete keys that are missing from the directories only because of how those were
+/// checked out or named. `deleted` has each key, and the path that its file would have.
+pub(crate) fn outside_of_directories<'a>(
+    directories: &[&Directory],
+    deleted: impl Iterator<Item = (&'a [u8], Vec<u8>)>,
+) -> Option<Refusal> {
+    let (mut unfetched, mut moved_up) = (CountedKeys::default(), CountedKeys::default());
+    for (key, path) in deleted {
+        if directories.iter().flat_map(|it| &it.unfetched).any(|folder| path.starts_with(folder)) {
+            unfetched.add(key);
+        }
+        let is_moved_up = |directory: &&Directory| {
+            let below = path.strip_prefix(directory.name.as_slice());
+            below.and_then(|it| it.strip_prefix(b"/")).is_some_and(|it| directory.has_file(it))
+        };
+        if directories.len() > 1 && directories.iter().any(is_moved_up) {
+            moved_up.add(key);
+        }
+    }
+
+    if unfetched.count > 0 {
+        let danger = format!("--prune deletes {unfetched} of a Git submodule that was not fetched");
+        return Some(Refusal::new(danger, "run `git submodule update --init --recursive`"));
+    }
+    (moved_up.count > 0).then(|| {
+        let danger = format!(
+            "--prune deletes {moved_up} whose file exists: the name of a directory on the line is no part of its keys"
+        );
+        Refusal::new(danger, "name the directory above them, as in config/ instead of config/*")
+    })
 }
 
 /// The refusal for a source that reports further pages, which can have the keys to delete.

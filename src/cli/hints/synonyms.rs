@@ -6,9 +6,9 @@
 #[rustfmt::skip]
 const SYNONYMS: &[(&str, &str)] = &[
     ("--snapshot --db --source", "--from"),
-    ("--file --filename", "--file FILE --from"),
+    ("--file --filename", "--file FILE SOURCE --from"),
     ("--from-file", "--file --from"),
-    ("-f", "--file FILE --yes"),
+    ("-f", "--file FILE SOURCE --yes"),
     ("--from", "SRC_PREFIX OLD"),
     ("--to --target --dest --destination --version", "--to --target-version TARGET_VERSION DESTINATION DST_PREFIX"),
     ("--to", "RANGE_END"),

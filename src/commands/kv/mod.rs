@@ -1,5 +1,6 @@
 //! Keys: read, write, delete, copy, export and import.
 
+pub mod apply;
 pub mod browse;
 pub mod compaction;
 pub mod copy;

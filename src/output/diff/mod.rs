@@ -105,23 +105,27 @@ impl<'a> StateView<'a> {
     }
 }
 
-impl<'a> From<&'a DiffOutput> for DiffDocument<'a> {
-    fn from(output: &'a DiffOutput) -> Self {
-        let difference = &output.difference;
-        let state = |kv: &'a PbKeyValue| StateView::new(kv, output.with_values);
-        let mut new = difference.new.as_ref().map(state);
-        if output.is_lease_new
-            && let Some(new) = &mut new
-        {
-            new.lease = Some(NEW_LEASE.to_owned());
-        }
-
+impl<'a> DiffDocument<'a> {
+    pub(crate) fn new(difference: &'a KeyDifference, with_values: bool) -> Self {
+        let state = |kv: &'a PbKeyValue| StateView::new(kv, with_values);
         Self {
             change: DiffKind::of(difference),
             key: difference.key().into(),
             old: difference.old.as_ref().map(state),
-            new,
+            new: difference.new.as_ref().map(state),
         }
+    }
+}
+
+impl<'a> From<&'a DiffOutput> for DiffDocument<'a> {
+    fn from(output: &'a DiffOutput) -> Self {
+        let mut document = Self::new(&output.difference, output.with_values);
+        if output.is_lease_new
+            && let Some(new) = &mut document.new
+        {
+            new.lease = Some(NEW_LEASE.to_owned());
+        }
+        document
     }
 }
 
@@ -131,19 +135,24 @@ impl View for DiffOutput {
     }
 }
 
+/// Writes the sign of the change and the key, without a line break.
+pub(crate) fn write_key(difference: &KeyDifference, out: &mut Text<'_>) -> io::Result<()> {
+    let (sign, tone) = match DiffKind::of(difference) {
+        DiffKind::Added => ("+ ", Tone::Good),
+        DiffKind::Removed => ("- ", Tone::Bad),
+        DiffKind::Changed => ("~ ", Tone::Plain),
+    };
+    out.in_tone(tone, |out| {
+        out.write_all(sign.as_bytes())?;
+        out.key(difference.key())
+    })
+}
+
 impl Output for DiffOutput {
     /// Writes the sign and the key, and below them the values.
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         let difference = &self.difference;
-        let (sign, tone) = match DiffKind::of(difference) {
-            DiffKind::Added => ("+ ", Tone::Good),
-            DiffKind::Removed => ("- ", Tone::Bad),
-            DiffKind::Changed => ("~ ", Tone::Plain),
-        };
-        out.in_tone(tone, |out| {
-            out.write_all(sign.as_bytes())?;
-            out.key(difference.key())
-        })?;
+        write_key(difference, out)?;
         out.write_all(b"\n")?;
 
         if !self.with_values {

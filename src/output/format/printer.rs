@@ -122,6 +122,12 @@ impl Printer {
         self.writes.conclude(result)
     }
 
+    /// A printer of plain text on stderr, for the subject of a confirmation prompt.
+    pub fn on_stderr(&self) -> Self {
+        let plain = Format::Ours(OutputChoice::Plain);
+        Self::new(Box::new(io::stderr()), plain, false, self.is_colorful(), true)
+    }
+
     pub fn format(&self) -> Format {
         self.format
     }

@@ -17,6 +17,7 @@ fn command_that_can_prompt_refuses_endpoints_of_two_clusters() {
     }
     let keys = file("two-clusters.env", "A=1\n");
     let import = format!("import {} --add-prefix app/", keys.display());
+    let apply = format!("apply {} --prefix app/", keys.display());
     let atomic = format!("{import} --atomic");
 
     let at_source = [
@@ -25,6 +26,7 @@ fn command_that_can_prompt_refuses_endpoints_of_two_clusters() {
         "del app/ --prefix --batched --yes",
         &import,
         &atomic,
+        &apply,
         "copy app/ app2/",
         "rename app/ app2/",
         "revert app/k --rev 1",

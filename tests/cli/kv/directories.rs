@@ -11,14 +11,14 @@ use crate::support::{
     write_script,
 };
 
-static SERVERS: Servers = Servers::new();
+pub(super) static SERVERS: Servers = Servers::new();
 
 /// A temporary folder in which commands run.
-struct Checkout(TempDir);
+pub(super) struct Checkout(TempDir);
 
 impl Checkout {
     /// Creates the files, each with the content `1`.
-    fn with(names: &[&str]) -> Self {
+    pub(super) fn with(names: &[&str]) -> Self {
         let checkout = Self(tempfile::tempdir().unwrap());
         for name in names {
             checkout.write(name, b"1");
@@ -26,25 +26,25 @@ impl Checkout {
         checkout
     }
 
-    fn path(&self, name: &str) -> PathBuf {
+    pub(super) fn path(&self, name: &str) -> PathBuf {
         self.0.path().join(name)
     }
 
-    fn write(&self, name: &str, bytes: &[u8]) {
+    pub(super) fn write(&self, name: &str, bytes: &[u8]) {
         let path = self.path(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(path, bytes).unwrap();
     }
 
-    fn link(&self, name: &str, target: impl AsRef<Path>) {
+    pub(super) fn link(&self, name: &str, target: impl AsRef<Path>) {
         symlink(target, self.path(name)).unwrap();
     }
 
-    fn command(&self, line: &str) -> Program {
+    pub(super) fn command(&self, line: &str) -> Program {
         tool(SERVERS.newest(), words(line)).in_folder(self.0.path())
     }
 
-    fn run(&self, line: &str) -> Finished {
+    pub(super) fn run(&self, line: &str) -> Finished {
         self.command(line).run()
     }
 
@@ -232,4 +232,27 @@ fn directory_and_script_below_a_closed_folder_are_used() {
         done.expect(0);
     }
     assert_eq!(count_keys(SERVERS.newest(), "closed/"), 1);
+}
+
+#[test]
+fn pruning_spares_an_unfetched_submodule_and_the_folders_of_a_glob() {
+    for (command, prefix) in
+        [("import --format files --add-prefix", "glob-1/"), ("apply --prefix", "glob-2/")]
+    {
+        let checkout = Checkout::with(&["config/db/host", "config/web/port", "config/common/dns"]);
+        let deploy = |sources: &str| checkout.run(&format!("{command} {prefix} --prune {sources}"));
+        deploy("config").expect(0);
+        let moved = deploy("config/common config/db config/web").expect(5);
+        assert!(moved.stderr_text().contains("instead of config/*"), "{moved}");
+
+        fs::remove_file(checkout.path("config/common/dns")).unwrap();
+        checkout.write(".gitmodules", b"[submodule \"common\"]\r\n\tpath = config/common\r\n");
+        let unfetched = deploy("config").expect(5);
+        assert!(unfetched.stderr_text().contains("submodule"), "{unfetched}");
+        assert_eq!(count_keys(SERVERS.newest(), prefix), 3);
+
+        checkout.write(".gitmodules", b"");
+        deploy("config").expect(0);
+        assert_eq!(count_keys(SERVERS.newest(), prefix), 2);
+    }
 }

@@ -7,7 +7,6 @@ mod formats;
 mod interrupted;
 mod leases;
 mod prune;
-mod recipe;
 mod refused;
 mod several_files;
 mod snapshots;

@@ -21,6 +21,10 @@ fn parsed(name: &str) -> Value {
 
 /// The names of the variables and secrets are those in the comment of the file.
 fn github(cluster: &Cluster, release: &str) -> Job {
+    github_job("github-actions.yml", "health", cluster, release)
+}
+
+fn github_job(file: &str, name: &str, cluster: &Cluster, release: &str) -> Job {
     let secret = |name| fs::read_to_string(&cluster.environment[name]).unwrap();
     let value = |expression: &Value| match expression.as_str().unwrap() {
         "${{ vars.RELEASE_URL }}" => release.to_owned(),
@@ -31,10 +35,10 @@ fn github(cluster: &Cluster, release: &str) -> Job {
         "${{ secrets.ETCD_KEY }}" => secret("ETCDTOOL_KEY"),
         other => panic!("{other}"),
     };
-    let job = &parsed("github-actions.yml")["jobs"]["health"];
+    let job = &parsed(file)["jobs"][name];
     let steps = job["steps"].as_array().unwrap();
     let variables = steps.iter().chain([job]).filter_map(|it| it["env"].as_object());
-    let scripts = Vec::from_iter(steps.iter().map(|step| step["run"].as_str().unwrap()));
+    let scripts = Vec::from_iter(steps.iter().filter_map(|step| step["run"].as_str()));
     Job {
         script: "RUNNER_TEMP=$(mktemp -d) GITHUB_PATH=$(mktemp)\n".to_owned()
             + &scripts.join("PATH=$(cat \"$GITHUB_PATH\"):$PATH\n"),
@@ -129,5 +133,23 @@ fn ci_jobs_end_with_the_finding_if_there_is_no_cause() {
         let failed = job.program("1s", folder.path()).run().expect(6);
         assert!(!failed.stdout_text().contains("nothing found"), "{failed}");
         assert!(last_line(&failed).contains("add a third member"), "{failed}");
+    }
+}
+
+#[test]
+#[ignore = "needs: curl"]
+fn deploy_job_plans_in_a_pull_request_and_writes_after_the_merge() {
+    let cluster = Cluster::start(&newest(), 1, &["--tls"]);
+    let folder = tempfile::tempdir().unwrap();
+    let job = github_job("github-deploy.yml", "apply", &cluster, &release(folder.path()));
+    for name in ["config", "prod"] {
+        fs::create_dir(folder.path().join(name)).unwrap();
+        fs::write(folder.path().join(name).join("port"), name).unwrap();
+    }
+    for (event, code) in [("pull_request", 4), ("push", 0)] {
+        let program = job.program("1s", folder.path()).env("GITHUB_WORKSPACE", folder.path());
+        let done = program.env("GITHUB_EVENT_NAME", event).run().expect(0);
+        assert!(done.stdout_text().starts_with("+ app/port"), "{done}");
+        run(&cluster, "get app/port --exit-code").expect(code);
     }
 }

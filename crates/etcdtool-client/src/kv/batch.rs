@@ -162,6 +162,22 @@ impl Batch {
         batch
     }
 
+    /// Like [`Self::guarded`], and also requires that no key in the `ranges` was written after the
+    /// revision. Such a condition does not notice a deletion.
+    pub fn unwritten_since(revision: i64, ranges: &[KeyRange], conditions: &[Compare]) -> Self {
+        let mut batch = Self::guarded(conditions);
+        for range in ranges {
+            let condition =
+                etcd_client::Compare::from(&Compare::unchanged_since(range.key(), revision));
+            let condition = condition.with_range(range.end().unwrap_or_default());
+            let part = PbTxnRequest::from(Txn::new().when([condition]));
+            batch.bytes += part.encoded_len();
+            batch.txn.compare.extend(part.compare);
+        }
+        batch.guard += ranges.len();
+        batch
+    }
+
     /// Adds an entry. Its writes stay in one transaction when the batch is split.
     pub fn add(&mut self, conditions: &[Compare], writes: &[Write<'_>]) {
         self.append(conditions, writes);

@@ -48,7 +48,7 @@ impl Input {
     }
 }
 
-pub(super) type RecordChunk = Vec<std::result::Result<Record, RecordError>>;
+pub(crate) type RecordChunk = Vec<std::result::Result<Record, RecordError>>;
 
 pub struct Feed {
     format: RecordFormat,
@@ -178,12 +178,12 @@ impl Feed {
     }
 
     /// The key prefix of each list in a tree; none until the file is read to its end.
-    pub(super) fn list_folders(&self) -> &[Vec<u8>] {
+    pub(crate) fn list_folders(&self) -> &[Vec<u8>] {
         self.end.get().map_or(&[], |end| &end.list_folders)
     }
 
     /// Returns the next chunk, or `None` at the end of the input or after a stop.
-    pub(super) async fn next(&mut self, stop: &mut Stop) -> Option<RecordChunk> {
+    pub(crate) async fn next(&mut self, stop: &mut Stop) -> Option<RecordChunk> {
         let mut chunk = tokio::select! {
             biased;
             // Ignore an error: it means that the sender is gone, so no stop can arrive.

@@ -12,7 +12,7 @@ use super::repeated::RepeatedKeys;
 use super::stats::{ImportStats, LineProblem};
 use crate::bulk::Stop;
 use crate::kubernetes::is_suspicious;
-use crate::records::{FileWarning, Header, Record, RecordError, RecordFormat};
+use crate::records::{Directory, FileWarning, Header, Record, RecordError, RecordFormat};
 
 /// The maximum number of [`Inspected::suspicious_folders`].
 const MAX_FOLDERS: usize = 16;
@@ -22,6 +22,8 @@ const MAX_FOLDERS: usize = 16;
 pub struct Inspected {
     pub header: Option<Header>,
     pub format: Option<RecordFormat>,
+    /// Set for the format `files`.
+    pub directory: Option<Arc<Directory>>,
     /// Whether the file is a page of a result that has more keys.
     pub has_more: bool,
     /// The number of valid records.

@@ -30,7 +30,7 @@ pub struct RepeatedKey {
 }
 
 impl RepeatedKeys {
-    pub(super) fn add(&mut self, record: &Record) {
+    pub(crate) fn add(&mut self, record: &Record) {
         let is_full = self.lines.len() >= MAX_KEYS;
         match self.lines.entry(self.hasher.hash_one(&record.key)) {
             Entry::Occupied(line) => {

@@ -11,32 +11,53 @@ use etcdtool_client::{Error, Result};
 use walkdir::cursor::{Cursor, Dir, DirEntry};
 
 use super::lines::{MAX_LINE, too_long};
-use super::{Record, check_file_name};
+use super::patterns::{Patterns, is_never_read};
+use super::submodule::is_unfetched;
+use super::{Record, check_path};
 
 /// The content of a directory. It is read into memory at once, so that every error comes before the
 /// first write, and an import writes exactly the bytes that it has checked.
+#[derive(Debug, Default)]
 pub struct Directory {
-    /// Sorted by key, and never empty.
+    /// The last part of its path.
+    pub(crate) name: Vec<u8>,
+    /// Sorted by key.
     pub records: Vec<Record>,
+    /// The number of files and folders that the patterns have matched.
+    pub(crate) ignored: u64,
+    /// The empty folders of Git submodules, each with a slash at its end.
+    pub(crate) unfetched: Vec<Vec<u8>>,
     /// Set if links that leave the directory were followed.
     pub warning: Option<String>,
 }
 
 impl Directory {
-    /// Reads all files below `path`. Unless `is_forced`, a link that leaves it is an error.
+    /// Reads the files below `path`, except those whose name begins with a dot. Fails if there are
+    /// none. Unless `is_forced`, a link that leaves the directory is an error.
     pub fn read(path: &Path, is_forced: bool) -> Result<Self> {
-        let listing = Listing::of(path, is_forced, Pass::Names)?;
-        if listing.files.is_empty() {
+        let directory = Self::read_with(path, None, is_forced)?;
+        if directory.records.is_empty() {
             return Err(Error::failed(format!("{} has no files", shown(path)))
                 .hint("check the path; names that begin with a dot are skipped"));
         }
-        let records = listing.read(path)?;
+        Ok(directory)
+    }
+
+    /// Like [`Self::read`], but there may be no files, and `patterns` can choose what is skipped.
+    pub fn read_with(path: &Path, patterns: Option<&Patterns>, is_forced: bool) -> Result<Self> {
+        let listing = Listing::of(Walk { top: path, patterns, is_forced, pass: Pass::Names })?;
+        let records = listing.read()?;
 
         let warning = listing.leaving_links.first().map(|first| {
             let links = counted(listing.leaving_links.len(), "link", "links");
             format!("followed {links} out of {}, such as {}", shown(path), shown(first))
         });
-        Ok(Self { records, warning })
+        let name = path.file_name().unwrap_or_default().as_encoded_bytes().to_vec();
+        Ok(Self { name, records, ignored: listing.ignored, unfetched: listing.unfetched, warning })
+    }
+
+    pub(crate) fn has_file(&self, name: &[u8]) -> bool {
+        self.records.binary_search_by(|record| record.key.as_slice().cmp(name)).is_ok()
     }
 }
 
@@ -54,45 +75,56 @@ enum Pass {
     Content,
 }
 
-/// The files below a directory.
-struct Listing {
+#[derive(Clone, Copy)]
+struct Walk<'a> {
+    /// The directory. A file's key is its path below this one.
+    top: &'a Path,
+    patterns: Option<&'a Patterns>,
     is_forced: bool,
     pass: Pass,
+}
+
+/// The files below a directory.
+struct Listing<'a> {
+    walk: Walk<'a>,
     /// In the order of the walk.
     files: Vec<ListedFile>,
     /// The content of each file, if the pass reads it.
     values: Vec<Vec<u8>>,
+    ignored: u64,
+    unfetched: Vec<Vec<u8>>,
     leaving_links: Vec<PathBuf>,
     /// For each link on the way to the current file, the real path of the folder that has the link.
     link_folders: Vec<PathBuf>,
 }
 
-impl Listing {
-    fn of(path: &Path, is_forced: bool, pass: Pass) -> Result<Self> {
-        let cannot_read = || Error::usage(format!("cannot read {}", shown(path)));
-        let metadata =
-            fs::metadata(path).map_err(|error| cannot_read().local_cause(system_reason(&error)))?;
+impl<'a> Listing<'a> {
+    fn of(walk: Walk<'a>) -> Result<Self> {
+        let cannot_read = || Error::usage(format!("cannot read {}", shown(walk.top)));
+        let metadata = fs::metadata(walk.top)
+            .map_err(|error| cannot_read().local_cause(system_reason(&error)))?;
         if !metadata.is_dir() {
             return Err(cannot_read().local_cause("--format files needs a directory"));
         }
         let mut listing = Self {
-            is_forced,
-            pass,
+            walk,
             files: Vec::new(),
             values: Vec::new(),
+            ignored: 0,
+            unfetched: Vec::new(),
             leaving_links: Vec::new(),
             link_folders: Vec::new(),
         };
-        listing.add_folder(path, path)?;
+        listing.add_folder(walk.top)?;
         Ok(listing)
     }
 
     /// Reads the files in a second walk. Fails if a checkout or an update of a ConfigMap has
     /// changed them since this listing.
-    fn read(&self, path: &Path) -> Result<Vec<Record>> {
-        let Self { files, values, .. } = Self::of(path, self.is_forced, Pass::Content)?;
+    fn read(&self) -> Result<Vec<Record>> {
+        let Self { files, values, .. } = Self::of(Walk { pass: Pass::Content, ..self.walk })?;
         if files != self.files {
-            let message = format!("{} changed while it was being read", shown(path));
+            let message = format!("{} changed while it was being read", shown(self.walk.top));
             return Err(Error::failed(message).hint("run the command again"));
         }
         let mut records = Vec::with_capacity(files.len());
@@ -104,9 +136,9 @@ impl Listing {
         Ok(records)
     }
 
-    /// Adds the files below `folder`, with their paths below `top` as keys. Each is opened through
-    /// the handle of its folder, so a folder that is replaced by a link meanwhile is not followed.
-    fn add_folder(&mut self, folder: &Path, top: &Path) -> Result<()> {
+    /// Adds the files below `folder`. Each is opened through the handle of its folder, so a folder
+    /// that is replaced by a link meanwhile is not followed.
+    fn add_folder(&mut self, folder: &Path) -> Result<()> {
         // Follow links here, because walkdir would fail on a broken one before its name is seen.
         let mut cursor = Cursor::builder().min_depth(1).sort_by_file_name().build(folder);
         while let Some(found) = cursor.next() {
@@ -116,19 +148,45 @@ impl Listing {
             })?;
             let entry = found.dir_entry();
             let parent = found.parent().ok_or_else(|| invalid(folder, "it was closed"))?;
-            let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
-            match (entry.file_type().is_dir(), is_hidden) {
-                (true, true) => cursor.skip_current_dir(),
-                (true, false) | (false, true) => {}
-                (false, false) if entry.path_is_symlink() => self.add_link(parent, entry, top)?,
-                (false, false) => self.add_file(parent, entry, top)?,
+            let parts = entry.path().strip_prefix(self.walk.top).unwrap_or(entry.path()).iter();
+            let key = parts.map(|part| part.as_encoded_bytes()).collect::<Vec<_>>().join(&b'/');
+            let is_link = entry.path_is_symlink();
+            let is_folder =
+                if is_link { entry.path().is_dir() } else { entry.file_type().is_dir() };
+
+            if self.skips(entry.file_name().as_encoded_bytes(), &key, is_folder) {
+                if is_folder && !is_link {
+                    cursor.skip_current_dir();
+                }
+                continue;
+            }
+            if is_folder && self.walk.pass == Pass::Names && is_unfetched(entry.path()) {
+                self.unfetched.push([&key[..], b"/"].concat());
+            }
+            if is_link {
+                self.add_link(parent, entry, key)?;
+            } else if !is_folder {
+                self.add_file(parent, entry, key)?;
             }
         }
         Ok(())
     }
 
-    fn add_link(&mut self, parent: &Dir, entry: &DirEntry, top: &Path) -> Result<()> {
-        let link = entry.path();
+    /// Whether the entry with this name and this key is left out. Counts it if a pattern says so.
+    fn skips(&mut self, name: &[u8], key: &[u8], is_folder: bool) -> bool {
+        let Some(patterns) = self.walk.patterns else {
+            return name.starts_with(b".");
+        };
+        if is_never_read(name) {
+            return true;
+        }
+        let is_ignored = patterns.matches(key, is_folder);
+        self.ignored += u64::from(is_ignored);
+        is_ignored
+    }
+
+    fn add_link(&mut self, parent: &Dir, entry: &DirEntry, key: Vec<u8>) -> Result<()> {
+        let (link, top) = (entry.path(), self.walk.top);
         let cannot_follow = || Error::failed(format!("cannot follow the link {}", shown(link)));
         let resolve = |path: &Path| {
             let real = fs::canonicalize(path);
@@ -139,7 +197,7 @@ impl Listing {
         // Treat `.git` as outside, because CI systems put their token into its `config`.
         let below_root = target.strip_prefix(resolve(top)?);
         if !below_root.is_ok_and(|path| path.iter().all(|part| part != ".git")) {
-            if !self.is_forced {
+            if !self.walk.is_forced {
                 let (link, top, target) = (shown(link), shown(top), shown(&target));
                 return Err(Error::failed(format!("the link {link} leaves {top}: it leads to {target}"))
                     .hint("a link could copy a secret into etcd, so replace it with a copy; to follow it anyway, add --force"));
@@ -147,19 +205,19 @@ impl Listing {
             self.leaving_links.push(link.to_owned());
         }
         if !target.is_dir() {
-            return self.add_file(parent, entry, top);
+            return self.add_file(parent, entry, key);
         }
 
         self.link_folders.push(resolve(link.parent().unwrap_or(top))?);
         if self.link_folders.iter().any(|folder| folder.starts_with(&target)) {
             return Err(cannot_follow().local_cause("it forms a loop"));
         }
-        self.add_folder(link, top)?;
+        self.add_folder(link)?;
         self.link_folders.pop();
         Ok(())
     }
 
-    fn add_file(&mut self, parent: &Dir, entry: &DirEntry, top: &Path) -> Result<()> {
+    fn add_file(&mut self, parent: &Dir, entry: &DirEntry, key: Vec<u8>) -> Result<()> {
         let (path, name) = (entry.path(), entry.file_name());
         let read_metadata = || {
             // Only a link that `add_link` has checked is followed.
@@ -176,14 +234,11 @@ impl Listing {
             return Err(invalid(path, "it is not a regular file"));
         }
         check_size(path, metadata.len())?;
-
-        let parts = path.strip_prefix(top).unwrap_or(path).iter();
-        let key = parts.map(|part| part.as_encoded_bytes()).collect::<Vec<_>>().join(&b'/');
-        check_file_name(&key).map_err(|reason| {
+        check_path(&key).map_err(|reason| {
             Error::failed(format!("the name {} cannot be a key", shown(path))).local_cause(reason)
         })?;
 
-        if self.pass == Pass::Content {
+        if self.walk.pass == Pass::Content {
             let mut value = Vec::with_capacity(usize::try_from(metadata.len()).unwrap_or_default());
             // Limit the read, because the file can have grown since it was listed.
             parent
@@ -231,10 +286,16 @@ mod tests {
         for (name, text) in [("a", "longer"), ("new", "1")] {
             let folder = tempfile::tempdir().unwrap();
             fs::write(folder.path().join("a"), "1").unwrap();
-            let listing = Listing::of(folder.path(), false, Pass::Names).unwrap();
-            listing.read(folder.path()).unwrap();
+            let listing = Listing::of(Walk {
+                top: folder.path(),
+                patterns: None,
+                is_forced: false,
+                pass: Pass::Names,
+            })
+            .unwrap();
+            listing.read().unwrap();
             fs::write(folder.path().join(name), text).unwrap();
-            assert!(listing.read(folder.path()).is_err(), "{name}");
+            assert!(listing.read().is_err(), "{name}");
         }
     }
 }

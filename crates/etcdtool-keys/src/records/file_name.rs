@@ -6,6 +6,15 @@ const MAX_PART: usize = 255;
 /// Checks that `name`, a key without its prefix, can be the path of a file that the format `files`
 /// reads. The error is the reason why it cannot.
 pub(crate) fn check_file_name(name: &[u8]) -> Result<(), &'static str> {
+    check_path(name)?;
+    if name.split(|byte| *byte == b'/').any(|part| part.starts_with(b".")) {
+        return Err("it has a part that begins with a dot");
+    }
+    Ok(())
+}
+
+/// Like [`check_file_name`], but allows a dot at the beginning of a part.
+pub(crate) fn check_path(name: &[u8]) -> Result<(), &'static str> {
     if name.contains(&0) {
         return Err("it has a NUL byte");
     }
@@ -15,9 +24,6 @@ pub(crate) fn check_file_name(name: &[u8]) -> Result<(), &'static str> {
     for part in name.split(|byte| *byte == b'/') {
         if part.is_empty() {
             return Err("it has an empty part");
-        }
-        if part.starts_with(b".") {
-            return Err("it has a part that begins with a dot");
         }
         if part.len() > MAX_PART {
             return Err("it has a part of more than 255 bytes");

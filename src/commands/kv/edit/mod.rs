@@ -7,7 +7,6 @@ mod merge;
 mod step;
 
 use std::ffi::OsString;
-use std::io;
 use std::path::Path;
 
 use clap::Args;
@@ -19,9 +18,8 @@ use super::put::output::PutOutput;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
-use crate::settings::Format;
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions, OutputChoice, bytes_of};
+use crate::settings::options::{Candidates, GuardOptions, bytes_of};
 
 pub(crate) use self::step::{Attempt, Edit, Layout, SAME, WRITE_PROMPT};
 
@@ -168,7 +166,7 @@ async fn write(
             }
             Attempt::Merged(merged) => {
                 cx.reporter().line(&format!("{other_change}:"));
-                show_on_stderr(&edit.other_difference(), printer)?;
+                printer.on_stderr().print(&edit.other_difference())?;
                 cx.reporter().line("merged both changes; yours is now:");
                 Some(merged)
             }
@@ -226,7 +224,7 @@ async fn confirm(
     if args.guard.dry_run {
         printer.print(difference)?;
     } else if asks {
-        show_on_stderr(difference, printer)?;
+        printer.on_stderr().print(difference)?;
     }
     if let Some(mistake) = mistake {
         cx.reporter().warn_always(&mistake);
@@ -235,11 +233,4 @@ async fn confirm(
         cx.agree_cancellably(WRITE_PROMPT).await?;
     }
     Ok(!args.guard.dry_run)
-}
-
-fn show_on_stderr(difference: &DiffOutput, printer: &Printer) -> Result<()> {
-    let plain = Format::Ours(OutputChoice::Plain);
-    let color = printer.is_colorful();
-    let mut printer = Printer::new(Box::new(io::stderr()), plain, false, color, true);
-    printer.print(difference)
 }

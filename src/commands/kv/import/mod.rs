@@ -35,7 +35,7 @@ use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};
 
-pub(super) use self::report::{report_notices, report_restored};
+pub(super) use self::report::{report_notices, report_repeated, report_restored};
 pub(super) use self::summary::RestoredKeys;
 pub(super) use self::write::start_undo_log;
 

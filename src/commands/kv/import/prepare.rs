@@ -30,7 +30,7 @@ impl Prepared {
         if let Some(refusal) = self.refusal.clone() {
             refusal.unless_forced(args.force, cx.reporter())?;
         }
-        check_limit(&self.stale, args.max_deletes)
+        check_limit(self.stale.len(), args.max_deletes)
     }
 }
 

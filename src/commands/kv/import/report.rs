@@ -52,7 +52,7 @@ pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
 }
 
 /// Reports duplicate keys in a file, even with `--quiet`.
-pub(super) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context) {
+pub(in crate::commands::kv) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context) {
     let Some(RepeatedKey { key, lines }) = &repeated.first else {
         return;
     };

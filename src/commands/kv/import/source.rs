@@ -207,7 +207,8 @@ impl ImportSource {
             return Ok(Some(Inspected::default()));
         };
         let is_env = feed.format() == RecordFormat::Env;
-        let inspected = inspect(&mut feed, self.label(), plan, &mut stop, &progress).await;
+        let mut inspected = inspect(&mut feed, self.label(), plan, &mut stop, &progress).await;
+        inspected.directory.clone_from(&self.directory);
         drop(progress);
         self.report_warnings(&feed, plan.prune.is_some(), cx);
         if is_env

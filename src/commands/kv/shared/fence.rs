@@ -11,6 +11,7 @@ use etcd_client::{Compare, CompareOp, Txn, TxnOp};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message, printable};
 use etcdtool_client::concurrency::lease_of_key;
+use etcdtool_client::kv;
 use etcdtool_client::kv::{Operation, TxnRequest};
 use etcdtool_client::{Connection, Error, Result};
 
@@ -116,6 +117,24 @@ impl FenceOptions {
 
         let message = "nothing was changed: other clients keep writing the keys of the conditions";
         Err(Error::failed(message).hint("run the same command again"))
+    }
+
+    /// The condition that the lock is held, for a transaction that the caller builds.
+    pub(crate) fn condition(&self) -> Result<Option<kv::Compare>> {
+        let lock = self.lock()?;
+        Ok(lock.map(|(key, lease)| kv::Compare {
+            key,
+            operator: CompareOp::Equal,
+            target: kv::CompareTarget::Lease(lease),
+        }))
+    }
+
+    /// Fails if a lock is given, and is no longer held.
+    pub(crate) async fn require_held(&self, connection: &Connection) -> Result<()> {
+        if self.is_given() {
+            self.run(connection, Vec::new(), Vec::new(), Vec::new()).await?;
+        }
+        Ok(())
     }
 
     /// The key of the lock, and its lease.

@@ -85,7 +85,7 @@ impl FileOptions {
     }
 
     /// The first given flag that says how to parse text.
-    fn given_for_text(&self) -> Option<&'static str> {
+    pub(crate) fn given_for_text(&self) -> Option<&'static str> {
         [
             (self.encoding.is_some(), "--encoding"),
             (self.columns.is_some(), "--columns"),

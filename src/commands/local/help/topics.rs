@@ -32,7 +32,8 @@ pub const PAGES: &[Page] = pages! {
     "security"        "Users, roles, renewing certificates"
     "maintenance"     "Status, alarms, defragmentation, upgrades, load tests"
     "scripting"       "JSON, exit codes, confirmation prompts"
-    "import-export"   "Keys in files and in Git; compare, mirror, move"
+    "import-export"   "Keys in files; compare, mirror, move"
+    "deploy"          "Keep a prefix in Git, and deploy it with apply"
     "undo"            "Take back a change or a deletion"
     "monitoring"      "Health checks in CI, thresholds, probes, the live view"
     "troubleshooting" "Errors, a full database, a refused certificate, slowness"
@@ -51,6 +52,7 @@ pub const PAGES: &[Page] = pages! {
 /// page. Hints refer to these names.
 #[rustfmt::skip]
 const PARTS: &[(&str, &str, &[&str])] = &[
+    ("apply",             "deploy",          &[]),
     ("auth",              "security",        &[]),
     ("backups",           "backup",          &[]),
     ("bench",             "maintenance",     &["Load tests"]),
@@ -64,10 +66,10 @@ const PARTS: &[(&str, &str, &[&str])] = &[
     ("etcdctl",           "from-etcdctl",    &[]),
     ("etcdutl",           "from-etcdctl",    &["Replace etcdutl"]),
     ("exit-codes",        "scripting",       &["Exit codes"]),
-    ("export",            "import-export",   &["Export", "Keep a prefix in Git"]),
+    ("export",            "import-export",   &["Export"]),
     ("full",              "troubleshooting", &["The database is full"]),
     ("health",            "monitoring",      &[]),
-    ("import",            "import-export",   &["Import", "Keep a prefix in Git"]),
+    ("import",            "import-export",   &["Import"]),
     ("locks",             "leases",          &[]),
     ("lost-majority",     "restore",         &["The majority is lost"]),
     ("mirror",            "import-export",   &["Mirror"]),

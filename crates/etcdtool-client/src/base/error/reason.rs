@@ -22,6 +22,10 @@ pub enum Reason {
     LeaseNotFound,
     /// Another client holds the lock or the leadership.
     LockHeld,
+    /// The changes do not fit into one transaction.
+    TooLarge,
+    /// Another client has changed the keys since the plan was made.
+    Conflict,
 }
 
 impl Reason {

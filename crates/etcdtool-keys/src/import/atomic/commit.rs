@@ -6,7 +6,7 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Connection, Error, Result};
 
-use super::{Change, DEFAULT_REQUEST_BYTES, Transaction, WITHOUT_ATOMIC, conflict};
+use super::{Change, Transaction, WITHOUT_ATOMIC, conflict};
 use crate::WriteChecksum;
 use crate::expiry::DENIED_LEASE_HINT;
 use crate::import::UndoLog;
@@ -49,7 +49,7 @@ impl Transaction {
         let batch = self.batch();
         let sent = connection.with_command_timeout().write(&batch).await;
         let answer = sent.map_err(|error| {
-            let error = explain(error.into(), batch.bytes(), options.leases);
+            let error = explain(self.size.explain(error.into(), WITHOUT_ATOMIC), options.leases);
             let has_lease = self.changes.iter().any(|change| change.lease != 0);
             if has_lease && error.kind() == Kind::Refused {
                 error.add_hint(DENIED_LEASE_HINT)
@@ -94,16 +94,9 @@ impl Transaction {
     }
 }
 
-/// Adapts the error of a transaction with this many `bytes` to an import.
-fn explain(error: Error, bytes: usize, leases: LeaseMode) -> Error {
-    let too_large = |limit: &str| {
-        Error::failed("nothing was written: the changes do not fit into one transaction")
-            .because(&error)
-            .hint(format!("raise the servers' {limit} unless set, or {WITHOUT_ATOMIC}"))
-    };
+/// Adapts the error of the transaction to an import.
+fn explain(error: Error, leases: LeaseMode) -> Error {
     match error.server_error() {
-        Some(ServerError::TooManyOperations) => too_large("--max-txn-ops, which is 128"),
-        Some(ServerError::TooLarge) => too_large("--max-request-bytes, which is 1.5 MiB"),
         Some(ServerError::Kine) => {
             error.hint(format!("kine changes only one key in a transaction: {WITHOUT_ATOMIC}"))
         }
@@ -112,13 +105,6 @@ fn explain(error: Error, bytes: usize, leases: LeaseMode) -> Error {
                 .because(&error)
                 .hint("add --skip-leased to skip all keys with a lease")
         }
-        _ if error.kind() == Kind::OutcomeUnknown => error.hint(
-            "either all changes were written or none, and they can still arrive; --dry-run shows whether keys differ, and running the command again is safe",
-        ),
-        // A proxy has a size limit of its own, and reports it in other words.
-        None if error.kind() == Kind::Failed && bytes > DEFAULT_REQUEST_BYTES => error.add_hint(format!(
-            "the changes have more than 1.5 MiB: raise the servers' --max-request-bytes and the limit of a proxy, or {WITHOUT_ATOMIC}"
-        )),
         _ => error,
     }
 }

@@ -16,13 +16,7 @@ use super::stats::ImportStats;
 use crate::at_revision;
 use crate::diff::KeyDifference;
 use crate::records::Record;
-
-/// The servers' default for `--max-request-bytes`.
-const DEFAULT_REQUEST_BYTES: usize = 3 << 19;
-/// Limits memory use. etcd advises against requests of more than 10 MiB.
-const MAX_BYTES: usize = 32 << 20;
-/// An upper bound for the bytes that a change needs in a request, besides its key and value.
-const OVERHEAD: usize = 64;
+use crate::request_size::{DEFAULT_BYTES, MAX_BYTES, RequestSize};
 
 const WITHOUT_ATOMIC: &str = "run it without --atomic, which writes in several revisions";
 
@@ -51,7 +45,7 @@ impl Change {
 #[derive(Clone, Debug, Default)]
 pub struct Changes {
     kept: Vec<Change>,
-    bytes: usize,
+    size: RequestSize,
 }
 
 impl Changes {
@@ -67,10 +61,8 @@ impl Changes {
     }
 
     fn add(&mut self, change: Change) {
-        // The key is in the request twice, because the condition has it, too.
-        let bytes = change.write().size() + change.key.len() + OVERHEAD;
-        self.bytes = self.bytes.saturating_add(bytes);
-        if self.bytes <= MAX_BYTES {
+        self.size.add(&change.write());
+        if self.size.bytes <= MAX_BYTES {
             self.kept.push(change);
         }
     }
@@ -80,6 +72,7 @@ impl Changes {
 #[derive(Debug)]
 pub struct Transaction {
     changes: Vec<Change>,
+    size: RequestSize,
 }
 
 /// Plans the transaction for `changes` and the deletion of the `stale` keys. Fails if it would lack
@@ -94,19 +87,11 @@ pub fn plan(
         let key = current.key.clone();
         changes.add(Change { line: 0, key, value: None, lease: 0, revision: current.mod_revision });
     }
-    if changes.bytes > MAX_BYTES {
-        let message = format!(
-            "nothing was written: the changes need more than {} MiB, which is too much for one transaction",
-            MAX_BYTES >> 20
-        );
-        return Err(Error::failed(message).hint(format!(
-            "the servers' --max-request-bytes is 1.5 MiB unless set; {WITHOUT_ATOMIC}"
-        )));
-    }
+    changes.size.check(WITHOUT_ATOMIC)?;
 
     // Sort the keys, because `undelete` would mistake a descending order for a filtered `del`.
     changes.kept.sort_by(|one, other| one.key.cmp(&other.key));
-    Ok(Transaction { changes: changes.kept })
+    Ok(Transaction { changes: changes.kept, size: changes.size })
 }
 
 fn check_complete(compared: &ImportStats) -> Result<()> {
@@ -150,7 +135,8 @@ impl Transaction {
                 "the transaction has {changes}: it fails unless the servers' --max-txn-ops is raised from {OPERATIONS}"
             ));
         }
-        if self.batch().bytes() > DEFAULT_REQUEST_BYTES {
+        warnings.extend(self.size.oversized());
+        if self.batch().bytes() > DEFAULT_BYTES {
             warnings.push(
                 "the transaction has more than 1.5 MiB: it fails unless the servers' --max-request-bytes is raised"
                     .to_owned(),

@@ -7,7 +7,7 @@ use etcdtool_client::{Error, Result};
 use super::{StaleKeys, mistakes};
 use crate::diff::KeyDifference;
 use crate::import::Inspected;
-use crate::pruning::{Reach, empties_target};
+use crate::pruning::{Reach, empties_target, outside_of_directories};
 use crate::records::{RecordFormat, check_file_name};
 use crate::{Notice, PrefixRewrite};
 
@@ -65,6 +65,9 @@ pub fn plan(
         if stale.keys.is_empty() && prefix.ends_with(b"/") {
             refusal = None;
         }
+        let directories = Vec::from_iter(files.iter().filter_map(|file| file.directory.as_deref()));
+        let deleted = stale.names().map(|key| (key, to_name.apply(key)));
+        refusal = refusal.or_else(|| outside_of_directories(&directories, deleted));
     }
 
     let mut notices = Vec::new();
@@ -91,17 +94,16 @@ pub fn plan(
 
 /// Fails if there are more deletions than `--max-deletes` allows. Separate from `plan`, so that
 /// `--dry-run` can list them first.
-pub fn check_limit(deletions: &[KeyDifference], limit: Option<usize>) -> Result<()> {
+pub fn check_limit(deletions: usize, limit: Option<usize>) -> Result<()> {
     let Some(limit) = limit else {
         return Ok(());
     };
-    if deletions.len() <= limit {
+    if deletions <= limit {
         return Ok(());
     }
-    let keys = counted(deletions.len(), "key", "keys");
+    let keys = counted(deletions, "key", "keys");
     let message =
         format!("nothing was written: --prune would delete {keys}, and --max-deletes is {limit}");
-    Err(Error::new(Kind::ConditionNotMet, message).hint(
-        "use --dry-run to list the first keys; check the file and the prefix, or raise the limit",
-    ))
+    Err(Error::new(Kind::ConditionNotMet, message)
+        .hint("--dry-run lists the keys; check the files and the prefix, or raise the limit"))
 }

@@ -1,0 +1,47 @@
+//! `apply`: makes a prefix match its sources, without overwriting a value that it has not seen.
+//!
+//! [`Desired`] merges the [`Source`]s. [`read_plan`] compares that state with the cluster, and
+//! [`Plan::send`] writes the difference.
+
+mod desired;
+mod plan;
+mod send;
+#[cfg(test)]
+mod simulation;
+mod source;
+mod stretches;
+
+use std::time::Duration;
+
+use etcdtool_client::kv::GetRequest;
+use etcdtool_client::{Connection, Result};
+
+pub use self::desired::{Desired, Scope, without_final_line_break};
+use self::plan::Planner;
+pub use self::plan::{Counts, Plan};
+pub use self::send::Written;
+pub use self::source::{Document, Source};
+use crate::SortedKeys;
+
+/// Plans the changes as of `revision`, or of the current one if that is 0. The connection must have
+/// no deadline; `timeout` applies to each response.
+pub async fn read_plan(
+    desired: &Desired<'_>,
+    mut revision: i64,
+    connection: &Connection,
+    timeout: Duration,
+) -> Result<Plan> {
+    let mut planner = Planner::new(desired);
+    for range in desired.scope.ranges() {
+        let request = GetRequest { revision, ..GetRequest::of(range) };
+        let convert = Box::new(|pair: etcdtool_client::kv::Pair<'_>| Some(pair.into()));
+        let mut keys = SortedKeys::start(connection.clone(), request, timeout, convert).await?;
+        revision = keys.revision();
+        while keys.peek().await?.is_some()
+            && let Some(current) = keys.take()
+        {
+            planner.add(current);
+        }
+    }
+    Ok(planner.finish(revision))
+}

@@ -1,0 +1,250 @@
+//! Compares the desired state with the keys of the cluster, and finds what forbids the changes.
+
+use std::collections::btree_map;
+use std::iter::Peekable;
+
+use etcd_client::proto::PbKeyValue;
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::{Refusal, printable, shell_bytes};
+use etcdtool_client::{Error, Result};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::stretches::Stretches;
+use super::{Desired, Source};
+use crate::CountedKeys;
+use crate::diff::KeyDifference;
+use crate::kubernetes::BrokenObjects;
+use crate::mirror::is_checkpoint;
+use crate::pruning::{other_pages, outside_of_directories};
+
+/// The number of keys by what happens to them.
+#[derive(Clone, Copy, Debug, Default, Serialize, JsonSchema)]
+pub struct Counts {
+    /// Number of keys that do not exist yet.
+    pub added: usize,
+    /// Number of keys that get another value.
+    pub changed: usize,
+    /// Number of keys that `--prune` deletes.
+    pub deleted: usize,
+    /// Number of keys that already have the value of the sources.
+    pub equal: usize,
+    /// Number of files and folders that are not read, and of the sources' keys below `--exclude`.
+    pub ignored: u64,
+    /// Number of other keys below the prefix, which stay. Those below `--exclude` are not counted.
+    pub kept: usize,
+}
+
+#[derive(Debug, Default)]
+pub struct Plan {
+    /// The revision at which the cluster was read.
+    pub revision: i64,
+    /// In the order of the keys. `old` is the state in the cluster, and `new` the one to write.
+    pub changes: Vec<KeyDifference>,
+    pub counts: Counts,
+    /// The keys that stay although the sources have another value, because they have a lease.
+    pub leased: CountedKeys,
+    pub broken_objects: BrokenObjects,
+    pub refusals: Vec<Refusal>,
+    pub(super) stretches: Stretches,
+}
+
+impl Plan {
+    /// Whether both plans make the same changes to the same versions of their keys.
+    pub fn is_same(&self, other: &Self) -> bool {
+        self.changes == other.changes
+    }
+
+    /// Fails if the sources differ from a key that has a lease, and so belongs to a running
+    /// program.
+    pub fn check_leased(&self) -> Result<()> {
+        if self.leased.count == 0 {
+            return Ok(());
+        }
+        let message =
+            format!("nothing was written: the sources differ from {} with a lease", self.leased);
+        Err(Error::new(Kind::ConditionNotMet, message).hint(
+            "a running program owns such a key: remove it from the sources, or add --skip-leased",
+        ))
+    }
+}
+
+/// Builds a plan from the cluster's keys, which it does not keep unless they change.
+pub(super) struct Planner<'a> {
+    desired: &'a Desired<'a>,
+    /// The names and values after the last key.
+    rest: Peekable<btree_map::Iter<'a, &'a [u8], &'a [u8]>>,
+    /// The excluded prefixes after the last key.
+    excluded: &'a [Vec<u8>],
+    /// The items that stay in the cluster although their list no longer has them.
+    surplus: CountedKeys,
+    plan: Plan,
+}
+
+impl<'a> Planner<'a> {
+    pub(super) fn new(desired: &'a Desired<'a>) -> Self {
+        Self {
+            desired,
+            rest: desired.values.iter().peekable(),
+            excluded: &desired.scope.excluded,
+            surplus: CountedKeys::default(),
+            plan: Plan::default(),
+        }
+    }
+
+    /// Takes the next key in the scope. They must come in ascending order.
+    pub(super) fn add(&mut self, current: PbKeyValue) {
+        let name = current.key.trim_prefix(self.desired.scope.prefix.as_slice());
+        while let Some((name, value)) = self.rest.next_if(|(next, _)| **next < name) {
+            self.add_new(name, value);
+        }
+        self.pass_excluded(&current.key);
+        let wanted = self.rest.next_if(|(next, _)| **next == name).map(|(_, value)| *value);
+        let has_lease = current.lease != 0;
+        let plan = &mut self.plan;
+
+        match wanted {
+            Some(value) if value == current.value => {
+                plan.counts.equal += 1;
+                if has_lease {
+                    plan.stretches.cut(current.mod_revision);
+                } else {
+                    plan.stretches.add(&current.key, current.mod_revision, false);
+                }
+            }
+            Some(_) if has_lease => {
+                plan.leased.add(&current.key);
+                self.keep(&current);
+            }
+            Some(value) => {
+                plan.counts.changed += 1;
+                plan.broken_objects.check(&current.key, &current.value, value);
+                let new = new_state(current.key.clone(), value);
+                self.change(Some(current), Some(new));
+            }
+            None if has_lease || is_checkpoint(&current.value) => self.keep(&current),
+            None if self.desired.prunes && self.desired.speaks_for(name) => {
+                plan.counts.deleted += 1;
+                self.change(Some(current), None);
+            }
+            None => {
+                if self.desired.is_list_item(name) {
+                    self.surplus.add(&current.key);
+                }
+                self.keep(&current);
+            }
+        }
+    }
+
+    fn add_new(&mut self, name: &[u8], value: &[u8]) {
+        let key = [&self.desired.scope.prefix, name].concat();
+        self.pass_excluded(&key);
+        self.plan.counts.added += 1;
+        self.change(None, Some(new_state(key, value)));
+    }
+
+    fn pass_excluded(&mut self, key: &[u8]) {
+        while let [first, rest @ ..] = self.excluded
+            && first.as_slice() < key
+        {
+            self.plan.stretches.cut_at_excluded();
+            self.excluded = rest;
+        }
+    }
+
+    fn change(&mut self, old: Option<PbKeyValue>, new: Option<PbKeyValue>) {
+        let written = old.as_ref().map_or(0, |old| old.mod_revision);
+        let change = KeyDifference { old, new };
+        self.plan.stretches.add(change.key(), written, true);
+        self.plan.changes.push(change);
+    }
+
+    fn keep(&mut self, current: &PbKeyValue) {
+        self.plan.counts.kept += 1;
+        self.plan.stretches.cut(current.mod_revision);
+    }
+
+    pub(super) fn finish(mut self, revision: i64) -> Plan {
+        while let Some((name, value)) = self.rest.next() {
+            self.add_new(name, value);
+        }
+        self.plan.revision = revision;
+        self.plan.counts.ignored = self.desired.ignored;
+        let refusals = [self.doubled_prefix(), self.wrong_deletions(), self.mixed_list()];
+        Plan { refusals: refusals.into_iter().flatten().collect(), ..self.plan }
+    }
+
+    /// Detects a source with whole keys, whose `app/a` would become `app/app/a`.
+    fn doubled_prefix(&self) -> Option<Refusal> {
+        let prefix = self.desired.scope.prefix.as_slice();
+        let is_added = |name: &[u8]| {
+            let key = [prefix, name].concat();
+            let found = self.plan.changes.binary_search_by(|change| change.key().cmp(&key));
+            found
+                .ok()
+                .and_then(|index| self.plan.changes.get(index))
+                .is_some_and(|it| it.old.is_none())
+        };
+        let has_whole_keys = |source: &Source| {
+            let records = source.records();
+            !records.is_empty()
+                && records.iter().all(|it| it.key.starts_with(prefix) && is_added(&it.key))
+        };
+        if prefix.is_empty() || !self.desired.sources.iter().any(has_whole_keys) {
+            return None;
+        }
+        let shown = printable(prefix);
+        let danger = format!(
+            "the keys of a source begin with '{shown}' already, and would become '{shown}{shown}…'"
+        );
+        Some(Refusal::new(
+            danger,
+            format!("for whole keys, use import with --prefix {}", shell_bytes(prefix)),
+        ))
+    }
+
+    /// The most specific reason why the sources probably do not cover the keys to delete.
+    fn wrong_deletions(&self) -> Option<Refusal> {
+        let Plan { changes, counts, leased, .. } = &self.plan;
+        let keys = changes.iter().filter(|change| change.new.is_none()).map(KeyDifference::key);
+        let mut deleted = CountedKeys::default();
+        for key in keys.clone() {
+            deleted.add(key);
+        }
+        if deleted.count == 0 {
+            return None;
+        }
+
+        if self
+            .desired
+            .sources
+            .iter()
+            .any(|it| matches!(it, Source::Document(page) if page.has_more))
+        {
+            return Some(other_pages(&deleted));
+        }
+        let prefix = self.desired.scope.prefix.as_slice();
+        let paths = keys.map(|key| (key, key.trim_prefix(prefix).to_vec()));
+        if let Some(refusal) = outside_of_directories(&self.desired.directories(), paths) {
+            return Some(refusal);
+        }
+        (counts.changed + counts.equal == 0 && leased.count == 0).then(|| {
+            let danger = format!(
+                "no key of the sources exists below '{}', and --prune deletes {deleted}",
+                printable(prefix)
+            );
+            Refusal::new(danger, "check the sources and --prefix")
+        })
+    }
+
+    fn mixed_list(&self) -> Option<Refusal> {
+        let danger =
+            format!("a list has become shorter, but {} would stay in the cluster", self.surplus);
+        (self.surplus.count > 0)
+            .then(|| Refusal::new(danger, "add --prune, and check its plan with --dry-run"))
+    }
+}
+
+fn new_state(key: Vec<u8>, value: &[u8]) -> PbKeyValue {
+    PbKeyValue { key, value: value.to_vec(), ..PbKeyValue::default() }
+}

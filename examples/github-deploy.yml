@@ -1,0 +1,58 @@
+# A workflow for .github/workflows/: shows the plan for config/ and prod/ in a pull request, and deploys it after the merge.
+# It needs the variables and secrets of github-actions.yml. Set the directories, the prefix and the limit below.
+#
+# A pull request can read the secrets that its job gets. So give the environment `plan` the certificate of a user who may only read
+# the prefix, and limit the environment `production` to the branch main. Its user also needs to read and write the prefix deploy/.
+name: etcd deploy
+on:
+  pull_request:
+  push:
+    branches: [main]
+permissions:
+  contents: read
+jobs:
+  apply:
+    # The runner must be able to reach the members.
+    runs-on: self-hosted
+    environment: ${{ github.event_name == 'push' && 'production' || 'plan' }}
+    timeout-minutes: 10
+    env:
+      RELEASE_URL: ${{ vars.RELEASE_URL }}
+      RELEASE_VERSION: ${{ vars.RELEASE_VERSION }}
+      ETCDTOOL_ENDPOINTS: ${{ vars.ETCD_ENDPOINTS }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          submodules: recursive
+      - name: Install etcdtool
+        shell: bash
+        run: |
+          mkdir -p "$RUNNER_TEMP/etcdtool"
+          cd "$RUNNER_TEMP/etcdtool"
+          : "${RELEASE_URL:?set this variable}" "${RELEASE_VERSION:?set this variable}"
+          archive=etcdtool-${RELEASE_VERSION#v}-$(uname -m)-linux.tar.gz
+          curl -fsSL -O "${RELEASE_URL%/}/$archive"
+          curl -fsSL "${RELEASE_URL%/}/SHA256SUMS" | sha256sum --check --ignore-missing --quiet
+          tar -xzf "$archive" --strip-components=1
+          echo "$PWD" >> "$GITHUB_PATH"
+      - name: Plan or deploy
+        shell: bash
+        env:
+          CA_PEM: ${{ secrets.ETCD_CA }}
+          CERT_PEM: ${{ secrets.ETCD_CERT }}
+          KEY_PEM: ${{ secrets.ETCD_KEY }}
+        run: |
+          : "${ETCDTOOL_ENDPOINTS:?set the variable ETCD_ENDPOINTS}"
+          cd "$GITHUB_WORKSPACE"
+          umask 077
+          export ETCDTOOL_CACERT=$RUNNER_TEMP/ca.pem ETCDTOOL_CERT=$RUNNER_TEMP/client.pem ETCDTOOL_KEY=$RUNNER_TEMP/client-key.pem
+          echo "$CA_PEM" > "$ETCDTOOL_CACERT"
+          echo "$CERT_PEM" > "$ETCDTOOL_CERT"
+          echo "$KEY_PEM" > "$ETCDTOOL_KEY"
+          set -- config/ prod/ --prefix app/ --prune --max-deletes 10
+          if [ "$GITHUB_EVENT_NAME" = push ]; then
+            # shellcheck disable=SC2016  # lock sets the variable for its command
+            etcdtool lock deploy -- sh -c 'etcdtool apply "$@" --fence "$ETCD_LOCK_KEY"' sh "$@"
+          else
+            etcdtool apply "$@" --dry-run
+          fi

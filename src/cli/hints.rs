@@ -31,6 +31,9 @@ pub(super) fn for_failure(cli: &Cli, error: Error, has_user: bool) -> Error {
         Command::Put(_) | Command::Txn(_) | Command::Apply(_) if error.is(ServerError::NoSpace) => {
             error.add_hint("the write may have been applied")
         }
+        Command::Import(import) if import.atomic && error.is(ServerError::NoSpace) => {
+            error.add_hint("the write may have been applied")
+        }
         Command::Snapshot(SnapshotCommand::Save(_)) if error.login_lacks_quorum() => error
             .add_hint(
                 "to keep the data without a login, copy the data directory of a stopped member",

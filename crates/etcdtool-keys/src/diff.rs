@@ -12,6 +12,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use tokio::sync::mpsc;
 
+use crate::PrefixUse;
 use crate::mirror::is_checkpoint;
 use crate::records::{Directory, check_file_name};
 use crate::{FileKeys, KeySource, PrefixRewrite, ReadMode, Scan, ScanOptions, SortedKeys};
@@ -49,6 +50,21 @@ impl DiffSide {
         }
     }
 
+    /// How the keys of a file or a directory relate to its prefix.
+    pub fn prefix_use(&self) -> PrefixUse {
+        let mut found = PrefixUse::default();
+        match self {
+            Self::Stored(_) => {}
+            Self::File { keys, .. } => found = keys.prefix_use,
+            Self::Directory { directory, prefix } => {
+                for record in &directory.records {
+                    found.add(&record.key, prefix);
+                }
+            }
+        }
+        found
+    }
+
     pub fn is_directory(&self) -> bool {
         matches!(self, Self::Directory { .. })
     }
@@ -67,7 +83,7 @@ pub struct DiffOptions {
     /// Whether the sources are members of one cluster: each is asked for its own data, and metadata
     /// must be equal, too.
     pub are_members: bool,
-    /// Prefixes of keys to ignore, as they are named in the new source.
+    /// Prefixes of keys to ignore, under their name in either source.
     pub excluded: Arc<[Vec<u8>]>,
     /// The timeout for each part of a response.
     pub timeout: Duration,
@@ -181,7 +197,7 @@ fn file_keys(directory: Directory, prefix: &[u8]) -> FileKeys {
     let (sender, parts) = mpsc::channel(1);
     // This cannot fail, because the channel is new and has room for one part.
     let _ = sender.try_send(Ok(keys));
-    FileKeys { revision: 0, parts }
+    FileKeys { revision: 0, parts, prefix_use: PrefixUse::default() }
 }
 
 impl KeyDiff {
@@ -197,19 +213,26 @@ impl KeyDiff {
         let shows_checkpoints = options.are_members || new_prefix.starts_with(b"__etcdtool");
 
         let directory = [&old, &new].into_iter().find(|side| side.is_directory());
-        let directory_prefix = directory.map(|side| side.prefix().to_vec());
-
+        // If the directory's prefix ends inside a name, the rest of a key continues that name.
+        let name_start = directory.map(|side| match side.prefix() {
+            [] | [.., b'/'] => &b""[..],
+            _ => b"x",
+        });
+        let old_prefix = old.prefix().to_vec();
         let read = async |side: DiffSide| {
             // A directory says nothing about the keys that no file can stand for, so ignore them.
-            let to_file_name = directory_prefix
-                .as_ref()
+            let to_file_name = name_start
                 .filter(|_| !side.is_directory())
-                .map(|prefix| PrefixRewrite::new(side.prefix(), prefix.clone()));
+                .map(|start| PrefixRewrite::new(side.prefix(), start));
             let rewrite = PrefixRewrite::new(side.prefix(), new_prefix.clone());
+            let to_old_name = PrefixRewrite::new(side.prefix(), old_prefix.clone());
             let excluded = Arc::clone(&options.excluded);
             let convert = move |pair: Pair<'_>| {
                 let key = rewrite.apply(pair.key);
-                let is_excluded = excluded.iter().any(|prefix| key.starts_with(prefix))
+                let has = |prefix: &Vec<u8>| {
+                    key.starts_with(prefix) || to_old_name.apply(pair.key).starts_with(prefix)
+                };
+                let is_excluded = excluded.iter().any(has)
                     || !shows_checkpoints && is_checkpoint(pair.value)
                     || to_file_name
                         .as_ref()

@@ -3,8 +3,8 @@
 //!
 //! Start reading at [`Scan`], which reads a range from a [`KeySource`]: a cluster, or a file such
 //! as a snapshot. [`bulk`] is its counterpart for writes. [`export()`], [`import`],
-//! [`apply`], [`copy_rename`], [`diff`] and [`mirror`] are built on these two. [`records`] has the file
-//! formats, [`txn`] parses transactions, and [`watch`] has the cursor with which a later watch
+//! [`apply`], [`copy_rename`], [`diff`] and [`mirror`] are built on these two. [`records`] has the
+//! file formats, [`txn`] parses transactions, and [`watch`] has the cursor with which a later watch
 //! continues.
 //!
 //! [`past`] finds *earlier states*: the keys as of a revision, a backup or a position in a
@@ -62,7 +62,7 @@ pub use notice::Notice;
 pub use past::Purpose;
 pub use past::history::each_change_in;
 pub use past::history::{History, SavedHistory};
-pub use prefix::PrefixRewrite;
+pub use prefix::{PrefixRewrite, PrefixUse};
 pub use retry::retry_unreachable;
 pub use revisions::Revisions;
 pub use scan::{KeyFilter, KeySource, ReadMode, Scan, ScanOptions, count_keys};

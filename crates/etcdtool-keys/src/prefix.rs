@@ -79,6 +79,41 @@ impl PrefixRewrite {
     }
 }
 
+/// Whether a prefix that should select keys of a file was probably meant to be added to them.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PrefixUse {
+    has_keys: bool,
+    /// A file with `tenants/a/` may well have nothing for `tenants/b/`.
+    has_first_folder: bool,
+}
+
+impl PrefixUse {
+    /// For an export or a snapshot, whose keys are known to be whole.
+    pub(crate) const WHOLE_KEYS: Self = Self { has_keys: false, has_first_folder: true };
+
+    pub(crate) fn add(&mut self, key: &[u8], prefix: &[u8]) {
+        self.has_keys = true;
+        if !self.has_first_folder {
+            let slash = prefix.iter().skip(1).position(|byte| *byte == b'/');
+            let folder = slash.and_then(|slash| prefix.get(..slash + 2)).unwrap_or(prefix);
+            self.has_first_folder = key.starts_with(folder);
+        }
+    }
+
+    #[must_use]
+    pub fn and(self, other: Self) -> Self {
+        Self {
+            has_keys: self.has_keys || other.has_keys,
+            has_first_folder: self.has_first_folder || other.has_first_folder,
+        }
+    }
+
+    /// Whether there are keys, but none has even the prefix's first folder.
+    pub fn is_missed(self) -> bool {
+        self.has_keys && !self.has_first_folder
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::PrefixRewrite;

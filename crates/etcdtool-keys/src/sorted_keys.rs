@@ -16,6 +16,7 @@ pub(super) type Convert = Box<dyn Fn(Pair<'_>) -> Option<PbKeyValue> + Send + Sy
 
 /// The keys from a text file, as opposed to a database.
 pub struct FileKeys {
+    pub(super) prefix_use: crate::PrefixUse,
     /// The revision in the export's header; 0 if there is none.
     pub(super) revision: i64,
     /// The sorted keys, in parts. An error ends the stream.

@@ -172,6 +172,11 @@ impl Feed {
         self.header.as_ref()
     }
 
+    /// Whether the input is an export or a snapshot, which has each key as a cluster had it.
+    pub fn has_whole_keys(&self) -> bool {
+        self.header.is_some() || self.format == RecordFormat::Snapshot
+    }
+
     /// The warnings about the file; none until it is read to its end.
     pub fn warnings(&self) -> &[FileWarning] {
         self.end.get().map_or(&[], |end| &end.warnings)

@@ -11,10 +11,11 @@ use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 
 use super::atomic::Changes;
+use super::decision::{Decision, LeaseProblem, Rule};
 use super::feed::RecordChunk;
 use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
-use super::line_writer::{Decision, LineChange, LineWriter, unless_stopped};
+use super::line_writer::{LineChange, LineWriter, unless_stopped};
 use super::live_leases::LiveLeases;
 use super::options::{ImportOptions, WriteIf};
 use super::repeated::SharedKeys;
@@ -54,17 +55,14 @@ pub struct ImportPreview {
     pub new: u64,
     /// Keys that have another value or lease.
     pub changed: u64,
-    pub equal: u64,
-    /// Records that the options leave out, because the key exists, has a lease, or is overridden by
-    /// a later record.
-    pub skipped: u64,
-    /// Records that could not be compared, and keys that are not written because they have changed.
-    pub failed: ImportStats,
+    /// The records that would not be written, or could not be compared.
+    pub stats: ImportStats,
     pub broken_objects: BrokenObjects,
     pub lease_changes: LeaseChanges,
     /// The leases that the import attaches without granting them, so that they must exist.
     pub needed_leases: HashSet<i64>,
     pub shared_keys: SharedKeys,
+    /// The first keys that would be created or changed.
     pub first_keys: Vec<Vec<u8>>,
     /// The first keys that would be overwritten, with both values. A lease that the import would
     /// replace still has its ID from the file.
@@ -83,6 +81,9 @@ impl ImportPreview {
     fn add_write(&mut self, record: &Record, current: Option<Pair<'_>>, options: &ImportOptions) {
         if options.is_atomic {
             self.changes.put(record, current);
+        }
+        if self.first_keys.len() < FIRST_KEYS {
+            self.first_keys.push(record.key.clone());
         }
         let leases = options.leases;
         let lease = if leases == LeaseMode::Drop { 0 } else { record.lease };
@@ -108,6 +109,9 @@ impl ImportPreview {
 
 /// The maximum number of [`ImportPreview::first_keys`] and [`ImportPreview::first_changes`].
 const FIRST_KEYS: usize = 5;
+
+/// Decides whether Kubernetes objects may be replaced with other data.
+type ObjectCheck<'a> = &'a dyn Fn(&BrokenObjects) -> Result<()>;
 
 pub struct Importer {
     options: ImportOptions,
@@ -170,63 +174,44 @@ impl Importer {
         let spares_leased = self.options.spares_leased(feed);
         while let Some(chunk) = feed.next(stop).await {
             let mut records = self.valid_records(chunk);
-            for record in records.iter().filter(|record| !self.options.skips(record, None)) {
+            for record in records.iter().filter(|record| !self.options.skips(record)) {
                 preview.shared_keys.add(&record.key, preview.formats.len());
             }
-            preview.skipped += self.remove_overridden(&mut records, progress);
+            self.remove_overridden(&mut records, progress);
             self.remove_without_lease(&mut records, feed.header(), progress).await?;
-            let missing = FIRST_KEYS.saturating_sub(preview.first_keys.len());
-            let first_keys = records.iter().take(missing).map(|record| record.key.clone());
-            preview.first_keys.extend(first_keys);
 
             let LineWriter { connection, timeout, stats, .. } = &mut self.writer;
-            let is_conditional = self.options.write_if == WriteIf::Unchanged;
+            let rule = Rule { options: &self.options, spares_leased };
             let each = |record: &Record, current: Result<Option<Pair<'_>>>| {
                 progress.advance(1);
+                let Record { line, key, .. } = record;
                 match current {
-                    Ok(current) if self.options.skips(record, current) => preview.skipped += 1,
-                    Ok(Some(pair)) if self.options.is_imported(record, pair) => preview.equal += 1,
-                    Ok(current)
-                        if is_conditional
-                            && current.map_or(0, |pair| pair.mod_revision)
-                                != record.mod_revision =>
-                    {
-                        let line = record.line;
-                        let key = &record.key;
-                        stats.add_problem(LineProblem::changed(line, key, current));
+                    Ok(current) => {
+                        if stats.is_write(rule.decide(record, None, current), *line, key, current) {
+                            preview.add_write(record, current, rule.options);
+                        }
                     }
-                    Ok(Some(_)) if self.options.write_if == WriteIf::Absent => {
-                        preview.skipped += 1;
-                    }
-                    Ok(Some(pair)) if spares_leased && record.removes_lease(Some(pair)) => {
-                        stats.add_held(&record.key, pair.value == record.value);
-                    }
-                    Ok(current) => preview.add_write(record, current, &self.options),
                     Err(error) => {
-                        let reason = error.reason();
-                        stats.add_problem(LineProblem::failed(record.line, &record.key, reason));
+                        stats.add_problem(LineProblem::failed(*line, key, error.reason()))
                     }
                 }
                 Ok(())
             };
-
-            let options = ScanOptions::new(*timeout);
-            read_keys(connection, options, &records, Record::key, each).await?;
+            read_keys(connection, ScanOptions::new(*timeout), &records, Record::key, each).await?;
         }
-        // The keys that are left out because of a lease were counted as in an import.
-        preview.equal += std::mem::take(&mut self.writer.stats.unchanged);
-        preview.skipped += std::mem::take(&mut self.writer.stats.skipped);
         Ok(())
     }
 
-    /// Writes the records. After a stop, waits for the writes that were sent.
+    /// Writes the records. After a stop, waits for the writes that were sent. `check_objects` is for
+    /// a feed that had no preview, and can refuse each chunk before it is written.
     pub async fn run(
         &mut self,
         feed: &mut Feed,
+        check_objects: Option<ObjectCheck<'_>>,
         stop: &mut Stop,
         progress: &Progress,
     ) -> Result<()> {
-        let written = self.write_all(feed, stop, progress).await;
+        let written = self.write_all(feed, check_objects, stop, progress).await;
         let finished = self.writer.finish().await;
         written.and(finished)
     }
@@ -252,6 +237,7 @@ impl Importer {
     async fn write_all(
         &mut self,
         feed: &mut Feed,
+        check_objects: Option<ObjectCheck<'_>>,
         stop: &mut Stop,
         progress: &Progress,
     ) -> Result<()> {
@@ -264,8 +250,15 @@ impl Importer {
 
         while let Some(chunk) = feed.next(stop).await {
             let mut records = self.valid_records(chunk);
-            self.writer.stats.skipped += self.remove_overridden(&mut records, progress);
+            self.remove_overridden(&mut records, progress);
             self.remove_without_lease(&mut records, feed.header(), progress).await?;
+            if let Some(check) = check_objects {
+                let LineWriter { connection, timeout, stop, .. } = &mut self.writer;
+                let writes = records.iter().map(|it| (it.key.as_slice(), it.value.as_slice()));
+                let found =
+                    unless_stopped(stop, BrokenObjects::find(connection, *timeout, writes)).await;
+                check(&found.transpose()?.unwrap_or_default())?;
+            }
             let mut records = self.with_leases(records).await?;
 
             if reads_keys {
@@ -318,7 +311,7 @@ impl Importer {
         let live = self.live.get_or_insert_default();
         let LineWriter { connection, reading, stats, stop, .. } = &mut self.writer;
         let retry_policy = RetryPolicy::Native { give_up_after: self.options.bulk.give_up_after };
-        let skips_existing = self.options.write_if == WriteIf::Absent;
+        let rule = Rule { options: &self.options, spares_leased: false };
         let rewrite = &self.options.rewrite;
 
         let remove = async {
@@ -338,21 +331,19 @@ impl Importer {
             progress.advance(removed.len() as u64);
             let count = |record: &Record, current: Result<Option<Pair<'_>>>| {
                 let current = current.ok().flatten();
-                if current.is_some_and(|current| current.value == record.value) {
-                    stats.unchanged += 1;
-                    return Ok(());
-                }
-                stats.skipped += 1;
-                if skips_existing && current.is_some() {
-                    return Ok(());
-                }
-                if live.allows(record.lease) {
-                    stats.leased.renamed.add(&record.key);
+                let problem = if live.allows(record.lease) {
+                    LeaseProblem::Renamed
                 } else if live.has_ended(record.lease, export) {
-                    stats.leased.ended.add(&record.key);
+                    LeaseProblem::Ended
                 } else {
-                    stats.leased.foreign.add(&record.key);
-                }
+                    LeaseProblem::Foreign
+                };
+                stats.is_write(
+                    rule.decide(record, Some(problem), current),
+                    record.line,
+                    &record.key,
+                    current,
+                );
                 Ok(())
             };
             read_keys(connection, *reading, &removed, Record::key, count).await
@@ -370,14 +361,21 @@ impl Importer {
     ) -> Result<bool> {
         let leased = self.writer.find_leased(records).await?;
         if spares_leased {
+            let rule = Rule { options: &self.options, spares_leased };
+            let count = records.len();
             records.retain(|record| {
-                let Some(value) = leased.get(&record.key).filter(|_| record.lease == 0) else {
+                let Some(current) = leased.get(&record.key).filter(|_| record.lease == 0) else {
                     return true;
                 };
-                self.writer.stats.add_held(&record.key, *value == record.value);
-                progress.advance(1);
-                false
+                let current = Some(current.into());
+                self.writer.stats.is_write(
+                    rule.decide(record, None, current),
+                    record.line,
+                    &record.key,
+                    current,
+                )
             });
+            progress.advance((count - records.len()) as u64);
         } else {
             self.writer.losing_lease.extend(leased.into_keys());
         }
@@ -396,18 +394,18 @@ impl Importer {
         records
     }
 
-    /// Removes the records that another record overrides, and returns their number.
-    fn remove_overridden(&mut self, records: &mut Vec<Record>, progress: &Progress) -> u64 {
+    /// Removes and counts the records that another record overrides.
+    fn remove_overridden(&mut self, records: &mut Vec<Record>, progress: &Progress) {
         let count = records.len();
         let first_wins = self.options.write_if == WriteIf::Absent;
         // A record that is skipped for its lease overrides nothing, and was not counted.
         records.retain(|record| {
-            self.options.skips(record, None)
+            self.options.skips(record)
                 || !self.options.overridden.is_overridden(&record.key, first_wins)
         });
         let removed = (count - records.len()) as u64;
         progress.advance(removed);
-        removed
+        self.writer.stats.skipped += removed;
     }
 
     async fn with_leases(&mut self, records: Vec<Record>) -> Result<Vec<Arc<Record>>> {
@@ -442,30 +440,16 @@ impl Importer {
         spares_leased: bool,
         progress: &Progress,
     ) -> Result<()> {
-        let options = &self.options;
+        let rule = Rule { options: &self.options, spares_leased };
         let undo = &mut self.undo;
-        let write_if = options.write_if;
-        let last_revision = self.options.confirmed_at.unwrap_or(i64::MAX);
         let decide = |record: &Record, current: Option<Pair<'_>>| {
-            let revision = current.map_or(0, |current| current.mod_revision);
-            if write_if == WriteIf::Absent && current.is_some() || options.skips(record, current) {
-                return Ok(Decision::Skip);
-            }
-            if record.is_applied(current) {
-                return Ok(Decision::Unchanged);
-            }
-            let is_changed = write_if == WriteIf::Unchanged && revision != record.mod_revision;
-            if is_changed || revision > last_revision {
-                return Ok(Decision::Conflict);
-            }
-            if spares_leased && record.removes_lease(current) {
-                let is_equal = current.is_some_and(|current| current.value == record.value);
-                return Ok(Decision::Held { is_equal });
-            }
-            if let Some(undo) = undo {
+            let decision = rule.decide(record, None, current);
+            if decision == Decision::Write
+                && let Some(undo) = undo
+            {
                 undo.add(&record.key, current, Some(record.into()))?;
             }
-            Ok(Decision::Write)
+            Ok(decision)
         };
         let selected = self.writer.select(records, decide).await?;
 
@@ -475,8 +459,9 @@ impl Importer {
 
         // `--skip-equal` alone needs no condition: it overwrites any different value, even one
         // written after the read.
-        let is_conditional =
-            write_if != WriteIf::Different || self.undo.is_some() || self.options.skips_leased;
+        let is_conditional = self.options.write_if != WriteIf::Different
+            || self.undo.is_some()
+            || self.options.skips_leased;
         progress.advance((records.len() - selected.len()) as u64);
         for (record, revision) in selected {
             progress.advance(1);

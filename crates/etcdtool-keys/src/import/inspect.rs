@@ -10,6 +10,7 @@ use super::options::ImportOptions;
 use super::overridden::KeyHash;
 use super::repeated::RepeatedKeys;
 use super::stats::{ImportStats, LineProblem};
+use crate::PrefixUse;
 use crate::bulk::Stop;
 use crate::kubernetes::is_suspicious;
 use crate::records::{Directory, FileWarning, Header, Record, RecordError, RecordFormat};
@@ -59,8 +60,10 @@ pub async fn inspect(
 ) -> Inspected {
     let mut inspected = Inspected { header: feed.header().cloned(), ..Inspected::default() };
     // A single export or snapshot has each key once, so it needs no memory for its keys.
-    let is_unique =
-        label.is_none() && (feed.header().is_some() || feed.format() == RecordFormat::Snapshot);
+    let is_unique = label.is_none() && feed.has_whole_keys();
+    if feed.has_whole_keys() {
+        inspected.invalid.prefix_use = PrefixUse::WHOLE_KEYS;
+    }
     let collects_hashes = options.merges_duplicates && !is_unique;
     inspected.invalid.begin_file(label);
 
@@ -79,7 +82,7 @@ pub async fn inspect(
             {
                 inspected.suspicious_folders.insert(folder.to_vec());
             }
-            if collects_hashes && !options.skips(&record, None) {
+            if collects_hashes && !options.skips(&record) {
                 inspected.key_hashes.push(KeyHash::of(&record.key));
             }
             if options.prune.is_some() {
@@ -107,6 +110,9 @@ pub(super) fn valid_records(
 ) -> Vec<Record> {
     let mut records = Vec::with_capacity(chunk.len());
     for item in chunk {
+        if let Ok(record) = &item {
+            stats.prefix_use.add(&record.key, &options.prefix);
+        }
         let record = match item {
             Ok(record) if !record.key.starts_with(&options.prefix) => {
                 stats.left_out.add(&record.key);

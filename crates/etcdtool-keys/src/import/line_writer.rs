@@ -3,12 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::{Pair, Write};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 use foldhash::{HashMap, HashSet};
 
+use super::decision::{Decision, LeaseProblem};
 use super::stats::{ImportStats, LineProblem};
 use crate::at_revision;
 use crate::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
@@ -27,19 +29,6 @@ pub(super) trait LineChange: Send + Sync + 'static {
         let is_permanent = matches!(self.write(), Write::Put { lease: 0, .. });
         is_permanent && current.is_some_and(|current| current.lease != 0)
     }
-}
-
-/// What to do with a change, given the current state of its key.
-pub(super) enum Decision {
-    Write,
-    Unchanged,
-    Skip,
-    /// The key has a lease, which the change would remove.
-    Held {
-        is_equal: bool,
-    },
-    /// Another client has changed the key.
-    Conflict,
 }
 
 pub(super) struct LineWriter<C> {
@@ -110,18 +99,12 @@ impl<C: LineChange> LineWriter<C> {
                 }
             };
 
-            match decide(change, current)? {
-                Decision::Write => {
-                    if change.removes_lease(current) {
-                        self.losing_lease.insert(key.to_vec());
-                    }
-                    let revision = current.map_or(0, |current| current.mod_revision);
-                    selected.push((Arc::clone(change), revision));
+            if stats.is_write(decide(change, current)?, line, key, current) {
+                if change.removes_lease(current) {
+                    self.losing_lease.insert(key.to_vec());
                 }
-                Decision::Unchanged => stats.unchanged += 1,
-                Decision::Skip => stats.skipped += 1,
-                Decision::Held { is_equal } => stats.add_held(key, is_equal),
-                Decision::Conflict => stats.add_problem(LineProblem::changed(line, key, current)),
+                let revision = current.map_or(0, |current| current.mod_revision);
+                selected.push((Arc::clone(change), revision));
             }
             Ok(())
         };
@@ -137,18 +120,18 @@ impl<C: LineChange> LineWriter<C> {
         read.map(|()| selected)
     }
 
-    /// Returns the keys that would lose their lease, with their current values. A refused read only
+    /// Returns the keys that would lose their lease, with their current states. A refused read only
     /// sets `has_unchecked_leases`, because writing does not require read permission.
     pub(super) async fn find_leased(
         &mut self,
         changes: &[Arc<C>],
-    ) -> Result<HashMap<Vec<u8>, Vec<u8>>> {
+    ) -> Result<HashMap<Vec<u8>, PbKeyValue>> {
         let mut leased = HashMap::default();
         let each = |change: &Arc<C>, current: Result<Option<Pair<'_>>>| {
             if let Some(current) = current?
                 && change.removes_lease(Some(current))
             {
-                leased.insert(change.key().to_vec(), current.value.to_vec());
+                leased.insert(change.key().to_vec(), current.into());
             }
             Ok(())
         };
@@ -167,7 +150,7 @@ impl<C: LineChange> LineWriter<C> {
         // The cluster would refuse the whole transaction, which is then sent again in parts.
         if matches!(change.write(), Write::Put { lease, .. } if self.ended_leases.contains(&lease))
         {
-            self.stats.add_ended(change.key());
+            self.stats.leave_out(change.key(), LeaseProblem::Ended);
             return Ok(());
         }
         let unchanged = revision.map(|revision| at_revision(change.key(), revision));
@@ -200,7 +183,7 @@ impl<C: LineChange> LineWriter<C> {
                 WriteResult::Refused(error)
                     if self.skips_ended_leases && error.is(ServerError::LeaseNotFound) =>
                 {
-                    self.stats.add_ended(change.key());
+                    self.stats.leave_out(change.key(), LeaseProblem::Ended);
                     if let Write::Put { lease, .. } = change.write() {
                         self.ended_leases.insert(lease);
                     }
@@ -227,7 +210,7 @@ impl<C: LineChange> LineWriter<C> {
                     current: Result<Option<Pair<'_>>>| {
             match current {
                 Ok(current) if change.is_applied(current) => {
-                    stats.unchanged += 1;
+                    stats.equal += 1;
                     stats.perhaps_written += u64::from(*may_be_written);
                 }
                 _ if skips_existing => stats.skipped += 1,

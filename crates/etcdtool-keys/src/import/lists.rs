@@ -18,12 +18,14 @@ use crate::{CountedKeys, ScanOptions, read_keys};
 pub struct FileLists {
     keys: BTreeSet<Vec<u8>>,
     folders: HashSet<Vec<u8>>,
+    is_part_of_export: bool,
 }
 
 impl FileLists {
     /// Reads a tree to its end. Ignores errors, because the check of the file reports them.
     pub async fn read(mut feed: Feed, stop: &mut Stop) -> Self {
-        let mut lists = Self::default();
+        let is_part_of_export = feed.header().is_some_and(|header| header.part.is_some());
+        let mut lists = Self { is_part_of_export, ..Self::default() };
         if matches!(feed.format(), RecordFormat::Tree | RecordFormat::Toml) {
             while let Some(chunk) = feed.next(stop).await {
                 lists.keys.extend(chunk.into_iter().flatten().map(|record| record.key));
@@ -41,6 +43,8 @@ pub struct ReplacedLists {
     pub by_file: Vec<HashSet<Vec<u8>>>,
     /// The keys in `by_file` that no other file writes.
     surplus: BTreeSet<Vec<u8>>,
+    /// Whether two files can have the same key, which the parts of an export cannot.
+    pub can_overlap: bool,
 }
 
 impl ReplacedLists {
@@ -62,7 +66,7 @@ impl ReplacedLists {
         for (file, replaced) in files.iter().zip(&by_file) {
             surplus.retain(|key| !file.keys.contains(key) || replaced.contains(key));
         }
-        Self { by_file, surplus }
+        Self { by_file, surplus, can_overlap: files.iter().any(|file| !file.is_part_of_export) }
     }
 
     /// Refuses an import that leaves items of a replaced list in the cluster, where an import of
@@ -96,7 +100,7 @@ impl ReplacedLists {
             let danger = format!(
                 "a later file replaces a list, but {remaining} of the earlier list would remain in the cluster"
             );
-            Refusal::new(danger, "add --prune and a prefix, or delete the earlier list first")
+            Refusal::new(danger, "delete the earlier list first, or use apply with --prune")
         }))
     }
 }

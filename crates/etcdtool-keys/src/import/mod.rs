@@ -1,6 +1,7 @@
 //! Writes the records of files to a cluster, and can undo that.
 
 pub mod atomic;
+mod decision;
 mod feed;
 mod importer;
 mod inspect;

@@ -1,14 +1,12 @@
 //! Which records are written, and how.
 
-use etcdtool_client::kv::Pair;
-
 use super::Feed;
 use super::leases::LeaseMode;
 use super::overridden::OverriddenRecords;
 use super::stats::LineProblem;
 use crate::PrefixRewrite;
 use crate::bulk::BulkOptions;
-use crate::records::{Record, RecordFormat};
+use crate::records::Record;
 
 #[derive(Clone, Debug)]
 pub struct ImportOptions {
@@ -47,27 +45,15 @@ pub enum WriteIf {
 }
 
 impl ImportOptions {
-    /// Whether the key is left alone because of a lease.
-    pub(super) fn skips(&self, record: &Record, current: Option<Pair<'_>>) -> bool {
-        self.skips_leased && (record.lease != 0 || current.is_some_and(|it| it.lease != 0))
+    /// Whether the record is skipped for its own lease, whatever the cluster has.
+    pub(super) fn skips(&self, record: &Record) -> bool {
+        self.skips_leased && record.lease != 0
     }
 
     /// Whether keys with a lease in the cluster are protected from the feed's records without one.
     /// An export or a snapshot shows that a key had no lease, which other formats do not.
     pub(super) fn spares_leased(&self, feed: &Feed) -> bool {
-        let records_leases = feed.header().is_some() || feed.format() == RecordFormat::Snapshot;
-        self.leases == LeaseMode::Live && !records_leases
-    }
-
-    /// Whether the key has the record's value and lease already.
-    pub(super) fn is_imported(&self, record: &Record, current: Pair<'_>) -> bool {
-        let has_lease = match self.leases {
-            LeaseMode::Drop => current.lease == 0,
-            LeaseMode::Live | LeaseMode::Keep(_) => current.lease == record.lease,
-            // The new lease is not granted yet, so only keys without a lease can already match.
-            LeaseMode::New(_) => current.lease == 0 && record.lease == 0,
-        };
-        current.value == record.value && has_lease
+        self.leases == LeaseMode::Live && !feed.has_whole_keys()
     }
 
     /// Returns the record with its new key. Its lease is still the one in the file.

@@ -11,12 +11,13 @@ use etcdtool_client::kv::{Pair, Write};
 use etcdtool_client::{Connection, Result, lease};
 use foldhash::fast::RandomState;
 
-use super::line_writer::{Decision, LineChange, LineWriter};
+use super::line_writer::{LineChange, LineWriter};
 use super::stats::{ImportStats, LineProblem};
 use super::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
 use crate::bulk::{BulkOptions, Stop};
 use crate::diff::KeyDifference;
 use crate::expiry::{LeaseChanges, missing_leases};
+use crate::import::decision::Decision;
 use crate::lookup::without_duplicates;
 
 /// The number of keys that are read together.
@@ -244,7 +245,7 @@ impl Revert {
                     simulated.unwrap_or_else(|| is_same(state.as_ref(), current))
                 };
                 if has(&undoable.old) {
-                    return Ok(Decision::Unchanged);
+                    return Ok(Decision::Equal);
                 }
                 if !has(&undoable.new) {
                     return Ok(Decision::Conflict);

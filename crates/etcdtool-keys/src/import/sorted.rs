@@ -14,6 +14,7 @@ use tokio::sync::{mpsc, watch};
 
 use super::feed::{Feed, Input, file_notice};
 use super::pipe::Pipe;
+use crate::PrefixUse;
 use crate::bulk::Stop;
 use crate::records::RecordFormat::Tree;
 use crate::records::{FileWarning, ReadOptions, is_snapshot_name, is_text_name, open_text};
@@ -87,13 +88,17 @@ pub async fn read_sorted(
     let mut feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
     let revision = feed.header().map_or(0, |header| header.revision);
     let (sender, parts) = mpsc::channel(1);
-    let keys = FileKeys { revision, parts };
+    let mut keys = FileKeys { revision, parts, prefix_use: PrefixUse::WHOLE_KEYS };
+    let mut prefix_use = PrefixUse::default();
     let mut left_out = CountedKeys::default();
     let format = feed.format();
     // Only an export has no warnings, which are known at the end of a file. Other formats are sent
     // as a single part, so this cannot block although nothing receives yet.
     if feed.header().is_none() {
-        let all = send_parts(&mut feed, stop, &name, &prefix, &sender, &mut left_out).await?;
+        let all =
+            send_parts(&mut feed, stop, &name, &prefix, &sender, &mut left_out, &mut prefix_use)
+                .await?;
+        keys.prefix_use = prefix_use;
         let mut warnings = Vec::new();
         for warning in feed.warnings() {
             // Leave out the warning about base64, because it describes an import.
@@ -109,7 +114,9 @@ pub async fn read_sorted(
     }
 
     tokio::spawn(async move {
-        let last = send_parts(&mut feed, stop, &name, &prefix, &sender, &mut left_out).await;
+        let last =
+            send_parts(&mut feed, stop, &name, &prefix, &sender, &mut left_out, &mut prefix_use)
+                .await;
         // Fails only if the keys are no longer needed.
         let _ = sender.send(last).await;
     });
@@ -124,6 +131,7 @@ async fn send_parts(
     prefix: &[u8],
     parts: &mpsc::Sender<Result<Vec<PbKeyValue>>>,
     left_out: &mut CountedKeys,
+    prefix_use: &mut PrefixUse,
 ) -> Result<Vec<PbKeyValue>> {
     // An export is sorted, unless it was modified, which its checksum shows.
     let is_sorted = feed.header().is_some();
@@ -131,6 +139,7 @@ async fn send_parts(
     while let Some(chunk) = feed.next(&mut stop).await {
         for record in chunk {
             let record = record.map_err(|error| error.explained(name))?;
+            prefix_use.add(&record.key, prefix);
             if record.key.starts_with(prefix) {
                 let kv: PbKeyValue = Pair::from(&record).into();
                 // As in an import, the last value of a duplicate key wins.

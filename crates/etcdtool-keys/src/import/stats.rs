@@ -7,9 +7,10 @@ use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::shortened;
 use etcdtool_client::kv::{Pair, Write};
 
+use super::decision::{Decision, LeaseProblem};
 use crate::expiry::RENAMED_WITH_LEASE;
 use crate::records::RecordError;
-use crate::{CountedKeys, Revisions, WriteChecksum};
+use crate::{CountedKeys, PrefixUse, Revisions, WriteChecksum};
 
 /// The maximum number of problems that are kept.
 const MAX_PROBLEMS: usize = 20;
@@ -22,8 +23,8 @@ pub struct ImportStats {
     /// state.
     pub deleted: u64,
     /// Keys that had the right value and lease already.
-    pub unchanged: u64,
-    /// The unchanged keys that this import may have written, in a transaction whose response was
+    pub equal: u64,
+    /// The equal keys that this import may have written, in a transaction whose response was
     /// lost.
     pub perhaps_written: u64,
     /// Records that the options leave out, because the key exists, has a lease, or is overridden by
@@ -50,6 +51,7 @@ pub struct ImportStats {
     pub left_out: CountedKeys,
     /// The number of keys in the files that have the selected prefix.
     pub selected: u64,
+    pub prefix_use: PrefixUse,
     /// The revisions of the writes.
     pub revisions: Revisions,
     /// The checksum of the writes in `revisions`. Computed only for `--prune`.
@@ -165,20 +167,32 @@ impl ImportStats {
         self.file = file;
     }
 
-    /// Counts a record without a lease that is not written, because its key has one.
-    pub(super) fn add_held(&mut self, key: &[u8], is_equal: bool) {
-        if is_equal {
-            self.unchanged += 1;
-        } else {
-            self.skipped += 1;
-            self.leased.held.add(key);
+    /// Whether the decision is to write. Otherwise, counts it.
+    pub(super) fn is_write(
+        &mut self,
+        decision: Decision,
+        line: u64,
+        key: &[u8],
+        current: Option<Pair<'_>>,
+    ) -> bool {
+        match decision {
+            Decision::Write => return true,
+            Decision::Equal => self.equal += 1,
+            Decision::Skip => self.skipped += 1,
+            Decision::LeftOut(problem) => self.leave_out(key, problem),
+            Decision::Conflict => self.add_problem(LineProblem::changed(line, key, current)),
         }
+        false
     }
 
-    /// Counts a key that is not written, because its lease has ended during the command.
-    pub(super) fn add_ended(&mut self, key: &[u8]) {
+    pub(super) fn leave_out(&mut self, key: &[u8], problem: LeaseProblem) {
         self.skipped += 1;
-        self.leased.ended.add(key);
+        match problem {
+            LeaseProblem::Ended => self.leased.ended.add(key),
+            LeaseProblem::Foreign => self.leased.foreign.add(key),
+            LeaseProblem::Renamed => self.leased.renamed.add(key),
+            LeaseProblem::Held => self.leased.held.add(key),
+        }
     }
 
     pub(super) fn add_written(&mut self, revision: i64, write: &Write<'_>) {

@@ -119,15 +119,25 @@ pub struct UndoLog {
 }
 
 impl UndoLog {
-    /// Creates a file that only its owner can read, or continues the file of an interrupted import
-    /// into the same cluster.
-    pub fn open(path: &Path, cluster_id: u64) -> Result<Self> {
-        let failed = |error: io::Error| cannot_write(path, &error);
+    /// Fails if the path has another file, or is in no directory.
+    pub fn check(path: &Path) -> Result<()> {
         let is_other = path.metadata().is_ok_and(|it| it.is_file() && it.len() > 0)
             && !UndoFile::is_undo_file(path);
         if is_other {
             return Err(cannot_read(path, "it exists, but is not an undo file"));
         }
+        if path.is_dir() {
+            return Err(cannot_write(path, &io::ErrorKind::IsADirectory.into()));
+        }
+        let folder = path.parent().filter(|folder| !folder.is_empty()).unwrap_or(Path::new("."));
+        folder.metadata().map(drop).map_err(|error| cannot_write(path, &error))
+    }
+
+    /// Creates a file that only its owner can read, or continues the file of an interrupted import
+    /// into the same cluster.
+    pub fn open(path: &Path, cluster_id: u64) -> Result<Self> {
+        let failed = |error: io::Error| cannot_write(path, &error);
+        Self::check(path)?;
 
         let opened = behind_links(path).and_then(|path| open_private(&path));
         let mut file = opened.map_err(failed)?;

@@ -15,6 +15,9 @@ use super::patterns::{Patterns, is_never_read};
 use super::submodule::is_unfetched;
 use super::{Record, check_path};
 
+/// The limit for the sum of all files, which are held in memory.
+const MAX_TOTAL: u64 = 1 << 30;
+
 /// The content of a directory. It is read into memory at once, so that every error comes before the
 /// first write, and an import writes exactly the bytes that it has checked.
 #[derive(Debug, Default)]
@@ -66,6 +69,8 @@ struct ListedFile {
     key: Vec<u8>,
     size: u64,
     modified: Option<SystemTime>,
+    /// Tells the files of two releases apart if a build tool has given them equal times.
+    inode: u64,
 }
 
 /// What a walk through the directory reads.
@@ -91,6 +96,7 @@ struct Listing<'a> {
     files: Vec<ListedFile>,
     /// The content of each file, if the pass reads it.
     values: Vec<Vec<u8>>,
+    bytes: u64,
     ignored: u64,
     unfetched: Vec<Vec<u8>>,
     leaving_links: Vec<PathBuf>,
@@ -110,6 +116,7 @@ impl<'a> Listing<'a> {
             walk,
             files: Vec::new(),
             values: Vec::new(),
+            bytes: 0,
             ignored: 0,
             unfetched: Vec::new(),
             leaving_links: Vec::new(),
@@ -234,6 +241,11 @@ impl<'a> Listing<'a> {
             return Err(invalid(path, "it is not a regular file"));
         }
         check_size(path, metadata.len())?;
+        self.bytes += metadata.len();
+        if self.bytes > MAX_TOTAL {
+            let reason = format!("its files have more than {} GiB in all", MAX_TOTAL >> 30);
+            return Err(invalid(self.walk.top, reason).hint("check the path"));
+        }
         check_path(&key).map_err(|reason| {
             Error::failed(format!("the name {} cannot be a key", shown(path))).local_cause(reason)
         })?;
@@ -249,10 +261,15 @@ impl<'a> Listing<'a> {
             // Look again, so that a write during the read counts as a change.
             metadata = read_metadata()?;
         }
+        let inode = cfg_select! {
+            unix => walkdir::os::unix::MetadataExt::ino(&metadata),
+            _ => 0,
+        };
         self.files.push(ListedFile {
             key,
             size: metadata.len(),
             modified: metadata.modified().ok(),
+            inode,
         });
         Ok(())
     }
@@ -280,6 +297,23 @@ fn unreadable(path: &Path, error: &io::Error) -> Error {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn switch_to_a_release_with_equal_sizes_and_times_is_detected() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = |name: &str| folder.path().join(name);
+        for release in ["current", "next"] {
+            fs::create_dir(path(release)).unwrap();
+            let file = fs::File::create(path(release).join("port")).unwrap();
+            file.set_modified(SystemTime::UNIX_EPOCH).unwrap();
+        }
+        let top = &path("current");
+        let listing =
+            Listing::of(Walk { top, patterns: None, is_forced: false, pass: Pass::Names });
+        fs::rename(top, path("old")).unwrap();
+        fs::rename(path("next"), top).unwrap();
+        assert!(listing.unwrap().read().is_err());
+    }
 
     #[test]
     fn change_after_the_listing_is_detected() {

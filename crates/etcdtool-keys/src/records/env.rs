@@ -211,6 +211,10 @@ fn check_literal(text: &str) -> Result<(), &'static str> {
         Err(
             "its value refers to a variable or a command, which import does not evaluate: write the result, or put the value in single quotes to keep it as it is",
         )
+    } else if text.contains("$$") {
+        Err(
+            "its value has $$, which Docker Compose reads as one $ and other programs as two: put the value in single quotes, as it should be stored",
+        )
     } else {
         Ok(())
     }

@@ -26,6 +26,9 @@ pub struct Header {
     pub range: Range,
     /// Whether lease IDs are included.
     pub leases: bool,
+    /// Whether `--match` or `--grep` has left out keys of the range.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub filtered: bool,
     /// Set if the export has several files.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub part: Option<FilePart>,

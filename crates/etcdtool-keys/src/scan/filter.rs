@@ -18,6 +18,11 @@ pub struct KeyFilter {
 }
 
 impl KeyFilter {
+    /// Whether it selects keys by their names or values.
+    pub fn has_pattern(&self) -> bool {
+        self.key.is_some() || self.value.is_some()
+    }
+
     pub fn is_empty(&self) -> bool {
         self.key.is_none() && self.value.is_none() && !self.skips_leased
     }

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use etcd_client::proto::PbStatusResponse;
 use etcdtool_backups::Address;
 use etcdtool_client::Connection;
+use etcdtool_client::base::error::Kind;
 use etcdtool_client::maintenance;
+use etcdtool_client::{Error, Result};
 
 use crate::key_file::KeyFile;
 
@@ -34,6 +36,18 @@ impl KeySource {
             Self::Cluster(_) => None,
             Self::File(file) => Some(file.snapshot().address()),
         }
+    }
+
+    /// Fails for a stopped member's database that is known to lack writes of its write-ahead log.
+    pub fn check_complete(&self) -> Result<()> {
+        let Self::File(file) = self else {
+            return Ok(());
+        };
+        if file.snapshot().missing_writes().is_none_or(|missing| missing.refusal.is_none()) {
+            return Ok(());
+        }
+        let message = "the result lacks the latest writes, which are only in the write-ahead log";
+        Err(Error::new(Kind::Unhealthy, message))
     }
 
     /// Returns this source with its connection replaced by `cluster`. A file source stays the same.

@@ -156,7 +156,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     printer.check::<DiffSummaryOutput>()?;
     let mut show = if args.summary { None } else { Some(printer.stream::<DiffOutput>()?) };
 
-    let (mut diff, text_files) = start(args, cx).await?;
+    let (mut diff, text_files, missed_prefix) = start(args, cx).await?;
     while let Some(difference) = diff.next().await? {
         if let Some(show) = &mut show {
             show.add(&DiffOutput { difference, with_values: args.values, is_lease_new: false })?;
@@ -174,7 +174,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     let (old_revision, new_revision) = diff.revisions();
     // Drop the diff now to remove its progress bar.
     drop(diff);
-    if Some(stats.different()) != args.limit {
+    if Some(stats.different()) != args.limit && !missed_prefix {
         warn_of_wrong_prefix(args, stats, text_files, cx);
     }
 
@@ -204,6 +204,10 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
         );
     }
 
+    if missed_prefix {
+        return Err(Error::new(Kind::ConditionNotMet, "nothing in the file was compared: none of its keys has the prefix")
+            .hint("--prefix selects the keys of OLD, and --new-prefix those of NEW; so name the file first, and give the cluster's prefix to --new-prefix"));
+    }
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
     Outcome::unless(failure)
 }
@@ -228,8 +232,9 @@ fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2]
     }
 }
 
-/// Opens the sources. Also returns which of them are text files.
-async fn start(args: &DiffArgs, cx: &Context) -> Result<(KeyDiff, [bool; 2])> {
+/// Opens the sources. Also returns which of them are text files, and whether the prefix has missed
+/// all keys of those.
+async fn start(args: &DiffArgs, cx: &Context) -> Result<(KeyDiff, [bool; 2], bool)> {
     let prefix = bytes_of(&args.prefix);
     let new_prefix = args.new_prefix.as_ref().map(bytes_of).unwrap_or_else(|| prefix.clone());
     let [old, new] = args.sources();
@@ -303,8 +308,9 @@ async fn start(args: &DiffArgs, cx: &Context) -> Result<(KeyDiff, [bool; 2])> {
         timeout,
     };
     let text_files = [old.stored().is_none(), new.stored().is_none()];
+    let missed_prefix = old.prefix_use().and(new.prefix_use()).is_missed();
     let diff = KeyDiff::between(old, new, &options).await?;
-    Ok((diff.skipping_leased(args.skip_leased).with_progress(progress), text_files))
+    Ok((diff.skipping_leased(args.skip_leased).with_progress(progress), text_files, missed_prefix))
 }
 
 /// The output of `diff --summary`.

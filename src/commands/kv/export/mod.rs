@@ -177,6 +177,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         let source = state.keys.address().and_then(Address::file);
         args.overwrite.confirm(files, Content::Export, source, cx)?;
     }
+    let source = state.keys.clone();
     // A signal drops the export future, which removes the incomplete file.
     let work = export(args, state, format, cx, printer);
     let exported = Signals::for_command()?.until_signal(work).await;
@@ -188,6 +189,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
             .problem(&format!("interrupted: {file} was not written; run the same command again"));
     }
     exported?;
+    source.check_complete()?;
 
     // Mention the scope, because the file's name may have been meant as a prefix.
     if args.file().is_some()
@@ -296,6 +298,7 @@ impl Work {
             tool_version: env!("CARGO_PKG_VERSION").to_owned(),
             range,
             leases: true,
+            filtered: self.filter.has_pattern(),
             part: self.part,
         };
         Ok((scan, header))

@@ -9,11 +9,11 @@ use crate::settings::context::Context;
 
 /// Fails if `--if-unchanged` would compare revisions of another cluster.
 pub(super) async fn check_cluster(
-    plan: &ImportOptions,
+    options: &ImportOptions,
     headers: &[Header],
     cx: &Context,
 ) -> Result<()> {
-    if plan.write_if != WriteIf::Unchanged || headers.is_empty() {
+    if options.write_if != WriteIf::Unchanged || headers.is_empty() {
         return Ok(());
     }
     let cluster_id = cluster_id(&cx.connection()).await?;

@@ -1,67 +1,41 @@
 //! Asks before existing keys are overwritten or deleted.
 
-use std::collections::BTreeSet;
-
 use etcdtool_client::Result;
 use etcdtool_client::base::{MAX_LISTED_KEYS, counted};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch;
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
-use etcdtool_keys::import::{ImportOptions, ImportPreview, Inspected, WriteIf};
-use etcdtool_keys::kubernetes::has_objects;
+use etcdtool_keys::import::{ImportOptions, ImportPreview, WriteIf};
 
 use super::ImportArgs;
-use super::dry_run::{announce, preview};
-use super::prepare::Prepared;
-use super::source::{ImportSource, total_keys};
-use crate::commands::kv::shared::kubernetes;
+use super::dry_run::announce;
+use super::source::ImportSource;
 use crate::settings::context::Context;
 
 /// On a terminal, asks before the import overwrites more than one key, deletes a key or removes a
-/// lease, and returns the revision at the time of the prompt (`None` for a stream). Without a
-/// terminal or with `--yes`, only refuses to break Kubernetes objects.
+/// lease, and returns the revision at the time of the prompt (`None` for a stream).
 pub(super) async fn confirm(
     args: &ImportArgs,
-    plan: &ImportOptions,
+    options: &ImportOptions,
     sources: &[ImportSource],
-    Prepared { inspected, stale, .. }: &Prepared,
-    cx: &Context,
-    stop: &Stop,
-) -> Result<Option<i64>> {
-    if plan.write_if == WriteIf::Absent {
-        return Ok(None);
-    }
-
-    if sources.iter().any(|source| source.is_stdin() && source.is_stream()) {
-        cx.expect_input();
-    }
-    let asks = cx.must_ask(args.guard);
-    let total = total_keys(sources, inspected);
-    if total.is_none() {
-        // A stream can be read only once, so ask without a preview.
-        if asks {
-            cx.agree("Overwrite the keys that exist?")?;
-        }
-        return Ok(None);
-    }
-    if !asks && !may_break_objects(inspected, cx).await {
-        return Ok(None);
-    }
-
-    let (preview, _) = preview(args, plan, sources, total, cx, stop).await?;
-    kubernetes::refuse(&preview.broken_objects, args.force, cx)?;
-    ask(args, plan, &preview, stale, cx).await
-}
-
-/// Prompts if the preview calls for it, and returns the revision at the time of the prompt.
-pub(super) async fn ask(
-    args: &ImportArgs,
-    plan: &ImportOptions,
-    preview: &ImportPreview,
+    preview: Option<&ImportPreview>,
     stale: &[KeyDifference],
     cx: &Context,
 ) -> Result<Option<i64>> {
+    if options.write_if == WriteIf::Absent {
+        return Ok(None);
+    }
+    if sources.iter().any(|source| source.is_stdin() && source.is_stream()) {
+        cx.expect_input();
+    }
+    let Some(preview) = preview else {
+        // A stream can be read only once, so ask without a preview.
+        if cx.must_ask(args.guard) {
+            cx.agree("Overwrite the keys that exist?")?;
+        }
+        return Ok(None);
+    };
+
     let changed = preview.changed;
     let is_harmful = preview.broken_objects.count() > 0 || preview.lease_changes.removed.count > 0;
     let must_ask = cx.must_ask(args.guard) && (changed > 1 || is_harmful || !stale.is_empty());
@@ -72,7 +46,7 @@ pub(super) async fn ask(
         return Ok(None);
     };
 
-    announce(args, plan, preview, cx).await;
+    announce(args, options, preview, cx);
     let key = KeyRange::single(first.key());
     let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
 
@@ -93,20 +67,4 @@ pub(super) async fn ask(
         cx.agree(&format!("Overwrite {overwritten} and delete {deleted}?"))?;
     }
     Ok(Some(now.revision))
-}
-
-/// Whether the import writes non-Kubernetes data into a folder that holds Kubernetes objects.
-async fn may_break_objects(inspected: &[Inspected], cx: &Context) -> bool {
-    let folders: BTreeSet<_> = inspected.iter().flat_map(|file| &file.suspicious_folders).collect();
-    for folder in folders {
-        match has_objects(&cx.endless_connection(), folder).await {
-            Ok(true) => return true,
-            Ok(false) => {}
-            Err(error) => {
-                let whether = "the import replaces Kubernetes objects with other data";
-                cx.reporter().warn_of_failed_check(whether, &error);
-            }
-        }
-    }
-    false
 }

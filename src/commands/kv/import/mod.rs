@@ -1,12 +1,14 @@
 //! `import`: keys from files into a cluster.
 
 mod atomic;
+mod checks;
 mod cluster;
+mod compare;
 mod confirm;
 mod dry_run;
+mod options;
 pub mod output;
 mod parts;
-mod plan;
 mod prepare;
 mod prune;
 mod report;
@@ -25,11 +27,14 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::UndoFile;
 use tokio::sync::watch;
 
+use self::compare::{compare, needs_preview};
+use self::confirm::confirm;
+use self::options::LeaseChoice;
 use self::output::{ImportDryRunOutput, ImportOutput};
-use self::plan::LeaseChoice;
 use self::prepare::prepare;
 use self::source::ImportSource;
 use super::shared::file_options::FileOptions;
+use super::shared::stoppable::run_until_signal;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -102,7 +107,7 @@ pub struct ImportArgs {
     /// keys meanwhile, or if a key would be left out because of a lease. By default, servers accept
     /// 128 changes (--max-txn-ops) and 1.5 MiB (--max-request-bytes).
     #[arg(long, conflicts_with_all = ["keep_going", "partial", "max_rate"])]
-    atomic: bool,
+    pub(crate) atomic: bool,
     /// Skip keys that have a lease, in the cluster or in the file
     #[arg(long, conflicts_with_all = ["leases", "lease_ttl"])]
     skip_leased: bool,
@@ -148,6 +153,9 @@ pub struct ImportArgs {
     /// Also accepts that items of a replaced list remain in the cluster.
     #[arg(long)]
     force: bool,
+    /// With --dry-run, show the changed values, which can be secrets
+    #[arg(long, requires = "dry_run")]
+    values: bool,
     /// With --dry-run, exit with code 5 if a key would change
     #[arg(long, requires = "dry_run")]
     exit_code: bool,
@@ -157,7 +165,7 @@ pub struct ImportArgs {
 
 pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     let (stopper, stop) = watch::channel(false);
-    let mut plan = args.plan(&stop)?;
+    let mut options = args.options(&stop)?;
     git_bash::warn_if_converted(args.add_prefix.as_encoded_bytes(), cx);
     let mut sources = ImportSource::all(args, cx)?;
     let undoing =
@@ -182,12 +190,38 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     } else {
         printer.check::<ImportOutput>()?;
     }
-    let prepared = prepare(args, &mut plan, &mut sources, cx, &stop).await?;
-    if args.guard.dry_run {
-        return dry_run::run(args, &plan, &sources, &prepared, cx, printer, &stop).await;
+    let prepared = prepare(args, &mut options, &mut sources, cx, &stop).await?;
+    let mut preview = None;
+    if needs_preview(args, &options, &sources, &prepared, cx).await {
+        preview = Some(compare(args, &options, &sources, &prepared, cx, &stop).await?);
     }
-    if args.atomic {
-        return atomic::run(args, &plan, &sources, &prepared, cx, printer, stopper).await;
+    if args.guard.dry_run
+        && let Some(preview) = &mut preview
+    {
+        dry_run::show(args, &options, &prepared, &mut preview.keys, cx, printer)?;
     }
-    write::run(args, plan, &sources, prepared, cx, printer, stopper).await
+
+    let transaction = checks::run(args, &sources, &prepared, preview.as_mut(), cx).await?;
+    let preview = preview.map(|preview| preview.keys);
+    if args.guard.dry_run
+        && let Some(preview) = &preview
+    {
+        return dry_run::verdict(args, preview, transaction.as_ref(), &sources, cx);
+    }
+
+    options.confirmed_at =
+        confirm(args, &options, &sources, preview.as_ref(), &prepared.stale, cx).await?;
+    cx.endless_connection().confirm("importing").await?;
+    let work = async {
+        match transaction.zip(preview) {
+            Some((transaction, preview)) => {
+                Box::pin(atomic::commit(args, &options, transaction, preview, cx, printer)).await?;
+            }
+            None => {
+                Box::pin(write::write(args, options, &sources, prepared, cx, printer, stop)).await?
+            }
+        }
+        sources.iter().try_for_each(ImportSource::check_complete)
+    };
+    run_until_signal(Box::pin(work), stopper, cx).await
 }

@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use etcdtool_client::base::printable;
 use etcdtool_keys::import::{ImportPreview, ImportStats, ProblemKind};
 use etcdtool_keys::records::RecordFormat;
 use schemars::JsonSchema;
@@ -15,7 +16,7 @@ use crate::output::{Output, Table, Text, View, table};
 
 #[derive(Debug)]
 pub struct ImportOutput {
-    pub tally: ImportStats,
+    pub stats: ImportStats,
     /// Whether all files were read to their end and no part of their export was missing.
     pub is_complete: bool,
     /// The format of each file.
@@ -40,8 +41,8 @@ pub struct ImportDocument<'a> {
     /// How many of the unchanged keys this command may have written: a write was repeated after its
     /// response was lost.
     perhaps_written: u64,
-    /// Number of keys skipped with `--if-absent` or because of a lease, and of overridden values
-    /// with `--skip-equal` or `--prune`.
+    /// Number of keys skipped with `--if-absent` or because of a lease, and of values that a later
+    /// one overrides.
     skipped: u64,
     /// Number of keys left alone because another client changed them.
     conflicts: u64,
@@ -83,8 +84,8 @@ struct ProblemView<'a> {
     reason: &'a str,
 }
 
-fn problems(tally: &ImportStats) -> Vec<ProblemView<'_>> {
-    let problems = tally.problems().into_iter().map(|problem| ProblemView {
+fn problems(stats: &ImportStats) -> Vec<ProblemView<'_>> {
+    let problems = stats.problems().into_iter().map(|problem| ProblemView {
         file: problem.file.as_deref(),
         line: problem.line,
         key: (!problem.key.is_empty()).then(|| Key::from(&problem.key)),
@@ -103,21 +104,21 @@ fn names(formats: &[RecordFormat]) -> Vec<String> {
 
 impl View for ImportOutput {
     fn view(&self) -> ImportDocument<'_> {
-        let tally = &self.tally;
+        let stats = &self.stats;
         let recreated = self.restored.as_ref().and_then(|it| it.recreated.as_ref());
         ImportDocument {
             complete: self.is_complete,
-            written: tally.written,
-            deleted: tally.deleted,
-            unchanged: tally.unchanged,
-            perhaps_written: tally.perhaps_written,
-            skipped: tally.skipped,
-            conflicts: tally.conflicts,
-            failed: tally.failed,
-            first_revision: tally.first_revision,
-            last_revision: tally.last_revision,
+            written: stats.written,
+            deleted: stats.deleted,
+            unchanged: stats.equal,
+            perhaps_written: stats.perhaps_written,
+            skipped: stats.skipped,
+            conflicts: stats.conflicts,
+            failed: stats.failed,
+            first_revision: stats.first_revision,
+            last_revision: stats.last_revision,
             undo_command: self.undo_command.as_deref(),
-            problems: problems(tally),
+            problems: problems(stats),
             formats: names(&self.formats),
             warnings: &self.warnings,
             undecided: self.restored.as_ref().and_then(|it| it.undecided.as_deref()),
@@ -128,18 +129,19 @@ impl View for ImportOutput {
 
 impl Output for ImportOutput {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        summary::write(&self.tally, self.restored.as_ref(), out)
+        summary::write(&self.stats, self.restored.as_ref(), out)
     }
 
     fn table(&self) -> Table {
         table!(
-            "WRITTEN" => self.tally.written,
-            "UNCHANGED" => self.tally.unchanged,
-            "SKIPPED" => self.tally.skipped,
-            "CONFLICTS" => self.tally.conflicts,
-            "FAILED" => self.tally.failed,
-            "FIRST REVISION" => self.tally.first_revision,
-            "LAST REVISION" => self.tally.last_revision,
+            "WRITTEN" => self.stats.written,
+            "DELETED" => self.stats.deleted,
+            "UNCHANGED" => self.stats.equal,
+            "SKIPPED" => self.stats.skipped,
+            "CONFLICTS" => self.stats.conflicts,
+            "FAILED" => self.stats.failed,
+            "FIRST REVISION" => self.stats.first_revision,
+            "LAST REVISION" => self.stats.last_revision,
         )
         .expendable(["FIRST REVISION", "LAST REVISION"])
     }
@@ -156,8 +158,8 @@ pub struct ImportDryRunDocument<'a> {
     equal: u64,
     /// Number of keys that `--prune` deletes.
     pruned: u64,
-    /// Number of keys skipped with `--if-absent` or because of a lease, and of overridden values
-    /// with `--skip-equal` or `--prune`.
+    /// Number of keys skipped with `--if-absent` or because of a lease, and of values that a later
+    /// one overrides.
     skipped: u64,
     /// Number of keys that `--if-unchanged` leaves alone, because they have changed.
     conflicts: u64,
@@ -167,7 +169,7 @@ pub struct ImportDryRunDocument<'a> {
     problems: Vec<ProblemView<'a>>,
     /// The format of each file, as a value of `--format`.
     formats: Vec<String>,
-    /// The first keys as they would be written, at most 5.
+    /// The first keys that would be created or changed, at most 5.
     first_keys: Vec<Key<'a>>,
     /// The first keys that would be overwritten, at most 5.
     first_changes: Vec<DiffDocument<'a>>,
@@ -182,12 +184,16 @@ pub(super) struct ImportDryRunOutput<'a> {
 
 impl<'a> ImportDryRunOutput<'a> {
     /// `replaces_leases` means that the import grants a new lease for each one in the files.
-    pub(super) fn new(preview: &'a ImportPreview, replaces_leases: bool) -> Self {
+    pub(super) fn new(
+        preview: &'a ImportPreview,
+        replaces_leases: bool,
+        with_values: bool,
+    ) -> Self {
         let mut first_changes = Vec::new();
         for difference in preview.first_changes.iter().cloned() {
             let has_lease = difference.new.as_ref().is_some_and(|new| new.lease != 0);
             let is_lease_new = has_lease && replaces_leases;
-            first_changes.push(DiffOutput { difference, with_values: true, is_lease_new });
+            first_changes.push(DiffOutput { difference, with_values, is_lease_new });
         }
         Self { preview, first_changes }
     }
@@ -199,12 +205,12 @@ impl View for ImportDryRunOutput<'_> {
         ImportDryRunDocument {
             new: preview.new,
             changed: preview.changed,
-            equal: preview.equal,
+            equal: preview.stats.equal,
             pruned: preview.pruned,
-            skipped: preview.skipped,
-            conflicts: preview.failed.conflicts,
-            failed: preview.failed.failed,
-            problems: problems(&preview.failed),
+            skipped: preview.stats.skipped,
+            conflicts: preview.stats.conflicts,
+            failed: preview.stats.failed,
+            problems: problems(&preview.stats),
             formats: names(&preview.formats),
             first_keys: preview.first_keys.iter().map(Key::from).collect(),
             first_changes: self.first_changes.iter().map(DiffDocument::from).collect(),
@@ -218,19 +224,19 @@ impl Output for ImportDryRunOutput<'_> {
         let preview = self.preview;
         let new = preview.new;
         let changed = preview.changed;
-        let equal = preview.equal;
+        let equal = preview.stats.equal;
         write!(out, "new {new}, changed {changed}, equal {equal}")?;
         if preview.pruned > 0 {
             write!(out, ", deleted {}", preview.pruned)?;
         }
-        if preview.skipped > 0 {
-            write!(out, ", skipped {}", preview.skipped)?;
+        if preview.stats.skipped > 0 {
+            write!(out, ", skipped {}", preview.stats.skipped)?;
         }
-        if preview.failed.conflicts > 0 {
-            write!(out, ", conflicts {}", preview.failed.conflicts)?;
+        if preview.stats.conflicts > 0 {
+            write!(out, ", conflicts {}", preview.stats.conflicts)?;
         }
-        if preview.failed.failed > 0 {
-            write!(out, ", failed {}", preview.failed.failed)?;
+        if preview.stats.failed > 0 {
+            write!(out, ", failed {}", preview.stats.failed)?;
         }
         let mut formats = names(&preview.formats);
         formats.dedup();
@@ -245,21 +251,32 @@ impl Output for ImportDryRunOutput<'_> {
 
     fn table(&self) -> Table {
         let preview = self.preview;
-        if preview.pruned > 0 {
-            return table!(
-                "NEW" => preview.new,
-                "CHANGED" => preview.changed,
-                "EQUAL" => preview.equal,
-                "DELETED" => preview.pruned,
-                "FAILED" => preview.failed.failed,
-            );
-        }
+        let mut formats = names(&preview.formats);
+        formats.dedup();
         table!(
             "NEW" => preview.new,
             "CHANGED" => preview.changed,
-            "EQUAL" => preview.equal,
-            "FAILED" => preview.failed.failed,
+            "EQUAL" => preview.stats.equal,
+            "DELETED" => preview.pruned,
+            "SKIPPED" => preview.stats.skipped,
+            "CONFLICTS" => preview.stats.conflicts,
+            "FAILED" => preview.stats.failed,
+            "FORMAT" => formats.join(", "),
         )
+    }
+
+    fn reasons_beside_table(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (title, keys) in [
+            ("first keys", &self.preview.first_keys),
+            ("first deleted keys", &self.preview.first_pruned),
+        ] {
+            if !keys.is_empty() {
+                let keys: Vec<_> = keys.iter().map(|key| printable(key)).collect();
+                lines.push(format!("{title}: {}", keys.join(", ")));
+            }
+        }
+        lines
     }
 }
 

@@ -2,13 +2,14 @@
 
 use etcdtool_client::base::Refusal;
 use etcdtool_client::{Error, Result};
+use etcdtool_keys::PrefixUse;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
-use etcdtool_keys::import::prune::plan::check_limit;
-use etcdtool_keys::import::{ImportOptions, Inspected};
+use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
 
 use super::cluster::check_cluster;
 use super::source::{ImportSource, overridden, replace_lists};
+use super::write::check_undo_log;
 use super::{ImportArgs, parts, prune};
 use crate::settings::context::Context;
 
@@ -20,29 +21,24 @@ pub(super) struct Prepared {
     pub(super) stale: Vec<KeyDifference>,
     /// Whether the files are only some of the parts of an export.
     pub(super) lacks_parts: bool,
-    refusal: Option<Refusal>,
+    /// Not errors yet, so that a preview can list the keys first.
+    pub(super) refusals: Vec<Refusal>,
 }
 
-impl Prepared {
-    /// Fails if the import would delete the wrong keys or too many, or mix two lists. Separate from
-    /// [`prepare`], so that a preview can list the keys first.
-    pub(super) fn refuse(&self, args: &ImportArgs, cx: &Context) -> Result<()> {
-        if let Some(refusal) = self.refusal.clone() {
-            refusal.unless_forced(args.force, cx.reporter())?;
-        }
-        check_limit(self.stale.len(), args.max_deletes)
-    }
-}
-
-/// Reads and checks the files, and adds their overridden records to `plan`.
+/// Reads and checks the files, and adds their overridden records to `options`.
 pub(super) async fn prepare(
     args: &ImportArgs,
-    plan: &mut ImportOptions,
+    options: &mut ImportOptions,
     sources: &mut [ImportSource],
     cx: &Context,
     stop: &Stop,
 ) -> Result<Prepared> {
+    if let Some(path) = &args.undo {
+        check_undo_log(path, cx).await?;
+    }
     let lists = replace_lists(sources, cx, stop).await;
+    // Watchers must not see the value of a base before the one of its overlay.
+    options.merges_duplicates |= lists.can_overlap && options.write_if == WriteIf::Always;
     let mut inspected = Vec::new();
     for source in sources {
         source.read_pipe(args, cx)?;
@@ -52,18 +48,29 @@ pub(super) async fn prepare(
                 format!("--atomic reads its input twice, but {name} is too long for that");
             return Err(Error::usage(message).hint("save it to a file, and import that"));
         }
-        if let Some(file) = source.inspect(plan, cx, stop).await? {
+        if let Some(file) = source.inspect(options, cx, stop).await? {
             source.check(args, &file, cx)?;
             inspected.push(file);
         }
     }
-    plan.overridden = overridden(&mut inspected);
+    options.overridden = overridden(&mut inspected);
 
     let headers = parts::headers(&inspected);
     parts::check(&headers)?;
     let lacks_parts = parts::check_missing(args, &headers, cx)?;
-    let (stale, uncovered) = prune::find(plan, &inspected, cx).await?;
-    check_cluster(plan, &headers, cx).await?;
-    let mixed = lists.refusal(plan, &cx.endless_connection(), cx.command_timeout()).await?;
-    Ok(Prepared { inspected, stale, lacks_parts, refusal: uncovered.or(mixed) })
+    let (stale, uncovered) = prune::find(options, &inspected, cx).await?;
+    check_cluster(options, &headers, cx).await?;
+    let mixed = lists.refusal(options, &cx.endless_connection(), cx.command_timeout()).await?;
+    let mut selection = PrefixUse::default();
+    for file in &inspected {
+        selection = selection.and(file.invalid.prefix_use);
+    }
+    let refusals =
+        [uncovered.or_else(|| args.wrong_added_prefix()), mixed, args.missed_prefix(selection)];
+    Ok(Prepared {
+        inspected,
+        stale,
+        lacks_parts,
+        refusals: refusals.into_iter().flatten().collect(),
+    })
 }

@@ -36,13 +36,13 @@ pub(super) async fn find(
 pub(super) fn report_undo(
     prefix: &[u8],
     undo_file: Option<&Path>,
-    tally: &ImportStats,
+    stats: &ImportStats,
     cx: &Context,
 ) -> Option<String> {
     if let Some(path) = undo_file {
         let import = Suggestion::on_cluster("import").operand(path.as_os_str().as_encoded_bytes());
-        return (tally.written > 0).then(|| import.render(cx.connection_flags()));
+        return (stats.written > 0).then(|| import.render(cx.connection_flags()));
     }
     let scope = Scope::Prefix(prefix.to_vec());
-    undo::report(&tally.revisions, tally.checksum?, tally.has_unknown_revisions, &scope, cx)
+    undo::report(&stats.revisions, stats.checksum?, stats.has_unknown_revisions, &scope, cx)
 }

@@ -28,8 +28,8 @@ pub(in crate::commands::kv) fn report_notices<'a>(
 }
 
 /// Reports the lines that were not written, also with `--quiet`.
-pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
-    for LineProblem { file, line, key, reason, .. } in tally.problems() {
+pub(super) fn report_problems(stats: &ImportStats, cx: &Context) {
+    for LineProblem { file, line, key, reason, .. } in stats.problems() {
         let file = file.as_ref().map(|file| format!("{file}: ")).unwrap_or_default();
         let location = match (line, key.as_slice()) {
             (0, key) => printable(key).into_owned(),
@@ -38,13 +38,13 @@ pub(super) fn report_problems(tally: &ImportStats, cx: &Context) {
         };
         cx.reporter().problem(&format!("{file}{location}: {reason}"));
     }
-    let shown = u64::try_from(tally.problems().len()).unwrap_or(u64::MAX);
-    let others = (tally.failed + tally.conflicts).saturating_sub(shown);
+    let shown = u64::try_from(stats.problems().len()).unwrap_or(u64::MAX);
+    let others = (stats.failed + stats.conflicts).saturating_sub(shown);
     if others > 0 {
         cx.reporter().problem(&format!("… and {others} more"));
     }
-    if tally.perhaps_written > 0 {
-        let keys = counted(tally.perhaps_written, "unchanged key", "unchanged keys");
+    if stats.perhaps_written > 0 {
+        let keys = counted(stats.perhaps_written, "unchanged key", "unchanged keys");
         cx.reporter().problem(&format!(
             "{keys} may have been written by this command: a response was lost, and the retry found them written"
         ));
@@ -83,15 +83,15 @@ pub(super) fn warn_removed_leases(keys: &CountedKeys, cx: &Context) {
 /// Warns if the prefix selects no key of the files, or only a part of a tree.
 pub(super) fn warn_left_out(
     args: &ImportArgs,
-    tally: &ImportStats,
+    stats: &ImportStats,
     formats: &[RecordFormat],
     cx: &Context,
 ) {
-    let keys = &tally.left_out;
+    let keys = &stats.left_out;
     if keys.count == 0 {
         return;
     }
-    if tally.selected == 0 {
+    if stats.selected == 0 {
         let message = format!("no key has the prefix: --prefix leaves out {keys}");
         cx.reporter().warn(&message);
     } else if formats.contains(&RecordFormat::Tree) && !args.prune {
@@ -123,19 +123,23 @@ pub(super) fn check_end(args: &ImportArgs, file: &str, broken: Option<&RecordErr
 }
 
 /// Fails if lines were not written.
-pub(super) fn check_tally(tally: &ImportStats) -> Result<()> {
-    if tally.failed > 0 {
-        let lines = counted(tally.failed, "line was", "lines were");
-        let kind = if tally.denied == tally.failed && tally.written == 0 {
+pub(super) fn check_stats(stats: &ImportStats, is_preview: bool) -> Result<()> {
+    if stats.failed > 0 {
+        let message = if is_preview {
+            format!("{} cannot be imported", counted(stats.failed, "line", "lines"))
+        } else {
+            format!("{} not written", counted(stats.failed, "line was", "lines were"))
+        };
+        let kind = if stats.denied == stats.failed && stats.written == 0 {
             Kind::Refused
         } else {
             Kind::Failed
         };
-        let reason = (tally.without_lease == tally.failed).then_some(Reason::LeaseNotFound);
-        return Err(Error::new(kind, format!("{lines} not written")).with_reason(reason));
+        let reason = (stats.without_lease == stats.failed).then_some(Reason::LeaseNotFound);
+        return Err(Error::new(kind, message).with_reason(reason));
     }
-    if tally.conflicts > 0 {
-        let keys = counted(tally.conflicts, "key was", "keys were");
+    if stats.conflicts > 0 {
+        let keys = counted(stats.conflicts, "key was", "keys were");
         let message = format!("{keys} not written, because other clients have changed them");
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
@@ -160,8 +164,8 @@ pub(super) fn check_leased(leased: &LeasedKeys, cx: &Context) -> Result<()> {
 }
 
 /// Fails if a finished import has repeated a write whose first copy can still arrive.
-pub(super) fn check_late_copy(tally: &ImportStats) -> Result<()> {
-    if !tally.has_unknown_revisions {
+pub(super) fn check_late_copy(stats: &ImportStats) -> Result<()> {
+    if !stats.has_unknown_revisions {
         return Ok(());
     }
     let message = "the import has finished, but the first copy of a repeated write can still arrive and undo later changes";
@@ -188,31 +192,31 @@ pub(super) fn most_severe(first: Result<()>, second: Result<()>, cx: &Context) -
 /// it.
 pub(in crate::commands::kv) fn report_restored(
     restored: Result<()>,
-    tally: &ImportStats,
+    stats: &ImportStats,
     is_stopped: bool,
     keys: RestoredKeys,
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<()> {
-    report_problems(tally, cx);
+    report_problems(stats, cx);
     match restored {
         // After a signal the writer stops waiting for the cluster, so report the interruption
         // instead of this error.
         Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
-        restored => restored.map_err(|error| error.after_writing(tally.written))?,
+        restored => restored.map_err(|error| error.after_writing(stats.written))?,
     }
     let total = keys.total;
     printer.print(&ImportOutput {
         is_complete: !is_stopped,
-        tally: tally.clone(),
+        stats: stats.clone(),
         formats: Vec::new(),
         restored: Some(keys),
         undo_command: None,
         warnings: cx.reporter().warnings(),
     })?;
     if is_stopped {
-        report_interruption(tally.written + tally.unchanged, total, "restored", cx);
+        report_interruption(stats.written + stats.equal, total, "restored", cx);
         return Ok(());
     }
-    check_tally(tally)
+    check_stats(stats, false)
 }

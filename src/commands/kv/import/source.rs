@@ -14,8 +14,8 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{
-    Feed, FileLists, ImportOptions, Input, Inspected, OverriddenRecords, Pipe, ReplacedLists,
-    file_notice, inspect,
+    Feed, FileLists, ImportOptions, ImportStats, Input, Inspected, OverriddenRecords, Pipe,
+    ReplacedLists, file_notice, inspect,
 };
 use etcdtool_keys::records::{Directory, ReadOptions, RecordFormat, STDIN};
 
@@ -194,7 +194,7 @@ impl ImportSource {
     /// Reads the whole file to check it. Returns `None` for a stream, which can be read only once.
     pub(super) async fn inspect(
         &self,
-        plan: &ImportOptions,
+        options: &ImportOptions,
         cx: &Context,
         stop: &Stop,
     ) -> Result<Option<Inspected>> {
@@ -207,10 +207,10 @@ impl ImportSource {
             return Ok(Some(Inspected::default()));
         };
         let is_env = feed.format() == RecordFormat::Env;
-        let mut inspected = inspect(&mut feed, self.label(), plan, &mut stop, &progress).await;
+        let mut inspected = inspect(&mut feed, self.label(), options, &mut stop, &progress).await;
         inspected.directory.clone_from(&self.directory);
         drop(progress);
-        self.report_warnings(&feed, plan.prune.is_some(), cx);
+        self.report_warnings(&feed, options.prune.is_some(), cx);
         if is_env
             && inspected.keys + inspected.invalid.failed == 0
             && inspected.file_error.is_none()
@@ -226,6 +226,27 @@ impl ImportSource {
         if self.is_stream() {
             self.report_warnings(feed, false, cx);
         }
+    }
+
+    /// Refuses a `--prefix` that has missed all keys of a stream, which shows only at its end.
+    pub(super) fn check_prefix_of_stream(
+        &self,
+        args: &ImportArgs,
+        feed: &Feed,
+        stats: &ImportStats,
+        cx: &Context,
+    ) -> Result<()> {
+        match args.missed_prefix(stats.prefix_use) {
+            Some(refusal) if self.is_stream() && !feed.has_whole_keys() => {
+                refusal.unless_forced(args.force, cx.reporter())
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Fails for a data directory that has further writes in its write-ahead log.
+    pub(super) fn check_complete(&self) -> Result<()> {
+        self.snapshot.as_ref().map_or(Ok(()), |(keys, _)| keys.check_complete())
     }
 
     fn report_warnings(&self, feed: &Feed, prunes: bool, cx: &Context) {

@@ -66,27 +66,27 @@ fn get_command(range: &KeyRange) -> Suggestion {
 }
 
 pub(super) fn write(
-    tally: &ImportStats,
+    stats: &ImportStats,
     restored: Option<&RestoredKeys>,
     out: &mut Text<'_>,
 ) -> io::Result<()> {
     let verb = if restored.is_some() { "restored" } else { "imported" };
     let keys = |count: u64| counted(count, "key", "keys");
-    let mut sentence = match (tally.written.saturating_sub(tally.deleted), tally.deleted) {
+    let mut sentence = match (stats.written.saturating_sub(stats.deleted), stats.deleted) {
         (written, 0) => format!("{verb} {}", keys(written)),
         (0, deleted) => format!("deleted {}", keys(deleted)),
         (written, deleted) => format!("{verb} {} and deleted {deleted}", keys(written)),
     };
-    match (tally.first_revision, tally.last_revision) {
+    match (stats.first_revision, stats.last_revision) {
         (_, 0) => {}
         (first, last) if first == last => sentence += &format!(" in revision {last}"),
         (first, last) => sentence += &format!(" in revisions {first} to {last}"),
     }
     for (count, state) in [
-        (tally.unchanged, "already equal"),
-        (tally.skipped, "skipped"),
-        (tally.conflicts, "changed by other clients and not written"),
-        (tally.failed, "failed"),
+        (stats.equal, "already equal"),
+        (stats.skipped, "skipped"),
+        (stats.conflicts, "changed by other clients and not written"),
+        (stats.failed, "failed"),
     ] {
         if count > 0 {
             sentence += &format!("; {count} {state}");
@@ -96,7 +96,7 @@ pub(super) fn write(
 
     // List the keys only if all were restored. After a conflict, a failure or a signal, some have
     // another value.
-    let done = tally.written + tally.unchanged;
+    let done = stats.written + stats.equal;
     let Some(keys) = restored.filter(|keys| keys.total == Some(done)) else {
         return Ok(());
     };

@@ -3,50 +3,34 @@
 use std::path::Path;
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Outcome, Progress, counted};
+use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::expiry::DENIED_LEASE_HINT;
-use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, UndoLog, WriteIf};
+use etcdtool_keys::import::{
+    Feed, ImportOptions, ImportStats, Importer, UndoFile, UndoLog, WriteIf,
+};
+use etcdtool_keys::kubernetes::BrokenObjects;
 use etcdtool_keys::records::RecordFormat;
-use tokio::sync::watch;
 
 use super::cluster::{check_cluster, cluster_id};
-use super::confirm::confirm;
 use super::output::ImportOutput;
 use super::prepare::Prepared;
 use super::report::{
-    check_end, check_late_copy, check_leased, check_tally, most_severe, report_formats,
+    check_end, check_late_copy, check_leased, check_stats, most_severe, report_formats,
     report_problems, warn_left_out, warn_removed_leases,
 };
 use super::source::{Check, ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
-use crate::commands::kv::shared::OVERWRITE_HINT;
-use crate::commands::kv::shared::stoppable::{report_interruption, run_until_signal};
+use crate::commands::kv::shared::stoppable::report_interruption;
+use crate::commands::kv::shared::{OVERWRITE_HINT, kubernetes};
 use crate::output::Printer;
 use crate::settings::context::Context;
 
-pub(super) async fn run(
+pub(super) async fn write(
     args: &ImportArgs,
-    mut plan: ImportOptions,
-    sources: &[ImportSource],
-    prepared: Prepared,
-    cx: &Context,
-    printer: &mut Printer,
-    stopper: watch::Sender<bool>,
-) -> Result<Outcome> {
-    let stop = stopper.subscribe();
-    prepared.refuse(args, cx)?;
-    plan.confirmed_at = confirm(args, &plan, sources, &prepared, cx, &stop).await?;
-    cx.endless_connection().confirm("importing").await?;
-    let work = write(args, plan, sources, prepared, cx, printer, stop);
-    run_until_signal(Box::pin(work), stopper, cx).await
-}
-
-async fn write(
-    args: &ImportArgs,
-    plan: ImportOptions,
+    options: ImportOptions,
     sources: &[ImportSource],
     Prepared { inspected, stale, mut lacks_parts, .. }: Prepared,
     cx: &Context,
@@ -65,20 +49,20 @@ async fn write(
     if source.is_stream() {
         let headers = Vec::from_iter(first.header().cloned());
         lacks_parts = parts::check_missing(args, &headers, cx)?;
-        check_cluster(&plan, &headers, cx).await?;
+        check_cluster(&options, &headers, cx).await?;
     }
 
     let undo = start_undo_log(args.undo.as_deref(), cx).await?;
     let mut written = Written {
         total,
-        is_confirmed: plan.confirmed_at.is_some(),
-        pruned_prefix: plan.prune.clone(),
+        is_confirmed: options.confirmed_at.is_some(),
+        pruned_prefix: options.prune.clone(),
         is_whole: !lacks_parts,
         ..Written::default()
     };
-    let is_guarded_by_prompt = written.is_confirmed && plan.write_if != WriteIf::Unchanged;
+    let is_guarded_by_prompt = written.is_confirmed && options.write_if != WriteIf::Unchanged;
     let progress = progress("importing", total, cx);
-    let importer = Importer::new(cx.endless_connection(), cx.command_timeout(), plan, undo);
+    let importer = Importer::new(cx.endless_connection(), cx.command_timeout(), options, undo);
     let mut writer = Writer { args, cx, importer, stop, progress };
 
     let mut result = writer.write_files(sources, first, &mut written).await;
@@ -122,8 +106,13 @@ impl Writer<'_> {
 
             self.importer.begin_file(source.label());
             written.formats.push(feed.format());
-            self.importer.run(&mut feed, &mut self.stop, &self.progress).await?;
+            let refuse =
+                |broken: &BrokenObjects| kubernetes::refuse(broken, self.args.force, self.cx);
+            let is_unchecked = source.is_stream() && !self.args.if_absent;
+            let check_objects = is_unchecked.then_some(&refuse as _);
+            self.importer.run(&mut feed, check_objects, &mut self.stop, &self.progress).await?;
             source.report_warnings_of_stream(&feed, self.cx);
+            source.check_prefix_of_stream(self.args, &feed, self.importer.stats(), self.cx)?;
             let broken = self.importer.file_error();
             let ended = check_end(self.args, &source.name(), broken).and(source.check_unchanged());
             written.is_whole &= broken.is_none() && ended.is_ok();
@@ -174,35 +163,35 @@ impl Written {
     pub(super) fn report(
         self,
         result: Result<()>,
-        tally: &ImportStats,
+        stats: &ImportStats,
         args: &ImportArgs,
         cx: &Context,
         printer: &mut Printer,
     ) -> Result<()> {
-        report_problems(tally, cx);
+        report_problems(stats, cx);
         if !self.is_confirmed {
-            warn_removed_leases(&tally.removed_leases, cx);
+            warn_removed_leases(&stats.removed_leases, cx);
         }
-        if tally.has_unchecked_leases && tally.written > 0 {
+        if stats.has_unchecked_leases && stats.written > 0 {
             cx.reporter().warn("leases could not be checked, because a read was refused: overwritten keys may have lost their lease");
         }
-        if tally.with_lease > 0 && args.leases.is_none() {
-            let keys = counted(tally.with_lease, "key has kept its", "keys have kept their");
+        if stats.with_lease > 0 && args.leases.is_none() {
+            let keys = counted(stats.with_lease, "key has kept its", "keys have kept their");
             cx.reporter().status(&format!("note: {keys} lease, and will expire with it"));
         }
         let undo_command = self
             .pruned_prefix
-            .and_then(|prefix| prune::report_undo(&prefix, args.undo.as_deref(), tally, cx));
+            .and_then(|prefix| prune::report_undo(&prefix, args.undo.as_deref(), stats, cx));
 
         match result {
             // After a signal the writer stops waiting for the cluster, so report the interruption
             // instead of this error.
             Err(error) if self.is_stopped && error.kind() == Kind::Unreachable => {}
-            result => result.map_err(|error| error.after_writing(tally.written))?,
+            result => result.map_err(|error| error.after_writing(stats.written))?,
         }
 
         if !self.is_stopped && !self.is_confirmed {
-            warn_left_out(args, tally, &self.formats, cx);
+            warn_left_out(args, stats, &self.formats, cx);
         }
         if args.reading.format.is_none() {
             report_formats(&self.formats, cx);
@@ -211,29 +200,29 @@ impl Written {
             restored: None,
             undo_command,
             is_complete: !self.is_stopped && self.is_whole,
-            tally: tally.clone(),
+            stats: stats.clone(),
             formats: self.formats,
             warnings: cx.reporter().warnings(),
         })?;
 
         if self.is_stopped {
-            let (keys, done) = match tally.unchanged + tally.skipped {
-                0 => (tally.written, "written"),
-                others => (tally.written + others, "written or skipped"),
+            let (keys, done) = match stats.equal + stats.skipped {
+                0 => (stats.written, "written"),
+                others => (stats.written + others, "written or skipped"),
             };
             report_interruption(keys, self.total, done, cx);
             return Ok(());
         }
-        let written = match check_tally(tally) {
+        let written = match check_stats(stats, false) {
             Err(error) if self.has_kept_later_write && error.kind() == Kind::ConditionNotMet => {
                 Err(error.hint(OVERWRITE_HINT))
             }
-            Err(error) if tally.has_denied_lease => Err(error.hint(DENIED_LEASE_HINT)),
+            Err(error) if stats.has_denied_lease => Err(error.hint(DENIED_LEASE_HINT)),
             checked => checked,
         };
         let result = self.file_error.map_or(written, Err);
-        let result = most_severe(result, check_leased(&tally.leased, cx), cx);
-        most_severe(check_late_copy(tally), result, cx)
+        let result = most_severe(result, check_leased(&stats.leased, cx), cx);
+        most_severe(check_late_copy(stats), result, cx)
     }
 }
 
@@ -244,9 +233,7 @@ pub(in crate::commands::kv) async fn start_undo_log(
     let Some(path) = path else {
         return Ok(None);
     };
-    if path == Path::new("-") {
-        return Err(Error::usage("--undo needs a file, not standard output"));
-    }
+    check_undo_name(path)?;
     let cluster_id = cluster_id(&cx.connection()).await?;
     let log = UndoLog::open(path, cluster_id)?;
     if log.earlier > 0 {
@@ -256,4 +243,21 @@ pub(in crate::commands::kv) async fn start_undo_log(
         cx.reporter().status(&message);
     }
     Ok(Some(log))
+}
+
+fn check_undo_name(path: &Path) -> Result<()> {
+    if path == Path::new("-") {
+        return Err(Error::usage("--undo needs a file, not standard output"));
+    }
+    Ok(())
+}
+
+/// Fails if [`start_undo_log`] is known to fail, without touching the file.
+pub(super) async fn check_undo_log(path: &Path, cx: &Context) -> Result<()> {
+    check_undo_name(path)?;
+    UndoLog::check(path)?;
+    if UndoFile::is_undo_file(path) {
+        UndoFile::open(path)?.check_cluster(cluster_id(&cx.connection()).await?)?;
+    }
+    Ok(())
 }

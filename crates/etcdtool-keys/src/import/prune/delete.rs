@@ -9,7 +9,8 @@ use etcdtool_client::kv::Pair;
 use crate::bulk::Stop;
 use crate::diff::KeyDifference;
 use crate::import::UndoLog;
-use crate::import::line_writer::{Decision, LineChange, LineWriter};
+use crate::import::decision::Decision;
+use crate::import::line_writer::{LineChange, LineWriter};
 use crate::import::undo_file::Undoable;
 use crate::past::deletion::arrange_for_deletion;
 
@@ -25,7 +26,7 @@ pub(in crate::import) async fn delete(
     let stale: Vec<_> = stale.into_iter().map(Undoable::from).map(Arc::new).collect();
     let decide = |deletion: &Undoable, current: Option<Pair<'_>>| {
         let Some(current) = current else {
-            return Ok(Decision::Unchanged);
+            return Ok(Decision::Equal);
         };
         if !deletion.new.as_ref().is_some_and(|found| found.equals(current)) {
             return Ok(Decision::Conflict);

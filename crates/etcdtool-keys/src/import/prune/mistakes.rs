@@ -25,6 +25,12 @@ pub(super) fn refusal(
     {
         return Some(doubled);
     }
+    if files.iter().any(|file| file.header.as_ref().is_some_and(|header| header.filtered)) {
+        let danger = format!(
+            "--prune deletes {deleted} that --match or --grep can have left out of the export"
+        );
+        return Some(Refusal::new(danger, "leave out --prune, or export without a filter"));
+    }
     if files.iter().any(|file| file.has_more) {
         return Some(other_pages(&deleted));
     }

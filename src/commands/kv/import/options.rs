@@ -1,11 +1,12 @@
 //! Turns the flags into the options for reading and writing keys.
 
 use clap::ValueEnum;
+use etcdtool_client::base::{Refusal, printable, shell_bytes};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::bulk::{BulkOptions, Stop};
 use etcdtool_keys::import::prune::plan::pruned_prefix;
 use etcdtool_keys::import::{ImportOptions, LeaseMode, OverriddenRecords, WriteIf};
+use etcdtool_keys::{PrefixRewrite, PrefixUse};
 
 use super::ImportArgs;
 use crate::settings::options::{Ttl, bytes_of};
@@ -21,7 +22,7 @@ pub(super) enum LeaseChoice {
 }
 
 impl ImportArgs {
-    pub(super) fn plan(&self, stop: &Stop) -> Result<ImportOptions> {
+    pub(super) fn options(&self, stop: &Stop) -> Result<ImportOptions> {
         let write_if = if self.if_absent {
             WriteIf::Absent
         } else if self.if_unchanged {
@@ -41,7 +42,7 @@ impl ImportArgs {
             prefix,
             rewrite,
             prune,
-            leases: self.lease_plan()?,
+            leases: self.lease_mode()?,
             skips_leased: self.skip_leased,
             confirmed_at: None,
             is_atomic: self.atomic,
@@ -51,7 +52,7 @@ impl ImportArgs {
         })
     }
 
-    fn lease_plan(&self) -> Result<LeaseMode> {
+    fn lease_mode(&self) -> Result<LeaseMode> {
         let ttl = self.lease_ttl.as_ref().map(Ttl::seconds).transpose()?;
         match (self.leases, ttl) {
             // Keep the records' leases, because they decide which keys are skipped.
@@ -81,6 +82,34 @@ impl ImportArgs {
         }
     }
 
+    /// Refuses a `--prefix` that selects nothing because the files' keys lack it.
+    pub(super) fn missed_prefix(&self, selection: PrefixUse) -> Option<Refusal> {
+        let prefix = bytes_of(&self.prefix);
+        let danger = format!(
+            "--prefix selects keys, and none in the files begins with '{}'",
+            printable(&prefix)
+        );
+        let remedy =
+            format!("to put the keys below it, use --add-prefix {} instead", shell_bytes(&prefix));
+        selection.is_missed().then(|| Refusal::new(danger, remedy))
+    }
+
+    /// Refuses a prefix that would be glued to the name of each file, or has an empty part.
+    pub(super) fn wrong_added_prefix(&self) -> Option<Refusal> {
+        let prefix = self.add_prefix.to_string_lossy();
+        let remedy = if prefix.ends_with(char::is_alphanumeric) {
+            format!("use --add-prefix {}", shell_bytes(format!("{prefix}/").as_bytes()))
+        } else if prefix.ends_with("//") {
+            "check whether a variable in --add-prefix is unset".to_owned()
+        } else {
+            return None;
+        };
+        let danger =
+            format!("a file 'port' would become the key '{}port'", printable(prefix.as_bytes()));
+        (self.reading.reads_directories() && self.strip_prefix.is_empty())
+            .then(|| Refusal::new(danger, remedy))
+    }
+
     /// The first flag that has no effect on an undo file.
     pub(super) fn flag_without_effect_on_undo(&self) -> Option<&'static str> {
         [
@@ -98,6 +127,7 @@ impl ImportArgs {
             (self.keep_going, "--keep-going"),
             (self.partial, "--partial"),
             (self.force, "--force"),
+            (self.values, "--values"),
         ]
         .into_iter()
         .find_map(|(is_given, flag)| is_given.then_some(flag))

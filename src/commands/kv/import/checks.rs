@@ -1,0 +1,53 @@
+//! The checks that need the cluster's keys. A preview and its run pass the same list.
+
+use etcdtool_client::base::error::Reason;
+use etcdtool_client::{Error, Result};
+use etcdtool_keys::import::atomic::{self, Transaction};
+use etcdtool_keys::import::prune::plan::check_limit;
+
+use super::ImportArgs;
+use super::compare::Preview;
+use super::prepare::Prepared;
+use super::report::report_problems;
+use super::source::ImportSource;
+use crate::commands::kv::shared::{expiry, kubernetes};
+use crate::settings::context::Context;
+
+/// Fails if nothing may be written. Returns the transaction of `--atomic`.
+pub(super) async fn run(
+    args: &ImportArgs,
+    sources: &[ImportSource],
+    prepared: &Prepared,
+    preview: Option<&mut Preview>,
+    cx: &Context,
+) -> Result<Option<Transaction>> {
+    if let Some(preview) = &preview {
+        preview.ended.clone()?;
+    }
+    for refusal in prepared.refusals.iter().cloned() {
+        refusal.unless_forced(args.force, cx.reporter())?;
+    }
+    check_limit(prepared.stale.len(), args.max_deletes)?;
+    let Some(Preview { keys, .. }) = preview else {
+        return Ok(None);
+    };
+
+    kubernetes::refuse(&keys.broken_objects, args.force, cx)?;
+    let effect = "keys with a missing lease would not be written; --lease-ttl creates it";
+    let lacks_lease = expiry::warn_of_missing(keys.needed_leases.clone(), effect, cx).await;
+    // A plain run writes the other keys first, and fails then.
+    if lacks_lease && (args.guard.dry_run || args.atomic) {
+        return Err(
+            Error::failed("not all keys can be imported").with_reason(Reason::LeaseNotFound)
+        );
+    }
+    if !args.atomic {
+        return Ok(None);
+    }
+
+    sources.iter().try_for_each(ImportSource::check_unchanged)?;
+    if !args.guard.dry_run {
+        report_problems(&keys.stats, cx);
+    }
+    atomic::plan(std::mem::take(&mut keys.changes), &prepared.stale, &keys.stats).map(Some)
+}

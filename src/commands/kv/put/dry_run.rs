@@ -61,7 +61,11 @@ pub(super) async fn run(
         new.lease = request.lease;
     }
     let difference = KeyDifference { old, new: Some(new) };
-    Ok(DiffOutput { difference, with_values: true, is_lease_new: ttl.is_some() })
+    Ok(DiffOutput {
+        difference,
+        with_values: args.values || args.prev_kv,
+        is_lease_new: ttl.is_some(),
+    })
 }
 
 async fn report_lease(

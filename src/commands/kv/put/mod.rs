@@ -74,6 +74,9 @@ pub struct PutArgs {
     /// Show the change, without making it
     #[arg(long)]
     pub dry_run: bool,
+    /// With --dry-run, show the old and the new value
+    #[arg(long, requires = "dry_run")]
+    pub values: bool,
     /// Write even if the value replaces a Kubernetes object with other data
     #[arg(long)]
     pub force: bool,
@@ -140,6 +143,7 @@ impl PutArgs {
             keep_alive: _,
             command: _,
             dry_run,
+            values: _,
             force,
             prev_kv: _,
             ignore_value: _,

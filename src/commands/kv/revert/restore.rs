@@ -53,6 +53,9 @@ pub(crate) struct RestoreOptions {
     /// to ask on a terminal, and otherwise permanent.
     #[arg(long, value_name = "ACTION")]
     pub(crate) ended_leases: Option<EndedLeases>,
+    /// With --dry-run, show the values, which can be secrets
+    #[arg(long, requires = "dry_run")]
+    values: bool,
     #[command(flatten)]
     guard: GuardOptions,
 }
@@ -168,7 +171,7 @@ pub(crate) async fn restore(
 
     if options.guard.dry_run {
         announce(&restoration, cx);
-        show(restoration, undecided.as_deref(), cx, printer)?;
+        show(restoration, options.values, undecided.as_deref(), cx, printer)?;
         return complete.map(|()| Outcome::DONE);
     }
 
@@ -239,6 +242,7 @@ fn summary(differences: &[KeyDifference], write: &str, delete: &str) -> String {
 
 fn show(
     restoration: Restoration,
+    with_values: bool,
     undecided: Option<&[UndecidedKey]>,
     cx: &Context,
     printer: &mut Printer,
@@ -250,7 +254,7 @@ fn show(
     for KeyDifference { old, new } in differences {
         let is_lease_new = old.as_ref().is_some_and(|kv| renewals.contains_key(&kv.lease));
         let difference = KeyDifference { old: new, new: old };
-        let change = DiffOutput { difference, with_values: true, is_lease_new };
+        let change = DiffOutput { difference, with_values, is_lease_new };
         show.add(&Preview::new(change, undecided))?;
     }
     show.end()

@@ -7,6 +7,7 @@ pub(crate) mod restore;
 use clap::Args;
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
+use etcdtool_client::base::counted;
 use etcdtool_client::kv::GetRequest;
 use etcdtool_keys::past::restoration::Restoration;
 use etcdtool_keys::past::revert::Emptying;
@@ -30,15 +31,16 @@ Examples:
   etcdtool revert app/ --prefix --from backup.db --undo before.jsonl
   etcdtool import before.jsonl                   # undo that
 
-Keys that did not exist in that state are deleted. Each key is written only if it is unchanged since
-the preview: exit code 5 if a key was left out for that. Keys get their earlier lease, or keep the
-current one if that has ended; without one, --ended-leases decides. With --prefix, it leaves such keys
-out by default: exit code 5 if the state is from a file, or if nothing else is written.
+Keys that did not exist in that state are deleted. With --prefix, a key that has a lease now stays,
+unless it was permanent then. Each key is written only if it is unchanged since the preview: exit
+code 5 if a key was left out for that. If a key's earlier lease has ended, --ended-leases decides.
+With --prefix, it leaves such keys out by default: exit code 5 if the state is from a file, or if
+nothing else is written.
 
 Exit code 5, before any write, for another cluster's backups unless --cluster-id names that cluster,
 and for a snapshot that has no key with the prefix.
 
---changes restores only keys that have no write after these revisions: exit code 5 if a key was left
+--changes restores only keys that are as these revisions left them: exit code 5 if a key was left
 out for that. A key whose earlier lease has ended counts as deleted. With --backups, the revisions
 are those that 'history --backups' lists. Printed undo commands have --checksum, so that they fail
 with exit code 5 on another cluster.";
@@ -85,8 +87,9 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
 
     let state = options.open(&when, &access, cx).await?;
-    let changes = options.changes(&state, cx).await?;
+    let mut changes = options.changes(&state, cx).await?;
     revert::check_changes(&range, &changes, last)?;
+    let spared = revert::spare_leased(&range, &mut changes);
     let is_from_file = state.keys.address().is_some();
     let risk = match revert::find_emptying(&range, &changes, is_from_file) {
         Some(Emptying::Refused(refusal)) => {
@@ -97,7 +100,11 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
         None => None,
     };
     let differences = changes.differences;
-    if differences.is_empty() {
+    if spared > 0 {
+        let keys = counted(spared, "key", "keys");
+        cx.reporter()
+            .status(&format!("note: keeping {keys} with a lease, which running programs own"));
+    } else if differences.is_empty() {
         cx.reporter().status("no key differs from that state");
         let now = GetRequest::of(range);
         missing::mention_prefix(cx.endless_connection().into(), &now, cx).await;
@@ -108,5 +115,5 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     if is_change_of_lease {
         revert::check_restores_lease(&restoration)?;
     }
-    restore(options, Restoration { risk, ..restoration }, None, cx, printer).await
+    restore(options, Restoration { risk, spared, ..restoration }, None, cx, printer).await
 }

@@ -287,5 +287,7 @@ async fn write(
         cx.reporter().warn(&format!("leaving out {keys} whose lease has ended during the command"));
     }
     let is_stopped = *stop.borrow();
-    report_restored(written, revert.stats(), is_stopped, keys, cx, printer)
+    let mut stats = revert.stats().clone();
+    stats.skipped += restoration.spared;
+    report_restored(written, &stats, is_stopped, keys, cx, printer)
 }

@@ -39,6 +39,8 @@ pub struct Restoration {
     pub risk: Option<Notice>,
     /// The keys that are left out because of their lease.
     pub left_out: LeftOut,
+    /// The number of keys that `revert` keeps, because they have a lease now.
+    pub spared: u64,
     /// The error to end with after the other keys are written or shown, because keys are left out.
     pub incomplete: Option<Error>,
 }

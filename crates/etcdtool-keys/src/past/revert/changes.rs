@@ -18,9 +18,9 @@ use crate::{Revisions, WriteChecksum};
 /// `new` is the current state.
 #[derive(Default)]
 pub struct Undo {
-    /// The keys that no other revision has written since.
+    /// The keys that are still as the revisions left them.
     pub differences: Vec<KeyDifference>,
-    /// The keys that were written or deleted since.
+    /// The keys that have another state now.
     pub conflicts: Vec<KeyDifference>,
     /// The number of keys whose earlier lease has ended. They would have expired by now, so their
     /// old state counts as absent.
@@ -131,9 +131,16 @@ impl<'a> WrittenKeys<'a> {
     /// revoked.
     pub fn plan(self, ended: &HashSet<i64>) -> Undo {
         let mut undo = Undo { has_writes: !self.keys.is_empty(), ..Undo::default() };
-        for Written { mut change, later } in self.keys.into_values() {
+        for Written { mut change, mut later } in self.keys.into_values() {
             if !differs(&change) {
                 continue;
+            }
+            // A later change that was undone has left the key as these revisions wrote it.
+            if let Later::Changed(current) = &later
+                && !differs(&KeyDifference { old: change.new.clone(), new: current.clone() })
+            {
+                change.new.clone_from(current);
+                later = Later::Untouched;
             }
             if change.old.as_ref().is_some_and(|old| ended.contains(&old.lease)) {
                 change.old = None;

@@ -187,6 +187,21 @@ pub fn find_emptying(range: &KeyRange, changes: &Changes, is_from_file: bool) ->
     Some(Emptying::Suspicious(Notice::Risk(warning)))
 }
 
+/// Removes the keys that belong to a running program from the changes of a prefix, and returns
+/// their number. A key that was permanent in the earlier state has got its lease by mistake.
+pub fn spare_leased(range: &KeyRange, changes: &mut Changes) -> u64 {
+    if range.is_single() {
+        return 0;
+    }
+    let is_leased = |KeyDifference { old, new }: &mut KeyDifference| {
+        new.as_ref().is_some_and(|now| now.lease != 0)
+            && old.as_ref().is_none_or(|then| then.lease != 0)
+    };
+    let spared = changes.differences.extract_if(.., is_leased).count();
+    changes.keys.1 -= spared;
+    spared as u64
+}
+
 /// Whether the keys differ only by their leases.
 pub fn has_same_values(differences: &[KeyDifference]) -> bool {
     differences.iter().all(|KeyDifference { old, new }| {

@@ -3,6 +3,7 @@
 
 use std::ffi::OsString;
 
+use etcdtool_client::Error;
 use etcdtool_client::base::files::without_url_secrets;
 use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::shell_bytes;
@@ -43,6 +44,22 @@ pub(super) fn warning_for_help(words: &[OsString], mode: Mode) -> Option<String>
         ),
         None => "the command was not run, because lock showed its own help".to_owned(),
     })
+}
+
+/// The error for a help flag after the first word of COMMAND. A script would otherwise get our help
+/// and exit code 0 instead of its job. The drop-in only warns, because etcdctl does the same.
+pub(super) fn error_for_help(words: &[OsString], mode: Mode) -> Option<Error> {
+    if !mode.is_native() || !has_job_without_help(words, mode) {
+        return None;
+    }
+    let line = line_with_help(words, mode)?;
+    let message = format!(
+        "'{}' was not run: the help flag after it can be meant for lock or for the command",
+        line.program
+    );
+    Some(
+        Error::usage(message).hint(format!("to pass the flag on, write {}", line.with_separator())),
+    )
 }
 
 /// Whether the line gives `lock` a COMMAND, if the help flags are left out.

@@ -63,7 +63,15 @@ pub fn run(process: Process) -> u8 {
     let words = process.words.clone();
     let resembled = words.first().and_then(|it| Mode::resembled_by(it));
     let parsed = cli::parse(words, called_as, colorful.unwrap_or(process.terminals.stdout));
-    match check_words(parsed, &process.words, called_as) {
+    let parsed = match check_words(parsed, &process.words, called_as) {
+        Parsed::Text(_)
+            if let Some(error) = lock_command::error_for_help(&process.words, called_as) =>
+        {
+            Parsed::Wrong(error)
+        }
+        parsed => parsed,
+    };
+    match parsed {
         Parsed::Text(text) => {
             let reporter = Reporter::new(process.stderr, called_as.program(), false, 0);
             warn_of_name(resembled, style, &reporter);

@@ -16,6 +16,16 @@ use super::options::{DestinationOptions, GlobalOptions};
 use super::table;
 
 impl Settings {
+    /// The context that a key names as `@NAME`, `@NAME/…` or `@NAME:…`, if there is one.
+    pub fn context_in(&self, key: &[u8]) -> Option<String> {
+        let named = key.strip_prefix(b"@")?;
+        let file = ConfigFile::read(self.contexts.file.as_ref()?).ok()??;
+        let mut names = file.config.contexts.into_iter().map(|context| context.name);
+        names.find(|name| {
+            matches!(named.strip_prefix(name.as_bytes()), Some([] | [b'/' | b':', ..]))
+        })
+    }
+
     /// How to reach the cluster at `endpoints`. The variables of the first cluster don't apply to
     /// it.
     pub fn destination(

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use clap::Args;
 use etcdtool_backups::catalog::{BackupName, Location};
+use etcdtool_backups::snapshot::open::is_snapshot;
 use etcdtool_backups::store::{Bucket, Upload};
 use etcdtool_backups::{Address, database_path};
 use etcdtool_client::base::error::Kind;
@@ -31,7 +32,7 @@ pub struct OverwriteOptions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Content {
     Snapshot,
-    /// Keys, users or a report, which must never replace a backup.
+    /// Keys, users or a report, which must never replace a snapshot or a backup.
     Export,
 }
 
@@ -71,14 +72,13 @@ impl OverwriteOptions {
             size => size?,
         };
         if is_backup_location(object, cx) {
-            cx.reporter().warn_always(&message!(
-                "{} is a location of backups, and some stores hide them behind an object with that name; `{}` adds a backup",
-                object.url(),
-                Suggestion::on_cluster("backup create").arg(object.url())
-            ));
-            if cx.must_ask(self.guard()) {
-                cx.agree("Write the object anyway?")?;
-            }
+            let url = object.url();
+            let message = format!(
+                "{url} is a location of backups, and some stores would hide them behind an object with that name"
+            );
+            let create = Suggestion::on_cluster("backup create").arg(url);
+            return Err(Error::new(Kind::ConditionNotMet, message)
+                .hint(message!("`{}` adds a backup", create)));
         }
         match size {
             None => Ok(()),
@@ -182,6 +182,8 @@ fn check_replaceable(
         "the command reads it"
     } else if canonical.ends_with("member/snap/db") {
         "it is the database of a member"
+    } else if content == Content::Export && is_snapshot(&Address::new(file), &cx.storage()) {
+        "it is a snapshot; --from names a snapshot to read"
     } else {
         if is_of_backup {
             warn_of_replaced_backup(&file.display().to_string(), cx);

@@ -36,6 +36,11 @@ impl FilterOptions {
             && self.grep.as_ref().is_none_or(Pattern::matches_all)
     }
 
+    /// Whether the filter is exactly `--match '**'`, which people write on purpose.
+    pub fn is_any_key(&self) -> bool {
+        self.grep.is_none() && self.glob.as_ref().is_some_and(|glob| glob.as_bytes() == b"**")
+    }
+
     /// Whether the glob has a `*`, but cannot match a key with a slash.
     pub fn stops_at_slashes(&self) -> bool {
         let glob = self.glob.as_ref().map_or(&[][..], Glob::as_bytes);

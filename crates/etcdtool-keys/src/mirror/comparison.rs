@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex};
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::Progress;
 use etcdtool_client::cluster::{Position, Witness};
+use etcdtool_client::concurrency::lease_of_key;
 use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};
 use etcdtool_client::{Connection, Error, Result};
 use schemars::JsonSchema;
@@ -14,6 +15,7 @@ use serde::Serialize;
 use super::checkpoint::is_checkpoint;
 use super::leases::{CONCURRENT_CALLS, Counterpart, Leases};
 use super::{CHECKPOINT_PREFIX, SharedStats, source_error, write_error};
+use crate::CountedKeys;
 use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::expiry::LeaseChanges;
 use crate::past::deletion::arrange_for_deletion;
@@ -172,6 +174,7 @@ impl Comparison<'_> {
         let mut prefixes = PrefixCheck::new(self.rewrite.from(), self.rewrite.to());
         let mut waiting = Waiting::default();
         let mut stale = Vec::new();
+        let mut locks = CountedKeys::default();
         let mut used_leases = HashSet::new();
         // The counterpart of each extra key that has one, and is not deleted.
         let mut extra_leases = Vec::new();
@@ -214,6 +217,15 @@ impl Comparison<'_> {
                     if is_checkpoint(&old.value) && !is_mirrored {
                         continue;
                     }
+                    // Deleting a lock or a candidate would give it to a second client. Other leased
+                    // keys are deleted, because a revoked token must not survive.
+                    if !is_mirrored
+                        && self.delete == Delete::All
+                        && lease_of_key(&old.key) == Some(old.lease)
+                    {
+                        locks.add(&old.key);
+                        continue;
+                    }
                     let is_deleted = is_mirrored || self.delete == Delete::All;
                     differences.extra += 1;
                     if is_deleted {
@@ -237,6 +249,10 @@ impl Comparison<'_> {
             }
         }
 
+        if locks.count > 0 {
+            let warning = format!("--prune keeps {locks} of locks or elections at the destination");
+            self.source.reporter().warn_once(&warning);
+        }
         extra_leases.retain(|id| !used_leases.contains(id));
         differences.expiring = extra_leases.len() as u64;
         differences.mistake = prefixes.mistake().filter(|_| self.delete == Delete::All);

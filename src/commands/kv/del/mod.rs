@@ -162,6 +162,12 @@ impl DelArgs {
             cx.reporter().warn(message);
         }
         if is_filtered && self.filter.accepts_all() && !self.all {
+            if !self.filter.is_any_key() {
+                return Err(Error::usage(
+                    "the filter accepts every key, as with an unset variable",
+                )
+                .hint("to delete all keys of the range, remove the filter"));
+            }
             cx.reporter().warn("the filter accepts every key");
         }
         Ok(())

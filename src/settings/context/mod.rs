@@ -115,7 +115,12 @@ impl Context {
     }
 
     pub fn access(&self) -> Access<'_> {
-        Access { connector: self.connector(), storage: self.storage(), cluster_guard: None }
+        Access {
+            connector: self.connector(),
+            storage: self.storage(),
+            cluster_guard: None,
+            guards_timeline: false,
+        }
     }
 
     /// Whether both standard input and stderr are terminals.

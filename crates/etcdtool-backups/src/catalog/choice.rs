@@ -25,14 +25,8 @@ impl Catalog {
         Some(format!("ignoring {name} of an earlier cluster: {problem}"))
     }
 
-    /// A warning if `--at` names a backup that is not a good one of this location. Only the time of
-    /// the name counts then.
-    pub fn unusable(&self, name: BackupName) -> Option<String> {
-        let problem = match self.backups.iter().find(|backup| backup.name == name) {
-            Some(backup) => backup.problem.as_deref()?,
-            None => "there is no such backup",
-        };
-        Some(format!("using only the time of {name}: {problem}"))
+    pub fn is_good(&self, name: BackupName) -> bool {
+        self.backups.iter().any(|backup| backup.name == name && backup.problem.is_none())
     }
 
     /// The cluster that the flags select. `--at` with the name of a backup selects its cluster, if

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::{Refusal, Suggestion, message};
+use etcdtool_client::base::{Refusal, Suggestion, message, shell_word};
 use etcdtool_client::{Error, Result};
 
-use super::Changes;
 use super::route::{Route, RouteTarget};
+use super::{ChangeFile, Changes};
 use crate::catalog::{Backup, BackupName, Catalog};
 
 /// The last good backup up to the target's time.
@@ -131,10 +131,55 @@ impl<'a> ChosenBackup<'a> {
         let name = self.backup.name;
         let revision = route.map(|route| route.end.last).or(self.backup.revision)?;
 
+        let (earlier, file, reached) = self.timeline_beyond(revision, changes)?;
+
+        let earlier_choice = match (file, earlier.unusable_reason()) {
+            (Some(file), _) => format!("--last-file {:016x} restores revision {reached}", file.id),
+            (None, None) => format!("--at {} restores revision {reached}", earlier.name),
+            (None, Some(reason)) => format!("{} cannot be restored: {reason}", earlier.name),
+        };
+        let newest_flag = match route {
+            Some(route) => format!("--last-file {:016x}", route.end.id),
+            None => format!("--at {name}"),
+        };
+        let remedy = format!(
+            "if the cluster has lost its data, {earlier_choice}; otherwise {newest_flag} restores revision {revision}"
+        );
+        Some(Refusal::new(lower_revision(revision, reached), remedy))
+    }
+
+    /// The refusal for a command that restores keys from the newest snapshot alone.
+    pub fn check_newest_snapshot(&self, changes: &Changes) -> Result<()> {
+        let name = self.backup.name;
+        let saved = changes.last_file_after(name).map(|file| file.last);
+        let Some(revision) = saved.max(self.backup.revision) else {
+            return Ok(());
+        };
+        let Some((earlier, _, reached)) = self.timeline_beyond(revision, changes) else {
+            return Ok(());
+        };
+        let file = |name: BackupName| {
+            shell_word(&self.catalog.location().address_of(&name.to_string()).to_string())
+                .to_string()
+        };
+        Err(Error::new(Kind::ConditionNotMet, lower_revision(revision, reached)).hint(format!(
+            "if the cluster has lost its data, use --from {}; otherwise --from {}",
+            file(earlier.name),
+            file(name)
+        )))
+    }
+
+    /// The end of an earlier timeline with a higher revision: its last backup, its last change file
+    /// and that revision.
+    fn timeline_beyond(
+        &self,
+        revision: i64,
+        changes: &Changes,
+    ) -> Option<(&'a Backup, Option<ChangeFile>, i64)> {
         // Of each earlier timeline, the last backup that can be restored, and the last that cannot.
         let mut ends = BTreeMap::new();
         for backup in self.catalog.backups() {
-            if backup.name.cluster == name.cluster
+            if backup.name.cluster == self.backup.name.cluster
                 && backup.timeline < self.backup.timeline
                 && (backup.shows_timeline() || backup.has_revision_with_problem())
             {
@@ -150,26 +195,9 @@ impl<'a> ChosenBackup<'a> {
                 ahead.push((backup, file, reached));
             }
         }
-        let (earlier, file, reached) = ahead
+        ahead
             .into_iter()
-            .max_by_key(|(backup, _, reached)| (backup.unusable_reason().is_none(), *reached))?;
-
-        let earlier_choice = match (file, earlier.unusable_reason()) {
-            (Some(file), _) => format!("--last-file {:016x} restores revision {reached}", file.id),
-            (None, None) => format!("--at {} restores revision {reached}", earlier.name),
-            (None, Some(reason)) => format!("{} cannot be restored: {reason}", earlier.name),
-        };
-        let newest_flag = match route {
-            Some(route) => format!("--last-file {:016x}", route.end.id),
-            None => format!("--at {name}"),
-        };
-        let danger = format!(
-            "the newest backup reaches revision {revision}, but an earlier timeline had reached {reached}: the cluster has started empty, or a restore was repeated or rolled back"
-        );
-        let remedy = format!(
-            "if the cluster has lost its data, {earlier_choice}; otherwise {newest_flag} restores revision {revision}"
-        );
-        Some(Refusal::new(danger, remedy))
+            .max_by_key(|(backup, _, reached)| (backup.unusable_reason().is_none(), *reached))
     }
 
     /// Warnings about restores of the cluster that precede the chosen backup.
@@ -234,4 +262,10 @@ impl<'a> ChosenBackup<'a> {
                 && backup.has_revision_with_problem()
         })
     }
+}
+
+fn lower_revision(revision: i64, reached: i64) -> String {
+    format!(
+        "the newest backup reaches revision {revision}, but an earlier timeline had reached {reached}: the cluster has started empty, or a restore was repeated or rolled back"
+    )
 }

@@ -182,11 +182,20 @@ impl Corruption {
         ))
     }
 
-    /// Refuses to disarm the alarm while a running voter is outvoted.
+    /// Refuses to disarm the alarm while two running voters differ.
     pub fn disarm_refusal(&self) -> Option<Refusal> {
         let outvoted = self.voters_with(Standing::Outvoted);
         if outvoted.is_empty() {
-            return None;
+            let [one, other] = self.differing_pair()?;
+            let danger = format!(
+                "disarming CORRUPT lets damaged data spread through new writes: {} differ, so one of them is damaged",
+                names(&[one, other])
+            );
+            let remedy = message!(
+                "first start all members, and find the damaged one with `{}`",
+                compare_members()
+            );
+            return Some(Refusal::new(danger, remedy));
         }
         let danger = format!(
             "disarming CORRUPT lets damaged data spread through new writes: {}",
@@ -198,6 +207,22 @@ impl Corruption {
             Suggestion::local("help troubleshooting")
         );
         Some(Refusal::new(danger, remedy))
+    }
+
+    /// Two voters with different hashes of the same revisions.
+    fn differing_pair(&self) -> Option<[&Voter; 2]> {
+        for one in &self.voters {
+            for other in &self.voters {
+                if let (Some(own), Some(theirs)) = (one.hash, other.hash)
+                    && (own.revision, own.compact_revision)
+                        == (theirs.revision, theirs.compact_revision)
+                    && own.value != theirs.value
+                {
+                    return Some([one, other]);
+                }
+            }
+        }
+        None
     }
 
     /// The warning before the alarm is disarmed, unless a majority confirms each running voter.

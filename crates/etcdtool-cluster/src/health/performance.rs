@@ -5,6 +5,7 @@ use etcdtool_client::base::Suggestion;
 use super::check::Check;
 use super::findings::{Finding, Level, notable, readable};
 use super::observation::{Member, Observation, has_quorum};
+use super::replication;
 use crate::activity::Activity;
 use crate::thresholds::{
     BACKEND_COMMIT, FAILED_PROPOSALS, FAILED_REQUESTS_PERCENT, Threshold, WAL_FSYNC,
@@ -65,7 +66,13 @@ pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
         let all = measured.clone();
         findings.extend(notable(all.filter_map(|(member, activity)| {
             let value = (percentile.value)(activity)?;
-            Some((value, percentile.judge(member, value)))
+            let mut finding = percentile.judge(member, value);
+            // The cluster does not wait for such a member, which would also count for less if it
+            // were so slow that it did not respond.
+            if percentile.check == Check::Disk && is_dispensable(member, members, round_trip) {
+                finding.level = finding.level.min(Level::Warn);
+            }
+            Some((value, finding))
         })));
     }
 
@@ -78,6 +85,26 @@ pub(super) fn check(seen: &Observation, round_trip: Threshold) -> Vec<Finding> {
         ));
     }
     findings
+}
+
+/// Whether the other voters, among them the leader, are a majority that runs with sound disks.
+fn is_dispensable(member: &Member, members: &[Member], round_trip: Threshold) -> bool {
+    let is_sound = |other: &Member| {
+        other.id != member.id
+            && other.is_up()
+            && other.metrics.as_ref().is_ok_and(|it| has_fast_disk(&it.activity, round_trip))
+    };
+    let voters = members.iter().filter(|it| !it.is_learner);
+    replication::leader(members).is_some_and(|(leader, _)| is_sound(leader))
+        && voters.clone().filter(|it| is_sound(it)).count() > voters.count() / 2
+}
+
+fn has_fast_disk(activity: &Activity, round_trip: Threshold) -> bool {
+    let mut of_disk = percentiles(round_trip).into_iter().filter(|it| it.check == Check::Disk);
+    of_disk.all(|it| {
+        (it.value)(activity)
+            .is_none_or(|value| Level::from(it.threshold.severity(value)) <= Level::Warn)
+    })
 }
 
 impl Percentile {

@@ -5,6 +5,7 @@ use etcdtool_backups::Address;
 use etcdtool_backups::catalog::{
     BackupName, Catalog, ClusterSpan, KnownTime, KnownTimes, Location,
 };
+use etcdtool_backups::changes::ChosenBackup;
 use etcdtool_backups::changes::{ChangeListing, Changes, Selection};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::typed_time::TypedTime;
@@ -72,8 +73,15 @@ pub struct OwnBackups {
 fn read_catalog(backups: &Backups, at: Option<i64>, access: &Access<'_>) -> Result<Catalog> {
     let location = Location::new(&backups.location, &access.storage)?;
     let catalog = Catalog::read_first(&location, |name| name.is_until(at))?;
-    if let Some(warning) = backups.backup.and_then(|name| catalog.unusable(name)) {
-        access.storage.reporter().warn_always(&warning);
+    // A piped backup has no snapshot here, so its name stands for its revision in the history.
+    if let Some(name) = backups.backup
+        && !catalog
+            .backups()
+            .iter()
+            .any(|it| it.name == name && it.is_piped && it.problem.is_none())
+        && let Some(problem) = &ChosenBackup::named(&catalog, name)?.backup.problem
+    {
+        access.storage.reporter().warn_always(&format!("{name} has a problem: {problem}"));
     }
     Ok(catalog)
 }
@@ -106,7 +114,7 @@ impl AllBackups {
             whole: None,
         };
         if let Some(last) = backups.last {
-            if all.catalog.unusable(last).is_some() {
+            if !all.catalog.is_good(last) {
                 return Err(all.lacks(&format!("good backup {last}")));
             }
             all.named = all.catalog.selected_cluster(all.named, Some(last))?;

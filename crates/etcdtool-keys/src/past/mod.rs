@@ -98,6 +98,9 @@ pub struct Access<'a> {
     /// Set by a command that overwrites keys, to refuse the backups of another cluster. Otherwise
     /// they only cause a warning.
     pub cluster_guard: Option<ClusterGuard>,
+    /// Set by a command that writes keys, to refuse the newest backup of a location if the cluster
+    /// may have lost its data before it.
+    pub guards_timeline: bool,
 }
 
 /// The flags that let a command overwrite keys from another cluster's backups.

@@ -3,6 +3,7 @@
 
 use etcdtool_backups::catalog::{BackupName, Catalog};
 use etcdtool_backups::changes::ChangeListing;
+use etcdtool_backups::changes::ChosenBackup;
 use etcdtool_backups::snapshot::Snapshot;
 use etcdtool_backups::{Address, Origin, find_origin, newest_backup};
 use etcdtool_client::base::time;
@@ -49,6 +50,9 @@ pub(super) async fn to_restore(
     let (name, snapshot) = newest_backup(&catalog, &all.listing, &access.storage)?;
     access.refuse_other_cluster(name.cluster).await?;
     let own = all.of(name.cluster);
+    if access.guards_timeline {
+        ChosenBackup::named(&catalog, name)?.check_newest_snapshot(&own.changes)?;
+    }
     if let Some(known) = own.known_times.times().iter().find(|it| it.name == name) {
         warn_of_other_timeline(&own, known, Purpose::Restore, access).await;
     }

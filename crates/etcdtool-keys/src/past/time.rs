@@ -76,6 +76,13 @@ pub(super) async fn resolve(
     let own = all.of(choose_cluster(&all, at, purpose, access).await?);
     access.refuse_other_cluster(own.cluster).await?;
 
+    // An unconfirmed backup is in no timeline, so a search by its time would find an older one.
+    if let Some(name) = backups.backup
+        && !own.catalog.is_good(name)
+    {
+        return Ok(When::snapshot(own.catalog.location().address_of(&name.to_string())));
+    }
+
     let reporter = access.storage.reporter();
     let route = own.changes.route(target)?;
     let known = if let Some(route) = &route

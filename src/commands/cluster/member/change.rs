@@ -4,6 +4,7 @@
 use clap::Args;
 use etcd_client::proto::{PbMember, PbMemberListResponse};
 use etcdtool_client::base::Outcome;
+use etcdtool_client::base::Refusal;
 use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::{Connection, Deadline, Endpoint};
 use etcdtool_client::{Error, Result};
@@ -276,13 +277,7 @@ impl ChangeOptions {
             return Ok(());
         }
 
-        let mut lines = plan.summary();
-        if self.force
-            && let Some(refusal) = &refusal
-        {
-            lines.push(format!("with --force, though {refusal}"));
-        }
-        for line in lines {
+        for line in plan.summary() {
             if asks {
                 // Print the plan even with --quiet, because the prompt refers to it.
                 cx.reporter().line(&line)
@@ -291,7 +286,12 @@ impl ChangeOptions {
             }
         }
 
-        if self.force { Ok(()) } else { check_refusal(plan) }
+        match refusal {
+            Some(danger) if self.force => {
+                Refusal::new(danger, "").unless_forced(true, cx.reporter())
+            }
+            _ => check_refusal(plan),
+        }
     }
 }
 

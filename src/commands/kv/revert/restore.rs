@@ -76,7 +76,8 @@ impl RestoreOptions {
         if self.when.from == Some(Address::Stdin) {
             cx.expect_snapshot();
         }
-        when.open(&self.range(), Purpose::Restore, access).await
+        let access = Access { guards_timeline: true, storage: access.storage.clone(), ..*access };
+        when.open(&self.range(), Purpose::Restore, &access).await
     }
 
     /// The keys whose earlier state differs from the current one.

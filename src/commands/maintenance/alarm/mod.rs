@@ -162,7 +162,7 @@ fn is_corrupt(alarm: &PbAlarmMember) -> bool {
     AlarmKind::of_number(alarm.alarm) == AlarmKind::Corrupt
 }
 
-/// Refuses to disarm CORRUPT while a running voter is outvoted, and warns if that is unknown.
+/// Refuses to disarm CORRUPT while two running voters differ, and warns if that is unknown.
 async fn check_hashes(alarms: &[PbAlarmMember], is_forced: bool, cx: &Context) -> Result<()> {
     let named = alarms.iter().filter(|it| is_corrupt(it)).map(|it| Id(it.member_id)).collect();
     let corruption = Corruption { named, voters: corruption::hash_voters(cx.connector()).await };

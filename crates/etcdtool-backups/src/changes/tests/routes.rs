@@ -197,7 +197,5 @@ fn latest_state_is_a_snapshot_after_the_last_file_even_with_a_lower_revision() {
 fn named_backup_gets_a_warning_only_if_it_is_unusable() {
     let mut catalog = stored(&THREE_SNAPSHOTS).catalog;
     catalog.backups_mut()[0].problem = Some("damaged".to_owned());
-    assert!(catalog.unusable(name(100)).unwrap().ends_with("damaged"));
-    assert!(catalog.unusable(name(150)).unwrap().ends_with("no such backup"));
-    assert_eq!(catalog.unusable(name(200)), None);
+    assert_eq!([100, 150, 200].map(|time| catalog.is_good(name(time))), [false, false, true]);
 }

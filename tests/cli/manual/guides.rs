@@ -201,7 +201,7 @@ fn certificates_and_their_ca_are_rotated_as_documented() {
 #[test]
 #[ignore = "full: older etcd"]
 fn keys_are_moved_to_another_cluster_as_documented() {
-    let steps = steps("import-export", "Move to another cluster");
+    let steps = steps("mirror", "Move to another cluster");
     assert_eq!(steps.len(), 7);
     let [old, new] = [installed(&[3, 5]), newest()].map(|it| Cluster::start(&it, 1, &[]));
     let folder = tempfile::tempdir().unwrap();

@@ -126,7 +126,7 @@ fn each_cause_in_the_manual_is_in_the_code_and_each_recorded_one_in_the_manual()
 
 /// The six modules of an etcd client: their headings in the list of commands, and their pages.
 const MODULES: [(&str, &[&str]); 6] = [
-    ("Keys", &["keys", "undo", "import-export", "maintenance"]),
+    ("Keys", &["keys", "undo", "import-export", "deploy", "mirror", "maintenance"]),
     ("Watches", &["watching"]),
     ("Leases and locks", &["leases"]),
     ("Cluster", &["members", "maintenance", "restore"]),

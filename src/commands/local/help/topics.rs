@@ -26,14 +26,15 @@ pub const PAGES: &[Page] = pages! {
     "connecting"      "Endpoints, TLS, log-in, contexts, proxies"
     "tunnels"         "Connect through SSH or Kubernetes"
     "keys"            "Read, write, edit, copy and delete keys; transactions"
-    "watching"        "Watch keys, resume after a restart, wait for a key"
+    "watching"        "Watch keys, follow a prefix, resume, wait for a key"
     "leases"          "Keys that expire; locks and elections"
     "members"         "List, add, remove and replace members"
     "security"        "Users, roles, renewing certificates"
     "maintenance"     "Status, alarms, defragmentation, upgrades, load tests"
     "scripting"       "JSON, exit codes, confirmation prompts"
-    "import-export"   "Keys in files; compare, mirror, move"
+    "import-export"   "Export, import and compare keys"
     "deploy"          "Keep a prefix in Git, and deploy it with apply"
+    "mirror"          "Mirror keys; move to another cluster"
     "undo"            "Take back a change or a deletion"
     "monitoring"      "Health checks in CI, thresholds, probes, the live view"
     "troubleshooting" "Errors, a full database, a refused certificate, slowness"
@@ -72,8 +73,7 @@ const PARTS: &[(&str, &str, &[&str])] = &[
     ("import",            "import-export",   &["Import"]),
     ("locks",             "leases",          &[]),
     ("lost-majority",     "restore",         &["The majority is lost"]),
-    ("mirror",            "import-export",   &["Mirror"]),
-    ("moving",            "import-export",   &["Move to another cluster"]),
+    ("moving",            "mirror",          &["Move to another cluster"]),
     ("nospace",           "troubleshooting", &["The database is full"]),
     ("object-stores",     "settings",        &["Object stores"]),
     ("output",            "scripting",       &["Output", "Exit codes"]),

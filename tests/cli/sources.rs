@@ -50,18 +50,18 @@ const WRITTEN: [Expected; 7] = [Saved, Saved, Damaged, Saved, Damaged, Foreign, 
 /// [`SOURCES`].
 #[rustfmt::skip]
 const COMMANDS: &[(&str, Option<&str>, [Expected; 7])] = &[
-    ("get KEY",                   None,             SHOWN),
-    ("kube get cm/a -n shop",     None,             SHOWN),
-    ("get PREFIX --prefix",       None,             SHOWN),
-    ("export --prefix PREFIX",    None,             SHOWN),
-    ("kube get cm -A -o yaml",    None,             SHOWN),
-    ("count PREFIX --prefix",     Some("1"),        SHOWN),
-    ("ls PREFIX",                 Some("shop/"),    SHOWN),
-    ("tree PREFIX",               Some("shop"),     SHOWN),
-    ("du PREFIX",                 Some("shop/"),    SHOWN),
-    ("revert KEY --dry-run",      None,             REVERTED),
-    ("undelete KEY --dry-run",    None,             WRITTEN),
-    ("kube restore cm/a -n shop", None,             WRITTEN),
+    ("get KEY",                         None,          SHOWN),
+    ("kube get cm/a -n shop",           None,          SHOWN),
+    ("get PREFIX --prefix",             None,          SHOWN),
+    ("export --prefix PREFIX",          None,          SHOWN),
+    ("kube get cm -A -o yaml",          None,          SHOWN),
+    ("count PREFIX --prefix",           Some("1"),     SHOWN),
+    ("ls PREFIX",                       Some("shop/"), SHOWN),
+    ("tree PREFIX",                     Some("shop"),  SHOWN),
+    ("du PREFIX",                       Some("shop/"), SHOWN),
+    ("revert KEY --dry-run --values",   None,          REVERTED),
+    ("undelete KEY --dry-run --values", None,          WRITTEN),
+    ("kube restore cm/a -n shop",       None,          WRITTEN),
 ];
 
 /// Commands with a notation of their own: the line, its exit code, a text of its output, and a text

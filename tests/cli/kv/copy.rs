@@ -13,7 +13,7 @@ use tokio::sync::watch;
 
 use crate::support::{
     Action, Cluster, Proxy, Running, Servers, SlowProxy, Terminal, block_on, connection,
-    count_keys, newest, offline, run, scratch, stdout_of, tool, wait_for, words,
+    count_keys, file, newest, offline, run, scratch, stdout_of, tool, wait_for, words,
 };
 
 pub(super) static SERVERS: Servers = Servers::new();
@@ -420,4 +420,25 @@ fn overlapping_names_mean_one_key_if_there_is_no_other() {
         assert!(refused.stderr_text().contains("--exact"), "{refused}");
     }
     assert_eq!(count_keys(server, "near/"), 2);
+}
+
+#[test]
+fn destination_that_names_a_context_is_refused() {
+    let server = SERVERS.newest();
+    run(server, "put at-context/a 1").expect(0);
+    let config = format!("[contexts.prod]\nendpoints = ['{}']\n", server.endpoints[0]);
+    let config = file("at-context.toml", &config);
+    for command in ["copy", "rename"] {
+        let to = |destination: &str| {
+            let line = format!("{command} at-context/ {destination} --config {}", config.display());
+            run(server, &line)
+        };
+        for destination in ["@prod", "@prod/app/", "@prod:app/"] {
+            let refused = to(destination).expect(5);
+            assert!(refused.stderr_text().contains("--to prod"), "{refused}");
+        }
+        to(&format!("@production/{command}/")).expect(0);
+    }
+    let written = stdout_of(server, "get @prod --prefix --keys-only");
+    assert_eq!(written, "@production/copy/a\n@production/rename/a\n");
 }

@@ -79,6 +79,10 @@ fn keys_and_values_of_two_clusters_are_compared() {
         run(server, "del copied-two/b").expect(0);
         let names = run(server, "diff --prefix two/ --new-prefix copied-two/").expect(5);
         assert_eq!(names.stdout_text(), "~ copied-two/a\n- two/b\n");
+        for excluded in ["two/b", "copied-two/b"] {
+            let line = format!("diff --prefix two/ --new-prefix copied-two/ --exclude {excluded}");
+            assert_eq!(run(server, &line).expect(5).stdout_text(), "~ copied-two/a\n");
+        }
     });
 }
 

@@ -134,7 +134,7 @@ fn link_that_leaves_the_directory_needs_force() {
 #[test]
 fn unsound_directory_fails_before_the_first_write() {
     let checkout = Checkout::with(&["empty/sub/.gitkeep", "mutual/b/a", "mutual/c/a", "loop/z/a"]);
-    for name in ["broken", "itself", "pipe", "huge"] {
+    for name in ["broken", "itself", "pipe", "huge", "many"] {
         checkout.write(&format!("{name}/a"), b"1");
     }
     checkout.link("broken/z", "gone");
@@ -144,6 +144,10 @@ fn unsound_directory_fails_before_the_first_write() {
     checkout.link("mutual/c/next", "../b");
     Program::new("mkfifo", [checkout.path("pipe/z")]).run().expect(0);
     fs::File::create(checkout.path("huge/z")).unwrap().set_len(65 << 20).unwrap();
+    for number in 0..18 {
+        let file = fs::File::create(checkout.path(&format!("many/{number}"))).unwrap();
+        file.set_len(60 << 20).unwrap();
+    }
     for (name, message) in [
         ("empty", "empty has no files"),
         ("broken", "cannot follow the link broken/z"),
@@ -152,6 +156,7 @@ fn unsound_directory_fails_before_the_first_write() {
         ("mutual", "it forms a loop"),
         ("pipe", "it is not a regular file"),
         ("huge", "longer than 64 MiB"),
+        ("many", "more than 1 GiB in all"),
     ] {
         checkout.expect_error(&format!("{name} --format files --force"), "unsound/", 1, message);
     }
@@ -215,6 +220,36 @@ fn keys_that_no_file_can_stand_for_are_left_alone() {
 
     let without_slash = checkout.run(import).expect(5);
     assert!(without_slash.stderr_text().contains("use --add-prefix .alone/"), "{without_slash}");
+}
+
+#[test]
+fn only_the_part_after_the_prefix_must_be_a_file_name() {
+    let checkout = Checkout::with(&["config/db/host"]);
+    put(SERVERS.newest(), "/rooted/db/host", "2");
+    let diff = |flags: &str| checkout.run(&format!("diff config --format files {flags}")).expect(5);
+    for flags in ["--new-prefix /rooted/", "--prefix db --new-prefix /rooted/db"] {
+        assert_eq!(diff(flags).stdout_text(), "~ /rooted/db/host\n", "{flags}");
+    }
+    let missed = diff("--prefix /rooted/");
+    assert_eq!(missed.stdout_text(), "+ /rooted/db/host\n");
+    assert!(missed.stderr_text().contains("--new-prefix"), "{missed}");
+}
+
+#[test]
+fn added_prefix_with_a_missing_or_doubled_slash_is_refused() {
+    let checkout = Checkout::with(&["config/port"]);
+    for (flags, code) in [
+        ("glued", 5),
+        ("glued --dry-run", 5),
+        ("glued/v2", 5),
+        ("glued//", 5),
+        ("glued/", 0),
+        ("glued/db-", 0),
+        ("glued/number --strip-prefix port", 0),
+    ] {
+        checkout.run(&format!("import config --format files --add-prefix {flags}")).expect(code);
+    }
+    assert_eq!(keys("glued"), "glued/db-port\nglued/number\nglued/port\n");
 }
 
 /// As after `sudo -u` in another user's home.

@@ -123,7 +123,12 @@ fn filter_that_accepts_everything_needs_all() {
         assert!(refused.stderr_text().contains("--all"), "{refused}");
     }
     assert_eq!(stdout_of(&server, "del '' --prefix --match !keep/**"), "1\n");
-    let deleted = run(&server, "del keep/ --prefix --grep done|").expect(0);
+    for filter in ["--grep ''", "--grep done|", "--match **/*", "--match ** --grep ''"] {
+        let refused = run(&server, &format!("del keep/ --prefix {filter} --yes")).expect(2);
+        assert!(refused.stderr_text().contains("accepts every key"), "{refused}");
+    }
+    let deleted = run(&server, "del keep/ --prefix --match **").expect(0);
+    assert_eq!(deleted.stdout_text(), "1\n");
     assert!(deleted.stderr_text().contains("accepts every key"), "{deleted}");
 }
 

@@ -66,7 +66,35 @@ fn glob_is_a_usage_error_and_destroys_no_backup() {
 
     member.run(&format!("snapshot save {older}"));
     fs::remove_file(member.path(&record)).unwrap();
-    member.run(&format!("export {newer}"));
+    assert!(stderr_of(member.tool(&format!("export {newer}")), 2).contains("it is a snapshot"));
+}
+
+#[test]
+fn name_of_a_damaged_or_missing_backup_selects_no_other_backup() {
+    let member = Logged::start(&newest());
+    let [older, newer] = back_up(&member);
+    put(&member.server, "k", "piped");
+    let piped = member.run("backup create b --pipe cat>/dev/null -o json").json();
+    put(&member.server, "k", "live");
+    let at = |file: &str| {
+        format!("--backups b --at {}", file.trim_start_matches("b/").trim_end_matches(".db"))
+    };
+    let expect = |code| {
+        for command in ["get k", "revert k", "undelete k", "diff"] {
+            member.tool(&format!("{command} {}", at(&newer))).run().expect(code);
+        }
+    };
+    fs::write(member.path(&newer), "cut").unwrap();
+    expect(6);
+    for file in [newer.clone(), newer.replace(".db", ".json")] {
+        fs::remove_file(member.path(&file)).unwrap();
+    }
+    expect(4);
+
+    let piped = at(piped["name"].as_str().unwrap());
+    for (flags, value) in [(String::new(), "live"), (at(&older), "old"), (piped, "piped")] {
+        assert_eq!(member.run(&format!("get k --raw {flags}")).stdout_text(), value);
+    }
 }
 
 #[test]

@@ -125,7 +125,8 @@ fn put_in_every_format() {
 fn put_dry_run_shows_the_change_and_writes_nothing() {
     let server = SERVERS.newest();
     run(server, "put dry/a old").expect(0);
-    let shown = run(server, "put dry/a new --ttl 9 --keep-alive --dry-run -o json -- false");
+    let shown =
+        run(server, "put dry/a new --ttl 9 --keep-alive --dry-run --values -o json -- false");
     let shown = shown.expect(0).json();
     assert_eq!([&shown["old"]["value"], &shown["new"]["value"]], ["old", "new"]);
     run(server, "put dry/a new --if-absent --dry-run").expect(5);

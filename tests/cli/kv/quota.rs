@@ -54,6 +54,8 @@ fn import_stops_at_the_quota() {
         for flags in ["", "--if-absent", "--skip-equal"] {
             assert_full(&server, import(text("other/", 300), flags).stderr_text());
         }
+        let atomic = import(text("other/", 3), "--atomic");
+        assert!(atomic.stderr_text().contains("may have been applied"), "{atomic}");
         assert_eq!(run(&server, "count other/ --prefix").stdout_text(), "0\n");
     }
 }

@@ -132,6 +132,12 @@ fn env_value_that_programs_read_differently_is_refused() {
     }
     let text = "A='1\\#\n'\\''2' # a\nB=\"\\\"\\\n\\\\\"\nC=#fff\nD= ## none\n";
     assert_eq!(imported(".env", text, ""), "A=1\\#\n'2 B=\"\\ C=#fff D=");
+
+    for text in ["A=s3cret$$1\n", "A=\"s3cret$$\"\n"] {
+        let refused = import(".env", text, "--dry-run", 1);
+        assert!(refused.contains("has $$") && !refused.contains("s3cret"), "{refused}");
+    }
+    assert_eq!(imported(".env", "A='1$$2'\n", ""), "A=1$$2");
 }
 
 #[test]

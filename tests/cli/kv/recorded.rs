@@ -42,7 +42,7 @@ fn undelete_output() {
         del app/ --prefix --yes
         put app/b new
         $ undelete app/ --prefix --dry-run
-        $ undelete app/ --prefix --dry-run --ended-leases permanent -o jsonl
+        $ undelete app/ --prefix --dry-run --values --ended-leases permanent -o jsonl
         $ undelete app/ --prefix --match app/none
         $ undelete app/ --prefix
         $ undelete app/early -o json
@@ -96,11 +96,11 @@ fn undelete_from_a_log_output() {
         "
         del jobs/a
         del tasks/b
-        $ undelete app/ --prefix --from cut --wal --dry-run
-        $ undelete app/ --prefix --from cut --wal --dry-run --force
+        $ undelete app/ --prefix --from cut --wal --dry-run --values
+        $ undelete app/ --prefix --from cut --wal --dry-run --values --force
         $ undelete app/ --prefix --from cut --wal --certain
         $ undelete jobs/ --prefix --from cut --wal
-        $ undelete tasks/ --prefix --from cut --wal --dry-run
+        $ undelete tasks/ --prefix --from cut --wal --dry-run --values
         $ undelete other --from cut --wal
         $ undelete app/none --from cut --wal
         ",
@@ -120,9 +120,9 @@ fn revert_output() {
         put app/a bad
         put app/new 1
         del app/gone
-        $ revert app/ --prefix --rev 3 --dry-run
-        $ revert app/ --prefix --changes 4,7 --dry-run
-        $ revert app/ --prefix --changes 4,7
+        $ revert app/ --prefix --rev 3 --dry-run --values
+        $ revert app/ --prefix --changes 2,7 --dry-run
+        $ revert app/ --prefix --changes 2,7
         $ revert app/a
         $ revert app/gone -o json
         $ revert app/gone
@@ -183,7 +183,7 @@ fn prune_output() {
         put app/old 1
         put app/lock me --ttl 600
         $ import all.yaml --prune --prefix app/ --max-deletes 0 --dry-run
-        $ import all.yaml --prune --prefix app/ --skip-leased --dry-run -o json
+        $ import all.yaml --prune --prefix app/ --skip-leased --dry-run --values -o json
         $ import all.yaml --prune --prefix app/ --max-deletes 1
         $ get app --prefix
         ",

@@ -22,7 +22,7 @@ fn revert_restores_changed_deleted_and_new_keys() {
         run(server, "del r/deleted").expect(0);
         let undo = file(&format!("revert-{}.jsonl", server.version), "");
         let line = format!("revert r/ --prefix --rev {before}");
-        let shown = run(server, &format!("{line} --dry-run")).expect(0);
+        let shown = run(server, &format!("{line} --dry-run --values")).expect(0);
         assert_eq!(shown.stderr_text(), "would write 2 keys and delete 1\n");
         assert_eq!(
             shown.stdout_text(),
@@ -30,6 +30,7 @@ fn revert_restores_changed_deleted_and_new_keys() {
         );
         let now = content(server, "r/");
         let undo = undo.to_str().unwrap();
+        run(server, &format!("{line} --undo -")).expect(2);
         let done = run(server, &format!("{line} --undo {undo}")).expect(0);
         assert!(done.stdout_text().starts_with("restored 2 keys and deleted 1 "), "{done}");
         assert_eq!(content(server, "r/"), "r/changed old r/deleted old r/same old ");
@@ -112,7 +113,7 @@ fn revert_takes_only_the_given_changes_back() {
     put(server, "only/other", "1");
     let others = [("only/a", "2"), ("only/b", "1"), ("only/c", "1")];
     let others = others.map(|(key, value)| put(server, key, value).to_string());
-    put(server, "only/c", "1");
+    put(server, "only/c", "2");
     let line = format!("revert only/ --prefix --changes {first},{}", others.join(","));
     let planned = run(server, &format!("{line} --dry-run")).expect(0);
     assert!(planned.stderr_text().contains("leave 1 key"), "{planned}");
@@ -121,10 +122,57 @@ fn revert_takes_only_the_given_changes_back() {
         let done = run(server, &line).expect(5);
         assert!(done.stdout_text().starts_with(written), "{done}");
         assert!(done.stdout_text().contains("; 1 changed by other clients"), "{done}");
-        assert_eq!(content(server, "only/"), "only/a old only/c 1 only/other 1 ");
+        assert_eq!(content(server, "only/"), "only/a old only/c 2 only/other 1 ");
     }
     run(server, &format!("revert only/b --changes {first}")).expect(4);
     run(server, &format!("revert only/a --changes {first}-999999999")).expect(4);
+}
+
+#[test]
+fn two_deploys_are_undone_newest_first() {
+    let server = SERVERS.newest();
+    let deploy = |text: &str| {
+        let keys = file("deploys.env", text);
+        let line = format!("import {} --add-prefix deploys/ --prune --atomic", keys.display());
+        let done = run(server, &format!("{line} -o json")).expect(0).json();
+        done["undo_command"].as_str().unwrap().replace("etcdtool ", "")
+    };
+    let [_, second, third] = ["a=1\nb=1\n", "a=2\nb=2\n", "a=2\nb=3\n"].map(deploy);
+    run(server, &third).expect(0);
+    run(server, &second).expect(0);
+    assert_eq!(content(server, "deploys/"), "deploys/a 1 deploys/b 1 ");
+}
+
+#[test]
+fn revert_of_a_prefix_keeps_keys_with_a_lease_unless_they_were_permanent() {
+    let server = SERVERS.newest();
+    for line in ["lease grant 600 --id 1a", "put live/leader one --lease 1a", "put live/pool 20"] {
+        run(server, line).expect(0);
+    }
+    let before = put(server, "live/mode", "old");
+    for line in [
+        "lease revoke 1a",
+        "lease grant 600 --id 1b",
+        "put live/leader two --lease 1b",
+        "put live/mode new --lease 1b",
+        "put live/pool 50",
+        "put live/web up --lease 1b",
+    ] {
+        run(server, line).expect(0);
+    }
+    for written in [2, 0] {
+        let done = run(server, &format!("revert live/ --prefix --rev {before} -o json")).expect(0);
+        let counts = ["written", "skipped"].map(|name| done.json()[name].as_u64().unwrap());
+        assert_eq!(counts, [written, 2], "{done}");
+        let left = "live/leader two live/mode old live/pool 20 live/web up ";
+        assert_eq!(content(server, "live/"), left);
+    }
+
+    // A named key and named changes are reverted despite their lease.
+    run(server, &format!("revert live/web --rev {before}")).expect(0);
+    let elected = revision(server, "live/leader");
+    run(server, &format!("revert live/ --prefix --changes {elected}")).expect(0);
+    assert_eq!(content(server, "live/"), "live/mode old live/pool 20 ");
 }
 
 #[test]

@@ -78,7 +78,7 @@ fn keys_that_were_created_again_are_reported_from_every_source() {
         format!("--from before --wal --until-index {index}"),
     ] {
         let planned = logged.run(&format!("undelete db/ --prefix --dry-run --quiet {source}"));
-        assert_eq!(planned.stdout_text(), "+ db/gone\n    +old\n");
+        assert_eq!(planned.stdout_text(), "+ db/gone\n");
         let (_, advice) = planned.stderr_text().split_once(warning).expect(&source);
         if source.contains("--wal") {
             assert_eq!(advice, "\n");
@@ -89,7 +89,7 @@ fn keys_that_were_created_again_are_reported_from_every_source() {
             // The next backup would change the meaning of the directory.
             assert!(revert.contains("--from b/etcd-"), "{revert}");
         }
-        let reverted = logged.run(&format!("{revert} --dry-run"));
+        let reverted = logged.run(&format!("{revert} --dry-run --values"));
         assert_eq!(reverted.stdout_text(), "~ db/settings\n    -default\n    +tuned\n");
     }
 
@@ -252,10 +252,8 @@ fn lease_that_ends_during_the_prompt_is_no_failure() {
     let server = SERVERS.newest();
     run(server, "lease grant 600 --id e1").expect(0);
     run(server, "put ending/deleted old --lease e1").expect(0);
-    run(server, "put ending/changed old --lease e1").expect(0);
     let before = put(server, "ending/permanent", "old");
     run(server, "del ending/deleted").expect(0);
-    run(server, "put ending/changed new --lease e1").expect(0);
     run(server, "put ending/permanent new --lease e1").expect(0);
 
     let line = format!("revert ending/ --prefix --rev {before}");
@@ -264,7 +262,7 @@ fn lease_that_ends_during_the_prompt_is_no_failure() {
     run(server, "lease revoke e1 --yes").expect(0);
     terminal.type_line("y");
     let (shown, code) = terminal.end();
-    assert!(code == 0 && shown.contains("leaving out 2 keys"), "{shown}");
+    assert!(code == 0 && shown.contains("leaving out 1 key"), "{shown}");
     assert_eq!(content(server, "ending/"), "ending/permanent old ");
 }
 

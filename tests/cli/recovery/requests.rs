@@ -84,7 +84,7 @@ fn check_later_alarm(logged: &Logged) {
     logged.copy_log("before", start);
     alarm(logged, AlarmAction::Activate);
     logged.flush();
-    let line = "undelete k --from flushed.db --wal --wal-dir before/member/wal --dry-run";
+    let line = "undelete k --from flushed.db --wal --wal-dir before/member/wal --dry-run --values";
     assert_ends(logged.tool(line).run(), 5, &["left out 1 key whose value is uncertain"]);
     let forced = logged.tool(&format!("{line} --force"));
     let likely = assert_ends(forced.run(), 0, &["does not decide the value of 1 key"]);
@@ -120,7 +120,7 @@ fn a_backup_can_lack_an_alarm_from_before_the_log() {
         logged.run("del k");
         logged.mark();
         logged.copy_log("cut", start);
-        let planned = logged.run("undelete k --from cut --wal --base base.db --dry-run");
+        let planned = logged.run("undelete k --from cut --wal --base base.db --dry-run --values");
         assert!(planned.stdout_text().contains("+old"), "{planned}");
     }
 }

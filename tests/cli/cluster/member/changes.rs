@@ -112,8 +112,9 @@ fn check_quorum_with_a_dead_voter(version: &Version) {
     }
     assert_eq!(members(&cluster), voters(&["m1", "m2", "m3"]));
     // With --force the server decides, and this one allows the change.
-    let forced = run(&cluster, &format!("member add m4 --peer-urls {url} --force")).expect(0);
-    assert!(forced.stderr_text().contains("with --force, though "), "{forced}");
+    let forced = run(&cluster, &format!("member add m4 --peer-urls {url} --force -q")).expect(0);
+    let mut warnings = forced.stderr_text().lines().filter(|line| line.starts_with("warning: "));
+    assert!(warnings.any(|line| line.contains("would lose its quorum")), "{forced}");
 }
 
 #[test]

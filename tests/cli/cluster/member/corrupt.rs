@@ -73,6 +73,8 @@ fn change_is_refused_while_a_remaining_voter_differs() {
     for line in ["member replace m3 --wait=1s", "member replace m3 --wait=1s --data-dir m3"] {
         assert_ends(run(&members, line), 5, &["(m1, m2) differ from each other"]);
     }
+    assert_ends(run(&members, "alarm disarm"), 5, &["one of them is damaged", "--force"]);
+    assert!(alarms(&members).contains("CORRUPT"));
     assert!(members.database(2).exists());
     assert_eq!(run(&members, "member list").expect(0).stdout_text().lines().count(), 3);
 }

@@ -62,10 +62,11 @@ fn wrong_prefix_and_empty_file_are_named() {
     let here = |line: &str| tool(server, words(line)).in_folder(folder.path()).run();
     std::fs::write(folder.path().join("keys.yaml"), "typo/a: 1\n").unwrap();
     std::fs::write(folder.path().join("empty.yaml"), "").unwrap();
-    put(server, "typo-2/a", "1");
+    put(server, "typo/live/a", "1");
     for (line, code, message) in [
-        ("keys.yaml --prefix /typo/", 0, r#"{"warning":"neither source"#),
-        ("keys.yaml --prefix typo-2/", 5, r#"{"warning":"the file has no"#),
+        ("keys.yaml --prefix /typo/", 5, "--new-prefix"),
+        ("keys.yaml --prefix typo/none/", 0, r#"{"warning":"neither source"#),
+        ("keys.yaml --prefix typo/live/", 5, r#"{"warning":"the file has no"#),
         ("empty.yaml", 1, "the file is empty"),
     ] {
         let shown = here(&format!("diff {line} -o json")).expect(code);

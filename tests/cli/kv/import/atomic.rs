@@ -155,7 +155,11 @@ fn transaction_that_does_not_fit_names_the_limit() {
             assert!(preview.stderr_text().contains(limit), "{preview}");
             let refused = import_text(server, &text, "--atomic").expect(1);
             let error = refused.stderr_text();
-            assert!(error.contains(limit) && error.contains("without --atomic"), "{refused}");
+            assert!(error.contains(limit), "{refused}");
+            // Without --atomic, a value that is too large would fail after the others are written.
+            let is_one_value = limit == "--max-request-bytes";
+            assert_eq!(error.contains("'fits/large'"), is_one_value, "{refused}");
+            assert_eq!(error.contains("without --atomic"), !is_one_value, "{refused}");
             assert_eq!(count_keys(server, "fits/"), 0);
         }
         // Only changes count.

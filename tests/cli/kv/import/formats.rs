@@ -70,7 +70,7 @@ fn import_dry_run_shows_the_format_and_the_first_keys() {
     assert_eq!(shown["formats"], json!(["tree"]));
     assert_eq!(shown["first_keys"], json!([{"key": "users"}]));
     run(server, "put dry/users/0/name other").expect(0);
-    let shown = import(server, &file, "--dry-run --add-prefix dry/").expect(0);
+    let shown = import(server, &file, "--dry-run --values --add-prefix dry/").expect(0);
     let changes = "first changes:\n~ dry/users/0/name\n    -other\n    +a\n";
     assert!(shown.stdout_text().ends_with(changes), "{shown}");
     run(server, "del dry/users/0/name").expect(0);

@@ -120,9 +120,8 @@ fn leases_new_grants_one_lease_per_lease_in_the_file() {
 fn dry_run_shows_only_the_lease_of_an_equal_value() {
     let server = SERVERS.newest();
     run(server, "put only-lease 1 --ttl 600").expect(0);
-    let shown =
-        import_text(server, r#"{"key":"only-lease","value":"1"}"#, "--leases drop --dry-run")
-            .expect(0);
+    let record = r#"{"key":"only-lease","value":"1"}"#;
+    let shown = import_text(server, record, "--leases drop --dry-run --values").expect(0);
     let shown = shown.stdout_text();
     assert!(shown.contains("lease: ") && !shown.contains("revision:"), "{shown}");
 }

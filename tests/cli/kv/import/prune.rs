@@ -120,10 +120,31 @@ fn printed_undo_leaves_locks_and_later_writes() {
 }
 
 #[test]
-fn prefix_that_selects_no_key_is_reported() {
+fn prefix_that_selects_no_key_is_refused_unless_a_key_has_its_first_folder() {
+    let server = SERVERS.newest();
     let keys = file("slip", "slip:\n  db/a: 1\n  web/a: 1\n");
-    let nothing = import(SERVERS.newest(), &keys, "--prefix /slip/").expect(0);
-    assert!(nothing.stderr_text().contains("leaves out 2 keys"), "{nothing}");
+    let with_other = format!("--prefix /slip/ {}", file("slip.yaml", "/slip/a: 1\n").display());
+    for (flags, code, message) in [
+        ("--prefix /slip/", 5, "--add-prefix /slip/"),
+        ("--prefix /slip/ --dry-run", 5, "--add-prefix /slip/"),
+        ("--prefix /slip/ --force", 0, "leaves out 2 keys"),
+        ("--prefix slip/mail/", 0, "leaves out 2 keys"),
+        (&with_other, 0, ""),
+    ] {
+        let ended = import(server, &keys, flags).expect(code);
+        assert!(ended.stderr_text().contains(message), "{ended}");
+    }
+
+    let (export, records) = (stdout_of(server, "export --prefix /slip/"), lines("slip/", 0..2));
+    for (text, flags, code) in [
+        (&*records, "--keep-going", 5),
+        (&export, "--keep-going", 0),
+        (&export, "", 0),
+        ("", "--format lines", 0),
+    ] {
+        import_text(server, text, &format!("--prefix elsewhere/ {flags}")).expect(code);
+    }
+    assert_eq!(count_keys(server, "slip/"), 0);
 }
 
 #[test]
@@ -148,6 +169,10 @@ fn keys_that_the_file_does_not_cover_are_pruned_only_with_force() {
     fill();
     let export = stdout_of(server, "export --prefix cover/db/");
     let page = stdout_of(server, "get cover/ --prefix --limit 1 -w json");
+    let matched = stdout_of(server, "export --prefix cover/ --match cover/db/*");
+    let searched = stdout_of(server, "export --prefix cover/ --grep old");
+    import_text(server, &matched, "").expect(0);
+    assert!(searched.contains(r#""filtered":true"#) && !export.contains("filtered"));
     let tree = "cover: {db/a: new, web/a: new}";
     for (text, flags, hint) in [
         (tree, "--prefix cover", "use --prefix cover/"),
@@ -156,6 +181,7 @@ fn keys_that_the_file_does_not_cover_are_pruned_only_with_force() {
         ("db/a: new", "--add-prefix cover", "use --add-prefix cover/"),
         (&export, "--prefix cover/", "use --prefix cover/db/"),
         (&page, "--prefix cover/", "without --limit"),
+        (&matched, "--prefix cover/", "export without a filter"),
     ] {
         let (keys, before) = (file("cover.yaml", text), state(server, "cover"));
         for more in ["--yes", "--dry-run"] {

@@ -80,6 +80,12 @@ fn kubernetes_object_is_replaced_by_other_data_only_with_force() {
         assert!(refused.stderr_text().contains("1 Kubernetes object"), "{refused}");
     }
     assert_eq!(state(server, "/objects/").len(), 1);
+    // With --keep-going, a pipe is written in batches, without a preview.
+    let object = text.lines().last().unwrap();
+    let streamed = import_text(server, object, "--keep-going").expect(5);
+    assert!(streamed.stderr_text().contains("1 Kubernetes object"), "{streamed}");
+    assert!(run(server, "get /objects/pods/a --raw").stdout_text().starts_with("k8s:"));
+    import_text(server, &lines("/objects/other", 0..1), "--keep-going").expect(0);
     import_text(server, &text, "--force").expect(0);
     assert_eq!(run(server, "get /objects/pods/a --raw").stdout_text(), "text");
 }

@@ -103,11 +103,11 @@ fn import_names_the_file_of_each_problem() {
 }
 
 #[test]
-fn overridden_values_are_never_written_with_skip_equal_or_prune() {
+fn overridden_values_are_never_written() {
     let server = SERVERS.newest();
     let base = file("layers-base.yaml", "layers:\n  db: dev\n  color: blue\n");
     let prod = file("layers-prod.yaml", "layers:\n  db: prod\n");
-    for flags in ["--skip-equal", "--prefix layers/ --prune"] {
+    for flags in ["", "--skip-equal", "--prefix layers/ --prune"] {
         run(server, "del layers/ --prefix").expect(0);
         let imported = import_all(server, &[&base, &prod], &format!("{flags} -o json")).expect(0);
         assert_eq!([count(&imported, "written"), count(&imported, "skipped")], [2, 1]);

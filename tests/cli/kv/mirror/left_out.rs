@@ -80,3 +80,21 @@ fn hint_for_the_second_cluster_does_not_name_the_settings_of_the_first() {
         assert!(!failed.stderr_text().contains("ETCDTOOL_ENDPOINTS"), "{failed}");
     }
 }
+
+#[test]
+fn prune_keeps_a_lock_of_the_destination_but_no_other_key_with_a_lease() {
+    let (source, destination) = (cluster(), cluster());
+    put(&source, "k/config", "1");
+    for line in [
+        "put k/config 1",
+        "lease grant 600 --id 7a",
+        "put k/jobs/7a held --lease 7a",
+        "put k/jobs/7b other --lease 7a",
+        "put k/token revoked --lease 7a",
+    ] {
+        run(&destination, line).expect(0);
+    }
+    let pruned = once(&source, &destination, "--prefix k/ --prune").expect(0);
+    assert!(pruned.stderr_text().contains("--prune keeps 1 key ('k/jobs/7a')"), "{pruned}");
+    assert_eq!(Vec::from_iter(keys(&destination, "k/").into_keys()), ["k/config", "k/jobs/7a"]);
+}

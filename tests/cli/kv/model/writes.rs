@@ -174,10 +174,15 @@ fn revert_to(model: &mut Model, prefix: &[u8], revision: i64) {
         return;
     }
     let (before, then) = (model.now.clone(), below(&model.past[&revision], prefix));
-    let is_kept = |key: &Vec<u8>| !key.starts_with(prefix) || then.contains_key(key);
+    // A key that has a lease now stays as it is, unless it was permanent then.
+    let is_spared = |key: &Vec<u8>| {
+        before.get(key).is_some_and(|now| now.1 != 0) && then.get(key).is_none_or(|it| it.1 != 0)
+    };
+    let is_kept =
+        |key: &Vec<u8>| !key.starts_with(prefix) || then.contains_key(key) || is_spared(key);
     model.now.retain(|key, _| is_kept(key));
     let mut is_complete = true;
-    for (key, entry) in &then {
+    for (key, entry) in then.iter().filter(|(key, _)| !is_spared(key)) {
         is_complete &= model.restore(key, entry);
     }
     let code = if is_complete || model.now != before { 0 } else { 5 };

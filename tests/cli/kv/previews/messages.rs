@@ -1,5 +1,7 @@
 //! What previews and prompts report beyond the changed keys.
 
+use serde_json::json;
+
 use super::Site;
 use crate::support::{
     Cluster, Finished, Member, Running, newest, put, run, tool, wait_for, words, write_keys,
@@ -13,23 +15,77 @@ fn assert_reports(finished: &Finished, text: &str) {
 }
 
 #[test]
+fn preview_shows_values_only_on_request() {
+    let site = Site::new("values/", false);
+    site.prepare("put @app/a secret-1; put @app/b secret-2; export keys.jsonl --prefix @app/");
+    site.prepare("put @app/a secret-3; del @app/b");
+    for line in ["import keys.jsonl", "put @app/a other", "revert @app/a", "undelete @app/b"] {
+        for flags in ["", "-o json", "--values", "--values -o json"] {
+            let preview = site.run(&format!("{line} --dry-run {flags}")).expect(0);
+            assert!(preview.stdout_text().contains("values/app/"), "{preview}");
+            let has_value = preview.snapshot().contains("secret");
+            assert_eq!(has_value, flags.contains("--values"), "{preview}");
+        }
+        site.run(&format!("{line} --values")).expect(2);
+    }
+    let previous = site.run("put @app/a other --dry-run --prev-kv").expect(0);
+    assert!(previous.stdout_text().contains("secret-3"), "{previous}");
+}
+
+#[test]
+fn import_names_the_keys_that_would_change_and_no_equal_ones() {
+    let site = Site::new("named/", false);
+    site.write("keys.yaml", "named/src: {a: 1, b: 2, c: 3, d: changed, e: new}\n");
+    let preview = |format| site.run(&format!("import keys.yaml --dry-run -o {format}")).expect(0);
+    let keys = json!([{"key": "named/src/d"}, {"key": "named/src/e"}]);
+    assert_eq!(preview("json").json()["first_keys"], keys);
+
+    let table = preview("table");
+    assert_reports(&table, "first keys: named/src/d, named/src/e\n");
+    for text in ["EQUAL", "DELETED", "SKIPPED", "CONFLICTS", "tree"] {
+        assert!(table.stdout_text().contains(text), "{text}: {table}");
+    }
+}
+
+#[test]
+fn preview_of_an_import_fails_at_an_undo_file_that_its_run_refuses() {
+    let site = Site::new("undo/", false);
+    site.write("keys.yaml", "undo/new: 1\n");
+    site.write("notes.txt", "no undo file");
+    let before = site.keys();
+    for file in ["notes.txt", "-", ".", "missing/undo"] {
+        let line = format!("import keys.yaml --undo {file}");
+        let preview = site.run(&format!("{line} --dry-run"));
+        assert_ne!(preview.code, 0, "{preview}");
+        site.run(&line).expect(preview.code);
+    }
+    site.run("import keys.yaml --undo new.undo --dry-run").expect(0);
+    assert!(!site.folder.path().join("new.undo").exists());
+    assert_eq!(site.keys(), before);
+}
+
+#[test]
 fn put_shows_the_new_lease_of_a_ttl_and_the_loss_of_a_lease() {
     let site = Site::new("ttl/", true);
-    let renewed = site.run("put @src/a 1 --ttl 30m --dry-run").expect(0);
+    let renewed = site.run("put @src/a 1 --ttl 30m --dry-run --values").expect(0);
     assert_eq!(renewed.stdout_text(), site.expand("~ @src/a\n    lease: LEASE -> new\n"));
     assert_reports(&renewed, "expires after 1800 s");
 
-    let permanent = site.run("put @src/a 2 --dry-run").expect(0);
+    let permanent = site.run("put @src/a 2 --dry-run --values").expect(0);
     assert_eq!(permanent.stdout_text(), "~ ttl/src/a\n    -1\n    +2\n");
     assert_reports(&permanent, "warning: 1 key ('ttl/src/a') would be left without a lease");
 }
 
 #[test]
-fn missing_lease_is_a_warning() {
+fn preview_names_a_missing_lease() {
     let site = Site::new("missing/", true);
     site.prepare("export keys.jsonl --prefix @src/; lease revoke LEASE");
-    for (line, code) in [("put @a 1 --lease LEASE", 4), ("import keys.jsonl --leases keep", 1)] {
-        let preview = site.run(&format!("{line} --dry-run")).expect(0);
+    for (line, preview_code, code) in [
+        ("put @a 1 --lease LEASE", 0, 4),
+        ("import keys.jsonl --leases keep", 1, 1),
+        ("import keys.jsonl --leases keep --atomic", 1, 1),
+    ] {
+        let preview = site.run(&format!("{line} --dry-run")).expect(preview_code);
         assert_reports(&preview, &site.expand("warning: the lease LEASE does not exist"));
         site.run(line).expect(code);
     }
@@ -46,7 +102,7 @@ fn import_looks_up_a_limited_number_of_leases() {
     let line =
         |number| format!("{{\"key\":\"@{number}\",\"value\":\"v\",\"lease\":\"{number:016x}\"}}\n");
     site.write("keys.jsonl", &String::from_iter((1..=300).map(line)));
-    let preview = site.run("import keys.jsonl --leases keep --dry-run").expect(0);
+    let preview = site.run("import keys.jsonl --leases keep --dry-run").expect(1);
     assert_reports(&preview, "only 200 of the 300 leases are looked up");
     assert_reports(&preview, "200 leases do not exist");
 }

@@ -80,7 +80,9 @@ fn compare(site: &Site, line: &str) {
 
     let before = site.keys();
     let preview = site.run(&with("--dry-run")).expect(0);
-    let announced = site.run(&with("--dry-run -o json")).expect(0).json();
+    let needs_flag = ["put", "revert", "undelete", "import src"].map(|it| line.starts_with(it));
+    let values = if needs_flag.contains(&true) { "--values" } else { "" };
+    let announced = site.run(&with(&format!("--dry-run -o json {values}"))).expect(0).json();
     assert_eq!(site.keys(), before);
     let run = site.run(line).expect(0);
     let effect = Effect { before, after: site.keys() };

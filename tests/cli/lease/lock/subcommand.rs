@@ -48,11 +48,15 @@ fn flag_after_the_command_is_reported_before_the_command_runs() {
 fn help_instead_of_the_command_is_reported() {
     let server = SERVERS.newest();
     let line = ["lock", "backup", "./dump", "-h", "db"];
-    for program in [tool(server, line), drop_in(server, line)] {
-        let done = program.run().expect(0);
+    for (program, code, label) in
+        [(tool(server, line), 2, "error"), (drop_in(server, line), 0, "warning")]
+    {
+        let done = program.run().expect(code);
         let stderr = done.stderr_text();
-        assert!(stderr.starts_with("warning: './dump' was not run"), "{done}");
+        assert!(stderr.starts_with(&format!("{label}: './dump' was not run")), "{done}");
+        assert_eq!(done.stdout.is_empty(), code == 2, "{done}");
         assert!(stderr.contains(" lock backup -- ./dump <…>`"), "{done}");
     }
     assert_eq!(run(server, "lock backup -h").expect(0).stderr_text(), "");
+    assert_eq!(run(server, "lock backup -- echo -h db").expect(0).stdout_text(), "-h db\n");
 }

@@ -180,8 +180,13 @@ fn object_with_the_name_of_a_location_does_not_hide_backups_silently() {
     for store in [Store::minio(), Store::azurite()] {
         let run = |line: &str| stderr_of(program(store, SERVERS.newest(), line), 0);
         run("backup create STORE/hidden");
-        let saved = run("snapshot save STORE/hidden --quiet");
-        assert!(saved.contains("is a location of backups"), "{saved}");
+        let refused = stderr_of(program(store, SERVERS.newest(), "snapshot save STORE/hidden"), 5);
+        assert!(refused.contains("is a location of backups"), "{refused}");
+        run("snapshot save STORE/hidden.db");
+        assert!(!store.names("hidden").is_empty());
+
+        // Another program can still write such an object.
+        store.write("hidden", "other");
         if store.names("hidden").is_empty() {
             // At least one of them begins in the second of a hidden backup, and must find another
             // name.

@@ -50,6 +50,8 @@ fn unconfirmed_backup_fails_the_checks_and_is_restored_only_by_its_name() {
     assert!(restored(&format!("--at {unconfirmed}")).contains(&unconfirmed));
 
     tool(&cluster, words("alarm disarm")).run().expect(0);
+    let get = tool(&cluster, words(&format!("get k --raw --backups . --at {unconfirmed}")));
+    assert_eq!(get.in_folder(&folder.path("")).run().expect(0).stdout_text(), "v");
     let later = saved("", 0);
     run("status", &folder, "").expect(0);
     run("check", &folder, "--all").expect(0);

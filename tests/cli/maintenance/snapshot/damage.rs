@@ -163,7 +163,9 @@ fn each_command_reports_each_kind_of_damage() {
             ("after.db", "21 foreign bytes after the snapshot ('pod"),
             ("both.db.gz", "), and 21 foreign bytes after"),
         ] {
-            assert_reports(&run(file).expect(intact.code), warning);
+            let is_copy = command.starts_with("export") || command.starts_with("import");
+            let code = if is_copy && warning.starts_with("lacks") { 6 } else { intact.code };
+            assert_reports(&run(file).expect(code), warning);
         }
         for (file, reason) in [
             ("value.db", "checksum"),
@@ -190,7 +192,8 @@ fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
     for version in every_version() {
         let scene = Scene::new(&version);
         scene.crash();
-        let exported = scene.run("export keys.jsonl --from crashed -q").expect(0);
+        let exported = scene.run("export keys.jsonl --from crashed -q").expect(6);
+        assert!(fs::read_to_string(scene.path("keys.jsonl")).unwrap().contains("app/large"));
         assert_reports(&exported, "lacks 2 entries of the log");
         let command = exported.stderr_text().split('`').nth(1).unwrap();
         let command = command.strip_prefix("etcdtool ").unwrap();
@@ -206,6 +209,8 @@ fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
 
         // etcd 3.4 does not save its applied index after a request that changes no key.
         let etcd = scene.start("");
+        scene.run("import crashed --prefix app/a").expect(6);
+        assert_eq!(scene.run("get app/a --raw").expect(0).stdout_text(), "old");
         scene.run("put app/last new").expect(0);
         assert_eq!(scene.run("count --from data").expect(0).stderr_text(), "");
         scene.run("lease grant 600").expect(0);

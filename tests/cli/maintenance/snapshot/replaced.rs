@@ -61,7 +61,7 @@ fn replaced_files_are_named() {
 
 /// Without its database, a member does not start again.
 #[test]
-fn sources_and_databases_of_members_are_not_replaced() {
+fn sources_snapshots_and_databases_of_members_are_not_replaced() {
     let folder = Folder::new();
     let [backup, data] = ["backup.db", "m1"].map(|it| folder.path(it));
     write("snapshot save", &backup, "").run().expect(0);
@@ -75,6 +75,9 @@ fn sources_and_databases_of_members_are_not_replaced() {
         (&*salvage, &backup, "the command reads it"),
         (&of_backup, &backup, "the command reads it"),
         (&of_data, &database, "the command reads it"),
+        ("export", &backup, "it is a snapshot"),
+        ("auth export", &backup, "it is a snapshot"),
+        (&of_data, &backup, "it is a snapshot"),
         ("export", &database, "it is the database of a member"),
         ("snapshot save", &database, "it is the database of a member"),
     ] {

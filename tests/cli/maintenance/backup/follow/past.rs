@@ -68,7 +68,7 @@ fn changes_and_revisions_are_read_without_the_cluster_and_after_its_restore() {
     it.run(&format!("compaction {deleted} --yes")).expect(0);
     for line in [
         get.clone(),
-        format!("undelete {KEY} --rev {second} --dry-run"),
+        format!("undelete {KEY} --rev {second} --dry-run --values"),
         format!("kube restore cm/a -n shop --rev {second}"),
         format!("diff rev={second} rev={} --values", revisions[0]),
     ] {

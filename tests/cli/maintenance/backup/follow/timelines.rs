@@ -84,7 +84,29 @@ fn name_of_a_backup_selects_that_backup() {
     let both = format!("get release --at {first} --backups b --cluster-id {cluster}");
     assert_ends(it.run(&both), 2, &["is not a backup of cluster"]);
     let missing = format!("get release --at etcd-20990101T000000Z-{cluster} --backups b");
-    assert_ends(it.run(&missing), 0, &["there is no such backup"]);
+    assert_ends(it.run(&missing), 4, &["has no backup"]);
+}
+
+#[test]
+fn keys_are_not_restored_from_the_backup_of_a_cluster_that_has_started_empty() {
+    let mut it = Followed::start();
+    for key in ["a", "b", "order"] {
+        it.write(&format!("put app/{key} paid"));
+    }
+    let needed = format!("b/{}", it.back_up(""));
+    it.member.restart_empty();
+    it.write("put app/a default");
+    let emptied = format!("b/{}", it.back_up(""));
+
+    for command in ["undelete", "revert"] {
+        let refused = it.run(&format!("{command} app/ --prefix --from b --yes"));
+        assert_ends(refused, 5, &["an earlier timeline", &needed, &emptied]);
+    }
+    assert_eq!(it.value("app/a --from b"), "default");
+    for (file, order) in [(emptied, ""), (needed, "paid")] {
+        it.run(&format!("revert app/ --prefix --from {file}")).expect(0);
+        assert_eq!(it.value("app/order"), order);
+    }
 }
 
 #[test]

@@ -38,6 +38,10 @@ impl Burst {
         self.messages.is_empty()
     }
 
+    pub(super) fn is_full(&self) -> bool {
+        self.size >= MAX_SIZE
+    }
+
     pub(super) fn add(&mut self, shown: Shown) {
         let response = &shown.output.response;
         if !response.events.is_empty() {
@@ -53,7 +57,7 @@ impl Burst {
     /// The time until the command is due; `None` without events.
     pub(super) fn time_left(&self) -> Option<Duration> {
         let (first, last) = self.times?;
-        if self.size >= MAX_SIZE {
+        if self.is_full() {
             return Some(Duration::ZERO);
         }
         let longest = self.quiet.saturating_mul(MAX_PERIODS);

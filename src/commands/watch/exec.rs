@@ -60,9 +60,9 @@ pub(super) async fn run(
     sentinel: &SpareSentinel,
     cx: &Context,
 ) -> Result<Option<FailedCommand>> {
-    let [program, arguments @ ..] = command else {
+    if command.is_empty() {
         return Ok(None);
-    };
+    }
 
     let mut left: usize = outputs.iter().map(|it| it.response.events.len()).sum();
     let mut input = Vec::new();
@@ -79,22 +79,9 @@ pub(super) async fn run(
                 Delivery::VariablesOnly => None,
                 Delivery::EachEvent | Delivery::Together => Some(lines),
             };
-            check_not_stopped(&stop)?;
-            let child = cx.user_command(program, arguments);
-            let reporter = cx.reporter();
-            let ended = run_once(child, watched, event, stdin, &mut stop, sentinel, reporter).await;
-            let status = ended.map_err(|error| {
-                let message = format!("cannot run {}", program.to_string_lossy());
-                Error::failed(message).local_cause(error.to_string())
-            })?;
-
-            if status.is_some_and(|status| status.success()) {
-                continue;
-            }
-            check_not_stopped(&stop)?;
-            if let Some(status) = status {
-                let command = command.to_vec();
-                return Ok(Some(FailedCommand { command, status }));
+            let last = Some((*watched, event));
+            if let Some(failed) = run_once(command, last, stdin, &mut stop, sentinel, cx).await? {
+                return Ok(Some(failed));
             }
         }
     }
@@ -116,30 +103,59 @@ async fn stop_signal(stop: &mut StopSignal) -> Signal {
     }
 }
 
-/// Runs the command with the variables of an event of `watched`. Returns `None` if a stop has cut
-/// the command short.
-async fn run_once(
+/// Runs the command with the variables of `event`, if there is one.
+pub(super) async fn run_once(
+    command: &[OsString],
+    event: Option<(&WatchOutput, &Event)>,
+    input: Option<Vec<u8>>,
+    stop: &mut StopSignal,
+    sentinel: &SpareSentinel,
+    cx: &Context,
+) -> Result<Option<FailedCommand>> {
+    let [program, arguments @ ..] = command else {
+        return Ok(None);
+    };
+    check_not_stopped(stop)?;
+    let mut child = cx.user_command(program, arguments);
+    let mut optional = Vec::new();
+    if let Some((watched, event)) = event {
+        let revision = watched.response.header.map_or(0, |header| header.revision);
+        let variables = variables(revision, event);
+        child.envs(variables.iter().map(|(name, value)| (name, value)));
+        if watched.synthetic {
+            child.env("ETCD_WATCH_SYNTHETIC", "true");
+        }
+        let [_, _, key, value] = variables;
+        optional = vec![key, value];
+    }
+
+    let ended = wait_for(child, optional, input, stop, sentinel, cx.reporter()).await;
+    let status = ended.map_err(|error| {
+        let message = format!("cannot run {}", program.to_string_lossy());
+        Error::failed(message).local_cause(error.to_string())
+    })?;
+    if status.is_some_and(|status| status.success()) {
+        return Ok(None);
+    }
+    check_not_stopped(stop)?;
+    Ok(status.map(|status| FailedCommand { command: command.to_vec(), status }))
+}
+
+/// Starts the command and waits for it. Returns `None` if a stop has cut it short.
+async fn wait_for(
     mut command: Command,
-    watched: &WatchOutput,
-    event: &Event,
+    optional: Vec<(&'static str, String)>,
     input: Option<Vec<u8>>,
     stop: &mut StopSignal,
     sentinel: &SpareSentinel,
     reporter: &Reporter,
 ) -> io::Result<Option<ExitStatus>> {
-    let revision = watched.response.header.map_or(0, |header| header.revision);
-    let variables = variables(revision, event);
-    command.envs(variables.iter().map(|(name, value)| (name, value)));
-    if watched.synthetic {
-        command.env("ETCD_WATCH_SYNTHETIC", "true");
-    }
     let Some(input) = input else {
         // As in etcdctl, the command is not tracked. It gets no input, because `watch -i` reads
         // standard input itself.
         return command.stdin(Stdio::null()).status().await.map(Some);
     };
-    let mut job =
-        spawn_within_limits(command.stdin(Stdio::piped()), variables, sentinel, reporter)?;
+    let mut job = spawn_within_limits(command.stdin(Stdio::piped()), optional, sentinel, reporter)?;
     if let Some(mut stdin) = job.take_stdin() {
         // Write from a separate task, because the command may never read its input.
         tokio::spawn(async move { stdin.write_all(&input).await });
@@ -147,15 +163,14 @@ async fn run_once(
     job.wait_unless(stop_signal(stop), sentinel).await
 }
 
-/// Starts the command. If the environment is too large, retries without the key's or the value's
-/// variable, or both.
+/// Starts the command. If the environment is too large, retries without the `optional` variables,
+/// the longest first.
 fn spawn_within_limits(
     command: &mut Command,
-    [_, _, key, value]: [(&'static str, String); 4],
+    mut optional: Vec<(&'static str, String)>,
     sentinel: &SpareSentinel,
     reporter: &Reporter,
 ) -> io::Result<Job> {
-    let mut optional = vec![key, value];
     optional.sort_by_key(|(_, text)| text.len());
     loop {
         match (Job::spawn_repeated(command, reporter, sentinel), optional.pop()) {

@@ -16,6 +16,7 @@ use std::time::Duration;
 use clap::Args;
 use etcdtool_client::base::golang::{duration, integer};
 use etcdtool_client::base::{Outcome, process};
+use etcdtool_client::cluster::Position;
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch::{EventKind, RetryPolicy, WatchRequest};
 use etcdtool_client::{Deadline, Error, Result};
@@ -35,6 +36,7 @@ pub use self::exec::variables;
 const EXAMPLES: &str = "\
 Examples:
   etcdtool watch jobs/ --prefix                    # for jq, add -o jsonl
+  etcdtool watch jobs/ --prefix --initial          # the current keys first
   etcdtool watch jobs/ --prefix --match 'jobs/*/state'
   etcdtool watch services/ --prefix --only delete  # also expired keys
   etcdtool watch jobs/ --prefix --timeout 30s      # then exits
@@ -69,6 +71,12 @@ const GREP_OF_DELETIONS: &str = "--grep cannot select deletions, which have no v
 pub struct WatchArgs {
     #[command(flatten)]
     pub(crate) watch: OneWatchArgs,
+    /// Begin with a synthetic put for each key that exists
+    ///
+    /// With --cursor, only while FILE has no position. With --debounce, these keys are one burst,
+    /// and COMMAND also runs if there is none.
+    #[arg(long, conflicts_with_all = ["rev", "interactive"])]
+    initial: bool,
     /// Resume at the position saved in FILE, and keep FILE up to date
     #[arg(long, value_name = "FILE", conflicts_with = "interactive")]
     cursor: Option<PathBuf>,
@@ -189,17 +197,22 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     if watch.only == Some(EventKind::Delete) && args.filter.needs_values() {
         return Err(Error::usage(GREP_OF_DELETIONS).hint("use --match to select keys by name"));
     }
+    if watch.only == Some(EventKind::Delete) && args.initial {
+        return Err(Error::usage("--initial gives only puts: remove it, or --only delete"));
+    }
 
     let mut requests = watch.requests(cx)?;
     let first = requests.first().map(|request| request.range.clone());
-    if args.resync && matches!(printer.requested_format(), Format::Etcdctl(_)) {
-        return Err(Error::usage(
-            "etcdctl's formats (-w) cannot mark the synthetic events of --resync: use -o",
-        ));
+    if (args.resync || args.initial) && matches!(printer.requested_format(), Format::Etcdctl(_)) {
+        let flag = if args.resync { "--resync" } else { "--initial" };
+        return Err(Error::usage(format!(
+            "etcdctl's formats (-w) cannot mark the synthetic events of {flag}: use -o"
+        )));
     }
 
     let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
     watches.deadline = deadline;
+    watches.reads_history = watch.rev > 0;
     watches.filter = args.filter.patterns();
     watches.is_filtered = is_filtered;
     watches.shows_times = args.timestamps;
@@ -210,6 +223,16 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
             watches.track(tracker);
             requests.push(request);
         }
+    } else if args.initial
+        && let Some(range) = &first
+    {
+        let connection = cx.endless_connection();
+        let start = deadline.limit(Box::pin(Position::ask_for(&connection, range))).await;
+        let start = start.ok_or_else(|| not_established(&deadline, None))??;
+        for request in &mut requests {
+            request.revision = start.revision + 1;
+        }
+        watches.begin_with_keys(requests.len(), &start);
     }
     watches.add(requests, &watch.command);
 
@@ -259,7 +282,8 @@ async fn start_trackers(
     let mut tracked = Vec::new();
     for (cursor, mut request) in cursors.into_iter().zip(requests) {
         let connection = cx.endless_connection();
-        let start = Box::pin(Tracker::start(cursor, args.resync, &mut request, &connection));
+        let start =
+            Box::pin(Tracker::start(cursor, args.resync, args.initial, &mut request, &connection));
         let Some(started) = deadline.limit(start).await else {
             return Err(not_established(&deadline, None));
         };

@@ -22,8 +22,8 @@ use crate::settings::options::WriteOut;
 pub struct WatchOutput {
     /// From the server, or synthetic.
     pub response: WatchResponse,
-    /// Whether the events were derived from listing the keys after a gap, instead of being the
-    /// actual changes.
+    /// Whether the events were derived from a list of the keys, instead of being the actual
+    /// changes.
     pub synthetic: bool,
     /// Revisions missing before the next response.
     pub gap: Option<Gap>,

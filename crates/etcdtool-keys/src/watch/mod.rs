@@ -2,10 +2,12 @@
 //! were compacted.
 
 mod cursor;
+mod initial;
 mod known_keys;
 mod resync;
 mod tracker;
 
 pub use cursor::CursorFile;
-pub use resync::{Gap, Missing, Resync};
+pub use initial::{Initial, Reported};
+pub use resync::{Gap, Listed, Missing, Resync};
 pub use tracker::Tracker;

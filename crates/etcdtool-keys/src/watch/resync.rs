@@ -1,6 +1,8 @@
 //! Recovers from a compaction: reports the gap, then lists the keys and reports what changed as
 //! synthetic events.
 
+use std::ops::ControlFlow;
+
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::cluster::Witness;
 use etcdtool_client::kv::{GetRequest, KeyValue};
@@ -43,8 +45,8 @@ pub struct Resync<'a> {
 }
 
 impl Resync<'_> {
-    /// Reports the changes and advances the tracker. A list that is interrupted by another
-    /// compaction starts over.
+    /// Reports the changes. A list that is interrupted by another compaction starts over. Pass the
+    /// result to [`Tracker::resume_after`] once the changes are handled.
     ///
     /// `report` receives a response with the gap, then responses with synthetic events. If `report`
     /// returns a value, the resync ends early with that value.
@@ -52,7 +54,7 @@ impl Resync<'_> {
         &self,
         tracker: &mut Tracker,
         mut report: impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
-    ) -> Result<Option<T>> {
+    ) -> Result<ControlFlow<T, Listed>> {
         let has_previous_keys = tracker.keys.is_some();
         let mut known = tracker.keys.take().unwrap_or_default();
         loop {
@@ -60,12 +62,7 @@ impl Resync<'_> {
             let list = self.list(tracker, has_previous_keys, &mut known, &mut listed, &mut report);
             match list.await {
                 Err(error) if error.is(ServerError::Compacted) => known.append(&mut listed),
-                Err(error) => return Err(error),
-                Ok(Listed::Ended(end)) => return Ok(Some(end)),
-                Ok(Listed::At(revision, newest)) => {
-                    tracker.resume_after(revision, listed, newest.as_ref())?;
-                    return Ok(None);
-                }
+                ended => return ended,
             }
         }
     }
@@ -79,7 +76,7 @@ impl Resync<'_> {
         known: &mut Keys,
         listed: &mut Keys,
         report: &mut impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
-    ) -> Result<Listed<T>> {
+    ) -> Result<ControlFlow<T, Listed>> {
         let connection = self.connector.endless_connection();
         let options = ScanOptions {
             retry_policy: Some(self.retry_policy),
@@ -99,7 +96,7 @@ impl Resync<'_> {
             deletes_known: has_previous_keys,
         };
         if let Some(end) = report(response(Vec::new()), Some(gap)).await? {
-            return Ok(Listed::Ended(end));
+            return Ok(ControlFlow::Break(end));
         }
 
         let mut newest = None;
@@ -127,20 +124,23 @@ impl Resync<'_> {
             if !events.is_empty()
                 && let Some(end) = report(response(events), None).await?
             {
-                return Ok(Listed::Ended(end));
+                return Ok(ControlFlow::Break(end));
             }
             if chunk.is_none() {
-                return Ok(Listed::At(revision, newest.map(|write| write.read_at(revision))));
+                let newest = newest.map(|write| write.read_at(revision));
+                let keys = std::mem::take(listed);
+                return Ok(ControlFlow::Continue(Listed { revision, keys, newest }));
             }
         }
     }
 }
 
-enum Listed<T> {
-    /// All changes up to this revision were reported. Also holds the newest write.
-    At(i64, Option<Witness>),
-    /// The receiver of the changes has ended the resync.
-    Ended(T),
+/// The state that a resync has reported.
+pub struct Listed {
+    pub(super) revision: i64,
+    pub(super) keys: Keys,
+    /// The newest write among the keys.
+    pub(super) newest: Option<Witness>,
 }
 
 /// Removes the keys before `end` (all keys if `None`) and returns deletion events for them. Their

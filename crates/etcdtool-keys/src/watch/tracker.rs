@@ -9,6 +9,7 @@ use etcdtool_client::{Connection, Error, Result};
 
 use super::cursor::{Cursor, CursorFile, Resumption};
 use super::known_keys::{self, Keys, KeysFile};
+use super::resync::Listed;
 use crate::{Scan, ScanOptions};
 
 pub struct Tracker {
@@ -23,6 +24,9 @@ pub struct Tracker {
     /// Whether the cluster was restored to an earlier state, so that its whole history has to be
     /// reported.
     pub is_restored: bool,
+    /// Whether the keys of `--initial` are still to be handled. The cursor is not saved until then,
+    /// so that the next run begins with them again.
+    pub awaits_initial_keys: bool,
     /// With `--resync`, the keys that exist at the revision the watch has reached. `None` if that
     /// revision was compacted before the keys could be listed.
     pub(super) keys: Option<Keys>,
@@ -34,10 +38,11 @@ pub struct Tracker {
 
 impl Tracker {
     /// Starts tracking, and sets the request's start revision: from the cursor file, else as
-    /// requested, else the next revision.
+    /// requested, else the next revision. `initial` has no effect if the file has a position.
     pub async fn start(
         mut cursor: Option<CursorFile>,
         resync: bool,
+        initial: bool,
         request: &mut WatchRequest,
         connection: &Connection,
     ) -> Result<Self> {
@@ -51,6 +56,7 @@ impl Tracker {
             None => None,
         };
 
+        let awaits_initial_keys = initial && saved.is_none();
         let Resumption { mut position, is_restored } = match saved {
             Some(saved) => saved,
             None => {
@@ -105,6 +111,7 @@ impl Tracker {
             shows_progress,
             start,
             is_restored,
+            awaits_initial_keys,
             keys,
             keys_file,
             position,
@@ -157,14 +164,15 @@ impl Tracker {
         self.position.last_writes.as_ref()
     }
 
-    /// Continues after `revision`, with the keys that existed then and the newest write among them.
-    pub(super) fn resume_after(
-        &mut self,
-        revision: i64,
-        keys: Keys,
-        newest: Option<&Witness>,
-    ) -> Result<()> {
-        Witness::note(&mut self.position.last_writes, self.start.usable_witness(newest));
+    /// Forgets the keys after `last`, so that a resync reports them as new.
+    pub fn forget_keys_after(&mut self, last: Option<&[u8]>) {
+        let keys = self.keys.get_or_insert_default();
+        keys.retain(|key| last.is_some_and(|last| **key <= *last));
+    }
+
+    /// Continues after the revision of a resync.
+    pub fn resume_after(&mut self, Listed { revision, keys, newest }: Listed) {
+        Witness::note(&mut self.position.last_writes, self.start.usable_witness(newest.as_ref()));
         self.keys = Some(keys);
         self.is_restored = false;
         self.position.next_revision = revision + 1;
@@ -172,7 +180,6 @@ impl Tracker {
         if let Some(file) = &mut self.keys_file {
             file.close();
         }
-        self.save()
     }
 
     pub fn next_revision(&self) -> i64 {
@@ -188,7 +195,7 @@ impl Tracker {
     }
 
     pub fn save(&mut self) -> Result<()> {
-        if self.is_saved {
+        if self.is_saved || self.awaits_initial_keys {
             return Ok(());
         }
         let Some(cursor) = &self.cursor else {

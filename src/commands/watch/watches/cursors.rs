@@ -1,10 +1,12 @@
 //! The position of each watch, for `--cursor` and `--resync`.
 
 use etcdtool_client::Result;
+use etcdtool_client::cluster::Position;
 use etcdtool_client::watch::WatchResponse;
 use etcdtool_keys::watch::{Missing, Tracker};
 
 use super::Watches;
+use super::listing::Listing;
 use crate::commands::watch::burst::Shown;
 
 impl Watches<'_> {
@@ -15,9 +17,17 @@ impl Watches<'_> {
         self.watcher.require_all_events();
         if tracker.is_restored {
             let missing = Missing { from: 1, oldest: 0 };
-            self.missing.push_back((self.trackers.len(), missing));
+            self.listings.push_back((self.trackers.len(), Listing::Resync(missing)));
+        } else if tracker.awaits_initial_keys {
+            self.listings.push_back((self.trackers.len(), Listing::Initial));
         }
         self.trackers.push(tracker);
+    }
+
+    /// Begins `count` watches that are not tracked with the keys at `start`.
+    pub(in crate::commands::watch) fn begin_with_keys(&mut self, count: usize, start: &Position) {
+        self.watcher.expect_cluster(start);
+        self.listings.extend((0..count).map(|number| (number, Listing::Initial)));
     }
 
     pub(super) fn is_tracked(&self) -> bool {

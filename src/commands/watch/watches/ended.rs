@@ -1,74 +1,20 @@
 //! A watch that the server has ended: it continues after a resync, or fails with the reason.
 
 use etcdtool_client::base::error::{Reason, ServerError, Stage};
-use etcdtool_client::watch::{Message, WatchNumber, WatchRequest};
+use etcdtool_client::watch::{Message, WatchNumber};
 use etcdtool_client::{Error, Result, denied_keys, identify, refusal};
-use etcdtool_keys::watch::{Gap, Missing, Resync};
-use jiff::Timestamp;
+use etcdtool_keys::watch::Missing;
 
+use super::listing::Listing;
 use super::{Canceled, End, Watches};
-use crate::commands::watch::exec;
-use crate::commands::watch::output::WatchOutput;
 
 impl Watches<'_> {
-    /// Reports what changed in the missing revisions, and restarts the watch.
-    pub(super) async fn resync(
-        &mut self,
-        number: WatchNumber,
-        missing: Missing,
-    ) -> Result<Option<End>> {
-        self.save()?;
-        let delivery = self.delivery();
-        let retry_policy = self.resync_policy();
-        let tracker = self.trackers.get_mut(number);
-        let watch = self.watches.get(number);
-        let (Some(tracker), Some(watch)) = (tracker, watch) else {
-            return Ok(None);
-        };
-        self.watcher.check_timeline(&watch.request.range).await?;
-
-        let cx = self.cx;
-        let show = &mut self.show;
-        let resync = Resync { connector: cx.connector(), retry_policy, missing };
-        let stopper = &self.stopper;
-        let sentinel = &self.sentinel;
-        let shows_times = self.shows_times;
-        let report = async |response, gap: Option<Gap>| {
-            let stop = stopper.subscribe();
-            exec::check_not_stopped(&stop)?;
-            let time = shows_times.then(Timestamp::now);
-            let output = WatchOutput { response, synthetic: gap.is_none(), gap, time };
-            if watch.prints_events {
-                show.next(&output)?;
-            } else if let Some(gap) = &output.gap {
-                let Gap { from_revision, to_revision, .. } = gap;
-                cx.reporter().warn(&format!(
-                    "the events of revisions {from_revision} to {to_revision} are missing, so the command gets the keys that have changed"
-                ));
-            }
-            if gap.is_some() {
-                return Ok(None);
-            }
-            exec::run(&watch.command, &[&output], delivery, stop, sentinel, cx).await
-        };
-        if let Some(failed) = resync.run(tracker, report).await? {
-            return Ok(Some(End::Command(failed)));
-        }
-
-        let request = WatchRequest { revision: tracker.next_revision(), ..watch.request.clone() };
-        let queue = watch.queue;
-        self.watcher.expect_write(tracker.last_writes());
-        self.watcher.add_again(number, request);
-        // Show the other watches' messages, which may have been held back during the resync.
-        self.show_waiting(queue)
-    }
-
     pub(super) fn watch_ended(&mut self, message: Message) -> Result<Option<End>> {
         let next = message.next_revision;
         let oldest = message.response.compact_revision;
         if oldest > 0 && self.trackers.get(message.watch).is_some_and(|it| it.resync) {
             let missing = Missing { from: next, oldest };
-            self.missing.push_back((message.watch, missing));
+            self.listings.push_back((message.watch, Listing::Resync(missing)));
             return Ok(None);
         }
         // Ignore a failed write here, so that a closed pipe does not hide why the watch has ended.

@@ -33,10 +33,10 @@ impl Watches<'_> {
         self.show_waiting(number)
     }
 
-    /// Shows a watch's waiting messages. Stops when its command starts or a resync is due, because
-    /// a resync runs commands too.
+    /// Shows a watch's waiting messages. Stops when its command starts or a listing is due, because
+    /// a listing runs commands too.
     pub(super) fn show_waiting(&mut self, number: WatchNumber) -> Result<Option<End>> {
-        while self.missing.is_empty()
+        while self.listings.is_empty()
             && self.stopper.borrow().is_none()
             && let Some(watch) = self.watches.get_mut(number)
             && !watch.is_command_running

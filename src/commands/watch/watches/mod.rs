@@ -3,6 +3,7 @@
 mod commands;
 mod cursors;
 mod ended;
+mod listing;
 mod messages;
 mod queue;
 mod stop;
@@ -21,6 +22,7 @@ use tokio::sync::watch;
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
 use self::commands::Finished;
+use self::listing::Listing;
 use self::queue::Queue;
 pub(super) use self::timeout::not_established;
 use etcdtool_client::base::error::Kind;
@@ -28,7 +30,7 @@ use etcdtool_client::base::process::{Signal, SpareSentinel};
 use etcdtool_client::watch::{RetryPolicy, WatchNumber, WatchRequest, WatchResponse, Watcher};
 use etcdtool_client::{Deadline, Error, Result};
 use etcdtool_keys::KeyFilter;
-use etcdtool_keys::watch::{Missing, Tracker};
+use etcdtool_keys::watch::Tracker;
 
 use super::burst::Burst;
 use super::exec::FailedCommand;
@@ -55,6 +57,8 @@ pub(crate) struct Watches<'a> {
     pub(super) filter: KeyFilter,
     /// Whether this filter or the server leaves out events, which rules out `--resync`.
     pub(super) is_filtered: bool,
+    /// Whether `--rev` asks for past events.
+    pub(super) reads_history: bool,
     /// `--timestamps`.
     pub(super) shows_times: bool,
     /// With `--debounce`, the events that wait for the command. All watches use the first queue
@@ -65,8 +69,8 @@ pub(crate) struct Watches<'a> {
     /// The revision of the oldest event that has arrived since this field was last cleared.
     oldest_received: Option<i64>,
     save_interval: Interval,
-    /// The watches that need a resync.
-    missing: VecDeque<(WatchNumber, Missing)>,
+    /// The watches that wait for a list of their keys.
+    listings: VecDeque<(WatchNumber, Listing)>,
     reader_gone: Pin<Box<dyn Future<Output = ()>>>,
     /// Passes the signal that ends the watch to the running commands.
     stopper: watch::Sender<Option<Signal>>,
@@ -119,12 +123,13 @@ impl<'a> Watches<'a> {
             trackers: Vec::new(),
             filter: KeyFilter::default(),
             is_filtered: false,
+            reads_history: false,
             shows_times: false,
             burst: None,
             deadline: Deadline::never(),
             oldest_received: None,
             save_interval,
-            missing: VecDeque::new(),
+            listings: VecDeque::new(),
             reader_gone: Box::pin(reader_gone()),
             stopper: watch::Sender::new(None),
             sentinel: SpareSentinel::default(),
@@ -172,12 +177,10 @@ impl<'a> Watches<'a> {
         if std::mem::take(&mut self.is_buffered) { self.show.flush() } else { Ok(()) }
     }
 
-    /// Waits for the next message or command and handles it. Cancel-safe without a tracker.
+    /// Waits for the next message or command and handles it. Cancel-safe unless keys are listed.
     pub(crate) async fn step(&mut self) -> Result<Option<End>> {
-        if self.commands.is_empty()
-            && let Some((number, missing)) = self.missing.pop_front()
-        {
-            return self.resync(number, missing).await;
+        if self.commands.is_empty() && !self.listings.is_empty() {
+            return Box::pin(self.list_keys()).await;
         }
         let time_left = self.burst.as_ref().and_then(Burst::time_left);
         if time_left.is_some_and(|left| left.is_zero()) {

@@ -82,7 +82,7 @@ impl Watches<'_> {
             ended = &mut running => return ended,
         };
         stopper.send_replace(Some(signal));
-        // Keep the watch running while it has a command, because dropping a resync would kill that
+        // Keep the watch running while it has a command, because dropping a listing would kill that
         // command.
         if !stopper.is_closed() {
             tokio::select! {

@@ -13,9 +13,9 @@ use futures_util::StreamExt;
 use super::{End, Watches};
 use crate::output::go_duration;
 
-/// The minimum time that `--timeout` leaves after a resync, so that the watch restarts and the next
-/// prefix gets its turn.
-const AFTER_RESYNC: Duration = Duration::from_secs(1);
+/// The minimum time that `--timeout` leaves after a listing, so that the watch restarts and the
+/// next prefix gets its turn.
+const AFTER_LISTING: Duration = Duration::from_secs(1);
 /// The minimum timeout for the final check of the member, even if `--timeout` is shorter.
 const MIN_CHECK: Duration = Duration::from_secs(1);
 /// How long each round waits for more events after the final check. etcd sends past events every
@@ -38,23 +38,23 @@ impl Watches<'_> {
     async fn run_until(&mut self, mut deadline: Deadline) -> Result<Option<End>> {
         let mut extensions_left = self.watches.len();
         loop {
-            // Ignore the deadline during a resync, because an interruption would kill its command
-            // and the next run would repeat the resync.
-            let is_resync = self.commands.is_empty() && !self.missing.is_empty();
+            // Ignore the deadline during a listing, because an interruption would kill its command
+            // and the next run would repeat the listing.
+            let is_listing = self.commands.is_empty() && !self.listings.is_empty();
             let step = tokio::select! {
                 // Check the deadline first, because during a flood of events the next step is
                 // always ready.
                 biased;
-                () = deadline.over(), if !is_resync => return Ok(None),
+                () = deadline.over(), if !is_listing => return Ok(None),
                 step = self.step() => step?,
             };
             if step.is_some() {
                 return Ok(step);
             }
-            let is_late = || deadline.left().is_some_and(|left| left < AFTER_RESYNC);
-            if is_resync && is_late() && extensions_left > 0 {
+            let is_late = || deadline.left().is_some_and(|left| left < AFTER_LISTING);
+            if is_listing && is_late() && extensions_left > 0 {
                 extensions_left -= 1;
-                deadline = Deadline::in_real_time(AFTER_RESYNC);
+                deadline = Deadline::in_real_time(AFTER_LISTING);
             }
         }
     }
@@ -114,13 +114,12 @@ impl Watches<'_> {
             let failure = current.and_then(Result::err).or(self.watcher.last_failure());
             return Ok(Err(not_established(&self.deadline, failure)));
         }
-        if !has_backlog && self.missing.is_empty() {
+        if !has_backlog && self.listings.is_empty() {
             self.advance_cursors();
         }
 
         // Newer events only cause a warning, because some are always waiting beside a busy writer.
-        let reads_history = self.watches.iter().any(|watch| watch.request.revision > 0);
-        if lacks_history && reads_history && !self.has_cursor() {
+        if lacks_history && self.reads_history && !self.has_cursor() {
             let message = "the timeout expired while events from before the start of the watch were still waiting";
             return Ok(Err(Error::new(Kind::ConditionNotMet, message).hint(WITHOUT_CURSOR)));
         }
@@ -171,7 +170,7 @@ impl Watches<'_> {
 
     /// How long a resync waits for a member. It is not interrupted, so with `--timeout` it must
     /// give up by itself.
-    pub(super) fn resync_policy(&self) -> RetryPolicy {
+    pub(super) fn listing_policy(&self) -> RetryPolicy {
         match (self.retry_policy, self.deadline.left()) {
             (RetryPolicy::Native { give_up_after }, Some(left)) => {
                 let limit = left.max(self.cx.command_timeout());

@@ -1,0 +1,73 @@
+//! `watch --initial`: reports the keys that exist before a watch begins, as synthetic puts.
+
+use etcd_client::proto::PbResponseHeader;
+use etcdtool_client::base::error::ServerError;
+use etcdtool_client::kv::GetRequest;
+use etcdtool_client::watch::{Event, RetryPolicy, WatchRequest, WatchResponse};
+use etcdtool_client::{Connector, Result};
+
+use crate::{Scan, ScanOptions};
+
+pub struct Initial<'a> {
+    pub connector: &'a Connector,
+    pub retry_policy: RetryPolicy,
+    /// The watch. Its range is read at the revision before its first one.
+    pub request: &'a WatchRequest,
+}
+
+/// How far the initial keys were reported.
+pub enum Reported<T> {
+    All,
+    /// The revision was compacted after this key; `None` before the first one.
+    UpTo(Option<Vec<u8>>),
+    /// The receiver has ended the list.
+    Ended(T),
+}
+
+impl Initial<'_> {
+    /// Passes each page of keys to `report`, until that returns a value.
+    pub async fn run<T>(
+        &self,
+        report: impl AsyncFnMut(WatchResponse) -> Result<Option<T>>,
+    ) -> Result<Reported<T>> {
+        let mut last_key = None;
+        match self.list(&mut last_key, report).await {
+            Ok(None) => Ok(Reported::All),
+            Ok(Some(end)) => Ok(Reported::Ended(end)),
+            Err(error) if error.is(ServerError::Compacted) => Ok(Reported::UpTo(last_key)),
+            Err(error) => Err(error),
+        }
+    }
+
+    async fn list<T>(
+        &self,
+        last_key: &mut Option<Vec<u8>>,
+        mut report: impl AsyncFnMut(WatchResponse) -> Result<Option<T>>,
+    ) -> Result<Option<T>> {
+        let connection = self.connector.endless_connection();
+        let options = ScanOptions {
+            retry_policy: Some(self.retry_policy),
+            ..ScanOptions::relaxed(&connection)
+        };
+        let revision = self.request.revision - 1;
+        let request = GetRequest { revision, ..GetRequest::of(self.request.range.for_reading()) };
+        let mut scan = Scan::start(connection, request, options).await?;
+        let header = Some(PbResponseHeader { revision, ..*scan.header() });
+
+        while let Some(chunk) = scan.next().await? {
+            let mut events = Vec::new();
+            for pair in chunk.pairs() {
+                events.push(Event { kv: Some(pair?.into()), ..Event::default() });
+            }
+            let Some(last) = events.last().and_then(|event| event.kv.as_ref()) else {
+                continue;
+            };
+            *last_key = Some(last.key.to_vec());
+            let response = WatchResponse { header, events, ..WatchResponse::default() };
+            if let Some(end) = report(response).await? {
+                return Ok(Some(end));
+            }
+        }
+        Ok(None)
+    }
+}

@@ -16,7 +16,7 @@ use etcdtool_client::{Error, Result};
 use tokio::time;
 
 use crate::commands::kv::get::output::GetOutput;
-use crate::output::Printer;
+use crate::output::{Printer, wants_structure};
 use crate::settings::context::Context;
 use crate::settings::options::os_string;
 
@@ -123,7 +123,11 @@ impl Claim<'_> {
             }
         };
         check_blocker(holder);
-        let holder = printable(&holder.key).into_owned();
+        let key = printable(&holder.key);
+        let holder = match super::holder::of(&holder.value) {
+            Some(client) => format!("{key} ({client})"),
+            None => key.into_owned(),
+        };
         if self.wait != Some(Duration::ZERO) {
             self.cx.reporter().status(&format!("waiting for the {self}: {holder} holds it"));
         }
@@ -143,7 +147,7 @@ impl Claim<'_> {
         Ok(place)
     }
 
-    /// The error when `--wait` is over. `holder` is the key of the client that has the claim.
+    /// The error when `--wait` is over. `holder` names the client that has the claim.
     fn still_held(&self, holder: &str) -> Error {
         let message = match self.wait {
             Some(limit) if !limit.is_zero() => {
@@ -171,9 +175,13 @@ impl Claim<'_> {
         printer: &mut Printer,
     ) -> Result<Outcome> {
         if self.command.is_empty() {
-            let response = place.read(session).await?;
+            let mut response = place.read(session).await?;
             if response.kvs.is_empty() {
                 return Err(self.lost(&Error::new(Kind::NotFound, "its key was deleted")));
+            }
+            // Scripts take the text for the lock's key, so leave out the holder.
+            if self.kind == "lock" && !wants_structure(printer.format()) {
+                response.kvs.iter_mut().for_each(|kv| kv.value.clear());
             }
             printer.print(&GetOutput::from(response))?;
             printer.require_written()?;

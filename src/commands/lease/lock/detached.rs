@@ -15,6 +15,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::claim::Claim;
+use super::holder;
 use crate::output::done::text;
 use crate::output::{Cell, DoneOutput, LeaseId, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
@@ -98,8 +99,12 @@ async fn held(token: &[u8], connection: &Connection) -> Result<i64> {
     let mut kv = connection.kv().await?;
     let found = kv.get(token, Some(request.options())).await?.0;
     match found.kvs.first() {
-        // A lock's key has an empty value, so a key with a value is other data.
-        Some(key) if key.lease == lease && key.value.is_empty() => Ok(lease),
+        // A lock's value is empty or names its holder, so a key with another value is other data.
+        Some(key)
+            if key.lease == lease && (key.value.is_empty() || holder::of(&key.value).is_some()) =>
+        {
+            Ok(lease)
+        }
         _ => {
             let found = lease::time_to_live(connection, lease, false).await;
             let has_ended = found.is_ok_and(|it| it.ttl < 0);

@@ -2,6 +2,7 @@
 
 pub mod claim;
 pub mod detached;
+mod holder;
 pub mod status;
 pub(super) mod subcommand;
 
@@ -60,6 +61,9 @@ pub struct LockArgs {
     /// Exit with N, from 0 to 255, instead of 5 if --wait expires
     #[arg(long, value_name = "N", requires = "wait", conflicts_with_all = ["renew", "release", "status"])]
     conflict_exit_code: Option<u8>,
+    /// Name the holder for other clients, as by a CI job's URL [default: USER@HOST, pid N]
+    #[arg(long, value_name = "TEXT", conflicts_with_all = ["renew", "release", "status"])]
+    holder: Option<String>,
     /// Print a token, and leave the lock held for --ttl, which is required
     #[arg(long, requires = "ttl", conflicts_with = "command")]
     detach: bool,
@@ -70,7 +74,7 @@ pub struct LockArgs {
     #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach"])]
     release: bool,
     /// Show the holder and the waiting clients; exit with code 4 if it is not held
-    #[arg(long, aliases = ["holder", "list"], conflicts_with_all = ["command", "ttl", "wait", "detach", "renew", "release"])]
+    #[arg(long, alias = "list", conflicts_with_all = ["command", "ttl", "wait", "detach", "renew", "release"])]
     status: bool,
     /// Don't ask for confirmation
     #[arg(short, long)]
@@ -81,7 +85,7 @@ pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result
     let name = bytes_of(&args.name);
     git_bash::warn_if_converted(&name, cx);
     if args.status {
-        return printer.run(status::status(&name, cx)).await;
+        return status::run(&name, cx, printer).await;
     }
     if args.renew {
         return printer.run(detached::renew(&name, cx)).await;
@@ -96,7 +100,7 @@ pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result
         cx,
         kind: "lock",
         name,
-        value: Vec::new(),
+        value: holder::value(args.holder.as_deref(), args.detach),
         ttl: args.ttl,
         wait: args.options.wait,
         command: &args.command,

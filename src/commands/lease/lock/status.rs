@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use etcd_client::proto::PbKeyValue;
 use etcd_client::{SortOrder, SortTarget};
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::printable;
+use etcdtool_client::base::{Outcome, printable};
 use etcdtool_client::kv::{GetRequest, KeyRange, Sort};
 use etcdtool_client::{Connection, Error, Result, lease};
 use etcdtool_keys::{ReadMode, Scan, ScanOptions};
@@ -13,8 +13,9 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::holder;
 use crate::output::key_value::OwnedKeyValue;
-use crate::output::{Auto, Cell, Header, Lines, Output, Table, Text, table};
+use crate::output::{Auto, Cell, Header, Lines, Output, Printer, Table, Text, table};
 use crate::settings::context::Context;
 
 /// The maximum number of keys to show, because the lock's name may also be the prefix of other
@@ -23,7 +24,20 @@ const MAX_SHOWN: i64 = 1000;
 /// Number of concurrent requests for leases.
 const CONCURRENT: usize = 64;
 
-pub(super) async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput> {
+pub(super) async fn run(name: &[u8], cx: &Context, printer: &mut Printer) -> Result<Outcome> {
+    printer.check::<LockStatusOutput>()?;
+    let output = status(name, cx).await?;
+    printer.print(&output)?;
+    // Scripts read the plain lines, so those have no place for the holder.
+    if printer.is_plain::<LockStatusOutput>()
+        && let Some(holder) = output.queue.first().and_then(|it| it.holder.as_ref())
+    {
+        cx.reporter().status(&format!("held by {holder}"));
+    }
+    Ok(Outcome::DONE)
+}
+
+async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput> {
     let connection = cx.endless_connection();
     connection.require_one_cluster().await?;
     // Read every key below the name, because waiting clients treat all of them as part of the
@@ -58,8 +72,7 @@ async fn contender(is_holder: bool, kv: PbKeyValue, connection: &Connection) -> 
         // Clamp to 0, because a lease that has just expired reports a negative TTL.
         ttl = Some(lease.ttl.max(0));
     }
-    let kv = OwnedKeyValue(kv);
-    Ok(Contender { is_holder, ttl, kv })
+    Ok(Contender { is_holder, holder: holder::of(&kv.value), ttl, kv: OwnedKeyValue(kv) })
 }
 
 /// The output of `lock --status`. With jsonl each client is a line.
@@ -76,6 +89,8 @@ pub struct LockStatusOutput {
 struct Contender {
     /// Whether it holds the lock.
     is_holder: bool,
+    /// Who it is, as `USER@HOST, pid N` or the text of `--holder`; null for other programs.
+    holder: Option<String>,
     /// Remaining time of its lease in seconds; null for a key without a lease, which never expires.
     ttl: Option<i64>,
     /// Its key. In an election, the value is the proposal.
@@ -116,10 +131,10 @@ impl Output for LockStatusOutput {
                 None => contender.ttl().into(),
             },
             "SINCE REVISION" => contender.kv.0.create_revision,
-            "VALUE" => Cell::value(&contender.kv.0.value),
+            "CLIENT" => contender.holder.as_deref().unwrap_or_default(),
         })
         .if_empty("the lock is free")
-        .expendable(["SINCE REVISION", "VALUE"])
+        .expendable(["SINCE REVISION"])
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

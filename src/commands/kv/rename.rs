@@ -7,12 +7,11 @@ use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::base::{Outcome, Suggestion, Unit, counted, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{
     CopyOptions, CopyRequest, CopyStats, LeasedKeys, RenamePreview, are_targets_unchanged,
     check_rename, preview_rename, rename_atomically, rename_one_by_one,
 };
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use super::copy::check_refused;
 use super::copy::names::{NameOptions, select};
@@ -125,19 +124,19 @@ pub async fn run(args: &RenameArgs, cx: &Context, printer: &mut Printer) -> Resu
         in_one_transaction(args, preview, shows_prompt, &request).await?;
     } else if !is_dry {
         request.destination.confirm("renaming").await?;
-        let (stopper, stop) = watch::channel(false);
+        let stop = CancellationToken::new();
         let work = async {
             let total = answer.counts.all();
             let renamed = one_by_one(args, &request, confirmed_at, total, &stop, cx).await?;
             (answer.revision, answer.counts) = renamed;
-            answer.complete = !*stop.borrow();
+            answer.complete = !stop.is_cancelled();
             printer.print(&answer)?;
             if !answer.complete {
                 report_interruption(answer.counts.done(), Some(total), "renamed", cx);
             }
             check_renamed(args, &answer.counts)
         };
-        return run_until_signal(Box::pin(work), stopper, cx).await;
+        return run_until_signal(Box::pin(work), &stop, cx).await;
     }
 
     printer.print(&answer)?;
@@ -149,7 +148,7 @@ async fn one_by_one(
     request: &CopyRequest,
     confirmed_at: Option<i64>,
     total: u64,
-    stop: &Stop,
+    stop: &CancellationToken,
     cx: &Context,
 ) -> Result<(i64, CopyStats)> {
     let progress = cx.reporter().progress("renaming", Some(total), Unit::Items);

@@ -4,9 +4,9 @@ use etcdtool_client::base::counted;
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::kv::{Batch, Compare, OPERATIONS, Write};
 use etcdtool_client::{Connection, Error, Result};
+use tokio_util::sync::CancellationToken;
 
 use super::Plan;
-use crate::bulk::Stop;
 use crate::diff::KeyDifference;
 use crate::past::deletion::arrange_for_deletion;
 use crate::request_size::{DEFAULT_BYTES, RequestSize};
@@ -149,7 +149,7 @@ impl Plan {
         &self,
         fence: Option<&Compare>,
         connection: &Connection,
-        stop: &Stop,
+        stop: &CancellationToken,
         written: &mut Written,
     ) -> Result<bool> {
         // A value that the servers refuse must fail before anything is written. The deletions come
@@ -161,7 +161,7 @@ impl Plan {
         let fence = Vec::from_iter(fence.cloned());
         let mut limit = OPERATIONS - fence.len();
         for mut rest in [puts.as_slice(), &deletions] {
-            while !rest.is_empty() && !*stop.borrow() {
+            while !rest.is_empty() && !stop.is_cancelled() {
                 let batch = first_batch(rest, limit, &fence);
                 let (sent, later) = rest.split_at(batch.len());
                 match connection.with_command_timeout().write(&batch).await {

@@ -2,8 +2,8 @@
 
 use etcdtool_client::base::printable;
 use etcdtool_client::{Error, Result};
+use tokio_util::sync::CancellationToken;
 
-use crate::bulk::Stop;
 use crate::import::{Feed, RepeatedKeys};
 use crate::records::{Directory, FileWarning, Record};
 
@@ -25,7 +25,7 @@ pub struct Document {
 
 impl Document {
     /// Reads the feed to its end, and fails at its first error. `name` is used in messages.
-    pub async fn read(feed: &mut Feed, name: &str, stop: &mut Stop) -> Result<Self> {
+    pub async fn read(feed: &mut Feed, name: &str, stop: &CancellationToken) -> Result<Self> {
         let mut document = Self::default();
         while let Some(chunk) = feed.next(stop).await {
             for record in chunk {

@@ -8,8 +8,9 @@ use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::kv::{Batch, BatchAnswer, OPERATIONS};
 use etcdtool_client::{Backoff, CallError, Connection, Error, Result};
 use tokio::time::Instant;
+use tokio_util::sync::CancellationToken;
 
-use super::{Stop, WriteResult};
+use super::WriteResult;
 use crate::retry::{RETRY_DELAY, Repetition};
 
 /// The entries' results, in entry order. After an error, the remaining entries have no result.
@@ -63,7 +64,7 @@ pub(super) struct Delivery {
     /// Whether the batch has conditions that apply to all entries.
     pub(super) is_guarded: bool,
     pub(super) give_up_after: Option<Duration>,
-    pub(super) stop: Option<Stop>,
+    pub(super) stop: CancellationToken,
 }
 
 impl Delivery {
@@ -135,9 +136,7 @@ impl Delivery {
             let is_late = self.give_up_after.is_some_and(|time| start.elapsed() >= time);
             // After a lost response, ignore a stop and keep retrying, to learn whether the write
             // was applied.
-            let is_stopped = is_unreachable
-                && lost.is_none()
-                && self.stop.as_ref().is_some_and(|stop| *stop.borrow());
+            let is_stopped = is_unreachable && lost.is_none() && self.stop.is_cancelled();
             if is_late || is_stopped || !self.is_transient(&error, &shown) {
                 // If the retry could not be sent, the outcome is still unknown, so return the
                 // earlier error.

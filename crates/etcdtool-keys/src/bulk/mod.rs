@@ -11,9 +11,9 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Batch, Compare, Write};
 use etcdtool_client::{Connection, Error, Result};
 use foldhash::fast::RandomState;
-use tokio::sync::watch;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
+use tokio_util::sync::CancellationToken;
 
 use self::delivery::{Delivered, Delivery, Limits};
 use crate::retry::Repetition;
@@ -27,9 +27,6 @@ const MIN_WINDOW: usize = 256 << 10;
 /// Send no more at once than the link delivers in this time. Otherwise transactions would time out
 /// while they wait behind each other on a narrow link.
 const MAX_QUEUE_SECONDS: f64 = 2.0;
-
-/// Set to true to end long work early.
-pub type Stop = watch::Receiver<bool>;
 
 #[derive(Clone, Debug)]
 pub struct BulkOptions {
@@ -46,8 +43,8 @@ pub struct BulkOptions {
     pub give_up_after: Option<Duration>,
     /// Conditions added to every transaction. If set, entries must have no conditions of their own.
     pub guard: Vec<Compare>,
-    /// Set to true to cancel transactions that were never sent.
-    pub stop: Option<Stop>,
+    /// Cancels the transactions that were never sent.
+    pub stop: CancellationToken,
 }
 
 impl Default for BulkOptions {
@@ -59,7 +56,7 @@ impl Default for BulkOptions {
             repeats_lost: false,
             give_up_after: Some(Duration::from_secs(30)),
             guard: Vec::new(),
-            stop: None,
+            stop: CancellationToken::new(),
         }
     }
 }

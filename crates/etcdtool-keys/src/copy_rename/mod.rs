@@ -7,6 +7,7 @@ use std::time::Duration;
 use etcd_client::proto::PbKeyValue;
 use schemars::JsonSchema;
 use serde::Serialize;
+use tokio_util::sync::CancellationToken;
 
 pub use self::rename::{
     RenamePreview, are_targets_unchanged, check_rename, preview_rename, rename_atomically,
@@ -16,7 +17,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Compare, GetRequest, KeyRange, Pair, Write};
 use etcdtool_client::{Connection, Error, Result};
 
-use crate::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
+use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
 use crate::{PrefixRewrite, SortedKeys, at_revision, count_keys};
@@ -95,7 +96,7 @@ pub struct CopyOptions<'a> {
     /// overwritten.
     pub confirmed_at: Option<i64>,
     pub is_dry_run: bool,
-    pub stop: &'a Stop,
+    pub stop: &'a CancellationToken,
     /// Receives the number of keys.
     pub progress: &'a Progress,
 }
@@ -325,17 +326,16 @@ async fn write_all(
     let is_dry_run = options.is_dry_run;
     let confirmed_at = options.confirmed_at.unwrap_or(i64::MAX);
     let mut copies = KeyCopies::start(request).await?;
-    let bulk_options = BulkOptions { stop: Some(options.stop.clone()), ..BulkOptions::default() };
+    let bulk_options = BulkOptions { stop: options.stop.clone(), ..BulkOptions::default() };
     let mut bulk = BulkWriter::new(request.destination.clone(), bulk_options);
     let mut stats = CopyStats::default();
-    let mut stop = options.stop.clone();
+    let stop = options.stop;
 
     let written = async {
         loop {
             let copy = tokio::select! {
                 biased;
-                // Ignore an error: it means that the sender is gone, so no stop can arrive.
-                Ok(_) = stop.wait_for(|stop| *stop) => break,
+                () = stop.cancelled() => break,
                 copy = copies.next() => copy?,
             };
             let Some(copy) = copy else {
@@ -375,7 +375,7 @@ async fn write_all(
         Ok(()) => {}
         // After a signal, the command stops waiting for the cluster, so being unreachable is not an
         // error.
-        Err(error) if *options.stop.borrow() && error.kind() == Kind::Unreachable => {}
+        Err(error) if options.stop.is_cancelled() && error.kind() == Kind::Unreachable => {}
         Err(error) if is_dry_run => return Err(error),
         Err(error) => {
             let renamed = if is_rename { stats.equal } else { 0 };

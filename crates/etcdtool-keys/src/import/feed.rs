@@ -12,9 +12,9 @@ use etcdtool_client::base::error::Stage;
 use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::{Error, Result};
 use tokio::sync::{mpsc, oneshot};
+use tokio_util::sync::CancellationToken;
 
 use crate::Notice;
-use crate::bulk::Stop;
 use crate::records::{
     Directory, FileWarning, Header, Problem, ReadOptions, Record, RecordError, RecordFormat,
     Records, open_text,
@@ -72,7 +72,7 @@ impl Feed {
         input: Input,
         options: ReadOptions,
         name: &str,
-        stop: &mut Stop,
+        stop: &CancellationToken,
     ) -> Result<Option<Self>> {
         let (opened_sender, opened) = oneshot::channel();
         let (chunk_sender, chunks) = mpsc::channel(CHUNKS_AHEAD);
@@ -95,7 +95,7 @@ impl Feed {
 
         let opened = tokio::select! {
             biased;
-            Ok(_) = stop.wait_for(|stop| *stop) => return Ok(None),
+            () = stop.cancelled() => return Ok(None),
             opened = opened => opened,
         };
         let failed = |_| Err(Error::failed(format!("reading {name} failed")));
@@ -107,13 +107,13 @@ impl Feed {
     pub async fn of_snapshot(
         snapshot: KeySource,
         range: KeyRange,
-        stop: &mut Stop,
+        stop: &CancellationToken,
     ) -> Result<Option<Self>> {
         // The timeout only applies to cluster responses, so a snapshot needs none.
         let options = ScanOptions::new(Duration::MAX);
         let mut scan = tokio::select! {
             biased;
-            Ok(_) = stop.wait_for(|stop| *stop) => return Ok(None),
+            () = stop.cancelled() => return Ok(None),
             scan = Scan::start(snapshot, GetRequest::of(range), options) => scan?,
         };
 
@@ -188,11 +188,10 @@ impl Feed {
     }
 
     /// Returns the next chunk, or `None` at the end of the input or after a stop.
-    pub(crate) async fn next(&mut self, stop: &mut Stop) -> Option<RecordChunk> {
+    pub(crate) async fn next(&mut self, stop: &CancellationToken) -> Option<RecordChunk> {
         let mut chunk = tokio::select! {
             biased;
-            // Ignore an error: it means that the sender is gone, so no stop can arrive.
-            Ok(_) = stop.wait_for(|stop| *stop) => None,
+            () = stop.cancelled() => None,
             chunk = self.chunks.recv() => chunk,
         }?;
         if !self.hidden.is_empty() {

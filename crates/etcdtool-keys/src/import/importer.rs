@@ -9,20 +9,20 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::kv::{Pair, Write};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
+use tokio_util::sync::CancellationToken;
 
 use super::atomic::Changes;
 use super::decision::{Decision, LeaseProblem, Rule};
 use super::feed::RecordChunk;
 use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
-use super::line_writer::{LineChange, LineWriter, unless_stopped};
+use super::line_writer::{LineChange, LineWriter};
 use super::live_leases::LiveLeases;
 use super::options::{ImportOptions, WriteIf};
 use super::repeated::SharedKeys;
 use super::stats::{ImportStats, LineProblem};
 use super::{Feed, UndoLog, prune};
 use crate::WriteChecksum;
-use crate::bulk::Stop;
 use crate::diff::KeyDifference;
 use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
@@ -166,7 +166,7 @@ impl Importer {
     pub async fn preview(
         &mut self,
         feed: &mut Feed,
-        stop: &mut Stop,
+        stop: &CancellationToken,
         progress: &Progress,
         preview: &mut ImportPreview,
     ) -> Result<()> {
@@ -202,13 +202,13 @@ impl Importer {
         Ok(())
     }
 
-    /// Writes the records. After a stop, waits for the writes that were sent. `check_objects` is for
-    /// a feed that had no preview, and can refuse each chunk before it is written.
+    /// Writes the records. After a stop, waits for the writes that were sent. `check_objects` is
+    /// for a feed that had no preview, and can refuse each chunk before it is written.
     pub async fn run(
         &mut self,
         feed: &mut Feed,
         check_objects: Option<ObjectCheck<'_>>,
-        stop: &mut Stop,
+        stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {
         let written = self.write_all(feed, check_objects, stop, progress).await;
@@ -221,7 +221,7 @@ impl Importer {
     pub async fn prune(
         &mut self,
         stale: Vec<KeyDifference>,
-        stop: &Stop,
+        stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {
         self.begin_file(None);
@@ -238,7 +238,7 @@ impl Importer {
         &mut self,
         feed: &mut Feed,
         check_objects: Option<ObjectCheck<'_>>,
-        stop: &mut Stop,
+        stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {
         let reads_keys = self.undo.is_some()
@@ -255,15 +255,16 @@ impl Importer {
             if let Some(check) = check_objects {
                 let LineWriter { connection, timeout, stop, .. } = &mut self.writer;
                 let writes = records.iter().map(|it| (it.key.as_slice(), it.value.as_slice()));
-                let found =
-                    unless_stopped(stop, BrokenObjects::find(connection, *timeout, writes)).await;
+                let found = stop
+                    .run_until_cancelled(BrokenObjects::find(connection, *timeout, writes))
+                    .await;
                 check(&found.transpose()?.unwrap_or_default())?;
             }
             let mut records = self.with_leases(records).await?;
 
             if reads_keys {
                 for part in without_duplicates(&records, |record| record.key()) {
-                    if *stop.borrow() {
+                    if stop.is_cancelled() {
                         return Ok(());
                     }
                     self.write_selected(part, spares_leased, progress).await?;
@@ -274,7 +275,7 @@ impl Importer {
                         self.check_leases(&mut records, spares_leased, progress).await?;
                 }
                 for record in &records {
-                    if *stop.borrow() {
+                    if stop.is_cancelled() {
                         return Ok(());
                     }
                     self.writer.write(record, None).await?;
@@ -290,7 +291,7 @@ impl Importer {
     async fn live_leases(&mut self) -> &mut LiveLeases {
         if self.live.is_none() {
             let list = LiveLeases::list(&self.writer.connection);
-            self.live = unless_stopped(&mut self.writer.stop, list).await;
+            self.live = self.writer.stop.run_until_cancelled(list).await;
         }
         self.live.get_or_insert_default()
     }
@@ -348,7 +349,7 @@ impl Importer {
             };
             read_keys(connection, *reading, &removed, Record::key, count).await
         };
-        unless_stopped(stop, remove).await.unwrap_or(Ok(()))
+        stop.run_until_cancelled(remove).await.unwrap_or(Ok(()))
     }
 
     /// Finds the records that would remove their key's lease. Removes them if `spares_leased`, and

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
 use etcdtool_client::base::Progress;
+use tokio_util::sync::CancellationToken;
 
 use super::feed::{Feed, RecordChunk};
 use super::options::ImportOptions;
@@ -11,7 +12,6 @@ use super::overridden::KeyHash;
 use super::repeated::RepeatedKeys;
 use super::stats::{ImportStats, LineProblem};
 use crate::PrefixUse;
-use crate::bulk::Stop;
 use crate::kubernetes::is_suspicious;
 use crate::records::{Directory, FileWarning, Header, Record, RecordError, RecordFormat};
 
@@ -55,7 +55,7 @@ pub async fn inspect(
     feed: &mut Feed,
     label: Option<Arc<str>>,
     options: &ImportOptions,
-    stop: &mut Stop,
+    stop: &CancellationToken,
     progress: &Progress,
 ) -> Inspected {
     let mut inspected = Inspected { header: feed.header().cloned(), ..Inspected::default() };

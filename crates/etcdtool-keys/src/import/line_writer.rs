@@ -9,11 +9,12 @@ use etcdtool_client::kv::{Pair, Write};
 use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 use foldhash::{HashMap, HashSet};
+use tokio_util::sync::CancellationToken;
 
 use super::decision::{Decision, LeaseProblem};
 use super::stats::{ImportStats, LineProblem};
 use crate::at_revision;
-use crate::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
+use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::lookup::read_keys;
 use crate::scan::ScanOptions;
 
@@ -39,7 +40,7 @@ pub(super) struct LineWriter<C> {
     bulk: BulkWriter<Arc<C>>,
     /// Options for reads, which wait for unreachable members as long as writes do.
     pub(super) reading: ScanOptions,
-    pub(super) stop: Option<Stop>,
+    pub(super) stop: CancellationToken,
     /// Whether keys that were created meanwhile are skipped. Otherwise they are conflicts.
     skips_existing: bool,
     /// Whether a key whose lease ends before its write is skipped. Otherwise the write fails.
@@ -110,7 +111,7 @@ impl<C: LineChange> LineWriter<C> {
         };
 
         let read = read_keys(&self.connection, self.reading, changes, |change| change.key(), each);
-        let Some(read) = unless_stopped(&mut self.stop, read).await else {
+        let Some(read) = self.stop.run_until_cancelled(read).await else {
             return Ok(Vec::new());
         };
 
@@ -136,7 +137,7 @@ impl<C: LineChange> LineWriter<C> {
             Ok(())
         };
         let read = read_keys(&self.connection, self.reading, changes, |it| it.key(), each);
-        match unless_stopped(&mut self.stop, read).await {
+        match self.stop.run_until_cancelled(read).await {
             Some(Err(error)) if error.kind() == Kind::Unreachable => return Err(error),
             Some(Err(_)) => self.stats.has_unchecked_leases = true,
             _ => {}
@@ -222,20 +223,5 @@ impl<C: LineChange> LineWriter<C> {
             Ok(())
         };
         read_keys(&self.connection, self.reading, &unmet, |(change, _)| change.key(), each).await
-    }
-}
-
-/// Runs `work`, or returns `None` if a stop arrives first.
-pub(super) async fn unless_stopped<T>(
-    stop: &mut Option<Stop>,
-    work: impl Future<Output = T>,
-) -> Option<T> {
-    let Some(stop) = stop else {
-        return Some(work.await);
-    };
-    tokio::select! {
-        done = work => Some(done),
-        // Ignore an error: it means that the sender is gone, so no stop can arrive.
-        Ok(_) = stop.wait_for(|it| *it) => None,
     }
 }

@@ -7,9 +7,9 @@ use std::time::Duration;
 use etcdtool_client::base::Refusal;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Connection, Result};
+use tokio_util::sync::CancellationToken;
 
 use super::{Feed, ImportOptions, WriteIf};
-use crate::bulk::Stop;
 use crate::records::RecordFormat;
 use crate::{CountedKeys, ScanOptions, read_keys};
 
@@ -23,7 +23,7 @@ pub struct FileLists {
 
 impl FileLists {
     /// Reads a tree to its end. Ignores errors, because the check of the file reports them.
-    pub async fn read(mut feed: Feed, stop: &mut Stop) -> Self {
+    pub async fn read(mut feed: Feed, stop: &CancellationToken) -> Self {
         let is_part_of_export = feed.header().is_some_and(|header| header.part.is_some());
         let mut lists = Self { is_part_of_export, ..Self::default() };
         if matches!(feed.format(), RecordFormat::Tree | RecordFormat::Toml) {

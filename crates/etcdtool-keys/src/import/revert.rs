@@ -10,11 +10,12 @@ use etcdtool_client::base::Progress;
 use etcdtool_client::kv::{Pair, Write};
 use etcdtool_client::{Connection, Result, lease};
 use foldhash::fast::RandomState;
+use tokio_util::sync::CancellationToken;
 
 use super::line_writer::{LineChange, LineWriter};
 use super::stats::{ImportStats, LineProblem};
 use super::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
-use crate::bulk::{BulkOptions, Stop};
+use crate::bulk::BulkOptions;
 use crate::diff::KeyDifference;
 use crate::expiry::{LeaseChanges, missing_leases};
 use crate::import::decision::Decision;
@@ -142,7 +143,7 @@ impl Revert {
     pub async fn run(
         &mut self,
         file: &mut UndoFile,
-        stop: &mut Stop,
+        stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {
         let written = async {
@@ -162,13 +163,13 @@ impl Revert {
     pub async fn restore(
         &mut self,
         differences: Vec<KeyDifference>,
-        stop: &mut Stop,
+        stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {
         self.writer.skips_ended_leases = true;
         let written = async {
             let mut rest = differences.into_iter().map(Undoable::from);
-            while rest.len() > 0 && !*stop.borrow() {
+            while rest.len() > 0 && !stop.is_cancelled() {
                 let mut part = rest.by_ref().take(MAX_PART).collect();
                 self.skip_ended_leases(&mut part, progress).await;
                 self.write(part, stop, progress).await?;
@@ -227,13 +228,13 @@ impl Revert {
     async fn write(
         &mut self,
         undoables: Vec<Undoable>,
-        stop: &Stop,
+        stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {
         let undoables: Vec<_> = undoables.into_iter().map(Arc::new).collect();
         let parts = without_duplicates(&undoables, |undoable| undoable.key());
         for part in parts.into_iter().flat_map(|part| part.chunks(MAX_PART)) {
-            if *stop.borrow() {
+            if stop.is_cancelled() {
                 return Ok(());
             }
 

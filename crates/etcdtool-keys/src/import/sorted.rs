@@ -10,12 +10,12 @@ use etcdtool_backups::snapshot::kind::{can_be_database, is_container};
 use etcdtool_backups::snapshot::open::Content;
 use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
-use tokio::sync::{mpsc, watch};
+use tokio::sync::mpsc;
+use tokio_util::sync::CancellationToken;
 
 use super::feed::{Feed, Input, file_notice};
 use super::pipe::Pipe;
 use crate::PrefixUse;
-use crate::bulk::Stop;
 use crate::records::RecordFormat::Tree;
 use crate::records::{FileWarning, ReadOptions, is_snapshot_name, is_text_name, open_text};
 use crate::{CountedKeys, FileKeys, Notice};
@@ -83,8 +83,8 @@ pub async fn read_sorted(
     prefix: Vec<u8>,
 ) -> Result<(FileKeys, Vec<Notice>)> {
     // Nothing is written, so no clean stop is needed and a signal can simply end the process.
-    let (_, mut stop) = watch::channel(false);
-    let feed = Feed::open(input, options, &name, &mut stop).await?;
+    let stop = CancellationToken::new();
+    let feed = Feed::open(input, options, &name, &stop).await?;
     let mut feed = feed.ok_or_else(|| Error::failed(format!("reading {name} failed")))?;
     let revision = feed.header().map_or(0, |header| header.revision);
     let (sender, parts) = mpsc::channel(1);
@@ -126,7 +126,7 @@ pub async fn read_sorted(
 /// Sends the sorted keys in parts, except for the last part, which it returns.
 async fn send_parts(
     feed: &mut Feed,
-    mut stop: Stop,
+    stop: CancellationToken,
     name: &str,
     prefix: &[u8],
     parts: &mpsc::Sender<Result<Vec<PbKeyValue>>>,
@@ -136,7 +136,7 @@ async fn send_parts(
     // An export is sorted, unless it was modified, which its checksum shows.
     let is_sorted = feed.header().is_some();
     let mut keys = BTreeMap::new();
-    while let Some(chunk) = feed.next(&mut stop).await {
+    while let Some(chunk) = feed.next(&stop).await {
         for record in chunk {
             let record = record.map_err(|error| error.explained(name))?;
             prefix_use.add(&record.key, prefix);

@@ -14,9 +14,8 @@ use etcdtool_client::kv::missing_in_kine;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::apply::{Desired, Plan, Scope, Written, read_plan};
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::prune::plan::{check_limit, pruned_prefix};
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use self::output::ApplyOutput;
 use super::shared::fence::FenceOptions;
@@ -124,7 +123,7 @@ pub async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Resul
     printer.check::<ApplyOutput<'_>>()?;
     args.fence.check()?;
     let scope = args.scope(cx)?;
-    let (stopper, stop) = watch::channel(false);
+    let stop = CancellationToken::new();
     let (sources, patterns) = sources::read(args, cx, &stop).await?;
     let desired = Desired::new(&scope, &sources, patterns.as_ref(), args.keep_newline, args.prune)?;
 
@@ -165,7 +164,7 @@ pub async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Resul
     } else if cx.must_ask(args.guard) && !plan.changes.is_empty() {
         printer.on_stderr().print(&output)?;
     }
-    let outcome = Box::pin(deploy.run(&plan, stopper)).await;
+    let outcome = Box::pin(deploy.run(&plan)).await;
 
     let Written { keys, revisions, checksum } = &deploy.written;
     if *keys > 0 {
@@ -192,7 +191,7 @@ struct Deploy<'a> {
     desired: Desired<'a>,
     connection: Connection,
     cx: &'a Context,
-    stop: Stop,
+    stop: CancellationToken,
     written: Written,
 }
 
@@ -203,7 +202,7 @@ impl Deploy<'_> {
     }
 
     /// Asks on a terminal, and writes the plan that was shown.
-    async fn run(&mut self, shown: &Plan, stopper: watch::Sender<bool>) -> Result<Outcome> {
+    async fn run(&mut self, shown: &Plan) -> Result<Outcome> {
         let cx = self.cx;
         self.args.check(shown, cx)?;
         if self.connection.is_kine().await {
@@ -219,7 +218,8 @@ impl Deploy<'_> {
         if asks {
             cx.agree(&format!("Apply {}?", counted(shown.changes.len(), "change", "changes")))?;
         }
-        run_until_signal(Box::pin(self.write(shown, asks)), stopper, cx).await
+        let stop = self.stop.clone();
+        run_until_signal(Box::pin(self.write(shown, asks)), &stop, cx).await
     }
 
     /// Sends the changes of `shown`, as long as a new plan has the same ones.
@@ -239,7 +239,7 @@ impl Deploy<'_> {
             }
             self.args.check(plan, self.cx)?;
 
-            if !*self.stop.borrow() && !self.send(plan).await? {
+            if !self.stop.is_cancelled() && !self.send(plan).await? {
                 continue;
             }
             let total = plan.changes.len() as u64;
@@ -286,8 +286,8 @@ impl Deploy<'_> {
         Ok(false)
     }
 
-    /// Plans once more at the revision of the write, because its conditions notice neither a deletion
-    /// nor a new key outside of their ranges.
+    /// Plans once more at the revision of the write, because its conditions notice neither a
+    /// deletion nor a new key outside of their ranges.
     async fn verify(&self, plan: &Plan) -> Result<()> {
         let revision = self.written.revisions.last();
         if revision == plan.revision + 1 {

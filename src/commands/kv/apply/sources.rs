@@ -7,9 +7,9 @@ use etcdtool_backups::snapshot::open::is_snapshot;
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::apply::{Document, Source};
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{Feed, Input, file_notice};
 use etcdtool_keys::records::{Directory, FileWarning, Patterns};
+use tokio_util::sync::CancellationToken;
 
 use super::ApplyArgs;
 use crate::commands::kv::import::{report_notices, report_repeated};
@@ -20,7 +20,7 @@ use crate::settings::context::Context;
 pub(super) async fn read(
     args: &ApplyArgs,
     cx: &Context,
-    stop: &Stop,
+    stop: &CancellationToken,
 ) -> Result<(Vec<Source>, Option<Patterns>)> {
     let is_directory = |path: &Path| args.reading.reads_directories() || is_plain_directory(path);
     let directories: Vec<_> =
@@ -63,7 +63,7 @@ async fn read_document(
     path: &Path,
     args: &ApplyArgs,
     cx: &Context,
-    stop: &Stop,
+    stop: &CancellationToken,
 ) -> Result<Document> {
     let name = path.display().to_string();
     if path == Path::new("-") || path.metadata().is_ok_and(|it| !it.is_file() && !it.is_dir()) {
@@ -75,14 +75,13 @@ async fn read_document(
         return Err(has_whole_keys(path, "a snapshot"));
     }
 
-    let mut stop = stop.clone();
     let options = args.reading.read_options(path);
-    let feed = Feed::open(Input::File(path.to_owned()), options, &name, &mut stop).await?;
+    let feed = Feed::open(Input::File(path.to_owned()), options, &name, stop).await?;
     let mut feed = feed.ok_or_else(|| Error::failed(format!("reading {name} was stopped")))?;
     if feed.header().is_some() {
         return Err(has_whole_keys(path, "an export"));
     }
-    let document = Document::read(&mut feed, &name, &mut stop).await?;
+    let document = Document::read(&mut feed, &name, stop).await?;
 
     // An empty list is the way to remove all items, so it is no reason for a warning.
     for warning in

@@ -13,10 +13,10 @@ use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
 use etcdtool_client::watch;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, LeasedKeys, copy};
 use etcdtool_keys::expiry::{DENIED_LEASE_HINT, RENAMED_WITH_LEASE};
 use etcdtool_keys::kubernetes::has_objects;
+use tokio_util::sync::CancellationToken;
 
 use self::names::{NameOptions, select};
 use self::output::{CopyOutput, Relocation};
@@ -165,7 +165,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     let is_dry = args.guard.dry_run;
     let total = select(&mut request, args.names, args.without_names(), cx).await?;
 
-    let (stopper, stop) = tokio::sync::watch::channel(false);
+    let stop = CancellationToken::new();
     let may_prompt = !is_dry && cx.must_ask(args.guard) && !args.if_absent;
     let mut confirmed_at = None;
     if may_prompt {
@@ -188,7 +188,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
             expiry::report(&counts.lease_changes, cx);
         }
 
-        let is_complete = !*stop.borrow();
+        let is_complete = !stop.is_cancelled();
         let answer = CopyOutput {
             what: Relocation::Copy,
             dry_run: is_dry,
@@ -216,7 +216,7 @@ pub async fn run(args: &CopyArgs, cx: &Context, printer: &mut Printer) -> Result
     if is_dry {
         return work.await.map(|()| Outcome::DONE);
     }
-    run_until_signal(Box::pin(work), stopper, cx).await
+    run_until_signal(Box::pin(work), &stop, cx).await
 }
 
 /// Whether the destination's folder holds Kubernetes objects. Only then is it worth reading all
@@ -233,7 +233,7 @@ async fn count_first(
     args: &CopyArgs,
     request: &CopyRequest,
     total: u64,
-    stop: &Stop,
+    stop: &CancellationToken,
     cx: &Context,
 ) -> Result<CopyStats> {
     let counting = Pass { if_absent: false, confirmed_at: None, is_dry_run: true };
@@ -249,7 +249,7 @@ async fn ask(
     args: &CopyArgs,
     request: &CopyRequest,
     total: u64,
-    stop: &Stop,
+    stop: &CancellationToken,
     cx: &Context,
 ) -> Result<Option<i64>> {
     let range = request.destination_keys();
@@ -300,7 +300,7 @@ async fn copy_or_count(
     request: &CopyRequest,
     pass: Pass,
     total: u64,
-    stop: &Stop,
+    stop: &CancellationToken,
     cx: &Context,
 ) -> Result<(i64, CopyStats)> {
     let Pass { if_absent, confirmed_at, is_dry_run } = pass;

@@ -6,10 +6,10 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Outcome, Progress, Unit, counted};
 use etcdtool_client::kv::{Compare, CompareOperator, CompareTarget, GetRequest, Write};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, Stop, WriteResult};
+use etcdtool_keys::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use etcdtool_keys::past::deletion::arrange_for_deletion;
 use etcdtool_keys::{Revisions, Scan, ScanOptions, WriteChecksum, read_keys};
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use super::DelArgs;
 use super::output::DelOutput;
@@ -47,9 +47,9 @@ pub(super) async fn run(args: &DelArgs, cx: &Context, printer: &mut Printer) -> 
         cx.agree(&format!("Delete {}?", counted(selected.len(), "key", "keys")))?;
     }
     // Handle signals, so that the undo command is printed even after an interruption.
-    let (stopper, stop) = watch::channel(false);
-    let work = delete(selected, *scan.header(), connection, cx, printer, stop);
-    run_until_signal(Box::pin(work), stopper, cx).await
+    let stop = CancellationToken::new();
+    let work = delete(selected, *scan.header(), connection, cx, printer, stop.clone());
+    run_until_signal(Box::pin(work), &stop, cx).await
 }
 
 async fn delete(
@@ -58,13 +58,13 @@ async fn delete(
     connection: Connection,
     cx: &Context,
     printer: &mut Printer,
-    stop: Stop,
+    stop: CancellationToken,
 ) -> Result<()> {
     let scope = undo_scope(&selected);
     arrange_for_deletion(&mut selected);
 
     let progress = cx.reporter().progress("deleting", Some(selected.len() as u64), Unit::Items);
-    let options = BulkOptions { stop: Some(stop.clone()), ..BulkOptions::default() };
+    let options = BulkOptions { stop: stop.clone(), ..BulkOptions::default() };
     let mut writer = BulkWriter::new(connection.clone(), options);
     let written = send_deletions(&selected, &mut writer, &stop, &progress).await;
     let written = written.and(writer.finish().await);
@@ -93,7 +93,7 @@ async fn delete(
 
     let undo_command =
         undo::report(&revisions, checksum, writer.has_unknown_revisions(), &scope, cx);
-    let is_stopped = *stop.borrow();
+    let is_stopped = stop.is_cancelled();
     match refused.and(written) {
         // After a signal the writer stops waiting for the cluster, so report the interruption
         // instead of this error.
@@ -129,7 +129,7 @@ async fn delete(
 async fn send_deletions(
     selected: &[Compare],
     writer: &mut BulkWriter<usize>,
-    stop: &Stop,
+    stop: &CancellationToken,
     progress: &Progress,
 ) -> Result<()> {
     // `arrange_for_deletion` needs the first transaction to finish before the others are sent,
@@ -142,7 +142,7 @@ async fn send_deletions(
         }
         let entry = Entry { conditions: std::slice::from_ref(unchanged), writes: &[deletion] };
         writer.write(entry, index).await?;
-        if *stop.borrow() {
+        if stop.is_cancelled() {
             writer.discard_unsent();
             break;
         }

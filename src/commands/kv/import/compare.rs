@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use etcdtool_client::Result;
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{ImportOptions, ImportPreview, Importer, Inspected, WriteIf};
 use etcdtool_keys::kubernetes::has_objects;
+use tokio_util::sync::CancellationToken;
 
 use super::cluster::check_cluster;
 use super::prepare::Prepared;
@@ -60,16 +60,15 @@ pub(super) async fn compare(
     sources: &[ImportSource],
     prepared: &Prepared,
     cx: &Context,
-    stop: &Stop,
+    stop: &CancellationToken,
 ) -> Result<Preview> {
     let connection = cx.endless_connection();
-    let mut stop = stop.clone();
     let progress = progress("comparing", total_keys(sources, &prepared.inspected), cx);
     let mut importer = Importer::new(connection, cx.command_timeout(), options.clone(), None);
     let mut preview = ImportPreview::default();
     let mut ended = Ok(());
     for source in sources {
-        let Some(mut feed) = source.open(Check::NotDone, cx, &mut stop).await? else {
+        let Some(mut feed) = source.open(Check::NotDone, cx, stop).await? else {
             break;
         };
         // A stream was not inspected in advance, so take its header from the opened feed.
@@ -80,7 +79,7 @@ pub(super) async fn compare(
         }
 
         importer.begin_file(source.label());
-        importer.preview(&mut feed, &mut stop, &progress, &mut preview).await?;
+        importer.preview(&mut feed, stop, &progress, &mut preview).await?;
         source.report_warnings_of_stream(&feed, cx);
         source.check_prefix_of_stream(args, &feed, importer.stats(), cx)?;
         ended = ended.and(check_end(args, &source.name(), importer.file_error()));

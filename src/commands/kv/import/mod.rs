@@ -25,7 +25,7 @@ use clap::builder::{OsStringValueParser, TypedValueParser};
 use etcdtool_client::base::Outcome;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::UndoFile;
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use self::compare::{compare, needs_preview};
 use self::confirm::confirm;
@@ -164,7 +164,7 @@ pub struct ImportArgs {
 }
 
 pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
-    let (stopper, stop) = watch::channel(false);
+    let stop = CancellationToken::new();
     let mut options = args.options(&stop)?;
     git_bash::warn_if_converted(args.add_prefix.as_encoded_bytes(), cx);
     let mut sources = ImportSource::all(args, cx)?;
@@ -182,7 +182,7 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
             let message = format!("{name} undoes an import: import it separately");
             return Err(Error::usage(message));
         }
-        return undo::run(args, source.path(), cx, printer, stopper).await;
+        return undo::run(args, source.path(), cx, printer, &stop).await;
     }
 
     if args.guard.dry_run {
@@ -218,10 +218,11 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
                 Box::pin(atomic::commit(args, &options, transaction, preview, cx, printer)).await?;
             }
             None => {
-                Box::pin(write::write(args, options, &sources, prepared, cx, printer, stop)).await?
+                Box::pin(write::write(args, options, &sources, prepared, cx, printer, stop.clone()))
+                    .await?
             }
         }
         sources.iter().try_for_each(ImportSource::check_complete)
     };
-    run_until_signal(Box::pin(work), stopper, cx).await
+    run_until_signal(Box::pin(work), &stop, cx).await
 }

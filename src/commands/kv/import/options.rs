@@ -3,10 +3,11 @@
 use clap::ValueEnum;
 use etcdtool_client::base::{Refusal, printable, shell_bytes};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::bulk::{BulkOptions, Stop};
+use etcdtool_keys::bulk::BulkOptions;
 use etcdtool_keys::import::prune::plan::pruned_prefix;
 use etcdtool_keys::import::{ImportOptions, LeaseMode, OverriddenRecords, WriteIf};
 use etcdtool_keys::{PrefixRewrite, PrefixUse};
+use tokio_util::sync::CancellationToken;
 
 use super::ImportArgs;
 use crate::settings::options::{Ttl, bytes_of};
@@ -22,7 +23,7 @@ pub(super) enum LeaseChoice {
 }
 
 impl ImportArgs {
-    pub(super) fn options(&self, stop: &Stop) -> Result<ImportOptions> {
+    pub(super) fn options(&self, stop: &CancellationToken) -> Result<ImportOptions> {
         let write_if = if self.if_absent {
             WriteIf::Absent
         } else if self.if_unchanged {
@@ -72,12 +73,12 @@ impl ImportArgs {
 
     /// The options for the bulk writer. A write whose response was lost is repeated without a
     /// condition, which would slow down every import and leave its keys undecided for `--wal`.
-    pub(super) fn bulk(&self, stop: &Stop) -> BulkOptions {
+    pub(super) fn bulk(&self, stop: &CancellationToken) -> BulkOptions {
         BulkOptions {
             in_flight: usize::from(self.in_flight),
             rate: self.max_rate,
             repeats_lost: true,
-            stop: Some(stop.clone()),
+            stop: stop.clone(),
             ..BulkOptions::default()
         }
     }

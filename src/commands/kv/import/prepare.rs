@@ -3,9 +3,9 @@
 use etcdtool_client::base::Refusal;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixUse;
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
+use tokio_util::sync::CancellationToken;
 
 use super::cluster::check_cluster;
 use super::source::{ImportSource, overridden, replace_lists};
@@ -31,7 +31,7 @@ pub(super) async fn prepare(
     options: &mut ImportOptions,
     sources: &mut [ImportSource],
     cx: &Context,
-    stop: &Stop,
+    stop: &CancellationToken,
 ) -> Result<Prepared> {
     if let Some(path) = &args.undo {
         check_undo_log(path, cx).await?;

@@ -12,12 +12,12 @@ use etcdtool_client::base::{Progress, Unit, counted};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{
     Feed, FileLists, ImportOptions, ImportStats, Input, Inspected, OverriddenRecords, Pipe,
     ReplacedLists, file_notice, inspect,
 };
 use etcdtool_keys::records::{Directory, ReadOptions, RecordFormat, STDIN};
+use tokio_util::sync::CancellationToken;
 
 use super::ImportArgs;
 use super::report::{report_notices, report_problems, report_repeated};
@@ -174,7 +174,7 @@ impl ImportSource {
         &self,
         check: Check,
         cx: &Context,
-        stop: &mut Stop,
+        stop: &CancellationToken,
     ) -> Result<Option<Feed>> {
         if let Some((keys, range)) = &self.snapshot {
             return Feed::of_snapshot(keys.clone(), range.clone(), stop).await;
@@ -196,18 +196,17 @@ impl ImportSource {
         &self,
         options: &ImportOptions,
         cx: &Context,
-        stop: &Stop,
+        stop: &CancellationToken,
     ) -> Result<Option<Inspected>> {
         if self.is_stream() {
             return Ok(None);
         }
         let progress = progress("checking", None, cx);
-        let mut stop = stop.clone();
-        let Some(mut feed) = self.open(Check::NotDone, cx, &mut stop).await? else {
+        let Some(mut feed) = self.open(Check::NotDone, cx, stop).await? else {
             return Ok(Some(Inspected::default()));
         };
         let is_env = feed.format() == RecordFormat::Env;
-        let mut inspected = inspect(&mut feed, self.label(), options, &mut stop, &progress).await;
+        let mut inspected = inspect(&mut feed, self.label(), options, stop, &progress).await;
         inspected.directory.clone_from(&self.directory);
         drop(progress);
         self.report_warnings(&feed, options.prune.is_some(), cx);
@@ -315,20 +314,19 @@ impl ImportSource {
 pub(super) async fn replace_lists(
     sources: &mut [ImportSource],
     cx: &Context,
-    stop: &Stop,
+    stop: &CancellationToken,
 ) -> ReplacedLists {
     if sources.len() < 2 {
         return ReplacedLists::default();
     }
-    let mut stop = stop.clone();
     let mut files = Vec::new();
     for source in &*sources {
         let mut lists = FileLists::default();
         // Ignore an error, because the check of the file reports it.
         if source.snapshot.is_none()
-            && let Ok(Some(feed)) = source.open(Check::NotDone, cx, &mut stop).await
+            && let Ok(Some(feed)) = source.open(Check::NotDone, cx, stop).await
         {
-            lists = FileLists::read(feed, &mut stop).await;
+            lists = FileLists::read(feed, stop).await;
         }
         files.push(lists);
     }

@@ -4,9 +4,8 @@ use std::path::Path;
 
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::import::{Revert, UndoFile};
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use super::ImportArgs;
 use super::cluster::cluster_id;
@@ -24,7 +23,7 @@ pub(super) async fn run(
     path: &Path,
     cx: &Context,
     printer: &mut Printer,
-    stopper: watch::Sender<bool>,
+    stop: &CancellationToken,
 ) -> Result<Outcome> {
     printer.check::<ImportOutput>()?;
     let file = UndoFile::open(path)?;
@@ -43,8 +42,7 @@ pub(super) async fn run(
         }
         cx.endless_connection().confirm("undoing an import").await?;
     }
-    let stop = stopper.subscribe();
-    run_until_signal(Box::pin(undo(args, file, cx, printer, stop)), stopper, cx).await
+    run_until_signal(Box::pin(undo(args, file, cx, printer, stop.clone())), stop, cx).await
 }
 
 async fn undo(
@@ -52,17 +50,17 @@ async fn undo(
     mut file: UndoFile,
     cx: &Context,
     printer: &mut Printer,
-    mut stop: Stop,
+    stop: CancellationToken,
 ) -> Result<()> {
     let connection = cx.endless_connection();
     let is_dry = args.guard.dry_run;
     let lines = Some(file.lines());
     let progress = progress("undoing", lines, cx);
     let mut revert = Revert::new(connection, cx.command_timeout(), args.bulk(&stop), None, is_dry);
-    let worked = revert.run(&mut file, &mut stop, &progress).await;
+    let worked = revert.run(&mut file, &stop, &progress).await;
     drop(progress);
 
-    let is_stopped = *stop.borrow();
+    let is_stopped = stop.is_cancelled();
     if let Some(changes) = revert.lease_changes() {
         expiry::report(changes, cx);
     }

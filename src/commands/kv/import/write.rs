@@ -5,7 +5,6 @@ use std::path::Path;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::bulk::Stop;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::expiry::DENIED_LEASE_HINT;
 use etcdtool_keys::import::{
@@ -13,6 +12,7 @@ use etcdtool_keys::import::{
 };
 use etcdtool_keys::kubernetes::BrokenObjects;
 use etcdtool_keys::records::RecordFormat;
+use tokio_util::sync::CancellationToken;
 
 use super::cluster::{check_cluster, cluster_id};
 use super::output::ImportOutput;
@@ -35,12 +35,12 @@ pub(super) async fn write(
     Prepared { inspected, stale, mut lacks_parts, .. }: Prepared,
     cx: &Context,
     printer: &mut Printer,
-    mut stop: Stop,
+    stop: CancellationToken,
 ) -> Result<()> {
     let Some(source) = sources.first() else {
         return Ok(());
     };
-    let Some(first) = source.open(Check::Done, cx, &mut stop).await? else {
+    let Some(first) = source.open(Check::Done, cx, &stop).await? else {
         return Ok(());
     };
 
@@ -73,7 +73,7 @@ pub(super) async fn write(
     }
 
     drop(writer.progress);
-    written.is_stopped = *writer.stop.borrow();
+    written.is_stopped = writer.stop.is_cancelled();
     written.report(result, writer.importer.stats(), args, cx, printer)
 }
 
@@ -81,7 +81,7 @@ struct Writer<'a> {
     args: &'a ImportArgs,
     cx: &'a Context,
     importer: Importer,
-    stop: Stop,
+    stop: CancellationToken,
     progress: Progress,
 }
 
@@ -98,7 +98,7 @@ impl Writer<'_> {
         for source in sources {
             let feed = match first.take() {
                 Some(feed) => Some(feed),
-                None => source.open(Check::Done, self.cx, &mut self.stop).await?,
+                None => source.open(Check::Done, self.cx, &self.stop).await?,
             };
             let Some(mut feed) = feed else {
                 break;
@@ -110,7 +110,7 @@ impl Writer<'_> {
                 |broken: &BrokenObjects| kubernetes::refuse(broken, self.args.force, self.cx);
             let is_unchecked = source.is_stream() && !self.args.if_absent;
             let check_objects = is_unchecked.then_some(&refuse as _);
-            self.importer.run(&mut feed, check_objects, &mut self.stop, &self.progress).await?;
+            self.importer.run(&mut feed, check_objects, &self.stop, &self.progress).await?;
             source.report_warnings_of_stream(&feed, self.cx);
             source.check_prefix_of_stream(self.args, &feed, self.importer.stats(), self.cx)?;
             let broken = self.importer.file_error();
@@ -125,7 +125,7 @@ impl Writer<'_> {
     }
 
     async fn prune(&mut self, stale: Vec<KeyDifference>) -> Result<()> {
-        if stale.is_empty() || *self.stop.borrow() {
+        if stale.is_empty() || self.stop.is_cancelled() {
             return Ok(());
         }
         if self.importer.stats().allows_pruning() {

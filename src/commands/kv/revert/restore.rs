@@ -11,7 +11,7 @@ use etcdtool_client::base::{Outcome, Unit, counted, time};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::lease::grant_lease;
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::bulk::{BulkOptions, Stop};
+use etcdtool_keys::bulk::BulkOptions;
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::import::Revert;
@@ -20,7 +20,7 @@ use etcdtool_keys::past::restoration::{self, EndedLeases, Restoration};
 use etcdtool_keys::past::revert::mention_snapshot;
 use etcdtool_keys::past::{Access, State, When};
 use etcdtool_keys::{KeySource, Purpose};
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use crate::commands::kv::import::{RestoredKeys, report_notices, report_restored, start_undo_log};
 use crate::commands::kv::shared::expiry;
@@ -206,9 +206,9 @@ pub(crate) async fn restore(
 
     cx.endless_connection().confirm("restoring keys").await?;
     renew_leases(&mut restoration, cx).await?;
-    let (stopper, stop) = watch::channel(false);
-    let work = write(options, restoration, undecided, cx, printer, stop);
-    let outcome = run_until_signal(Box::pin(work), stopper, cx).await?;
+    let stop = CancellationToken::new();
+    let work = write(options, restoration, undecided, cx, printer, stop.clone());
+    let outcome = run_until_signal(Box::pin(work), &stop, cx).await?;
     // After a signal, keep the signal's exit code.
     if outcome == Outcome::DONE {
         complete?;
@@ -267,7 +267,7 @@ async fn write(
     undecided: Option<Vec<UndecidedKey>>,
     cx: &Context,
     printer: &mut Printer,
-    mut stop: Stop,
+    stop: CancellationToken,
 ) -> Result<()> {
     let differences = restoration.differences;
     let undo = start_undo_log(options.undo.as_deref(), cx).await?;
@@ -275,19 +275,18 @@ async fn write(
     let mut keys = RestoredKeys::new(&differences, undecided, &range, cx.connection_flags());
     keys.recreated = restoration.recreated;
     let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);
-    let bulk =
-        BulkOptions { repeats_lost: true, stop: Some(stop.clone()), ..BulkOptions::default() };
+    let bulk = BulkOptions { repeats_lost: true, stop: stop.clone(), ..BulkOptions::default() };
     let connection = cx.endless_connection();
     let timeout = cx.command_timeout();
     let mut revert = Revert::new(connection, timeout, bulk, undo, false);
     revert.add_conflicts(&restoration.conflicts);
-    let written = revert.restore(differences, &mut stop, &progress).await;
+    let written = revert.restore(differences, &stop, &progress).await;
     drop(progress);
     if revert.stats().skipped > 0 {
         let keys = counted(revert.stats().skipped, "key", "keys");
         cx.reporter().warn(&format!("leaving out {keys} whose lease has ended during the command"));
     }
-    let is_stopped = *stop.borrow();
+    let is_stopped = stop.is_cancelled();
     let mut stats = revert.stats().clone();
     stats.skipped += restoration.spared;
     report_restored(written, &stats, is_stopped, keys, cx, printer)

@@ -3,16 +3,16 @@
 use etcdtool_client::Result;
 use etcdtool_client::base::process::Signals;
 use etcdtool_client::base::{Outcome, grouped};
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use crate::settings::context::Context;
 
-/// Waits for the writes to finish. The first signal sets `stopper`, so that only the writes in
+/// Waits for the writes to finish. The first signal cancels `stop`, so that only the writes in
 /// flight complete; a second one exits at once. Show any prompt before calling this, because a
 /// prompt would delay the signals.
 pub(crate) async fn run_until_signal(
     writes: impl Future<Output = Result<()>>,
-    stopper: watch::Sender<bool>,
+    stop: &CancellationToken,
     cx: &Context,
 ) -> Result<Outcome> {
     let mut signals = Signals::for_command()?;
@@ -29,8 +29,7 @@ pub(crate) async fn run_until_signal(
                     return Ok(Outcome::exit_code(signal.exit_code()));
                 }
                 cx.reporter().status("waiting for the writes in progress to finish");
-                // Ignore the error, which only means that the writes have already ended.
-                let _ = stopper.send(true);
+                stop.cancel();
             }
         }
     }

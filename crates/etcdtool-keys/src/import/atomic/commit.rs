@@ -42,7 +42,7 @@ impl Transaction {
             }
             undo.sync()?;
         }
-        if options.bulk.stop.as_ref().is_some_and(|stop| *stop.borrow()) {
+        if options.bulk.stop.is_cancelled() {
             return Ok(false);
         }
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use etcdtool_client::Result;
 use etcdtool_client::base::Progress;
 use etcdtool_client::kv::Pair;
+use tokio_util::sync::CancellationToken;
 
-use crate::bulk::Stop;
 use crate::diff::KeyDifference;
 use crate::import::UndoLog;
 use crate::import::decision::Decision;
@@ -20,7 +20,7 @@ pub(in crate::import) async fn delete(
     stale: Vec<KeyDifference>,
     writer: &mut LineWriter<Undoable>,
     mut undo: Option<UndoLog>,
-    stop: &Stop,
+    stop: &CancellationToken,
     progress: &Progress,
 ) -> Result<()> {
     let stale: Vec<_> = stale.into_iter().map(Undoable::from).map(Arc::new).collect();
@@ -45,7 +45,7 @@ pub(in crate::import) async fn delete(
     arrange_for_deletion(&mut selected);
     let mut written = Ok(());
     for (deletion, revision) in selected {
-        if written.is_err() || *stop.borrow() {
+        if written.is_err() || stop.is_cancelled() {
             break;
         }
         written = writer.write(&deletion, Some(revision)).await;

@@ -4,6 +4,9 @@
 use self::Target::{Backups, Cluster, Files, Local, OptionalCluster, QuorumRead, Variables};
 use super::Command;
 use crate::commands::auth::AuthCommand;
+use crate::commands::auth::role::RoleCommand;
+use crate::commands::auth::user::UserCommand;
+use crate::commands::cluster::downgrade::DowngradeCommand;
 use crate::commands::cluster::member::MemberCommand;
 use crate::commands::kube::KubeCommand;
 use crate::commands::lease::LeaseCommand;
@@ -21,6 +24,18 @@ pub struct Description {
     pub(super) target: Target,
     /// Decides whether the command stops when its reader leaves.
     pub(super) work: Work,
+    /// Whether the command can prompt before it changes a cluster. It then first checks that all
+    /// endpoints belong to one cluster, also in a script and in a preview.
+    pub(super) prompts_before_change: bool,
+}
+
+/// A command that can prompt before it changes the user's cluster.
+const PROMPTING: Description =
+    Description { prompts_before_change: true, ..on(Cluster, NeedsNoReader) };
+
+/// A command that does not prompt before a change.
+const fn on(target: Target, work: Work) -> Description {
+    Description { target, work, prompts_before_change: false }
 }
 
 /// What a command works on, which decides the settings that apply.
@@ -70,21 +85,26 @@ impl Description {
 
 impl Command {
     pub fn describe(&self) -> Description {
-        let (target, work) = match self {
-            Self::Get(args) if args.requires_each() => (keys_in(args.source()), NeedsNoReader),
-            Self::Get(args) => (keys_in(args.source()), LongRead),
-            Self::Export(args) => (keys_in(args.source()), LongRead),
-            Self::Ls(args) => (keys_in(args.source()), LongRead),
-            Self::Tree(args) => (keys_in(args.source()), LongRead),
-            Self::Du(args) => (keys_in(args.source()), LongRead),
-            Self::Count(args) => (keys_in(args.source()), NeedsNoReader),
-            Self::Browse(args) => (keys_in(args.source()), NeedsNoReader),
-            Self::History(args) => (files_if(args.reads_file()), LongRead),
-            Self::Diff(args) if args.reads_only_files() => (Files, NeedsNoReader),
-            Self::Diff(args) if args.is_local() => (Local, NeedsNoReader),
-            Self::Diff(_) => (Cluster, NeedsNoReader),
-            Self::Put(_)
-            | Self::Edit(_)
+        match self {
+            Self::Get(args) if args.requires_each() => on(keys_in(args.source()), NeedsNoReader),
+            Self::Get(args) => on(keys_in(args.source()), LongRead),
+            Self::Export(args) => on(keys_in(args.source()), LongRead),
+            Self::Ls(args) => on(keys_in(args.source()), LongRead),
+            Self::Tree(args) => on(keys_in(args.source()), LongRead),
+            Self::Du(args) => on(keys_in(args.source()), LongRead),
+            Self::Count(args) => on(keys_in(args.source()), NeedsNoReader),
+            Self::Browse(args) => Description {
+                prompts_before_change: args.source().file().is_none(),
+                ..on(keys_in(args.source()), NeedsNoReader)
+            },
+            Self::History(args) => on(files_if(args.reads_file()), LongRead),
+            Self::Diff(args) if args.reads_only_files() => on(Files, NeedsNoReader),
+            Self::Diff(args) if args.is_local() => on(Local, NeedsNoReader),
+            Self::Diff(_) => on(Cluster, NeedsNoReader),
+            // The write of one key must stay one request.
+            Self::Put(_) => on(Cluster, NeedsNoReader),
+            Self::Del(args) if args.is_for_one_key() => on(Cluster, NeedsNoReader),
+            Self::Edit(_)
             | Self::Del(_)
             | Self::Txn(_)
             | Self::Compaction(_)
@@ -93,50 +113,57 @@ impl Command {
             | Self::Copy(_)
             | Self::Rename(_)
             | Self::Revert(_)
-            | Self::Undelete(_) => (Cluster, NeedsNoReader),
-            Self::Mirror(args) if args.once => (Cluster, NeedsNoReader),
-            Self::Mirror(_) | Self::MakeMirror(_) => (Cluster, Endless),
+            | Self::Undelete(_) => PROMPTING,
+            Self::Mirror(args) if args.once => PROMPTING,
+            Self::Mirror(_) => Description { work: Endless, ..PROMPTING },
+            Self::MakeMirror(_) => on(Cluster, Endless),
 
-            Self::Watch(args) if args.timeout.is_some() => (Cluster, LongRead),
-            Self::Watch(_) | Self::Elect(_) => (Cluster, Endless),
-            Self::Wait(_) | Self::Lock(_) => (Cluster, NeedsNoReader),
+            Self::Watch(args) if args.timeout.is_some() => on(Cluster, LongRead),
+            Self::Watch(_) => on(Cluster, Endless),
+            Self::Wait(_) => on(Cluster, NeedsNoReader),
+            // These two check for one cluster on the connection that they go on to use.
+            Self::Lock(_) => on(Cluster, NeedsNoReader),
+            Self::Elect(_) => on(Cluster, Endless),
             Self::Lease(command) => of_lease(command),
 
             Self::Member(command) => of_member(command),
-            Self::MoveLeader(_) | Self::Upgrade(_) | Self::Downgrade(_) => (Cluster, NeedsNoReader),
+            Self::MoveLeader(_) | Self::Upgrade(_) => on(Cluster, NeedsNoReader),
+            Self::Downgrade(command) => of_downgrade(command),
             Self::Auth(command) => of_auth(command),
-            Self::User(_) | Self::Role(_) => (Cluster, NeedsNoReader),
+            Self::User(command) => of_user(command),
+            Self::Role(command) => of_role(command),
 
-            Self::Health(args) => (files_if(args.reads_file()), NeedsNoReader),
-            Self::Diagnose(args) => (files_if(args.reads_file()), NeedsNoReader),
-            Self::Space(args) => (files_if(args.reads_file()), NeedsNoReader),
-            Self::Top(args) if args.count.is_some() => (Cluster, LongRead),
-            Self::Top(_) => (Cluster, Endless),
-            Self::Ping(args) if args.count.is_some() => (Cluster, LongRead),
-            Self::Ping(_) => (Cluster, NeedsNoReader),
-            Self::Defrag(args) if args.is_local() => (Local, NeedsNoReader),
-            Self::Defrag(_) => (Cluster, NeedsNoReader),
-            Self::Endpoint(_) | Self::Alarm(_) | Self::Bench(_) => (Cluster, NeedsNoReader),
-            Self::Hashkv(_) | Self::Migrate(_) => (Local, NeedsNoReader),
+            Self::Health(args) => on(files_if(args.reads_file()), NeedsNoReader),
+            Self::Diagnose(args) => on(files_if(args.reads_file()), NeedsNoReader),
+            Self::Space(args) if args.reclaims() && !args.reads_file() => PROMPTING,
+            Self::Space(args) => on(files_if(args.reads_file()), NeedsNoReader),
+            Self::Top(args) if args.count.is_some() => on(Cluster, LongRead),
+            Self::Top(_) => on(Cluster, Endless),
+            Self::Ping(args) if args.count.is_some() => on(Cluster, LongRead),
+            Self::Ping(_) => on(Cluster, NeedsNoReader),
+            Self::Defrag(args) if args.is_local() => on(Local, NeedsNoReader),
+            Self::Defrag(_) => on(Cluster, NeedsNoReader),
+            Self::Endpoint(_) | Self::Alarm(_) => on(Cluster, NeedsNoReader),
+            Self::Bench(_) => PROMPTING,
+            Self::Hashkv(_) | Self::Migrate(_) => on(Local, NeedsNoReader),
             Self::Snapshot(command) => of_snapshot(command),
             Self::Backup(command) => of_backup(command),
             Self::Check(CheckCommand::Perf(_) | CheckCommand::Datascale(_)) => {
-                (Cluster, NeedsNoReader)
+                on(Cluster, NeedsNoReader)
             }
-            Self::Check(CheckCommand::Disk(_)) => (Local, NeedsNoReader),
+            Self::Check(CheckCommand::Disk(_)) => on(Local, NeedsNoReader),
 
             Self::Kube(command) => of_kube(command),
 
             Self::Config(command) => of_config(command),
-            Self::Version(_) => (OptionalCluster, NeedsNoReader),
+            Self::Version(_) => on(OptionalCluster, NeedsNoReader),
             Self::Playground(_)
             | Self::BoundToParent(_)
             | Self::Completion(_)
             | Self::Man(_)
             | Self::Options(_)
-            | Self::Help(_) => (Local, NeedsNoReader),
-        };
-        Description { target, work }
+            | Self::Help(_) => on(Local, NeedsNoReader),
+        }
     }
 }
 
@@ -155,75 +182,101 @@ fn files_if(reads_file: bool) -> Target {
     if reads_file { Files } else { Cluster }
 }
 
-fn of_lease(command: &LeaseCommand) -> (Target, Work) {
+fn of_lease(command: &LeaseCommand) -> Description {
     use LeaseCommand::{Grant, KeepAlive, List, Revoke, Timetolive};
     match command {
-        Grant(_) | Revoke(_) | Timetolive(_) => (Cluster, NeedsNoReader),
-        List(_) => (Cluster, LongRead),
-        KeepAlive(_) => (Cluster, Endless),
+        Revoke(_) => PROMPTING,
+        Grant(_) | Timetolive(_) => on(Cluster, NeedsNoReader),
+        List(_) => on(Cluster, LongRead),
+        KeepAlive(_) => on(Cluster, Endless),
     }
 }
 
-fn of_member(command: &MemberCommand) -> (Target, Work) {
+fn of_member(command: &MemberCommand) -> Description {
     use MemberCommand::{Add, List, Promote, Recover, Remove, Replace, SetAside, Update};
     match command {
-        Add(_) | Remove(_) | Replace(_) | SetAside(_) | Update(_) | List(_) | Promote(_) => {
-            (Cluster, NeedsNoReader)
-        }
-        Recover(_) => (OptionalCluster, NeedsNoReader),
+        Add(_) | Remove(_) | Replace(_) | Update(_) | Promote(_) => PROMPTING,
+        SetAside(_) | List(_) => on(Cluster, NeedsNoReader),
+        Recover(_) => on(OptionalCluster, NeedsNoReader),
     }
 }
 
-fn of_auth(command: &AuthCommand) -> (Target, Work) {
+fn of_auth(command: &AuthCommand) -> Description {
     use AuthCommand::{Apply, CanI, Disable, Enable, Export, Forget, Status, WhoCan};
     match command {
-        Export(args) if args.reads_file() => (Local, NeedsNoReader),
-        Forget(_) => (Local, NeedsNoReader),
-        Enable(_) | Disable(_) | Status(_) | CanI(_) | WhoCan(_) | Export(_) | Apply(_) => {
-            (Cluster, NeedsNoReader)
+        Export(args) if args.reads_file() => on(Local, NeedsNoReader),
+        Forget(_) => on(Local, NeedsNoReader),
+        Enable(_) | Disable(_) | Apply(_) => PROMPTING,
+        Status(_) | CanI(_) | WhoCan(_) | Export(_) => on(Cluster, NeedsNoReader),
+    }
+}
+
+fn of_downgrade(command: &DowngradeCommand) -> Description {
+    use DowngradeCommand::{Cancel, Enable, Status, Validate};
+    match command {
+        Enable(_) => PROMPTING,
+        Status(_) | Validate(_) | Cancel(_) => on(Cluster, NeedsNoReader),
+    }
+}
+
+fn of_user(command: &UserCommand) -> Description {
+    use UserCommand::{Add, Delete, Get, GrantRole, List, Passwd, RevokeRole};
+    match command {
+        Add(_) | Delete(_) => PROMPTING,
+        Get(_) | List(_) | Passwd(_) | GrantRole(_) | RevokeRole(_) => on(Cluster, NeedsNoReader),
+    }
+}
+
+fn of_role(command: &RoleCommand) -> Description {
+    use RoleCommand::{Add, Delete, Get, GrantPermission, List, RevokePermission};
+    match command {
+        Delete(_) => PROMPTING,
+        Add(_) | Get(_) | List(_) | GrantPermission(_) | RevokePermission(_) => {
+            on(Cluster, NeedsNoReader)
         }
     }
 }
 
-fn of_snapshot(command: &SnapshotCommand) -> (Target, Work) {
+fn of_snapshot(command: &SnapshotCommand) -> Description {
     use SnapshotCommand::{Check, Replay, Restore, Salvage, Save, Status};
     match command {
-        Save(_) => (Cluster, LongRead),
-        Status(_) | Check(_) | Restore(_) | Replay(_) | Salvage(_) => (Local, NeedsNoReader),
+        Save(_) => on(Cluster, LongRead),
+        Status(_) | Check(_) | Restore(_) | Replay(_) | Salvage(_) => on(Local, NeedsNoReader),
     }
 }
 
-fn of_backup(command: &BackupCommand) -> (Target, Work) {
+fn of_backup(command: &BackupCommand) -> Description {
     use BackupCommand::{Check, Create, Follow, List, Prune, Restore, Status};
     match command {
-        Create(_) | Follow(_) => (Cluster, NeedsNoReader),
-        List(_) | Check(_) => (Local, NeedsNoReader),
-        Status(_) | Prune(_) | Restore(_) => (Backups, NeedsNoReader),
+        Create(_) | Follow(_) => on(Cluster, NeedsNoReader),
+        List(_) | Check(_) => on(Local, NeedsNoReader),
+        Status(_) | Prune(_) | Restore(_) => on(Backups, NeedsNoReader),
     }
 }
 
-fn of_kube(command: &KubeCommand) -> (Target, Work) {
+fn of_kube(command: &KubeCommand) -> Description {
     use KubeCommand::{Check, Diff, Du, Encryption, Get, Log, Restore, Undelete};
     match command {
-        Get(args) if args.has_names() => (keys_in(args.source()), NeedsNoReader),
-        Get(args) => (keys_in(args.source()), LongRead),
-        Log(args) => (files_if(args.source().file().is_some()), LongRead),
-        Encryption(args) => (files_if(args.source().file().is_some()), NeedsNoReader),
-        Check(args) => (files_if(args.source().file().is_some()), NeedsNoReader),
-        Du(args) => (files_if(args.source().file().is_some()), NeedsNoReader),
-        Diff(args) if args.reads_only_files() => (Files, NeedsNoReader),
-        Diff(args) if args.is_local() => (Local, NeedsNoReader),
-        Diff(_) | Restore(_) | Undelete(_) => (Cluster, NeedsNoReader),
+        Get(args) if args.has_names() => on(keys_in(args.source()), NeedsNoReader),
+        Get(args) => on(keys_in(args.source()), LongRead),
+        Log(args) => on(files_if(args.source().file().is_some()), LongRead),
+        Encryption(args) => on(files_if(args.source().file().is_some()), NeedsNoReader),
+        Check(args) => on(files_if(args.source().file().is_some()), NeedsNoReader),
+        Du(args) => on(files_if(args.source().file().is_some()), NeedsNoReader),
+        Diff(args) if args.reads_only_files() => on(Files, NeedsNoReader),
+        Diff(args) if args.is_local() => on(Local, NeedsNoReader),
+        Diff(_) | Restore(_) => on(Cluster, NeedsNoReader),
+        Undelete(_) => PROMPTING,
     }
 }
 
-fn of_config(command: &ConfigCommand) -> (Target, Work) {
+fn of_config(command: &ConfigCommand) -> Description {
     use ConfigCommand::{Delete, Explain, GetContexts, ImportEnv, ImportKube, Set, Use, View};
     match command {
-        Explain(_) => (OptionalCluster, NeedsNoReader),
-        ImportEnv(_) => (Variables, NeedsNoReader),
+        Explain(_) => on(OptionalCluster, NeedsNoReader),
+        ImportEnv(_) => on(Variables, NeedsNoReader),
         GetContexts(_) | Use(_) | Set(_) | View(_) | Delete(_) | ImportKube(_) => {
-            (Local, NeedsNoReader)
+            on(Local, NeedsNoReader)
         }
     }
 }

@@ -20,7 +20,6 @@ mod own_flags;
 mod parse;
 mod placement;
 pub mod process;
-mod prompting;
 mod respell;
 mod row;
 pub mod run;

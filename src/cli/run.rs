@@ -236,7 +236,7 @@ fn run_command(
     let lacks_login = ready.as_ref().is_err_and(|it| it.kind() != Kind::Unreachable);
     let outcome = ready.and_then(|()| {
         block_on(async {
-            if cli.command.prompts_before_change() {
+            if cli.command.describe().prompts_before_change {
                 context.endless_connection().require_one_cluster_without_login().await?;
             }
             cli.command.run(context, printer).await

@@ -163,9 +163,10 @@ impl<'r> Records<'r> {
             RecordFormat::Lines => Box::new(Pairs::new(input, is_binary)),
             RecordFormat::Csv => Box::new(Csv::open(input, options.columns.as_ref(), is_binary)?),
             RecordFormat::Env => Box::new(Env::new(input)),
-            RecordFormat::Properties => {
-                Box::new(Properties::new(input, detect::are_properties_guessed(options)))
-            }
+            RecordFormat::Properties => Box::new(Properties::new(
+                input,
+                detect::two_readings::are_properties_guessed(options),
+            )),
             RecordFormat::Records | RecordFormat::EtcdctlJson | RecordFormat::Consul => {
                 Box::new(KeyList::open(input, format)?)
             }
@@ -180,7 +181,7 @@ impl<'r> Records<'r> {
             RecordFormat::Tree | RecordFormat::Toml | RecordFormat::EtcdctlGet => {
                 let text = tree::read_text(input)?;
                 if format == RecordFormat::Tree && options.format.is_none() {
-                    detect::check_guessed_tree(&text, &options.name)?;
+                    detect::two_readings::check_guessed_tree(&text, &options.name)?;
                 }
                 let open = || -> Result<Box<dyn Reader>, RecordError> {
                     Ok(match format {

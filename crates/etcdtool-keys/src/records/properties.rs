@@ -2,7 +2,7 @@
 
 use std::io::BufRead;
 
-use super::detect::check_guessed_property;
+use super::detect::two_readings::check_guessed_property;
 use super::lines::{LineReader, MAX_LINE, too_long};
 use super::{Reader, Record, RecordError};
 

@@ -12,6 +12,7 @@ use super::Result;
 use crate::commands::kv::make_mirror::MakeMirrorArgs;
 use crate::commands::kv::mirror::destination::connect;
 use crate::commands::kv::mirror::output::MirrorOutput;
+use crate::commands::kv::mirror::progress::Mirroring;
 use crate::output::Printer;
 use crate::settings::context::Context;
 
@@ -54,7 +55,7 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
                 let Err(error) = ended;
                 return Err(error.into());
             }
-            _ = ticks.tick() => show.next(&MirrorOutput::written(&stats))?,
+            _ = ticks.tick() => show.next(&MirrorOutput::written(&stats, Mirroring::Simple))?,
         }
     }
 }

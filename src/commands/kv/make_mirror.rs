@@ -116,6 +116,5 @@ pub async fn run(args: &MakeMirrorArgs, cx: &Context, printer: &mut Printer) -> 
         reporter: cx.reporter(),
         confirmed: ConfirmedWrites::default(),
     };
-    let is_plain_number = true;
-    show_until_end(mirror.run(), &stats, show, Mirroring::Simple, is_plain_number, cx).await
+    show_until_end(mirror.run(), &stats, show, Mirroring::Simple, cx).await
 }

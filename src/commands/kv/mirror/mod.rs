@@ -228,7 +228,6 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
     }
 
     let show = printer.stream::<MirrorOutput>()?;
-    let is_plain_number = args.once && !show.audience().is_person();
     if let Some(refusal) = mirror.wrong_direction().await? {
         refusal.unless_forced(args.force, cx.reporter())?;
     }
@@ -245,7 +244,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
             error = handshakes::lasting_error(&mirror, args.give_up_after), if args.once => Err(error),
         }
     });
-    let shown = show_until_end(work, &counts, show, Mirroring::Continuous, is_plain_number, cx);
+    let shown = show_until_end(work, &counts, show, Mirroring::Continuous, cx);
 
     let outcome = match metrics {
         None => shown.await?,

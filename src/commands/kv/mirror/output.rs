@@ -6,6 +6,7 @@ use etcdtool_keys::mirror::{Differences, SharedStats};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::progress::Mirroring;
 use crate::output::{Output, Table, Text, etcdctl, table};
 use crate::settings::options::WriteOut;
 
@@ -22,21 +23,19 @@ pub struct MirrorOutput {
     /// Number of keys that only the destination had after the last comparison of all keys; null if
     /// there was none.
     pub extra: Option<u64>,
-    /// Whether plain text is only the number of changes, as in etcdctl and for scripts.
     #[serde(skip)]
-    pub is_plain_number: bool,
+    mirroring: Mirroring,
 }
 
 impl MirrorOutput {
-    /// The current progress, in the form that `make-mirror` prints.
-    pub fn written(stats: &SharedStats) -> Self {
+    pub(crate) fn written(stats: &SharedStats, mirroring: Mirroring) -> Self {
         let stats = stats.get();
         Self {
             puts: stats.puts,
             deletes: stats.deletes,
             revision: stats.revision,
             extra: stats.extra,
-            is_plain_number: true,
+            mirroring,
         }
     }
 }
@@ -45,8 +44,9 @@ impl Output for MirrorOutput {
     const WRITE_OUT: &'static [WriteOut] = etcdctl::ALL;
 
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
-        let Self { puts, deletes, revision, is_plain_number, .. } = self;
-        if *is_plain_number {
+        let Self { puts, deletes, revision, mirroring, .. } = self;
+        // `make-mirror` prints only the number of changes, as in etcdctl.
+        if *mirroring == Mirroring::Simple {
             return writeln!(out, "{}", puts + deletes);
         }
         write!(out, "mirrored: {puts} written, {deletes} deleted")?;

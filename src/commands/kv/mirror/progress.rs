@@ -32,7 +32,6 @@ pub(crate) async fn show_until_end<T>(
     stats: &SharedStats,
     mut show: Show<'_, MirrorOutput>,
     mirroring: Mirroring,
-    is_plain_number: bool,
     cx: &Context,
 ) -> Result<Outcome> {
     let mut work = std::pin::pin!(work);
@@ -43,7 +42,7 @@ pub(crate) async fn show_until_end<T>(
     let mut rate = Rate::new();
     let mut count = 0;
     let mut live = None;
-    let mirrored = || MirrorOutput { is_plain_number, ..MirrorOutput::written(stats) };
+    let mirrored = || MirrorOutput::written(stats, mirroring);
 
     let ended = loop {
         tokio::select! {

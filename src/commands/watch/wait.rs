@@ -35,8 +35,9 @@ Examples:
   etcdtool wait services/ --prefix --count 3       # prints the number of keys
 
 No change is missed between two reads, so a value that is replaced at once counts, too. When its
-member fails, the command continues at another one. After the timeout the key is read once more:
-exit code 5 if the condition does not hold, 3 if the cluster does not respond.";
+member fails, the command continues at another one; a value that is compacted during such an outage
+can be missed. After the timeout the key is read once more: exit code 5 if the condition does not
+hold, 3 if the cluster does not respond.";
 
 /// Keep retrying unreachable members; only `--timeout` ends the wait.
 const RETRY_POLICY: RetryPolicy = RetryPolicy::Native { give_up_after: None };

@@ -18,6 +18,7 @@ mod files;
 mod follow;
 mod formats;
 mod history;
+mod initial;
 mod keyspace;
 mod kubernetes;
 mod leases;
@@ -63,6 +64,7 @@ const BENCHMARKS: [(&str, fn()); 22] = [
     ("follow", follow::main),
     ("formats", formats::main),
     ("history", history::main),
+    ("initial", initial::main),
     ("keyspace", keyspace::main),
     ("kubernetes", kubernetes::main),
     ("leases", leases::main),

@@ -2,6 +2,7 @@
 
 mod cursor;
 mod debounce;
+mod initial;
 mod interactive;
 mod lost_events;
 mod output_of_command;

@@ -1,7 +1,7 @@
 //! `lock --detach` and the writes that need a lock.
 
 use super::{SERVERS, is_released, locked};
-use crate::support::{Cluster, put, run, stderr_of, stdout_of, tool, versions, words};
+use crate::support::{Cluster, Running, put, run, stderr_of, stdout_of, tool, versions, words};
 
 #[test]
 fn detached_lock_is_held_until_its_release() {
@@ -127,4 +127,28 @@ fn mistakes_with_tokens_are_refused() {
         assert!(error.contains(message), "{line}: {error}");
     }
     assert_eq!(stdout_of(server, "get data/of/5eed1"), "data/of/5eed1\n1\n");
+}
+
+#[test]
+fn other_clients_see_the_holder_but_no_other_value() {
+    let server = SERVERS.newest();
+    let mut holder = Running::start(tool(server, words("lock named/own")));
+    holder.line();
+    assert_eq!(holder.line(), "");
+    let named = ["lock", "named/job", "--detach", "--ttl", "60", "--holder", "job 7\x1b[2J"];
+    tool(server, named).run().expect(0);
+    put(server, "named/data/password", "secret");
+
+    let pid = format!(", pid {}", holder.pid());
+    for (name, text, is_shown) in
+        [("own", pid.as_str(), true), ("job", "job 7", true), ("data", "secret", false)]
+    {
+        for flags in ["--status", "--status -o table", "--wait 0 true", "--wait 50ms true"] {
+            let ran = run(server, &format!("lock named/{name} {flags}"));
+            let said = format!("{}{}", ran.stdout_text(), ran.stderr_text());
+            assert_eq!(said.contains(text), is_shown, "{ran}");
+            assert!(!said.contains('\x1b'), "{ran}");
+        }
+    }
+    assert!(!stdout_of(server, "lock named/job --status").contains("job 7"));
 }

@@ -181,9 +181,9 @@ pub(crate) fn doubled_prefix(
     if added.is_empty() || !directory.starts_with(&added.repeat(2)) {
         return None;
     }
+    let prefix = printable(added);
     let danger = format!(
-        "with {flag} '{}', no existing key is kept, and --prune deletes {deleted}: the keys of the source have this prefix already",
-        printable(added)
+        "with {flag}, the keys would become '{prefix}{prefix}…', and --prune would delete the originals: {deleted}"
     );
     Some(Refusal::new(danger, format!("use --prefix {} instead of {flag}", shell_bytes(added))))
 }

@@ -210,7 +210,7 @@ impl MembershipPlan {
                 "use an endpoint of the leader, which shows the state of all members, or reach them with --endpoint-map; --force does it anyway"
             }
             (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) if !self.is_acceptable() => {
-                "start the members that are down first, or remove those that are lost for good; --force is for a cluster with --strict-reconfig-check=false"
+                "start the members that are down first, or remove those that are lost for good; even with --force, etcd refuses this unless it runs with --strict-reconfig-check=false"
             }
             (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) => {
                 "add it with --learner, start it, then promote it; or start the members that are down first; --force adds it anyway"
@@ -295,7 +295,7 @@ impl MembershipPlan {
         let first = self.voters_down().next().map(naming::short_name);
         let name = first.unwrap_or_default();
         message!(
-            "start {}, or, if it is lost for good, remove it first with `{}`; then run the same command again. --wait waits for that; --force is for a cluster with --strict-reconfig-check=false",
+            "start {}, or, if it is lost for good, remove it first with `{}`; then run the same command again. --wait waits for that; even with --force, etcd refuses this unless it runs with --strict-reconfig-check=false",
             printable(name.as_bytes()),
             Suggestion::on_cluster("member remove").operand(&name)
         )

@@ -23,7 +23,7 @@ pub struct MemberListOutput {
     leader: Option<Id>,
     /// The members, in etcd's order.
     members: Vec<ListedMember>,
-    /// The table, once the members were asked for their states.
+    /// The table. The members are asked for their states whenever the format shows it.
     #[serde(skip)]
     pub(super) table_with_states: Option<Table>,
 }
@@ -178,7 +178,7 @@ impl Output for MemberListOutput {
     }
 
     fn table(&self) -> Table {
-        self.table_with_states.clone().unwrap_or_else(|| table(self.members()))
+        self.table_with_states.clone().unwrap_or_else(|| Table::new(&[]))
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

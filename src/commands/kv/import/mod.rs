@@ -61,9 +61,8 @@ Examples:
 
 Files, and pipes of up to 64 MiB, are checked before anything is sent: an incomplete export needs
 --partial, and lines that cannot be read need --keep-going. Lines that the cluster refuses are
-reported with their number, and the others are written: exit code 1, or 5 if other clients have
-changed all of them or a key is left out because of a lease. To finish an interrupted import, run it
-again.";
+reported with their number, and the others are written. Exit code 5 means conflicts or leased keys,
+and 1 other failures. To finish an interrupted import, run it again.";
 
 /// Write the keys of a file to the cluster
 ///
@@ -150,7 +149,7 @@ pub struct ImportArgs {
     partial: bool,
     /// Prune keys that the files do not cover, and replace Kubernetes objects
     ///
-    /// Also accepts that items of a replaced list remain in the cluster.
+    /// Also import a shorter list, although old items remain.
     #[arg(long)]
     force: bool,
     /// With --dry-run, show the changed values, which can be secrets

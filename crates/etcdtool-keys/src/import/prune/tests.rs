@@ -101,7 +101,7 @@ fn keys_that_the_files_do_not_cover_are_refused_with_the_corrected_flags() {
         ("", "", "app", file("appdb/a"), "becomes 'appNAME'", "use --add-prefix app/"),
         ("", "", "app", file("app/db/a"), "outside of 'app/'", "use --strip-prefix / --add-prefix app/"),
         ("", "old", "app/", file("app//db/a"), "becomes 'app//NAME'", "use --strip-prefix old/ --add-prefix app/"),
-        ("", "", "app/", file("app/app/db/a"), "have this prefix already", "use --prefix app/ instead"),
+        ("", "", "app/", file("app/app/db/a"), "would become 'app/app/…'", "use --prefix app/ instead"),
         ("app/", "", "", page("app/db/a"), "missing pages", "without --limit"),
     ];
     for (prefix, stripped, added, file, danger, remedy) in cases {

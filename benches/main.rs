@@ -54,7 +54,7 @@ mod faults {
 #[path = "../tests/cli/support/mod.rs"]
 mod support;
 
-const BENCHMARKS: [(&str, fn()); 22] = [
+const BENCHMARKS: [(&str, fn()); 23] = [
     ("bucket", bucket::main),
     ("bulk", bulk::main),
     ("bystander", bystander::main),

@@ -41,6 +41,7 @@ fn is_written_again(mut records: Vec<Record>) {
         range: Range { key: vec![0], end: None },
         leases: true,
         part: None,
+        filtered: false,
     };
     let mut writer = RecordWriter::begin(Vec::new(), &header).unwrap();
     for record in &records {

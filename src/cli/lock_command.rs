@@ -54,7 +54,7 @@ pub(super) fn error_for_help(words: &[OsString], mode: Mode) -> Option<Error> {
     }
     let line = line_with_help(words, mode)?;
     let message = format!(
-        "'{}' was not run: the help flag after it can be meant for lock or for the command",
+        "'{}' was not run: the help flag after it could be meant for lock or for the command",
         line.program
     );
     Some(

@@ -11,8 +11,7 @@ use tokio::time::{Instant, interval_at};
 use super::Result;
 use crate::commands::kv::make_mirror::MakeMirrorArgs;
 use crate::commands::kv::mirror::destination::connect;
-use crate::commands::kv::mirror::output::MirrorOutput;
-use crate::commands::kv::mirror::progress::Mirroring;
+use crate::commands::kv::mirror::output::{MirrorOutput, Mirroring};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

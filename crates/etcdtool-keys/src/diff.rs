@@ -226,11 +226,15 @@ impl KeyDiff {
                 .map(|start| PrefixRewrite::new(side.prefix(), start));
             let rewrite = PrefixRewrite::new(side.prefix(), new_prefix.clone());
             let to_old_name = PrefixRewrite::new(side.prefix(), old_prefix.clone());
-            let excluded = Arc::clone(&options.excluded);
+            let (excluded, old_prefix) = (Arc::clone(&options.excluded), old_prefix.clone());
             let convert = move |pair: Pair<'_>| {
                 let key = rewrite.apply(pair.key);
+                // A prefix that all old names have means the new ones, as in a comparison of a
+                // folder with its parent.
                 let has = |prefix: &Vec<u8>| {
-                    key.starts_with(prefix) || to_old_name.apply(pair.key).starts_with(prefix)
+                    key.starts_with(prefix)
+                        || !old_prefix.starts_with(prefix)
+                            && to_old_name.apply(pair.key).starts_with(prefix)
                 };
                 let is_excluded = excluded.iter().any(has)
                     || !shows_checkpoints && is_checkpoint(pair.value)

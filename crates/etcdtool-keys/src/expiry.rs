@@ -11,10 +11,10 @@ use crate::CountedKeys;
 const CONCURRENT_LOOKUPS: usize = 16;
 
 /// Why keys are left out that would join a live lease under another name.
-pub const RENAMED_WITH_LEASE: &str =
-    "with a live lease, whose owner could no longer renew it unless it may write the new name";
+pub const RENAMED_WITH_LEASE: &str = "with a live lease: with authentication, the copy could stop the lease's owner from renewing it";
 /// The hint after etcd has denied a put with a lease.
-pub const DENIED_LEASE_HINT: &str = "add --skip-leased to skip all keys with a lease";
+pub const DENIED_LEASE_HINT: &str =
+    "to skip all keys with a lease, use --skip-leased, without --leases";
 
 /// The keys that would begin or cease to expire.
 #[derive(Clone, Debug, Default)]

@@ -1,5 +1,6 @@
 //! The checks of every command that deletes the keys which its source lacks: `apply --prune`,
-//! `import --prune`, `mirror --prune` and `revert`. They refuse to delete keys that the source does not cover.
+//! `import --prune`, `mirror --prune` and `revert`. They refuse to delete keys that the source does
+//! not cover.
 
 use std::fmt::Display;
 
@@ -248,7 +249,7 @@ pub(crate) fn outside_of_directories<'a>(
     }
     (moved_up.count > 0).then(|| {
         let danger = format!(
-            "--prune deletes {moved_up} whose file exists: the name of a directory on the line is no part of its keys"
+            "--prune deletes {moved_up} whose file exists: a source directory's name is not part of its keys"
         );
         Refusal::new(danger, "name the directory above them, as in config/ instead of config/*")
     })

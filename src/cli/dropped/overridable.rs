@@ -45,7 +45,7 @@ mod tests {
         "add-prefix", "as", "at", "backups", "base", "changes", "checkpoint-file", "checkpoint-key", "checksum", "cluster-id",
         "confirm-context", "current-key", "cursor", "data-dir", "default", "dest-cacert", "dest-cert", "dest-key",
         "dest-password", "dest-prefix", "dest-user", "encryption-config", "ended-leases", "env", "etcd", "etcd-prefix", "fence",
-        "file", "filename", "from", "from-key", "grep", "id", "if-mod-rev", "if-value",
+        "file", "filename", "from", "from-key", "grep", "holder", "id", "if-mod-rev", "if-value",
         "initial-cluster", "initial-cluster-token", "into", "last-file", "lease", "leases", "match", "max-create-rev",
         "max-mod-rev", "member", "members", "metrics-addr", "min-create-rev", "min-mod-rev", "name",
         "new-password-file", "new-prefix", "new-user-password", "only", "peer-url", "peer-urls", "pipe", "prefix", "range-end",

@@ -13,8 +13,8 @@ use etcdtool_keys::mirror::{
 };
 
 use super::mirror::destination::{connect, is_same_cluster, loop_error};
-use super::mirror::output::MirrorOutput;
-use super::mirror::progress::{Mirroring, show_until_end};
+use super::mirror::output::{MirrorOutput, Mirroring};
+use super::mirror::progress::show_until_end;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{Candidates, DestinationOptions, bytes_of};

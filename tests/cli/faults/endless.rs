@@ -67,7 +67,7 @@ const TABLE: &[(&str, Sign, AfterOutage)] = &[
 /// The commands that end by themselves, or that use no cluster.
 const OTHERS: &str = "
     get, ls, tree, count, du, edit, del, txn, copy, rename, history, revert, undelete, export,
-    import, diff, compaction, lease grant, lease revoke, lease timetolive, lease list, member add,
+    import, apply, diff, compaction, lease grant, lease revoke, lease timetolive, lease list, member add,
     member remove, member replace, member recover, member set-aside, member update, member list,
     member promote, move-leader, upgrade check, downgrade status, downgrade validate,
     downgrade enable, downgrade cancel, auth enable, auth disable, auth status, auth can-i,

@@ -125,6 +125,7 @@ fn slips_change_nothing() {
     checkout.link("linked/token", "../secret");
     fs::create_dir(checkout.path("unfetched")).unwrap();
     checkout.write("cut.yaml", b"");
+    checkout.write("null.json", b"null\n");
     checkout.write("broken.yaml", b"a: 1\nb: [2\n");
     checkout.write("leased.csv", b"key,value,lease\na,1,1f\n");
     for line in [
@@ -146,6 +147,7 @@ fn slips_change_nothing() {
         ("config --prefix slip/ --prune", 5, "no key of the sources exists"),
         ("config unfetched --prefix slip/", 1, "unfetched is empty"),
         ("config cut.yaml --prefix slip/", 1, "cut.yaml is empty"),
+        ("config null.json --prefix slip/", 1, "contains only null"),
         ("config broken.yaml --prefix slip/", 1, "broken.yaml"),
         ("config missing --prefix slip/", 2, "missing"),
         ("config linked --prefix slip/", 1, "leaves linked"),
@@ -157,7 +159,8 @@ fn slips_change_nothing() {
         ("dump.yaml --prefix slip/", 5, "import"),
     ] {
         for preview in ["", "--dry-run"] {
-            let refused = checkout.run(&format!("apply {arguments} {preview}")).expect(code);
+            let refused = checkout.run(&format!("apply {arguments} {preview}"));
+            assert_eq!(refused.code, code, "{refused}");
             assert!(refused.stderr_text().contains(message), "{refused}");
         }
     }

@@ -9,7 +9,7 @@ use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, LeasedKeys, copy};
 use rustix::process::Signal;
 use serde_json::{Value, json};
-use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     Action, Cluster, Proxy, Running, Servers, SlowProxy, Terminal, block_on, connection,
@@ -190,7 +190,7 @@ fn copy_reads_the_latest_revision_of_the_destination() {
         if_absent: false,
         confirmed_at: None,
         is_dry_run: false,
-        stop: &watch::channel(false).1,
+        stop: &CancellationToken::new(),
         progress: &hidden_progress(),
     };
     let (_, counts) = block_on(copy(&request, options)).unwrap();

@@ -83,6 +83,10 @@ fn keys_and_values_of_two_clusters_are_compared() {
             let line = format!("diff --prefix two/ --new-prefix copied-two/ --exclude {excluded}");
             assert_eq!(run(server, &line).expect(5).stdout_text(), "~ copied-two/a\n");
         }
+        // All old names begin with the excluded prefix.
+        run(server, "put two/below/a y").expect(0);
+        let parent = run(server, "diff --prefix two/below/ --new-prefix two/ --exclude two/below/");
+        assert!(parent.expect(5).stdout_text().contains("~ two/a\n"));
     });
 }
 

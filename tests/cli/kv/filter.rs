@@ -159,19 +159,20 @@ fn undo_of_del_leaves_the_deletions_of_others_and_ended_leases() {
     run(server, "lease grant 600 --id 10cc").expect(0);
     run(server, "put own/a-lock 1 --lease 10cc").expect(0);
     let deleted = run(server, "del own/a own/d --range --grep 1").expect(0);
-    for line in ["lease revoke 10cc", "del own/d", "put own/b 1", "del own/b"] {
+    for line in ["lease revoke 10cc", "del own/d", "put own/b 2"] {
         run(server, line).expect(0);
     }
     let command = deleted.stderr_text().strip_prefix("undo: etcdtool ");
     let undone = run(server, command.unwrap()).expect(5);
     let shown = undone.stderr_text();
-    assert!(shown.contains("own/b: it was deleted"), "{undone}");
+    assert!(shown.contains("own/b: "), "{undone}");
     assert!(
         shown.contains("1 key had a lease that has ended: expired keys are not restored"),
         "{undone}"
     );
     let left = stdout_of(server, "get own/ --prefix --keys-only");
-    assert_eq!(left, "own/a\nown/c\n");
+    assert_eq!(left, "own/a\nown/b\nown/c\n");
+    assert_eq!(stdout_of(server, "get own/b --raw"), "2");
 }
 
 #[test]

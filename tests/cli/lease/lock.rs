@@ -116,7 +116,8 @@ fn lock_without_a_command_prints_its_key() {
     let server = SERVERS.newest();
     let mut jsonl = Running::start(tool(server, words("lock shown/jsonl -o jsonl")));
     let shown: Value = serde_json::from_str(&jsonl.line()).unwrap();
-    assert_eq!((&shown["version"], &shown["value"]), (&1.into(), &"".into()));
+    assert_eq!(shown["version"], 1);
+    assert!(shown["value"].as_str().unwrap().starts_with("holder: "), "{shown}");
     let lease = shown["lease"].as_str().unwrap().trim_start_matches('0');
     assert_eq!(shown["key"], format!("shown/jsonl/{lease}"));
     let mut json = Running::start(tool(server, words("lock shown/json -o json")));
@@ -188,11 +189,11 @@ fn lock_wait_limits_the_waiting_time() {
 #[test]
 fn held_lock_is_reported_once() {
     let server = SERVERS.newest();
-    let mut holder = Running::start(tool(server, words("lock once")));
+    let mut holder = Running::start(tool(server, words("lock once --holder job")));
     let key = holder.line();
     let refused = |flags: &str| stderr_of(locked(server, &format!("lock once {flags}"), "true"), 5);
 
-    let expected = format!("error: the lock once is held by another client: {key}\n");
+    let expected = format!("error: the lock once is held by another client: {key} (job)\n");
     assert_eq!(refused("--wait 0"), expected);
     assert!(refused("--wait 100ms").starts_with("waiting for the lock once: "));
 

@@ -113,6 +113,14 @@ impl Relay {
         self.state.lock().unwrap().held.is_some()
     }
 
+    /// Delivers the request after [`Relay::hold_silently`], and passes its response on.
+    pub(crate) fn resume(&self) {
+        let mut state = self.state.lock().unwrap();
+        let (number, frame) = state.held.take().expect("no request is held");
+        state.connections[number].is_holding = false;
+        frame.write(&state.connections[number].member);
+    }
+
     /// Delivers the held request, and waits until the member has answered it.
     pub(crate) fn deliver(&self) {
         let (number, frame) = self.state.lock().unwrap().held.take().expect("no request is held");

@@ -49,7 +49,14 @@ fn table_in_the_environment_does_not_change_a_stream_in_a_pipe() {
     let [source, destination] = [(); 2].map(|()| Cluster::start(&newest(), 1, &[]));
     run(&source, "put k/a 1").expect(0);
     let mirror = tool(&source, ["mirror", "--prefix", "k/", "--once", &destination.endpoints[0]]);
-    assert_eq!(mirror.env("ETCDTOOL_OUTPUT", "table").run().expect(0).stdout_text(), "1\n");
+    assert!(
+        mirror
+            .env("ETCDTOOL_OUTPUT", "table")
+            .run()
+            .expect(0)
+            .stdout_text()
+            .starts_with("mirrored: 1 written, 0 deleted")
+    );
 }
 
 #[test]

@@ -90,12 +90,12 @@ fn replacement_is_refused_only_if_a_remaining_voter_is_shown_to_differ() {
 }
 
 #[test]
-fn disarming_is_refused_beside_an_outvoted_voter_and_warns_without_proof() {
+fn disarming_is_refused_while_voters_differ_and_warns_without_proof() {
     for (hashes, is_refused, warns) in [
         ("877", true, true),
         ("777", false, false),
         ("-77", false, false),
-        ("8-7", false, true),
+        ("8-7", true, true),
         ("7", false, true),
         ("", false, true),
     ] {

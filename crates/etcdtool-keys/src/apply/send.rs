@@ -80,7 +80,7 @@ impl Plan {
             let changes = counted(self.changes.len(), "change", "changes");
             let why = if nests { String::new() } else { format!("; {NO_NESTING}") };
             warnings.push(format!(
-                "the plan has {changes}, and a transaction only {limit} unless the servers' --max-txn-ops is raised: {BATCHED}{why}"
+                "the plan has {changes}, but a transaction holds only {limit} unless the servers' --max-txn-ops is raised: {BATCHED}{why}"
             ));
         }
         let payload: usize = self.changes.iter().map(|change| write_of(change).size()).sum();
@@ -104,7 +104,8 @@ impl Plan {
         let limit = if nests { NESTED_OPERATIONS } else { OPERATIONS };
         let ranges = self.stretches.ranges(limit - fence.len());
         let mut batch = Batch::unwritten_since(self.revision, &ranges, &fence);
-        // Begin with a put, because many versions of etcd ignore their quota if all puts are nested.
+        // Begin with a put, because many versions of etcd ignore their quota if all puts are
+        // nested.
         let (puts, deletions) = self.puts_and_deletions();
         for change in puts.into_iter().chain(deletions) {
             batch.add(&[], &[write_of(change)]);

@@ -24,6 +24,10 @@ pub struct Document {
 }
 
 impl Document {
+    pub fn is_empty(&self) -> bool {
+        self.records.is_empty()
+    }
+
     /// Reads the feed to its end, and fails at its first error. `name` is used in messages.
     pub async fn read(feed: &mut Feed, name: &str, stop: &CancellationToken) -> Result<Self> {
         let mut document = Self::default();

@@ -14,6 +14,7 @@ fn header() -> Header {
         range: Range { key: b"a".to_vec(), end: Some(b"b\xff".to_vec()) },
         leases: true,
         part: None,
+        filtered: false,
     }
 }
 

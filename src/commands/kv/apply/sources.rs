@@ -68,7 +68,7 @@ async fn read_document(
     let name = path.display().to_string();
     if path == Path::new("-") || path.metadata().is_ok_and(|it| !it.is_file() && !it.is_dir()) {
         let message =
-            format!("{name} is no file or directory: the keys of a pipe can be incomplete");
+            format!("{name} is not a file or directory: input from a pipe can be incomplete");
         return Err(Error::usage(message).hint("save it to a file, and apply that"));
     }
     if is_snapshot(&Address::new(path), &cx.storage()) {
@@ -82,6 +82,11 @@ async fn read_document(
         return Err(has_whole_keys(path, "an export"));
     }
     let document = Document::read(&mut feed, &name, stop).await?;
+    // jq and yq print this for a wrong path. As an overlay, it would deploy the values of the base.
+    if document.is_empty() && std::fs::read(path).is_ok_and(|text| text.trim_ascii() == b"null") {
+        return Err(Error::failed(format!("{name} contains only null"))
+            .hint("check the program that wrote it; for a source without keys, write {}"));
+    }
 
     // An empty list is the way to remove all items, so it is no reason for a warning.
     for warning in

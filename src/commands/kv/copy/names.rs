@@ -34,8 +34,7 @@ pub(crate) async fn select(
 ) -> Result<u64> {
     if let Some(context) = cx.settings().context_in(request.rewrite.to()) {
         let to = printable(request.rewrite.to());
-        let danger =
-            format!("'{to}' is a key in the same cluster here, and not the context {context}");
+        let danger = format!("'{to}' is a key name, not the context {context}");
         let copy = Suggestion::on_cluster("copy").words("SRC_PREFIX DST_PREFIX --to").arg(context);
         Refusal::new(danger, message!("`{}` writes to that cluster", copy))
             .unless_forced(options.force, cx.reporter())?;

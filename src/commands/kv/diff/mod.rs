@@ -205,8 +205,13 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
     }
 
     if missed_prefix {
-        return Err(Error::new(Kind::ConditionNotMet, "nothing in the file was compared: none of its keys has the prefix")
-            .hint("--prefix selects the keys of OLD, and --new-prefix those of NEW; so name the file first, and give the cluster's prefix to --new-prefix"));
+        return Err(Error::new(
+            Kind::ConditionNotMet,
+            "nothing in the file was compared: none of its keys has the prefix",
+        )
+        .hint(
+            "to compare a file with the keys below PREFIX, use `diff FILE --new-prefix PREFIX`",
+        ));
     }
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
     Outcome::unless(failure)

@@ -38,7 +38,7 @@ changes conflict. A change that is not written stays in a private file, except w
 
 FILTER gets the value on standard input and prints the new one. It runs again if another client
 changes the key meanwhile. Nothing is written if FILTER fails or prints nothing, and without --force
-if it breaks a JSON, YAML or TOML document. Prefer FILTER to a script in EDITOR: after a change by
+if it breaks JSON, TOML or multi-line YAML. Prefer FILTER to a script in EDITOR: after a change by
 another client, the script runs twice, and --yes can write the doubled change.";
 
 /// Change a value in an editor, or with a filter

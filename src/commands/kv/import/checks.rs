@@ -1,6 +1,6 @@
 //! The checks that need the cluster's keys. A preview and its run pass the same list.
 
-use etcdtool_client::base::error::Reason;
+use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::atomic::{self, Transaction};
 use etcdtool_keys::import::prune::plan::check_limit;
@@ -37,9 +37,9 @@ pub(super) async fn run(
     let lacks_lease = expiry::warn_of_missing(keys.needed_leases.clone(), effect, cx).await;
     // A plain run writes the other keys first, and fails then.
     if lacks_lease && (args.guard.dry_run || args.atomic) {
-        return Err(
-            Error::failed("not all keys can be imported").with_reason(Reason::LeaseNotFound)
-        );
+        let kind = if args.atomic { Kind::NotFound } else { Kind::Failed };
+        return Err(Error::new(kind, "nothing was written: a lease does not exist")
+            .with_reason(Reason::LeaseNotFound));
     }
     if !args.atomic {
         return Ok(None);

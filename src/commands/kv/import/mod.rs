@@ -71,7 +71,9 @@ and 1 other failures. To finish an interrupted import, run it again.";
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportArgs {
-    /// Files to read, plain or in gzip, zstd, xz or zip; - for standard input
+    /// Files to read; - for standard input
+    ///
+    /// They can be compressed with gzip, zstd, xz or zip.
     #[arg(value_name = "FILE", required = true, value_parser = OsStringValueParser::new().map(PathBuf::from))]
     files: Vec<PathBuf>,
     #[command(flatten)]
@@ -90,7 +92,7 @@ pub struct ImportArgs {
     /// A pipe of over 64 MiB, or with --keep-going, is not checked for that.
     #[arg(long)]
     skip_equal: bool,
-    /// Delete the keys below --prefix that the files do not have
+    /// Delete keys below --prefix that the files lack
     ///
     /// A pipe must end within 64 MiB, and be an export or one JSON list or tree.
     #[arg(long, conflicts_with_all = ["if_absent", "if_unchanged", "keep_going", "partial"])]
@@ -110,7 +112,7 @@ pub struct ImportArgs {
     /// Skip keys that have a lease, in the cluster or in the file
     #[arg(long, conflicts_with_all = ["leases", "lease_ttl"])]
     skip_leased: bool,
-    /// Import only keys with this prefix [default: all keys]
+    /// Import only keys with this prefix
     #[arg(long, value_name = "PREFIX", default_value = "", hide_default_value = true)]
     prefix: OsString,
     /// Strip PREFIX from each key
@@ -122,7 +124,8 @@ pub struct ImportArgs {
     /// What to do with leases [default: keep those that are alive in the cluster]
     ///
     /// By default, a key is left out if its lease is not in the cluster, or if it gets another name
-    /// while authentication is on. Only an export or a snapshot removes the lease of an existing key.
+    /// while authentication is on. Only an export or a snapshot removes the lease of an existing
+    /// key.
     ///
     /// drop attaches none. keep attaches the lease with the same ID, which --lease-ttl creates if
     /// it is missing. new creates one with --lease-ttl for each lease in the file. Leases are not
@@ -132,7 +135,9 @@ pub struct ImportArgs {
     /// TTL of new leases
     #[arg(long, value_name = "TTL")]
     lease_ttl: Option<Ttl>,
-    /// Save the previous state of the keys to FILE; importing FILE undoes the import
+    /// Save the previous state of the keys to FILE
+    ///
+    /// Importing FILE undoes the import.
     #[arg(long, value_name = "FILE", value_parser = OsStringValueParser::new().map(PathBuf::from))]
     undo: Option<PathBuf>,
     /// Write at most N keys per second

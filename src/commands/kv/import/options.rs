@@ -86,10 +86,7 @@ impl ImportArgs {
     /// Refuses a `--prefix` that selects nothing because the files' keys lack it.
     pub(super) fn missed_prefix(&self, selection: PrefixUse) -> Option<Refusal> {
         let prefix = bytes_of(&self.prefix);
-        let danger = format!(
-            "--prefix selects keys, and none in the files begins with '{}'",
-            printable(&prefix)
-        );
+        let danger = format!("no key in the files begins with '{}'", printable(&prefix));
         let remedy =
             format!("to put the keys below it, use --add-prefix {} instead", shell_bytes(&prefix));
         selection.is_missed().then(|| Refusal::new(danger, remedy))

@@ -7,16 +7,14 @@ use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::expiry::DENIED_LEASE_HINT;
-use etcdtool_keys::import::{
-    Feed, ImportOptions, ImportStats, Importer, UndoFile, UndoLog, WriteIf,
-};
+use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, UndoLog, WriteIf};
 use etcdtool_keys::kubernetes::BrokenObjects;
 use etcdtool_keys::records::RecordFormat;
 use tokio_util::sync::CancellationToken;
 
 use super::cluster::{check_cluster, cluster_id};
 use super::output::ImportOutput;
-use super::prepare::Prepared;
+use super::prepare::{Prepared, check_undo_name};
 use super::report::{
     check_end, check_late_copy, check_leased, check_stats, most_severe, report_formats,
     report_problems, warn_left_out, warn_removed_leases,
@@ -187,6 +185,10 @@ impl Written {
             // After a signal the writer stops waiting for the cluster, so report the interruption
             // instead of this error.
             Err(error) if self.is_stopped && error.kind() == Kind::Unreachable => {}
+            // A second run would be refused in the same way.
+            Err(error) if error.kind() == Kind::ConditionNotMet && stats.written == 0 => {
+                return Err(error);
+            }
             result => result.map_err(|error| error.after_writing(stats.written))?,
         }
 
@@ -243,21 +245,4 @@ pub(in crate::commands::kv) async fn start_undo_log(
         cx.reporter().status(&message);
     }
     Ok(Some(log))
-}
-
-fn check_undo_name(path: &Path) -> Result<()> {
-    if path == Path::new("-") {
-        return Err(Error::usage("--undo needs a file, not standard output"));
-    }
-    Ok(())
-}
-
-/// Fails if [`start_undo_log`] is known to fail, without touching the file.
-pub(super) async fn check_undo_log(path: &Path, cx: &Context) -> Result<()> {
-    check_undo_name(path)?;
-    UndoLog::check(path)?;
-    if UndoFile::is_undo_file(path) {
-        UndoFile::open(path)?.check_cluster(cluster_id(&cx.connection()).await?)?;
-    }
-    Ok(())
 }

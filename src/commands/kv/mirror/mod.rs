@@ -24,8 +24,8 @@ use etcdtool_keys::mirror::{
 use etcdtool_keys::{PrefixRewrite, retry_unreachable};
 
 use self::handshakes::FailedHandshakes;
-use self::output::MirrorOutput;
-use self::progress::{Mirroring, show_until_end};
+use self::output::{MirrorOutput, Mirroring};
+use self::progress::show_until_end;
 use super::shared::expiry;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;

@@ -6,7 +6,6 @@ use etcdtool_keys::mirror::{Differences, SharedStats};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::progress::Mirroring;
 use crate::output::{Output, Table, Text, etcdctl, table};
 use crate::settings::options::WriteOut;
 
@@ -25,6 +24,15 @@ pub struct MirrorOutput {
     pub extra: Option<u64>,
     #[serde(skip)]
     mirroring: Mirroring,
+}
+
+/// The command whose progress is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mirroring {
+    /// `mirror`, with a checkpoint.
+    Continuous,
+    /// `make-mirror`.
+    Simple,
 }
 
 impl MirrorOutput {

@@ -8,7 +8,7 @@ use etcdtool_client::base::{Outcome, counted};
 use etcdtool_keys::mirror::{Phase, SharedStats};
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 
-use super::output::MirrorOutput;
+use super::output::{MirrorOutput, Mirroring};
 use crate::output::Show;
 use crate::settings::context::Context;
 
@@ -16,15 +16,6 @@ use crate::settings::context::Context;
 const TICK: Duration = Duration::from_secs(1);
 /// The number of ticks between two outputs.
 const TICKS_PER_OUTPUT: u64 = 30;
-
-/// The command whose progress is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mirroring {
-    /// `mirror`, with a checkpoint.
-    Continuous,
-    /// `make-mirror`.
-    Simple,
-}
 
 /// Shows the progress until the work ends or a signal arrives.
 pub(crate) async fn show_until_end<T>(

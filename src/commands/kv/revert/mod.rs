@@ -102,8 +102,9 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     let differences = changes.differences;
     if spared > 0 {
         let keys = counted(spared, "key", "keys");
-        cx.reporter()
-            .status(&format!("note: keeping {keys} with a lease, which running programs own"));
+        cx.reporter().status(&format!(
+            "note: skipping {keys} with a lease, because running programs own such keys"
+        ));
     } else if differences.is_empty() {
         cx.reporter().status("no key differs from that state");
         let now = GetRequest::of(range);

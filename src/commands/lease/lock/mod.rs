@@ -61,7 +61,7 @@ pub struct LockArgs {
     /// Exit with N, from 0 to 255, instead of 5 if --wait expires
     #[arg(long, value_name = "N", requires = "wait", conflicts_with_all = ["renew", "release", "status"])]
     conflict_exit_code: Option<u8>,
-    /// Name the holder for other clients, as by a CI job's URL [default: USER@HOST, pid N]
+    /// Tell other clients who holds the lock [default: USER@HOST, pid N]
     #[arg(long, value_name = "TEXT", conflicts_with_all = ["renew", "release", "status"])]
     holder: Option<String>,
     /// Print a token, and leave the lock held for --ttl, which is required

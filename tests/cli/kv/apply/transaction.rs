@@ -20,7 +20,10 @@ fn files(count: usize, value: &[u8]) -> Checkout {
 fn largest_plan_is_one_revision_even_between_keys_that_stay() {
     let server = SERVERS.newest();
     write_keys(server, (0..200).map(|it| format!("large/{:04}~", it * 20).into_bytes()), b"1");
-    let checkout = files(4033, b"1");
+    let checkout = files(4032, b"1");
+    for number in 0..1000 {
+        checkout.write(&format!("config/more/{number}"), b"1");
+    }
     let apply = |flags: &str| checkout.run(&format!("apply config --prefix large/ {flags}"));
     assert!(apply("--dry-run").expect(0).stderr_text().contains("--batched"));
     let refused = apply("-o json").expect(1);
@@ -28,7 +31,7 @@ fn largest_plan_is_one_revision_even_between_keys_that_stay() {
     assert_eq!(count_keys(server, "large/"), 200);
 
     let mut holder = Running::start(tool(server, words("lock large-lock")));
-    let flags = format!("--exclude large/4032 --fence {}", holder.line());
+    let flags = format!("--exclude large/more/ --fence {}", holder.line());
     assert_eq!(apply(&format!("{flags} --dry-run")).expect(0).stderr_text(), "");
     apply(&flags).expect(0);
     assert_eq!(revision(server, "large/0000"), revision(server, "large/4031"));
@@ -112,7 +115,7 @@ fn change_while_the_transaction_is_on_its_way_is_noticed() {
         let running = Running::start(checkout.command(&line));
         wait_for("the transaction", || relay.is_holding());
         run(server, other).expect(0);
-        relay.deliver();
+        relay.resume();
 
         let (actual, _, stderr) = running.end();
         assert_eq!((actual, state("raced/").as_str()), (code, expected), "{other}: {stderr}");

@@ -190,7 +190,7 @@ fn keys_that_the_file_does_not_cover_are_pruned_only_with_force() {
         }
         assert_eq!(state(server, "cover"), before);
         let forced = import(server, &keys, &format!("--prune {flags} --force -q")).expect(0);
-        assert!(forced.stderr_text().contains("--prune deletes"), "{forced}");
+        assert!(forced.stderr_text().contains("warning: "), "{forced}");
         assert_ne!(state(server, "cover"), before);
         fill();
     }

@@ -22,7 +22,7 @@ fn mirror_once_makes_both_equal() {
             "1 new, 1 changed, 1 equal, 1 at the destination only\n"
         );
         let finished = once(&source, &destination, "--prefix k/").expect(0);
-        assert_eq!(finished.stdout_text(), "2\n");
+        assert!(finished.stdout_text().starts_with("mirrored: 2 written, 0 deleted"));
         assert!(
             finished.stderr_text().contains("1 key exists only at the destination"),
             "{finished}"
@@ -30,7 +30,7 @@ fn mirror_once_makes_both_equal() {
         once(&source, &destination, "--prefix k/ --prune").expect(0);
         assert_eq!(keys(&source, "k/"), keys(&destination, "k/"));
         let again = once(&source, &destination, "--prefix k/ --prune").expect(0);
-        assert_eq!(again.stdout_text(), "0\n");
+        assert!(again.stdout_text().starts_with("mirrored: 0 written, 0 deleted"));
         let got = run(&destination, "get k/equal -o json").expect(0).json();
         assert_eq!(got["kvs"][0]["version"], 1);
     }
@@ -46,7 +46,7 @@ fn mirror_deletes_only_keys_that_it_has_written() {
     once(&source, &destination, "--prefix k/").expect(0);
     run(&source, "del k/gone").expect(0);
     let finished = once(&source, &destination, "--prefix k/").expect(0);
-    assert_eq!(finished.stdout_text(), "1\n");
+    assert!(finished.stdout_text().starts_with("mirrored: 0 written, 1 deleted"));
     let names = run(&destination, "get k/ --prefix --keys-only").expect(0);
     assert_eq!(names.stdout_text(), "k/mine\nk/stays\n");
     // After a compaction it is unknown which keys the mirror has written, and they stay.

@@ -86,7 +86,7 @@ fn once_gives_each_lease_a_counterpart_that_the_next_run_finds() {
     assert_eq!(leases(&destination).len(), 2);
 
     let (before, renewed) = (keys(&destination, "k/"), renewals(&destination));
-    assert_eq!(mirror("").expect(0).stdout_text(), "0\n");
+    assert!(mirror("").expect(0).stdout_text().starts_with("mirrored: 0 written, 0 deleted"));
     assert_eq!(keys(&destination, "k/"), before);
     assert!(renewals(&destination) >= renewed + 2);
     assert_eq!(started_calls(&source.endpoints[0], "LeaseTimeToLive"), 2);
@@ -94,7 +94,7 @@ fn once_gives_each_lease_a_counterpart_that_the_next_run_finds() {
     // Only the leases change, which leaves the short one without a key.
     put_leased(&source, "k/lock", "me", &long);
     put(&source, "k/token", "me");
-    assert_eq!(mirror("").expect(0).stdout_text(), "2\n");
+    assert!(mirror("").expect(0).stdout_text().starts_with("mirrored: 2 written, 0 deleted"));
     assert_eq!(contents(&source), contents(&destination));
     assert_eq!(leases(&destination), [lease_of(&destination, "k/lock").unwrap()]);
 

@@ -137,7 +137,7 @@ fn key_equal_to_the_prefix_is_left_out() {
     let once = words.into_iter().chain(["--once"]).chain(to);
     let finished = tool(&source, once).run().expect(0);
     assert!(finished.stderr_text().contains("'a/' is not mirrored"), "{finished}");
-    assert_eq!(finished.stdout_text(), "1\n");
+    assert!(finished.stdout_text().starts_with("mirrored: 1 written, 0 deleted"));
     let mut mirror = Running::start(tool(&source, words.into_iter().chain(to)));
     mirror.wait_for_stderr("'a/' is not mirrored");
     run(&source, "put a/ 2").expect(0);

@@ -45,7 +45,8 @@ fn saved_measurements_are_judged_without_the_cluster() {
     let status = |name: &str| format!("/status/value/{name}");
     for (place, value, check, level, text) in [
         (activity("wal_fsync_p99"), json!(0.6), "disk", "warn", "600ms to sync its log"),
-        (activity("wal_fsync_p99"), json!(1.5), "disk", "critical", "1.5s to sync its log"),
+        // The other two voters are a sound majority.
+        (activity("wal_fsync_p99"), json!(1.5), "disk", "warn", "1.5s to sync its log"),
         (activity("backend_commit_p99"), json!(0.3), "disk", "warn", "300ms to commit"),
         (activity("peer_round_trip_p99"), json!(0.2), "network", "warn", "200ms for a round trip"),
         (

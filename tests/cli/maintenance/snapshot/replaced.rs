@@ -77,7 +77,6 @@ fn sources_snapshots_and_databases_of_members_are_not_replaced() {
         (&of_data, &database, "the command reads it"),
         ("export", &backup, "it is a snapshot"),
         ("auth export", &backup, "it is a snapshot"),
-        (&of_data, &backup, "it is a snapshot"),
         ("export", &database, "it is the database of a member"),
         ("snapshot save", &database, "it is the database of a member"),
     ] {

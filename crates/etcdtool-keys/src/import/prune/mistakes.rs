@@ -27,7 +27,7 @@ pub(super) fn refusal(
     }
     if files.iter().any(|file| file.header.as_ref().is_some_and(|header| header.filtered)) {
         let danger = format!(
-            "--prune deletes {deleted} that --match or --grep can have left out of the export"
+            "--prune deletes {deleted} that --match or --grep may have left out of the export"
         );
         return Some(Refusal::new(danger, "leave out --prune, or export without a filter"));
     }

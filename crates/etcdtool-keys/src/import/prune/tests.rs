@@ -25,6 +25,7 @@ fn export(prefix: &str, keys: &str) -> Inspected {
         range: Range::from(&KeyRange::prefix(prefix)),
         leases: false,
         part: None,
+        filtered: false,
     });
     Inspected { header, ..file(keys) }
 }
@@ -158,8 +159,8 @@ fn keys_outside_of_the_prefix_are_a_risk_only_with_deletions() {
 #[test]
 fn limit_allows_as_many_deletions_as_it_names() {
     let plan = prune("app/", &PrefixRewrite::default(), &[file("app/new")]);
-    check_limit(&plan.deletions, None).unwrap();
-    check_limit(&plan.deletions, Some(2)).unwrap();
-    let refused = check_limit(&plan.deletions, Some(1)).unwrap_err();
+    check_limit(plan.deletions.len(), None).unwrap();
+    check_limit(plan.deletions.len(), Some(2)).unwrap();
+    let refused = check_limit(plan.deletions.len(), Some(1)).unwrap_err();
     assert_eq!(refused.kind(), Kind::ConditionNotMet);
 }

@@ -206,9 +206,11 @@ mod tests {
             ("a a c", "2", "", 0),
             // Later writes of other clients.
             ("a b c", "2", "leave c", 0),
-            ("a b b", "2", "leave b", 0),
             ("a b -", "2", "leave -", 0),
-            ("- b - b", "2", "leave b", 0),
+            // The same state again, as after the undo of a later change.
+            ("a b c b", "2", "write a over b", 0),
+            ("- b - b", "2", "write - over b", 0),
+            ("a - b -", "2", "write a over -", 0),
             ("a b a", "2", "", 0),
             ("a b c d", "2,4", "write c over d", 0),
             ("a b - d", "2,4", "write - over d", 0),

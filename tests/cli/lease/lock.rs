@@ -198,7 +198,7 @@ fn held_lock_is_reported_once() {
     assert!(refused("--wait 100ms").starts_with("waiting for the lock once: "));
 
     let error: Value = serde_json::from_str(&refused("--wait 0 -o json")).unwrap();
-    assert_eq!(error["message"], format!("the lock once is held by another client: {key}"));
+    assert_eq!(error["message"], format!("the lock once is held by another client: {key} (job)"));
 }
 
 #[test]

@@ -12,7 +12,7 @@ use etcdtool_client::{Connection, Result};
 use tokio_util::sync::CancellationToken;
 
 use super::atomic::Changes;
-use super::decision::{Decision, LeaseProblem, Rule};
+use super::decision::{Decision, LeaseProblem};
 use super::feed::RecordChunk;
 use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
@@ -20,6 +20,7 @@ use super::line_writer::{LineChange, LineWriter};
 use super::live_leases::LiveLeases;
 use super::options::{ImportOptions, WriteIf};
 use super::repeated::SharedKeys;
+use super::rule::Rule;
 use super::stats::{ImportStats, LineProblem};
 use super::{Feed, UndoLog, prune};
 use crate::WriteChecksum;

@@ -15,6 +15,7 @@ mod pipe;
 pub mod prune;
 mod repeated;
 mod revert;
+mod rule;
 mod sorted;
 mod stats;
 mod undo_file;

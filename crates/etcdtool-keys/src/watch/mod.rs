@@ -9,5 +9,5 @@ mod tracker;
 
 pub use cursor::CursorFile;
 pub use initial::{Initial, Reported};
-pub use resync::{Gap, Listed, Missing, Resync};
-pub use tracker::Tracker;
+pub use resync::{Gap, Missing, Resync};
+pub use tracker::{Listed, Tracker};

@@ -12,7 +12,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::known_keys::Keys;
-use super::tracker::Tracker;
+use super::tracker::{Listed, Tracker};
 use crate::{Scan, ScanOptions};
 
 /// Revisions that the watch did not get.
@@ -133,14 +133,6 @@ impl Resync<'_> {
             }
         }
     }
-}
-
-/// The state that a resync has reported.
-pub struct Listed {
-    pub(super) revision: i64,
-    pub(super) keys: Keys,
-    /// The newest write among the keys.
-    pub(super) newest: Option<Witness>,
 }
 
 /// Removes the keys before `end` (all keys if `None`) and returns deletion events for them. Their

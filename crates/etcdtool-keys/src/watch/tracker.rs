@@ -9,7 +9,6 @@ use etcdtool_client::{Connection, Error, Result};
 
 use super::cursor::{Cursor, CursorFile, Resumption};
 use super::known_keys::{self, Keys, KeysFile};
-use super::resync::Listed;
 use crate::{Scan, ScanOptions};
 
 pub struct Tracker {
@@ -34,6 +33,14 @@ pub struct Tracker {
     position: Cursor,
     cursor: Option<CursorFile>,
     is_saved: bool,
+}
+
+/// The state that a resync has reported.
+pub struct Listed {
+    pub(super) revision: i64,
+    pub(super) keys: Keys,
+    /// The newest write among the keys.
+    pub(super) newest: Option<Witness>,
 }
 
 impl Tracker {

@@ -199,7 +199,7 @@ fn objects_have_their_own_entries_and_times() {
     assert_has("kube restore cm/a cm/b -n shop", &["only", "latest"]);
     assert_has("kube restore cm -n shop --at 2027-01-31T14:02:00Z", &["only", "outdated"]);
     assert_has(
-        "undelete /kubernetes.io/configmaps/shop/b --at 2027-01-31T14:02:00Z --dry-run",
+        "undelete /kubernetes.io/configmaps/shop/b --at 2027-01-31T14:02:00Z --dry-run --values",
         &["outdated"],
     );
     assert_ends(

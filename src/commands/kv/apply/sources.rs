@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use etcdtool_backups::Address;
 use etcdtool_backups::snapshot::open::is_snapshot;
+use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::apply::{Document, Source};
@@ -83,7 +84,8 @@ async fn read_document(
     }
     let document = Document::read(&mut feed, &name, stop).await?;
     // jq and yq print this for a wrong path. As an overlay, it would deploy the values of the base.
-    if document.is_empty() && std::fs::read(path).is_ok_and(|text| text.trim_ascii() == b"null") {
+    let is_null = |file: SavedFile| file.lossy_text().trim() == "null";
+    if document.is_empty() && SavedFile::open(path).is_ok_and(is_null) {
         return Err(Error::failed(format!("{name} contains only null"))
             .hint("check the program that wrote it; for a source without keys, write {}"));
     }

@@ -343,7 +343,8 @@ fn repair_writes_no_copy_with_an_expired_lease() {
     wait_for("the copies", is_complete);
 
     mirror.send(Signal::STOP);
-    run(&destination, "lease revoke --all --with-keys --yes").expect(0);
+    let revoke = tool(&destination, words("lease revoke - --with-keys --yes"));
+    revoke.stdin(leases(&destination).join("\n")).run().expect(0);
     let before = started_calls(&destination.endpoints[0], "Txn");
     mirror.send(Signal::CONT);
     wait_for("the repair", is_complete);

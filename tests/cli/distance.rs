@@ -35,7 +35,11 @@ const READS: &[&str] = &[
 /// The commands of each script run in order. NAME stands for the name of the client.
 const SCRIPTS: &[&[&str]] = &[
     &["put NAME/k v", "get NAME/k", "del NAME/k", "del NAME/k"],
-    &["copy fixed/ NAME/copy/", "export - --prefix NAME/copy/", "del NAME/copy/ --prefix"],
+    &[
+        "copy fixed/ NAME/copy/ --leases keep",
+        "export - --prefix NAME/copy/",
+        "del NAME/copy/ --prefix",
+    ],
     &["lease grant 600 --id NAME", "lease keep-alive NAME --once", "lease revoke NAME"],
     &["lock NAME/lock echo locked", "elect NAME/election v --exec -- echo elected"],
     &["watch fixed/a --rev 1 --timeout 6s", "wait fixed/a"],

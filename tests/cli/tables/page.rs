@@ -134,7 +134,7 @@ fn tables_have_one_style() {
     let mut page = record(&server, folder, PAGE);
     let objects = include_bytes!("../kube/before.jsonl.zst");
     here("import -").stdin(*objects).run().expect(0);
-    here("lock deploy --detach --ttl 1h").run().expect(0);
+    here("lock deploy --detach --ttl 1h --holder ci").run().expect(0);
     page += &record(&server, folder, LATER);
     insta::assert_snapshot!(page);
 }

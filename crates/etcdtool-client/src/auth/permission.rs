@@ -137,7 +137,7 @@ fn add_operation(operation: &PbTxnRequestOp, needs: &mut Vec<String>) {
         }
         Some(PbTxnOpRequest::RequestPut(put)) if put.lease != 0 => {
             let key = keys(&put.key, b"");
-            needs.push(format!("write {key} and every other key of the lease"));
+            needs.push(format!("attach {key} to its lease (that needs write permission for this key and for every other key of the lease)"));
             if put.prev_kv {
                 needs.push(format!("read {key}"));
             }

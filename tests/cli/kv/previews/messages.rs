@@ -83,7 +83,7 @@ fn preview_names_a_missing_lease() {
     for (line, preview_code, code) in [
         ("put @a 1 --lease LEASE", 0, 4),
         ("import keys.jsonl --leases keep", 1, 1),
-        ("import keys.jsonl --leases keep --atomic", 1, 1),
+        ("import keys.jsonl --leases keep --atomic", 4, 4),
     ] {
         let preview = site.run(&format!("{line} --dry-run")).expect(preview_code);
         assert_reports(&preview, &site.expand("warning: the lease LEASE does not exist"));

@@ -45,8 +45,6 @@ fn saved_measurements_are_judged_without_the_cluster() {
     let status = |name: &str| format!("/status/value/{name}");
     for (place, value, check, level, text) in [
         (activity("wal_fsync_p99"), json!(0.6), "disk", "warn", "600ms to sync its log"),
-        // The other two voters are a sound majority.
-        (activity("wal_fsync_p99"), json!(1.5), "disk", "warn", "1.5s to sync its log"),
         (activity("backend_commit_p99"), json!(0.3), "disk", "warn", "300ms to commit"),
         (activity("peer_round_trip_p99"), json!(0.2), "network", "warn", "200ms for a round trip"),
         (
@@ -77,6 +75,16 @@ fn saved_measurements_are_judged_without_the_cluster() {
         let is_expected = |(of, message): &(String, String)| of == level && message.contains(text);
         assert!(found.iter().any(is_expected), "{place}: {found:?}");
     }
+
+    // A very slow disk is critical only at the leader, which can be any of the three.
+    let mut is_critical = [0, 1, 2].map(|member| {
+        let mut slow = document.clone();
+        let place = format!("/observation/members/value/{member}{}", activity("wal_fsync_p99"));
+        *slow.pointer_mut(&place).unwrap() = json!(1.5);
+        findings(&judge(&slow, &[]), "disk").iter().any(|(level, _)| level == "critical")
+    });
+    is_critical.sort_unstable();
+    assert_eq!(is_critical, [false, false, true]);
 }
 
 #[test]

@@ -88,7 +88,7 @@ fn compaction_in_the_initial_keys_fails_or_is_resynced_without_repeats() {
         shell(&folder, &line).at(&server).run()
     };
     let failed = follow("").expect(1);
-    assert!(failed.stderr_text().contains("--resync continues"), "{failed}");
+    assert!(failed.stderr_text().contains("was compacted"), "{failed}");
 
     follow("--resync").expect(0);
     let mut events = Vec::new();
@@ -96,6 +96,9 @@ fn compaction_in_the_initial_keys_fails_or_is_resynced_without_repeats() {
         let event: Value = line.parse().unwrap();
         events.push(format!("{} {}", event["type"], event["kv"]["key"]).replace('"', ""));
     }
+    // The scan reads ahead, so it may have had the last key before its deletion.
+    let last = Vec::from_iter(events.extract_if(.., |event| event.ends_with("k/2999")));
+    assert!(last.is_empty() || last == ["put k/2999", "delete k/2999"], "{last:?}");
     events.sort();
     let puts = (0..KEYS - 1).map(|number| format!("put k/{number:04}"));
     assert_eq!(events, Vec::from_iter(std::iter::once("delete k/0000".to_owned()).chain(puts)));

@@ -3,7 +3,9 @@
 use serde_json::Value;
 
 use super::{SERVERS, count, import, import_text, state};
-use crate::support::{Cluster, Terminal, file, newest, put, run, stdout_of, tool, words};
+use crate::support::{
+    Cluster, Terminal, file, newest, put, require_etcd, run, stdout_of, tool, words,
+};
 
 #[test]
 fn export_keeps_live_leases_and_leaves_out_the_others() {
@@ -212,7 +214,10 @@ fn copy_under_another_name_does_not_lock_the_owner_out_of_its_lease() {
 }
 
 #[test]
+#[ignore = "needs: etcd 3.5 or later"]
 fn denied_key_with_a_lease_names_the_other_keys_of_the_lease() {
+    // Debian's etcd 3.4 accepts such a write in a transaction.
+    require_etcd(&[3, 5]);
     let (server, lease) = with_service();
     let export = stdout_of(&server, "export --prefix service/");
     run(&server, &format!("put locks/db me --lease {lease}")).expect(0);

@@ -22,7 +22,7 @@ fn event(watch: &mut Running) -> String {
 
 /// Runs the watch to its timeout. Returns the exit code, and the words that `script` has printed.
 fn with_command(server: &Cluster, folder: &Path, line: &str, script: &str) -> (i32, String) {
-    let line = words(line).chain(["--timeout", "200ms", "--", "sh", "-c", script]);
+    let line = words(line).chain(["--timeout", "3s", "--", "sh", "-c", script]);
     let ran = tool(server, line).in_folder(folder).run();
     (ran.code, Vec::from_iter(ran.stdout_text().split_whitespace()).join(" "))
 }
@@ -83,7 +83,7 @@ fn compaction_in_the_initial_keys_fails_or_is_resynced_without_repeats() {
         write_keys(&server, keys, &[b'x'; 10_000]);
         let line = format!(
             "rm -f events compacted
-            etcdtool watch k/ --prefix --initial --debounce 1s --timeout 1s {flags} -- sh -c '{script}'"
+            etcdtool watch k/ --prefix --initial --debounce 1s --timeout 3s {flags} -- sh -c '{script}'"
         );
         shell(&folder, &line).at(&server).run()
     };

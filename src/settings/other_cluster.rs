@@ -63,7 +63,7 @@ pub(super) fn foreign_variables(
 }
 
 /// The error if `ETCDTOOL_USER` was set beside `ETCDTOOL_CONTEXT`, and only etcdctl's variable
-/// `address` makes it foreign. The context's user would log in instead, who can be root.
+/// `address` makes it foreign. The context's user, who may be root, would log in instead.
 fn replaced_user(
     context: &Chosen,
     address: &str,

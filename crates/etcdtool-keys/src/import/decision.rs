@@ -1,4 +1,4 @@
-//! What can happen to a key in an import, a prune or a revert.
+//! The possible results for one key of an import, a prune or a revert.
 
 /// What happens to a change, given the current state of its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -46,7 +46,7 @@ impl Directory {
         Ok(directory)
     }
 
-    /// Like [`Self::read`], but there may be no files, and `patterns` can choose what is skipped.
+    /// Like [`Self::read`], but accepts a directory without files, and applies `patterns`.
     pub fn read_with(path: &Path, patterns: Option<&Patterns>, is_forced: bool) -> Result<Self> {
         let listing = Listing::of(Walk { top: path, patterns, is_forced, pass: Pass::Names })?;
         let records = listing.read()?;

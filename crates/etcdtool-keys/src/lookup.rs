@@ -25,8 +25,8 @@ const MIN_RANGE: usize = 8;
 const MAX_DENSITY: usize = 4;
 
 /// Calls `each` with the current state of each item's key, or with the error if the server refuses
-/// to return it. The order is unspecified. Values are passed on rather than collected, because they
-/// can be large.
+/// to return it. The calls are in key order, so that a preview always names the same first keys.
+/// Values are passed on rather than collected, because they can be large.
 pub async fn read_keys<T>(
     connection: &Connection,
     options: ScanOptions,
@@ -67,7 +67,7 @@ pub async fn read_keys<T>(
         (!group.is_empty()).then_some(group)
     });
     let reads = stream::iter(groups).map(|group| read_group(connection, options, group, &size));
-    let mut reads = std::pin::pin!(reads.buffer_unordered(CONCURRENT_READS));
+    let mut reads = std::pin::pin!(reads.buffered(CONCURRENT_READS));
 
     while let Some(results) = reads.try_next().await? {
         for (item, current) in results {

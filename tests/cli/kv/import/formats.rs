@@ -83,6 +83,19 @@ fn import_dry_run_shows_the_format_and_the_first_keys() {
 }
 
 #[test]
+fn first_keys_do_not_depend_on_the_order_of_the_responses() {
+    let server = SERVERS.newest();
+    // The keys are read at the same time, and the response with this value ends last.
+    tool(server, ["put", "order/a"]).stdin("x".repeat(1_400_000)).run().expect(0);
+    let folder = tempfile::tempdir().unwrap();
+    let file = write(folder.path(), "order.json", r#"{"a": "1", "b": "2", "c": "3"}"#);
+    let shown = import(server, &file, "--dry-run --add-prefix order/").expect(0);
+    let first_keys = "first keys:\n  order/a\n  order/b\n  order/c\n";
+    assert!(shown.stdout_text().contains(first_keys), "{shown}");
+    run(server, "del order/a").expect(0);
+}
+
+#[test]
 fn import_checks_a_whole_document_before_it_writes() {
     let server = SERVERS.newest();
     let many: String = (0..5_000).map(|number| format!("  k{number}: x\n")).collect();

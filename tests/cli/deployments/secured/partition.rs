@@ -12,13 +12,13 @@ use crate::support::Proxy;
 
 /// The proxies in front of the peer ports.
 #[derive(Clone, Default)]
-pub(super) struct PeerNetwork(Arc<Mutex<Option<Cut>>>);
+pub(super) struct PeerNetwork(Arc<Mutex<Option<Arc<Cut>>>>);
 
 struct Cut {
     m1_pid: i32,
     proxy_ports: Vec<u16>,
     /// For the two ports of each connection so far, whether m1 has opened it.
-    is_from_m1: HashMap<(u16, u16), bool>,
+    known: Mutex<HashMap<(u16, u16), bool>>,
 }
 
 /// The partition ends when this is dropped.
@@ -40,17 +40,28 @@ impl PeerNetwork {
     pub(super) fn cut_off(&self, m1_pid: i32, proxy_urls: &[String]) -> Partition {
         let port = |url: &String| url.rsplit(':').next().unwrap().parse().unwrap();
         let proxy_ports = proxy_urls.iter().map(port).collect();
-        *self.0.lock().unwrap() = Some(Cut { m1_pid, proxy_ports, is_from_m1: HashMap::new() });
+        *self.0.lock().unwrap() =
+            Some(Arc::new(Cut { m1_pid, proxy_ports, known: Mutex::default() }));
         Partition(self.clone())
     }
 
     fn is_blocked(&self, client_port: u16, to_place: usize) -> bool {
-        let mut cut = self.0.lock().unwrap();
-        let Some(Cut { m1_pid, proxy_ports, is_from_m1 }) = cut.as_mut() else {
+        let Some(cut) = self.0.lock().unwrap().clone() else {
             return false;
         };
-        let ports = (client_port, proxy_ports[to_place]);
-        to_place == 0 || *is_from_m1.entry(ports).or_insert_with(|| has_socket(*m1_pid, ports))
+        to_place == 0 || cut.is_from_m1((client_port, cut.proxy_ports[to_place]))
+    }
+}
+
+impl Cut {
+    /// A busy machine can need a second for the lookup. No lock is held meanwhile, because m1
+    /// reconnects all the time, and would stall the connections between its peers.
+    fn is_from_m1(&self, ports: (u16, u16)) -> bool {
+        if let Some(&is_from_m1) = self.known.lock().unwrap().get(&ports) {
+            return is_from_m1;
+        }
+        let is_from_m1 = has_socket(self.m1_pid, ports);
+        *self.known.lock().unwrap().entry(ports).or_insert(is_from_m1)
     }
 }
 
@@ -74,6 +85,10 @@ fn has_socket(pid: i32, ports: (u16, u16)) -> bool {
 fn find_socket((from, to): (u16, u16)) -> Option<PathBuf> {
     let (from, to) = (format!(":{from:04X}"), format!(":{to:04X}"));
     for line in fs::read_to_string("/proc/net/tcp").unwrap().lines() {
+        // Tests leave thousands of closed sockets in the list, and splitting their lines is slow.
+        if !line.contains(&from) {
+            continue;
+        }
         let columns = Vec::from_iter(line.split_whitespace());
         let (local, remote, inode) = (columns[1], columns[2], columns[9]);
         if local.ends_with(&from) && remote.ends_with(&to) {

@@ -4,6 +4,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
+use rustix::process::Signal;
 use serde_json::Value;
 
 use super::SERVERS;
@@ -82,23 +83,32 @@ fn compaction_in_the_initial_keys_fails_or_is_resynced_without_repeats() {
         let keys = (0..KEYS).map(|number| format!("k/{number:04}").into_bytes());
         write_keys(&server, keys, &[b'x'; 10_000]);
         let line = format!(
-            "rm -f events compacted
-            etcdtool watch k/ --prefix --initial --debounce 1s --timeout 3s {flags} -- sh -c '{script}'"
+            "rm -f compacted
+            exec etcdtool watch k/ --prefix --initial --debounce 1s {flags} -- sh -c '{script}'"
         );
-        shell(&folder, &line).at(&server).run()
+        shell(&folder, &line).at(&server)
     };
-    let failed = follow("").expect(1);
+    let failed = follow("").run().expect(1);
     assert!(failed.stderr_text().contains("was compacted"), "{failed}");
 
-    follow("--resync").expect(0);
+    fs::remove_file(folder.join("events")).unwrap();
+    let watch = Running::start(follow("--resync"));
+    let received = || fs::read_to_string(folder.join("events")).unwrap_or_default();
+    wait_for("the end of the list", || received().contains(r#""k/2998""#));
+    // The watch reports this change after all that it still owes.
+    put(&server, "k/end", "1");
+    wait_for("the next change", || received().contains(r#""k/end""#));
+    watch.signal(Signal::TERM);
+
     let mut events = Vec::new();
-    for line in fs::read_to_string(folder.join("events")).unwrap().lines() {
+    for line in received().lines() {
         let event: Value = line.parse().unwrap();
         events.push(format!("{} {}", event["type"], event["kv"]["key"]).replace('"', ""));
     }
     // The scan reads ahead, so it may have had the last key before its deletion.
     let last = Vec::from_iter(events.extract_if(.., |event| event.ends_with("k/2999")));
     assert!(last.is_empty() || last == ["put k/2999", "delete k/2999"], "{last:?}");
+    assert_eq!(events.pop().unwrap(), "put k/end");
     events.sort();
     let puts = (0..KEYS - 1).map(|number| format!("put k/{number:04}"));
     assert_eq!(events, Vec::from_iter(std::iter::once("delete k/0000".to_owned()).chain(puts)));

@@ -115,9 +115,8 @@ impl<C: LineChange> LineWriter<C> {
             return Ok(Vec::new());
         };
 
-        // Reads finish in any order. Sort the keys, because `undelete` would mistake a descending
-        // order for a filtered `del`.
-        selected.sort_by(|(one, _), (other, _)| one.key().cmp(other.key()));
+        // Keep the key order of the reads, because `undelete` would mistake a descending order for
+        // a filtered `del`.
         read.map(|()| selected)
     }
 

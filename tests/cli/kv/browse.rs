@@ -5,12 +5,14 @@ mod counts;
 mod finding;
 
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use rustix::process::Signal;
+use tokio::net::TcpStream;
 
 use crate::support::{
-    Cluster, Member, Members, Program, Proxy, Screen, Servers, newest, offline_line, put, run,
-    signal, stdout_of, tool, words,
+    Cluster, Member, Members, Program, Proxy, Screen, Servers, grpc_proxy, newest, offline_line,
+    put, run, signal, started_calls, stdout_of, tool, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -498,4 +500,40 @@ fn tiny_terminals_are_survived() {
         screen.press("sb\rnN?j\t/a\rq");
         assert_eq!(screen.end(), 0);
     }
+}
+
+#[test]
+fn change_during_a_reload_is_shown() {
+    let member = Member::start(&newest(), &[]);
+    member.tool(words("put reload/key before")).run().expect(0);
+
+    // While the gate is locked, the proxy passes on only the reads of the value.
+    let gate = Arc::new(tokio::sync::Mutex::new(()));
+    let (address, proxy_gate) = (member.url.replace("http://", ""), Arc::clone(&gate));
+    let proxy = grpc_proxy::start(move |call| {
+        let (address, gate) = (address.clone(), Arc::clone(&proxy_gate));
+        async move {
+            if !call.text().ends_with("reload/key") {
+                drop(gate.lock().await);
+            }
+            call.forward(TcpStream::connect(address).await?, Duration::ZERO).await
+        }
+    });
+    let program = offline_line(&format!("browse reload/ --endpoints {proxy}"));
+    let mut screen = Screen::with_size(program, 40, 120);
+    // The value is in the row and in the pane.
+    let wait_for_value = |screen: &mut Screen, value: &str| {
+        screen.wait_until(value, |shown| shown.contains(LIVE) && shown.matches(value).count() == 2)
+    };
+    wait_for_value(&mut screen, "before");
+
+    let locked = gate.blocking_lock();
+    let reads = || started_calls(&member.url, "Range");
+    let before = reads();
+    screen.press("r");
+    screen.wait_for_loss(LIVE);
+    wait_for("the read of the value", || reads() > before);
+    member.tool(words("put reload/key after")).run().expect(0);
+    drop(locked);
+    wait_for_value(&mut screen, "after");
 }

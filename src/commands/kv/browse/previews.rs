@@ -45,4 +45,10 @@ impl Previews {
             preview.is_requested = false;
         }
     }
+
+    pub(super) fn outdate_all(&mut self) {
+        for preview in self.0.values_mut() {
+            preview.is_requested = false;
+        }
+    }
 }

@@ -269,6 +269,10 @@ impl<'c> Browser<'c> {
             Message::Page(Ok(page)) => {
                 if self.watch.is_none() {
                     self.loads.watch(page.revision);
+                    // A reload reads the selected value beside this page, so the watch misses a
+                    // change between those two reads.
+                    self.state.is_outdated = true;
+                    self.state.previews.outdate_all();
                 }
                 // Keep the problem on screen if the watch has ended, because a successful read does
                 // not restart it.

@@ -62,8 +62,9 @@ pub(super) fn foreign_variables(
     Some(ForeignVariables { names, note, conflict })
 }
 
-/// The error if `ETCDTOOL_USER` was set beside `ETCDTOOL_CONTEXT`, and only etcdctl's variable
-/// `address` makes it foreign. The context's user, who may be root, would log in instead.
+/// The error if `ETCDTOOL_USER` is set beside `ETCDTOOL_CONTEXT`, but would be ignored because
+/// `address`, a variable of etcdctl, names other endpoints. The context's user, who may be root,
+/// would then log in instead.
 fn replaced_user(
     context: &Chosen,
     address: &str,

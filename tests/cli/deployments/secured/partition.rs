@@ -54,8 +54,8 @@ impl PeerNetwork {
 }
 
 impl Cut {
-    /// A busy machine can need a second for the lookup. No lock is held meanwhile, because m1
-    /// reconnects all the time, and would stall the connections between its peers.
+    /// Holds no lock during the lookup, which searches all sockets of the machine. m1 keeps
+    /// reconnecting, so its lookups could otherwise stall the connections between its peers.
     fn is_from_m1(&self, ports: (u16, u16)) -> bool {
         if let Some(&is_from_m1) = self.known.lock().unwrap().get(&ports) {
             return is_from_m1;

@@ -269,8 +269,8 @@ impl<'c> Browser<'c> {
             Message::Page(Ok(page)) => {
                 if self.watch.is_none() {
                     self.loads.watch(page.revision);
-                    // A reload reads the selected value beside this page, so the watch misses a
-                    // change between those two reads.
+                    // A reload can read the selected value before this page. Read it again, because
+                    // the watch does not report a change between those two reads.
                     self.state.is_outdated = true;
                     self.state.previews.outdate_all();
                 }

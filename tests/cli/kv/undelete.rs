@@ -172,17 +172,37 @@ fn deletion_is_restored_whole_after_many_writes_between_its_transactions() {
     let server = &Cluster::start(&newest(), 1, &[]);
     write_keys(server, (10..30).map(|number| format!("gap/{number}").into_bytes()), b"v");
     // These are the transactions of `del --batched` with a limit of 10 operations.
-    let delete = |numbers: &[u32]| {
-        let requests = numbers.iter().map(|number| format!("del gap/{number}\n"));
-        let script = format!("\n{}\n\n", String::from_iter(requests));
-        tool(server, ["txn"]).stdin(script).run().expect(0);
-    };
-    delete(&[28, 29, 27, 26, 25, 24, 23, 22, 21, 20]);
+    delete_in_order(server, &[28, 29, 27, 26, 25, 24, 23, 22, 21, 20]);
     // The first search covers fewer revisions.
     write_revisions(server, "other", 1100);
-    delete(&[19, 18, 17, 16, 15, 14, 13, 12, 11, 10]);
+    delete_in_order(server, &[19, 18, 17, 16, 15, 14, 13, 12, 11, 10]);
     run(server, "undelete gap/ --prefix").expect(0);
     assert_eq!(count_keys(server, "gap/"), 20);
+}
+
+#[test]
+fn short_last_batch_after_many_writes_is_not_restored_alone() {
+    let server = &Cluster::start(&newest(), 1, &[]);
+    write_keys(server, (10..23).map(|number| format!("gap/{number}").into_bytes()), b"v");
+    delete_in_order(server, &[21, 22, 20, 19, 18, 17, 16, 15, 14, 13]);
+    write_revisions(server, "other", 150);
+    delete_in_order(server, &[12, 11, 10]);
+
+    let unclear = run(server, "undelete gap/ --prefix").expect(5);
+    assert_eq!(count_keys(server, "gap/"), 0);
+    let advice = unclear.stderr_text().split("--rev ").skip(1);
+    let revisions = Vec::from_iter(advice.map(|text| text.split(' ').next().unwrap()));
+    for (revision, keys) in [(revisions[1], 3), (revisions[0], 13)] {
+        run(server, &format!("undelete gap/ --prefix --rev {revision}")).expect(0);
+        assert_eq!(count_keys(server, "gap/"), keys);
+    }
+}
+
+/// Deletes these keys under `gap/` in one transaction.
+fn delete_in_order(server: &Cluster, numbers: &[u32]) {
+    let requests = numbers.iter().map(|number| format!("del gap/{number}\n"));
+    let script = format!("\n{}\n\n", String::from_iter(requests));
+    tool(server, ["txn"]).stdin(script).run().expect(0);
 }
 
 #[test]

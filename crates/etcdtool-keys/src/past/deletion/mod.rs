@@ -5,6 +5,9 @@
 //! a filter or with `--batched` uses a different order as a signature: descending, with the first
 //! two keys swapped. No matter how the keys are split into transactions, the first transaction is
 //! recognizable, and so is every later one with more than one key.
+//!
+//! If the last deletion looks like the rest of such a command, and earlier transactions may belong
+//! to it, the result is [`LastDeletion::Unclear`], so that the user chooses where it began.
 
 mod read;
 
@@ -94,6 +97,15 @@ impl Deleted {
     fn is_below(&self, other: &Self) -> bool {
         self.keys.iter().max() < other.keys.iter().min()
     }
+
+    /// Whether the two key ranges overlap, which those of one command never do.
+    fn overlaps(&self, other: &Self) -> bool {
+        !self.is_below(other) && !other.is_below(self)
+    }
+
+    fn is_large(&self) -> bool {
+        self.keys.len() >= MIN_KEYS_BEFORE_LONG_GAP
+    }
 }
 
 /// Whether a long gap can lie between the last command in `earlier` and its transaction `next`. A
@@ -103,7 +115,7 @@ fn has_room_for(earlier: &[Deleted], next: &Deleted) -> bool {
     let start = earlier.iter().rposition(Deleted::is_beginning).unwrap_or(0);
     let parts = earlier.iter().skip(start).filter(|part| part.is_marked());
     let lowest = parts.min_by_key(|part| part.keys.iter().min());
-    next.keys.len() >= MIN_KEYS_BEFORE_LONG_GAP || lowest.is_some_and(Deleted::is_full)
+    next.is_large() || lowest.is_some_and(Deleted::is_full)
 }
 
 fn is_descending(keys: &[Vec<u8>]) -> bool {
@@ -158,9 +170,8 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     let latest = last.revision;
     // The oldest remaining part continues a command, and the compaction is close enough to have
     // removed the parts before it.
-    let is_large = first.keys.len() >= MIN_KEYS_BEFORE_LONG_GAP;
     let is_start_compacted = compacted > 0
-        && earliest - compacted <= if is_large { MAX_MARKED_GAP } else { MAX_GAP }
+        && earliest - compacted <= if first.is_large() { MAX_MARKED_GAP } else { MAX_GAP }
         && first.is_continuation()
         && (first.is_full() || !is_clear);
 
@@ -169,10 +180,21 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
     let oldest_relevant = if is_start_known { first } else { recent.first().unwrap_or(first) };
     let lacks_beginning = !is_start_known && oldest_continuation(recent).is_some();
     let gap = if lacks_beginning { MAX_MARKED_GAP } else { MAX_GAP };
-    let depends_on = oldest_relevant.revision - gap;
+    let mut depends_on = oldest_relevant.revision - gap;
+
+    let possible =
+        possible_earlier_parts(deletions.split_at(deletions.len() - parts.len()).0, parts);
+    if let Some(oldest) = possible.last() {
+        depends_on = depends_on.min(oldest.revision - MAX_MARKED_GAP);
+    }
+    let has_large_part = first.is_large() || possible.iter().any(|part| part.is_large());
 
     let found = if is_start_compacted {
         LastDeletion::Compacted(earliest)
+    } else if let Some(oldest) = possible.last()
+        && has_large_part
+    {
+        LastDeletion::Unclear { earliest: oldest.revision, last: latest }
     } else if is_clear {
         let own_parts = deletions.split_off(deletions.len() - parts.len());
         let earlier = deletions;
@@ -183,6 +205,30 @@ pub(super) fn find(mut deletions: Vec<Deleted>, compacted: i64) -> (LastDeletion
         LastDeletion::Unclear { earliest, last: latest }
     };
     (found, depends_on)
+}
+
+/// The `earlier` transactions that may belong to the same command as `parts`, newest first. There
+/// can be some only if `parts` begin with a continuation.
+fn possible_earlier_parts<'a>(earlier: &'a [Deleted], parts: &[Deleted]) -> Vec<&'a Deleted> {
+    let mut possible: Vec<&Deleted> = Vec::new();
+    let Some(first) = parts.first().filter(|first| first.is_continuation()) else {
+        return possible;
+    };
+    for part in earlier.iter().rev().filter(|part| part.is_marked()) {
+        let next = possible.last().map_or(first.revision, |next| next.revision);
+        if next - part.revision > MAX_MARKED_GAP || parts.iter().any(|own| own.overlaps(part)) {
+            break;
+        }
+        if part.is_beginning() && !first.is_below(part) {
+            // A command deletes its highest keys first, so this is the beginning of another one.
+            return Vec::new();
+        }
+        possible.push(part);
+        if part.is_beginning() {
+            break;
+        }
+    }
+    possible
 }
 
 /// The result for a history in which only keys with a lease were deleted.
@@ -465,35 +511,65 @@ mod tests {
         assert!(matches!(find(vec![expired(11)], 0).0, LastDeletion::OnlyWithLease(11)));
     }
 
-    #[test]
-    fn marked_transaction_is_followed_over_a_long_gap() {
-        for (earlier, gap, last, is_joined) in [
-            ("yzxwvuts", 101, "ba", false),
-            ("yzxwvuts", 10_000, "hgfedcba", true),
-            ("yzxwvuts", 10_001, "hgfedcba", false),
-            ("yzxwvuts", 101, "ihgfedcba", false),
-            ("yzxwvut", 101, "ba", false),
-            ("yzxwvut", 100, "ba", true),
-            ("stuvwxyz", 101, "ba", false),
-            ("yzxwvuts", 101, "bca", false),
-        ] {
-            let deletion = clear_deletion(vec![deleted(10, earlier), deleted(10 + gap, last)]);
-            assert_eq!(deletion.revisions.0 == 10, is_joined, "{earlier} {gap} {last}");
+    /// The first revision of the last deletion, and whether that is certain.
+    fn start(history: Vec<Deleted>) -> (i64, bool) {
+        match find(history, 0).0 {
+            LastDeletion::Found(deletion) => (deletion.revisions.0, true),
+            LastDeletion::Unclear { earliest, .. } => (earliest, false),
+            _ => panic!("no deletion"),
         }
     }
 
     #[test]
-    fn few_keys_after_a_long_gap_continue_only_a_command_that_was_cut_off() {
+    fn marked_transaction_is_followed_over_a_long_gap() {
+        for (earlier, gap, last, expected) in [
+            ("yzxwvuts", 101, "ba", (10, false)),
+            ("yzxwvuts", 10_000, "hgfedcba", (10, true)),
+            ("yzxwvuts", 10_001, "hgfedcba", (10_011, true)),
+            ("yzxwvuts", 101, "ihgfedcba", (10, false)),
+            ("yzxwvut", 101, "ba", (111, true)),
+            ("yzxwvut", 100, "ba", (10, true)),
+            ("stuvwxyz", 101, "ba", (111, true)),
+            ("yzxwvuts", 101, "bca", (111, true)),
+        ] {
+            let history = vec![deleted(10, earlier), deleted(10 + gap, last)];
+            assert_eq!(start(history), expected, "{earlier} {gap} {last}");
+        }
+    }
+
+    #[test]
+    fn few_keys_after_a_long_gap_are_joined_only_to_a_command_that_was_cut_off() {
         let cut_off = marked(10..266, 128);
         let mut overtaken = marked(10..268, 128);
         overtaken.swap(1, 2);
-        for (earlier, is_joined) in [(cut_off, true), (overtaken, false)] {
+        for (earlier, is_clear) in [(cut_off, true), (overtaken, false)] {
             let transactions = earlier.into_iter().zip(10..).chain([(vec![2, 1], 3000)]);
             let history = transactions.map(|(keys, revision)| Deleted {
                 keys: keys.iter().map(|key| key.to_be_bytes().to_vec()).collect(),
                 ..deleted(revision, "")
             });
-            assert_eq!(clear_deletion(history.collect()).revisions.0 == 10, is_joined);
+            assert_eq!(start(history.collect()), (10, is_clear));
+        }
+    }
+
+    #[test]
+    fn continuation_is_unclear_if_earlier_transactions_may_belong_to_it() {
+        for (transactions, expected) in [
+            // The search goes back to the beginning, and no further.
+            (["ZYXWVUTS", "yzxwvuts", "rqp", "ba"], (1200, false)),
+            // The beginning is outside the range.
+            (["m", "zyxwvuts", "rqp", "ba"], (1200, false)),
+            // Only the last transaction is large.
+            (["m", "zy", "xw", "hgfedcba"], (1200, false)),
+            (["m", "zy", "xw", "ba"], (1600, true)),
+            // Another command has deleted the same range before.
+            (["m", "yzxwvuts", "hgfedcba", "cb"], (1600, true)),
+            // The beginning is below the last keys, so it belongs to another command.
+            (["m", "jkihgfed", "cba", "zy"], (1600, true)),
+        ] {
+            let revisions = (1000..).step_by(200);
+            let history = revisions.zip(transactions).map(|(at, keys)| deleted(at, keys));
+            assert_eq!(start(history.collect()), expected, "{transactions:?}");
         }
     }
 
@@ -556,5 +632,7 @@ mod tests {
         let needed_revision = |last| find(vec![deleted(950, "a"), deleted(1000, last)], 0).1;
         assert_eq!(needed_revision("cdb"), 1000 - MAX_GAP);
         assert_eq!(needed_revision("dcb"), 950 - MAX_MARKED_GAP);
+        let (_, needed) = find(vec![deleted(500, "zy"), deleted(1000, "ba")], 0);
+        assert_eq!(needed, 500 - MAX_MARKED_GAP);
     }
 }

@@ -1,7 +1,5 @@
 //! Kubernetes objects, and writes that would make them unreadable.
 
-use std::time::Duration;
-
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::{GetRequest, KeyRange};
 use etcdtool_client::{Connection, Result};
@@ -56,14 +54,14 @@ impl BrokenObjects {
     /// current values.
     pub async fn find(
         connection: &Connection,
-        timeout: Duration,
+        reading: ScanOptions,
         writes: impl Iterator<Item = (&[u8], &[u8])>,
     ) -> Result<Self> {
         let mut broken = Self::default();
         let writes: Vec<_> = writes.filter(|(key, new)| is_suspicious(key, new)).collect();
         read_keys(
             connection,
-            ScanOptions::new(timeout),
+            reading,
             &writes,
             |(key, _)| key,
             |(key, new), current| {

@@ -10,6 +10,7 @@ mod prune;
 mod refused;
 mod several_files;
 mod snapshots;
+mod streams;
 mod terminal;
 mod undo;
 mod warnings;

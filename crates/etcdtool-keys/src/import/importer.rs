@@ -18,6 +18,7 @@ use super::inspect::valid_records;
 use super::leases::{LeaseMode, Leases};
 use super::line_writer::{LineChange, LineWriter};
 use super::live_leases::LiveLeases;
+use super::object_probes::ObjectProbes;
 use super::options::{ImportOptions, WriteIf};
 use super::repeated::SharedKeys;
 use super::rule::Rule;
@@ -248,17 +249,16 @@ impl Importer {
             || self.options.write_if != WriteIf::Always;
         let spares_leased = self.options.spares_leased(feed);
         let mut checks_leases = !reads_keys && self.live_leases().await.may_have_any();
+        let mut probes = ObjectProbes::default();
 
         while let Some(chunk) = feed.next(stop).await {
             let mut records = self.valid_records(chunk);
             self.remove_overridden(&mut records, progress);
             self.remove_without_lease(&mut records, feed.header(), progress).await?;
             if let Some(check) = check_objects {
-                let LineWriter { connection, timeout, stop, .. } = &mut self.writer;
-                let writes = records.iter().map(|it| (it.key.as_slice(), it.value.as_slice()));
-                let found = stop
-                    .run_until_cancelled(BrokenObjects::find(connection, *timeout, writes))
-                    .await;
+                let LineWriter { connection, reading, stop, .. } = &self.writer;
+                let find = probes.find_broken(&records, connection, *reading);
+                let found = stop.run_until_cancelled(Box::pin(find)).await;
                 check(&found.transpose()?.unwrap_or_default())?;
             }
             let mut records = self.with_leases(records).await?;

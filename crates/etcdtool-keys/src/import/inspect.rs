@@ -7,6 +7,7 @@ use etcdtool_client::base::Progress;
 use tokio_util::sync::CancellationToken;
 
 use super::feed::{Feed, RecordChunk};
+use super::object_probes::{MAX_FOLDERS, first_folder};
 use super::options::ImportOptions;
 use super::overridden::KeyHash;
 use super::repeated::RepeatedKeys;
@@ -14,9 +15,6 @@ use super::stats::{ImportStats, LineProblem};
 use crate::PrefixUse;
 use crate::kubernetes::is_suspicious;
 use crate::records::{Directory, FileWarning, Header, Record, RecordError, RecordFormat};
-
-/// The maximum number of [`Inspected::suspicious_folders`].
-const MAX_FOLDERS: usize = 16;
 
 /// The result of reading a file without writing anything.
 #[derive(Debug, Default)]
@@ -93,12 +91,6 @@ pub async fn inspect(
     inspected.format = Some(feed.format());
     inspected.has_more = feed.warnings().contains(&FileWarning::Partial);
     inspected
-}
-
-/// The part of a key up to its second slash.
-fn first_folder(key: &[u8]) -> Option<&[u8]> {
-    let end = memchr::memchr(b'/', key.get(1..)?)?;
-    key.get(..end + 2)
 }
 
 /// Returns the records to import, and adds the problems with all other records to `stats`.

@@ -9,6 +9,7 @@ mod leases;
 mod line_writer;
 mod lists;
 mod live_leases;
+mod object_probes;
 mod options;
 mod overridden;
 mod pipe;

@@ -4,6 +4,7 @@
 use etcdtool_client::base::{Refusal, counted, printable};
 use etcdtool_client::kv::PutRequest;
 use etcdtool_client::{Connection, Result};
+use etcdtool_keys::ScanOptions;
 use etcdtool_keys::kubernetes::BrokenObjects;
 
 use crate::settings::context::Context;
@@ -33,7 +34,8 @@ pub(crate) async fn connect_to_put<'a>(
     let connection = cx.connection();
     let writes =
         puts.filter(|put| !put.ignore_value).map(|put| (put.key.as_slice(), put.value.as_slice()));
-    let broken = BrokenObjects::find(&connection, cx.command_timeout(), writes).await?;
+    let reading = ScanOptions::new(cx.command_timeout());
+    let broken = BrokenObjects::find(&connection, reading, writes).await?;
     refuse(&broken, is_forced, cx)?;
     if broken.count() == 0 || !cx.can_ask() {
         return Ok(connection);

@@ -178,6 +178,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         args.overwrite.confirm(files, Content::Export, source, cx)?;
     }
     let source = state.keys.clone();
+    let reads_latest = state.revision <= 0;
     // A signal drops the export future, which removes the incomplete file.
     let work = export(args, state, format, cx, printer);
     let exported = Signals::for_command()?.until_signal(work).await;
@@ -189,7 +190,10 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
             .problem(&format!("interrupted: {file} was not written; run the same command again"));
     }
     exported?;
-    source.check_complete()?;
+    // Later writes in a write-ahead log cannot change a revision that the database has.
+    if reads_latest {
+        source.check_complete()?;
+    }
 
     // Mention the scope, because the file's name may have been meant as a prefix.
     if args.file().is_some()

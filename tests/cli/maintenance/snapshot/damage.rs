@@ -187,6 +187,15 @@ fn each_command_reports_each_kind_of_damage() {
 }
 
 #[test]
+fn export_of_a_revision_in_the_database_ignores_later_writes_in_the_log() {
+    let scene = Scene::new(&newest());
+    scene.crash();
+    let exported = scene.run("export --from crashed --rev 2").expect(0);
+    assert!(exported.stdout_text().contains(r#""value":"old""#), "{exported}");
+    scene.run("export --from crashed --rev 0").expect(6);
+}
+
+#[test]
 #[ignore = "slow, plain: takes several seconds"]
 fn warning_for_a_crashed_member_names_a_command_that_gets_its_writes() {
     for version in every_version() {

@@ -129,37 +129,51 @@ impl Change {
     }
 }
 
-/// Narrows a role's readwrite permission to `access` by granting the same keys again. etcd looks
+/// Sets a role's permission to read or write `access` by granting the same keys again. etcd looks
 /// only at the first permission with that start key: it is replaced if the range end matches too,
 /// and otherwise a duplicate is added. So the role must be read back to check that the old access
 /// is gone.
 pub struct Reduction<'a> {
     pub role: &'a str,
-    keys: &'a Keys,
-    access: Access,
+    pub keys: &'a Keys,
+    pub access: Access,
 }
 
 impl Reduction<'_> {
     /// Whether the role's `stored` permissions show the reduced access, so that no
     /// [`Reduction::regrant`] is needed.
     pub fn is_complete(&self, stored: &Permissions) -> bool {
-        stored.get(self.keys) == Some(&self.access)
+        // Older servers store a range without any key, which gives no access.
+        self.keys.is_empty() || stored.get(self.keys) == Some(&self.access)
+    }
+
+    pub fn temporary_role(&self) -> String {
+        keeping_role(self.role)
     }
 
     /// The requests that revoke the permission with its duplicates and grant it again. A temporary
-    /// role keeps the access of the role's `holders` meanwhile.
-    pub fn regrant(&self, holders: Vec<String>) -> Vec<Request> {
-        let temporary = keeping_role(self.role);
+    /// role keeps the access of the role's `holders` meanwhile. `leftover` has the permissions of
+    /// that role if an interrupted run has left it behind.
+    pub fn regrant(&self, holders: Vec<String>, leftover: Option<&Permissions>) -> Vec<Request> {
+        let temporary = self.temporary_role();
         let grant = |role: &str| Request::Grant(role.to_owned(), self.keys.clone(), self.access);
-        let mut requests = vec![Request::AddRole(temporary.clone()), grant(&temporary)];
+        let mut requests = Vec::new();
+        if leftover.is_none() {
+            requests.push(Request::AddRole(temporary.clone()));
+        }
+        requests.push(grant(&temporary));
         for user in holders {
             requests.push(Request::GrantRole { user, role: temporary.clone() });
         }
-        requests.extend([
-            Request::Revoke(self.role.to_owned(), self.keys.clone()),
-            grant(self.role),
-            Request::DeleteRole(temporary),
-        ]);
+        requests.push(Request::Revoke(self.role.to_owned(), self.keys.clone()));
+        requests.push(grant(self.role));
+
+        // A leftover role can hold the only copy of another permission, so it must stay then.
+        if leftover.is_some_and(|kept| kept.keys().any(|keys| keys != self.keys)) {
+            requests.push(Request::Revoke(temporary, self.keys.clone()));
+        } else {
+            requests.push(Request::DeleteRole(temporary));
+        }
         requests
     }
 }

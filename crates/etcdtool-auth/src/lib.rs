@@ -6,9 +6,9 @@
 //! other. etcd has no transaction for users and roles, so `order.rs` orders the changes such that
 //! no user loses access that the file keeps, and a second run completes an interrupted one.
 //!
-//! A *temporary role* has the prefix `__etcdtool/apply/`, and exists only while `auth apply` runs
-//! or after it was interrupted. `simulation/` checks these rules against a model of etcd's store of
-//! users.
+//! A *temporary role* has the prefix `__etcdtool/apply/`, and exists only while `auth apply` or
+//! `role grant-permission` runs, or after it was interrupted. `simulation/` checks these rules
+//! against a model of etcd's store of users.
 //!
 //! This crate is internal to etcdtool: nothing in it is stable.
 
@@ -37,7 +37,7 @@ pub use self::stored::effective_permissions;
 /// to it.
 pub const ROOT: &str = "root";
 
-/// Prefix of the roles that `auth apply` needs only while it runs.
+/// Prefix of the roles that a command needs only while it runs.
 const TEMPORARY: &str = "__etcdtool/apply/";
 
 /// The empty role that exists while a new user still has a random password. Without this role, a

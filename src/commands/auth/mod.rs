@@ -9,6 +9,7 @@ pub mod export;
 pub mod forget;
 mod own_access;
 pub mod role;
+mod send;
 pub mod status;
 pub mod user;
 

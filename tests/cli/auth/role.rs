@@ -4,7 +4,7 @@ mod changes;
 
 use serde_json::json;
 
-use crate::support::{Servers, Terminal, drop_in, run, tool, words};
+use crate::support::{Cluster, Servers, Terminal, drop_in, run, tool, words};
 
 static SERVERS: Servers = Servers::new();
 
@@ -84,11 +84,7 @@ fn grants_without_effect_are_reported() {
     SERVERS.each(|server| {
         let check = |line: &str, message: &str| {
             let done = run(server, line).expect(0);
-            let expected = if message.is_empty() {
-                String::new()
-            } else {
-                format!("{message}\n")
-            };
+            let expected = if message.is_empty() { String::new() } else { format!("{message}\n") };
             assert_eq!(done.stderr_text(), expected, "{line}");
         };
         run(server, "role add same").expect(0);
@@ -106,15 +102,66 @@ fn grants_without_effect_are_reported() {
         check("role grant-permission same readwrite p q", "");
         check(
             "role grant-permission same read p q",
-            "the role same also keeps its readwrite permission for the same keys: to replace it, revoke the permission and grant it again",
+            "this replaces the readwrite permission of the role same for the same keys",
         );
         check("user grant-role same same", "");
-        check(
-            "user grant-role same same",
-            "the user same already has the role same",
-        );
+        check("user grant-role same same", "the user same already has the role same");
         run(server, "role delete same").expect(0);
     });
+}
+
+/// A role's permissions, each as its type and its scope.
+fn permissions(server: &Cluster, role: &str) -> Vec<String> {
+    let found = run(server, &format!("role get {role} -o json")).expect(0).json();
+    let granted = found["permissions"].as_array().unwrap().iter();
+    let mut all = Vec::from_iter(
+        granted.map(|it| format!("{} {}", it["type"], it["scope"]).replace('"', "")),
+    );
+    all.sort();
+    all
+}
+
+/// Adds a role with two permissions that start at `cfg/`. etcd replaces only the first one.
+fn add_role_with_shared_start(server: &Cluster, role: &str) {
+    run(server, &format!("role add {role}")).expect(0);
+    for keys in ["cfg/", "cfg/ --prefix"] {
+        run(server, &format!("role grant-permission {role} readwrite {keys}")).expect(0);
+    }
+}
+
+#[test]
+fn lower_permission_replaces_the_old_one_in_every_format() {
+    SERVERS.each(|server| {
+        for (role, access, flags) in
+            [("plain", "read", ""), ("quiet", "write", "--quiet"), ("json", "read", "-o json")]
+        {
+            add_role_with_shared_start(server, role);
+            run(server, &format!("user add {role} --no-password --role {role}")).expect(0);
+            let line = format!("role grant-permission {role} {access} cfg/ --prefix {flags}");
+            run(server, &line).expect(0);
+
+            let mut expected = [format!("{access} prefix"), "readwrite key".to_owned()];
+            expected.sort();
+            assert_eq!(permissions(server, role), expected);
+            let user = run(server, &format!("user get {role} -o json")).expect(0);
+            assert!(!user.stdout_text().contains("__etcdtool"), "{user}");
+        }
+    });
+}
+
+#[test]
+fn lowering_reuses_a_leftover_role_and_keeps_its_other_permissions() {
+    let server = SERVERS.newest();
+    for (role, kept) in [("resumed", "cfg/ --prefix"), ("mixed", "other")] {
+        add_role_with_shared_start(server, role);
+        let leftover = format!("__etcdtool/apply/permission/{role}");
+        run(server, &format!("role add {leftover}")).expect(0);
+        run(server, &format!("role grant-permission {leftover} write {kept}")).expect(0);
+        run(server, &format!("role grant-permission {role} read cfg/ --prefix")).expect(0);
+        assert_eq!(permissions(server, role), ["read prefix", "readwrite key"]);
+    }
+    run(server, "role get __etcdtool/apply/permission/resumed").expect(4);
+    assert_eq!(permissions(server, "__etcdtool/apply/permission/mixed"), ["write key"]);
 }
 
 #[test]

@@ -269,7 +269,7 @@ impl Job {
                     .filter(|(_, user)| user.roles.contains(reduction.role))
                     .map(|(name, _)| name.clone())
                     .collect();
-                self.send_all(reduction.regrant(holders), cluster, rng)?;
+                self.send_all(reduction.regrant(holders, None), cluster, rng)?;
             }
         }
         Some(())

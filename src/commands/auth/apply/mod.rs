@@ -2,7 +2,6 @@
 
 pub mod output;
 mod passwords;
-mod send;
 
 use std::path::{Path, PathBuf};
 
@@ -18,9 +17,9 @@ use etcdtool_keys::records::STDIN;
 
 use self::output::AuthApplyOutput;
 use self::passwords::Passwords;
-use self::send::make_change;
 use super::definitions::read_definitions;
 use super::own_access::{caller, require_root_certificate};
+use super::send::make_change;
 use crate::output::Printer;
 use crate::settings::Format;
 use crate::settings::context::Context;

@@ -14,7 +14,7 @@ use etcdtool_cluster::Survey;
 use etcdtool_cluster::metrics::Sample;
 use secrecy::{ExposeSecret, SecretString};
 
-use super::send::random_password;
+use crate::commands::auth::send::random_password;
 use crate::settings::context::Context;
 
 /// The maximum password length. bcrypt ignores further bytes, and newer servers refuse them.

@@ -5,13 +5,17 @@ use std::ffi::OsString;
 use clap::Args;
 use clap_complete::engine::{ArgValueCandidates, CompletionCandidate};
 use etcd_client::{AuthClient, Permission, PermissionType, RoleRevokePermissionOptions};
+use etcdtool_auth::change::Reduction;
 use etcdtool_auth::scope::{Scope, wide_prefix_warning};
+use etcdtool_auth::{Access, Keys};
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Message, Suggestion, message, printable, shell_bytes};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::{Error, Result};
 
 use super::output::key_range;
+use crate::commands::auth::definitions::read_permissions;
+use crate::commands::auth::send::finish_reduction;
 use crate::commands::auth::{ROOT, connect};
 use crate::commands::shared::{git_bash, likely_mistake};
 use crate::output::DoneOutput;
@@ -78,55 +82,59 @@ impl GrantPermissionArgs {
 }
 
 pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<DoneOutput> {
-    let permission = args.permission_type()?;
+    let permission_type = args.permission_type()?;
+    let access = match permission_type {
+        PermissionType::Read => Access::Read,
+        PermissionType::Write => Access::Write,
+        PermissionType::Readwrite => Access::Readwrite,
+    };
     let (key, end) = args.keys.range()?;
-    let keys = Scope::of(&key, &end).describe(&key, &end);
+    let described = Scope::of(&key, &end).describe(&key, &end);
     git_bash::warn_if_converted(&key, cx);
-    let access = permission.as_str_name().to_lowercase();
-    let permission = Permission::new(permission, key).with_range_end(end);
+    let keys = Keys { key: key.clone(), end: end.clone() };
     let role = args.role.as_str();
     warn_of_root(role, cx);
     if let Some(warning) = args.keys.likely_mistake() {
         likely_mistake::confirm(&warning, "Grant this permission?", args.yes, cx)?;
     }
-    let mut auth = connect(cx).await?;
+
+    let connection = cx.connection();
+    let mut auth = connection.auth().await?;
     if cx.reporter().shows_status()
         && role != ROOT
-        && let Some(remark) = compare(&mut auth, role, &permission).await
+        && let Some(remark) = compare(&mut auth, role, &keys, access).await
     {
         cx.reporter().status(&remark);
     }
+    let permission = Permission::new(permission_type, key).with_range_end(end);
     let response = auth.role_grant_permission(role, permission).await?;
+    if access != Access::Readwrite && role != ROOT {
+        let reduction = Reduction { role, keys: &keys, access };
+        let finished =
+            Box::pin(finish_reduction(&reduction, &connection.with_command_timeout())).await;
+        finished.map_err(|error| unfinished(role, &error))?;
+    }
+
     let done = DoneOutput::new(response.0.header, format!("Role {role} updated"));
-    Ok(done.on_terminal(format!("Role {role} is granted {access} on {keys}")))
+    Ok(done.on_terminal(format!("Role {role} is granted {} on {described}", access.name())))
 }
 
-/// Describes the effect on the permissions for the same keys, if the role has any. etcd silently
-/// replaces only the first permission with the same start key, and otherwise adds a duplicate.
-async fn compare(auth: &mut AuthClient, role: &str, new: &Permission) -> Option<String> {
-    let mut granted = auth.role_get(role).await.ok()?.permissions();
-    granted.retain(|old| old.key() == new.key());
-    let same = |old: &&Permission| old.range_end() == new.range_end();
-    let name = |old: &Permission| {
-        let name = PermissionType::try_from(old.get_type()).ok()?.as_str_name();
-        Some(name.to_lowercase())
-    };
-    let is_full = new.get_type() == i32::from(PermissionType::Readwrite);
-    let mut kept = granted.iter().skip(1).filter(same);
-    if let Some(kept) = kept.find(|old| !is_full && old.get_type() != new.get_type()) {
-        return Some(format!(
-            "the role {role} also keeps its {} permission for the same keys: to replace it, revoke the permission and grant it again",
-            name(kept)?
-        ));
-    }
-    let old = granted.iter().find(same)?;
-    if old.get_type() == new.get_type() {
-        return Some(format!("the role {role} already has this permission"));
-    }
-    Some(format!(
-        "this replaces the {} permission of the role {role} for the same keys",
-        name(old)?
-    ))
+/// Describes the effect on the role's permission for the same keys, if it has one.
+async fn compare(auth: &mut AuthClient, role: &str, keys: &Keys, new: Access) -> Option<String> {
+    let old = *read_permissions(role, auth).await.ok()??.get(keys)?;
+    Some(if old == new {
+        format!("the role {role} already has this permission")
+    } else {
+        format!("this replaces the {} permission of the role {role} for the same keys", old.name())
+    })
+}
+
+/// The error for a failure after the grant itself has succeeded.
+fn unfinished(role: &str, error: &Error) -> Error {
+    let message = format!(
+        "the permission was granted, but the role {role} may still have its earlier access to these keys"
+    );
+    Error::failed(message).because(error).hint("run the same command again")
 }
 
 pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<DoneOutput> {

@@ -3,7 +3,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcd_client::{Permission, RoleRevokePermissionOptions};
-use etcdtool_auth::change::{Change, Password, Request};
+use etcdtool_auth::change::{Change, Password, Reduction, Request};
 use etcdtool_client::auth;
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::{Connection, Error, Result};
@@ -23,16 +23,25 @@ pub(super) async fn make_change(change: &Change, connection: &Connection) -> Res
         send_all(vec![cleanup], connection).await?;
     }
     sent?;
-    let Some(reduction) = change.reduction() else {
-        return Ok(());
-    };
+    match change.reduction() {
+        Some(reduction) => finish_reduction(&reduction, connection).await,
+        None => Ok(()),
+    }
+}
+
+/// Reads a role back after a grant of less access, and removes the old access if etcd has kept it.
+pub(super) async fn finish_reduction(
+    reduction: &Reduction<'_>,
+    connection: &Connection,
+) -> Result<()> {
     let auth = &mut connection.auth().await?;
     let stored = read_permissions(reduction.role, auth).await?;
     if reduction.is_complete(&stored.unwrap_or_default()) {
         return Ok(());
     }
     let holders = holders(reduction.role, auth).await?.users;
-    send_all(reduction.regrant(holders), connection).await
+    let leftover = read_permissions(&reduction.temporary_role(), auth).await?;
+    send_all(reduction.regrant(holders, leftover.as_ref()), connection).await
 }
 
 async fn send_all(requests: Vec<Request>, connection: &Connection) -> Result<()> {

@@ -7,7 +7,7 @@ use secrecy::{ExposeSecret, SecretString};
 
 use super::{Failure, Result};
 use crate::commands::auth::role::permission::{
-    self, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
+    self, Grant, GrantPermissionArgs, PermissionOptions, RevokePermissionArgs,
 };
 use crate::commands::auth::user::add::{AddArgs, add};
 use crate::commands::auth::user::{self, DeleteArgs, PasswdArgs, RevokeRoleArgs};
@@ -81,7 +81,7 @@ pub async fn grant_permission(args: &GrantPermissionArgs, cx: &Context) -> Resul
     args.permission_type()?;
     let mut args = args.clone();
     args.keys = checked(&args.keys)?;
-    Ok(permission::grant(&args, cx).await?)
+    Ok(permission::grant(&args, Grant::AsEtcdctl, cx).await?)
 }
 
 pub async fn revoke_permission(args: &RevokePermissionArgs, cx: &Context) -> Result<DoneOutput> {

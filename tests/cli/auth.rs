@@ -206,7 +206,7 @@ fn changed_password_is_valid_at_once() {
         let cluster = Cluster::start(&version, 1, &["--auth"]);
         run(&cluster, "user add alice:old").expect(0);
         run(&cluster, "role add all").expect(0);
-        run(&cluster, "role grant-permission all readwrite '' --prefix").expect(0);
+        run(&cluster, "role grant-permission all readwrite '' --prefix --all").expect(0);
         run(&cluster, "user grant-role alice all").expect(0);
         as_user(&cluster, "alice:old", "put a 1").run().expect(0);
         let change = tool(&cluster, words("user passwd alice --new-password-stdin"));

@@ -7,7 +7,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Suggestion, message};
 use etcdtool_client::{Error, Result};
 
-use super::user::add::create;
+use super::send::create;
 use super::user::new_password::ask;
 use super::{ROOT, connect, if_found};
 use crate::output::{DoneOutput, DoneTextOutput};

@@ -2,17 +2,16 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use etcd_client::{Permission, RoleRevokePermissionOptions};
+use etcd_client::{AuthClient, Permission, RoleRevokePermissionOptions, UserAddOptions};
 use etcdtool_auth::change::{Change, Password, Reduction, Request};
 use etcdtool_client::auth;
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::{Connection, Error, Result};
-use secrecy::SecretString;
+use secrecy::{ExposeSecret as _, SecretString};
 
 use crate::commands::auth::definitions::read_permissions;
 use crate::commands::auth::holders;
-use crate::commands::auth::user::add::create;
-use crate::commands::auth::user::change_password;
+use crate::output::DoneOutput;
 
 pub(super) async fn make_change(change: &Change, connection: &Connection) -> Result<()> {
     let sent = send_all(change.requests(), connection).await;
@@ -83,6 +82,30 @@ async fn send(request: Request, connection: &Connection) -> Result<()> {
         Request::RevokeRole { user, role } => _ = auth.user_revoke_role(user, role).await?,
     }
     Ok(())
+}
+
+pub(super) async fn create(
+    name: &str,
+    password: Option<SecretString>,
+    auth: &mut AuthClient,
+) -> Result<DoneOutput> {
+    let without_password = UserAddOptions::new().with_no_pwd();
+    let options = password.is_none().then_some(without_password);
+    let password = password.unwrap_or_default();
+    // The password is sent as it is: servers ignore the field for a hashed one, and would set an
+    // empty password.
+    let response = auth.user_add(name, password.expose_secret(), options).await?;
+    Ok(DoneOutput::new(response.0.header, format!("User {name} created")))
+}
+
+pub(crate) async fn change_password(
+    name: &str,
+    password: &SecretString,
+    connection: &Connection,
+) -> Result<DoneOutput> {
+    let mut auth = connection.auth().await?;
+    let response = auth.user_change_password(name, password.expose_secret()).await?;
+    Ok(DoneOutput::new(response.0.header, "Password updated"))
 }
 
 pub(super) fn random_password() -> Result<SecretString> {

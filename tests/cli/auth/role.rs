@@ -4,7 +4,7 @@ mod changes;
 
 use serde_json::json;
 
-use crate::support::{Cluster, Servers, Terminal, drop_in, run, tool, words};
+use crate::support::{Cluster, Servers, Terminal, drop_in, newest, run, tool, words};
 
 static SERVERS: Servers = Servers::new();
 
@@ -13,7 +13,7 @@ fn permissions_have_a_scope() {
     SERVERS.each(|server| {
         run(server, "role add scopes").expect(0);
         let grants = [
-            ("read '' --prefix", "all", "\0", "\0"),
+            ("read '' --prefix --all", "all", "\0", "\0"),
             ("write one", "key", "one", ""),
             ("readwrite p/ --prefix", "prefix", "p/", "p0"),
             ("READ q r", "range", "q", "r"),
@@ -146,6 +146,10 @@ fn lower_permission_replaces_the_old_one_in_every_format() {
             let user = run(server, &format!("user get {role} -o json")).expect(0);
             assert!(!user.stdout_text().contains("__etcdtool"), "{user}");
         }
+
+        add_role_with_shared_start(server, "original");
+        drop_in(server, words("role grant-permission original read cfg/ --prefix")).run().expect(0);
+        assert_eq!(permissions(server, "original").len(), 3, "etcdctl adds a duplicate");
     });
 }
 
@@ -192,6 +196,30 @@ fn role_contradictions_are_usage_errors() {
 }
 
 #[test]
+fn grant_of_every_key_needs_all() {
+    let server = &Cluster::start(&newest(), 1, &[]);
+    for role in ["shop", "root"] {
+        run(server, &format!("role add {role}")).expect(0);
+    }
+    for line in [
+        "role grant-permission shop readwrite '' --prefix --yes",
+        "role grant-permission shop read '' --from-key",
+        "role grant-permission shop read '' z",
+        "user add other --no-password --read ''",
+    ] {
+        let refused = run(server, line).expect(2);
+        assert!(refused.stderr_text().contains("--all"), "{refused}");
+    }
+    assert!(permissions(server, "shop").is_empty());
+
+    run(server, "role grant-permission shop read '' --from-key --all").expect(0);
+    assert_eq!(permissions(server, "shop"), ["read all"]);
+    run(server, "role revoke-permission shop '' --prefix").expect(0);
+    run(server, "role grant-permission root readwrite '' --prefix").expect(0);
+    drop_in(server, words("role grant-permission shop readwrite '' --prefix")).run().expect(0);
+}
+
+#[test]
 fn revoke_permission_needs_an_existing_permission() {
     SERVERS.each(|server| {
         run(server, "role add partly").expect(0);
@@ -232,7 +260,7 @@ fn every_way_to_grant_warns_of_likely_mistakes() {
         assert!(done.stderr_text().contains(warning), "{done}");
     };
     let grant = "role grant-permission likely read";
-    warns(&format!("{grant} *"), "use '' --prefix");
+    warns(&format!("{grant} *"), "'' --prefix --all");
     warns(&format!("{grant} a/*"), "use a/ --prefix");
     warns(&format!("{grant} a/"), "use a/ --prefix");
     warns(&format!("{grant} it's/*"), r"use 'it'\''s/' --prefix");

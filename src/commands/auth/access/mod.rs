@@ -79,7 +79,7 @@ impl Question {
     }
 
     fn range(&self, cx: &Context) -> Result<KeyRange> {
-        let (key, end) = self.keys.range()?;
+        let (key, end) = self.keys.range("'' --from-key")?;
         let range = KeyRange::between(key, end);
         if self.keys.key.is_empty() && range.is_single() {
             return Err(Error::usage("the key is empty").hint("for all keys, use '' --prefix"));

@@ -12,7 +12,7 @@ use etcdtool_client::{Error, Result};
 use futures_util::{StreamExt, TryStreamExt, stream};
 
 use self::output::{RoleDetails, RoleGetOutput, RoleListOutput};
-use self::permission::{GrantPermissionArgs, RevokePermissionArgs};
+use self::permission::{Grant, GrantPermissionArgs, RevokePermissionArgs};
 use super::user::output::UserListOutput;
 use super::{CONCURRENT, ROOT, connect, if_quick, with_roles};
 use crate::commands::shared::detail;
@@ -96,7 +96,9 @@ impl RoleCommand {
             Self::Delete(args) => delete(args, cx, printer).await,
             Self::Get(args) => get(args, cx, printer).await,
             Self::List(args) => list(args, cx, printer).await,
-            Self::GrantPermission(args) => printer.run(permission::grant(args, cx)).await,
+            Self::GrantPermission(args) => {
+                printer.run(permission::grant(args, Grant::Checked, cx)).await
+            }
             Self::RevokePermission(args) => printer.run(permission::revoke(args, cx)).await,
         }
     }

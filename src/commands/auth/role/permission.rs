@@ -36,7 +36,7 @@ Examples:
   etcdtool role grant-permission readers read greeting
   etcdtool role grant-permission readers read app/ --prefix
   etcdtool role grant-permission writers readwrite a f   # from a up to f
-  etcdtool role grant-permission admins readwrite '' --prefix # every key")]
+  etcdtool role grant-permission ops read '' --prefix --all   # every key")]
 pub struct GrantPermissionArgs {
     /// Name of the role
     #[arg(value_name = "ROLE", add = Candidates::Roles)]
@@ -46,6 +46,9 @@ pub struct GrantPermissionArgs {
     permission: String,
     #[command(flatten)]
     pub(crate) keys: PermissionOptions,
+    /// Allow granting access to every key in the store
+    #[arg(long)]
+    all: bool,
     /// Don't ask for confirmation
     #[arg(short, long)]
     yes: bool,
@@ -81,18 +84,38 @@ impl GrantPermissionArgs {
     }
 }
 
-pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<DoneOutput> {
+/// How much a grant does beyond its request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Grant {
+    /// Requires `--all` for every key, and removes the old access if etcd keeps it.
+    Checked,
+    AsEtcdctl,
+}
+
+pub(crate) async fn grant(
+    args: &GrantPermissionArgs,
+    how: Grant,
+    cx: &Context,
+) -> Result<DoneOutput> {
     let permission_type = args.permission_type()?;
     let access = match permission_type {
         PermissionType::Read => Access::Read,
         PermissionType::Write => Access::Write,
         PermissionType::Readwrite => Access::Readwrite,
     };
-    let (key, end) = args.keys.range()?;
-    let described = Scope::of(&key, &end).describe(&key, &end);
+    let role = args.role.as_str();
+    // etcd ignores the root role's permissions, so there is nothing to check.
+    let is_checked = how == Grant::Checked && role != ROOT;
+    let (key, end) = args.keys.range("'' --from-key --all")?;
+    let scope = Scope::of(&key, &end);
+    if matches!(scope, Scope::All) && !args.all && is_checked {
+        return Err(Error::usage("granting access to every key in the store needs --all").hint(
+            "check whether the key comes from an unset variable; if you mean every key, add --all",
+        ));
+    }
+    let described = scope.describe(&key, &end);
     git_bash::warn_if_converted(&key, cx);
     let keys = Keys { key: key.clone(), end: end.clone() };
-    let role = args.role.as_str();
     warn_of_root(role, cx);
     if let Some(warning) = args.keys.likely_mistake() {
         likely_mistake::confirm(&warning, "Grant this permission?", args.yes, cx)?;
@@ -108,7 +131,7 @@ pub(crate) async fn grant(args: &GrantPermissionArgs, cx: &Context) -> Result<Do
     }
     let permission = Permission::new(permission_type, key).with_range_end(end);
     let response = auth.role_grant_permission(role, permission).await?;
-    if access != Access::Readwrite && role != ROOT {
+    if access != Access::Readwrite && is_checked {
         let reduction = Reduction { role, keys: &keys, access };
         let finished =
             Box::pin(finish_reduction(&reduction, &connection.with_command_timeout())).await;
@@ -138,7 +161,7 @@ fn unfinished(role: &str, error: &Error) -> Error {
 }
 
 pub(crate) async fn revoke(args: &RevokePermissionArgs, cx: &Context) -> Result<DoneOutput> {
-    let (key, end) = args.keys.range()?;
+    let (key, end) = args.keys.range("'' --from-key")?;
     let written_key = bytes_of(&args.keys.key);
     let described = Scope::of(&key, &end).describe(&key, &end);
     let keys = if end.is_empty() {
@@ -221,7 +244,8 @@ pub(crate) struct PermissionOptions {
 
 impl PermissionOptions {
     /// The key and the end of the range for etcd; an empty end stands for the key alone.
-    pub(in crate::commands::auth) fn range(&self) -> Result<(Vec<u8>, Vec<u8>)> {
+    /// `all_keys` has the command's arguments for every key, for a hint.
+    pub(in crate::commands::auth) fn range(&self, all_keys: &str) -> Result<(Vec<u8>, Vec<u8>)> {
         let key = bytes_of(&self.key);
         let end = self.range_end.as_ref().map(bytes_of);
         match end {
@@ -229,12 +253,11 @@ impl PermissionOptions {
             Some(_) if self.from_key => {
                 Err(Error::usage("RANGE_END cannot be used with --from-key"))
             }
-            Some(_) if key.is_empty() => Err(Error::usage(
-                "a range cannot begin with the empty key",
-            )
-            .hint(
-                "for all keys, use '' --from-key; for all keys before RANGE_END, start at '\\x00'",
-            )),
+            Some(_) if key.is_empty() => {
+                Err(Error::usage("a range cannot begin with the empty key").hint(format!(
+                    "for all keys, use {all_keys}; for all keys before RANGE_END, start at '\\x00'"
+                )))
+            }
             _ if key.is_empty() => self.of_empty(),
             Some(end) => Ok((key, end)),
             None => self.of_one(key),
@@ -256,6 +279,11 @@ impl PermissionOptions {
             let length = key.iter().rposition(|it| *it != b'*').map_or(0, |it| it + 1);
             let start = shell_bytes(key.get(..length).unwrap_or_default());
             let part = if self.prefix { "prefix" } else { "key" };
+            if length == 0 {
+                return Some(format!(
+                    "the * in '{shown}' is part of the {part}, not a wildcard: for all keys, use role grant-permission with '' --prefix --all"
+                ));
+            }
             let flag = if self.prefix { "" } else { " --prefix" };
             return Some(format!(
                 "the * in '{shown}' is part of the {part}, not a wildcard: for all keys with this prefix, use {start}{flag}"
@@ -308,7 +336,7 @@ mod tests {
             prefix: has("--prefix"),
             from_key: has("--from-key"),
         };
-        options.range().ok()
+        options.range("").ok()
     }
 
     #[test]

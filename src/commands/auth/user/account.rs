@@ -62,7 +62,7 @@ impl AccessOptions {
         // keys.
         if types.keys().any(Vec::is_empty) {
             return Err(Error::usage("the prefix is empty").hint(message!(
-                "for all keys, use `{}` with '' --prefix",
+                "for all keys, use `{}` with '' --prefix --all",
                 Suggestion::on_cluster("role grant-permission")
             )));
         }

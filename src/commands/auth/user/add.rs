@@ -1,7 +1,6 @@
 //! `user add`
 
 use clap::Args;
-use etcd_client::{AuthClient, UserAddOptions};
 use etcdtool_client::auth;
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
@@ -11,6 +10,7 @@ use super::account::{AccessOptions, Account};
 use super::new_password::{NewPasswordOptions, check_not_empty};
 use super::output::UserDetailOutput;
 use crate::commands::auth::own_access::require_root_certificate;
+use crate::commands::auth::send::create;
 use crate::commands::auth::{ROOT, connect, holders, if_found};
 use crate::output::{DoneOutput, Printer};
 use crate::settings::context::Context;
@@ -126,20 +126,6 @@ pub(crate) async fn add(
     cx: &Context,
 ) -> Result<DoneOutput> {
     create(name, password, &mut connect(cx).await?).await
-}
-
-pub(in crate::commands::auth) async fn create(
-    name: &str,
-    password: Option<SecretString>,
-    auth: &mut AuthClient,
-) -> Result<DoneOutput> {
-    let without_password = UserAddOptions::new().with_no_pwd();
-    let options = password.is_none().then_some(without_password);
-    let password = password.unwrap_or_default();
-    // The password is sent as it is: servers ignore the field for a hashed one, and would set an
-    // empty password.
-    let response = auth.user_add(name, password.expose_secret(), options).await?;
-    Ok(DoneOutput::new(response.0.header, format!("User {name} created")))
 }
 
 impl AddArgs {

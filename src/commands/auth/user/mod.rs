@@ -8,14 +8,14 @@ pub mod output;
 use clap::{Args, Subcommand};
 use etcd_client::AuthClient;
 use etcdtool_auth::ROOT;
+use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, printable};
-use etcdtool_client::{Connection, Result};
-use secrecy::{ExposeSecret, SecretString};
 
 use self::new_password::NewPasswordOptions;
 use self::output::{UserDetailOutput, UserGetOutput, UserListOutput, UserRoles};
 use super::own_access::warn_of_lockout;
 use super::role::read_roles;
+pub(crate) use super::send::change_password;
 use super::{connect, if_quick, with_roles};
 use crate::commands::shared::detail;
 use crate::output::{DoneOutput, Printer};
@@ -231,16 +231,6 @@ async fn passwd(args: &PasswdArgs, cx: &Context, printer: &mut Printer) -> Resul
     new_password::check_effect(&args.name, &password, &connection).await?;
     printer.print(&done)?;
     Ok(Outcome::DONE)
-}
-
-pub(crate) async fn change_password(
-    name: &str,
-    password: &SecretString,
-    connection: &Connection,
-) -> Result<DoneOutput> {
-    let mut auth = connection.auth().await?;
-    let response = auth.user_change_password(name, password.expose_secret()).await?;
-    Ok(DoneOutput::new(response.0.header, "Password updated"))
 }
 
 async fn grant_role(args: &GrantRoleArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {

@@ -36,6 +36,11 @@ impl FilterOptions {
             && self.grep.as_ref().is_none_or(Pattern::matches_all)
     }
 
+    /// Whether `--grep` is given, but accepts every value.
+    pub fn has_empty_grep(&self) -> bool {
+        self.grep.as_ref().is_some_and(Pattern::matches_all)
+    }
+
     /// Whether the filter is exactly `--match '**'`, which people write on purpose.
     pub fn is_any_key(&self) -> bool {
         self.grep.is_none() && self.glob.as_ref().is_some_and(|glob| glob.as_bytes() == b"**")

@@ -123,10 +123,18 @@ fn filter_that_accepts_everything_needs_all() {
         assert!(refused.stderr_text().contains("--all"), "{refused}");
     }
     assert_eq!(stdout_of(&server, "del '' --prefix --match !keep/**"), "1\n");
-    for filter in ["--grep ''", "--grep done|", "--match **/*", "--match ** --grep ''"] {
+    for (filter, advice) in [
+        ("--grep ''", "remove --grep"),
+        ("--grep done|", "remove --grep"),
+        ("--match ** --grep ''", "remove --grep"),
+        ("--match keep/* --grep ''", "remove --grep"),
+        ("--match **/*", "remove the filter"),
+    ] {
         let refused = run(&server, &format!("del keep/ --prefix {filter} --yes")).expect(2);
-        assert!(refused.stderr_text().contains("accepts every key"), "{refused}");
+        assert!(refused.stderr_text().contains(advice), "{refused}");
     }
+    run(&server, "del keep/ --prefix --match ** --grep other").expect(0);
+    run(&server, "del keep/ --prefix --match other/* --grep '' --all").expect(0);
     let deleted = run(&server, "del keep/ --prefix --match **").expect(0);
     assert_eq!(deleted.stdout_text(), "1\n");
     assert!(deleted.stderr_text().contains("accepts every key"), "{deleted}");

@@ -161,6 +161,10 @@ impl DelArgs {
             }
             cx.reporter().warn(message);
         }
+        if self.filter.has_empty_grep() && !self.all {
+            return Err(Error::usage("--grep accepts every value, as with an unset variable")
+                .hint("to delete the keys regardless of their values, remove --grep"));
+        }
         if is_filtered && self.filter.accepts_all() && !self.all {
             if !self.filter.is_any_key() {
                 return Err(Error::usage(

@@ -1,5 +1,5 @@
-//! A list in a later file replaces that of an earlier one. Each item is a key, so a shorter list
-//! would otherwise be completed with the last items of the earlier one.
+//! If several files have the same list, only one of them counts: the last, or with `--if-absent`
+//! the first. Each item is a key, so a shorter list would otherwise get the other's last items.
 
 use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
@@ -36,7 +36,7 @@ impl FileLists {
     }
 }
 
-/// The keys of the lists that a later file replaces.
+/// The keys of the lists that another file replaces.
 #[derive(Debug, Default)]
 pub struct ReplacedLists {
     /// The keys that are not imported, for each file.
@@ -49,12 +49,17 @@ pub struct ReplacedLists {
 
 impl ReplacedLists {
     /// `files` are in the order of the import.
-    pub fn find(files: &[FileLists]) -> Self {
+    pub fn find(files: &[FileLists], write_if: WriteIf) -> Self {
         let mut by_file = Vec::new();
         for (index, file) in files.iter().enumerate() {
+            let winners = if write_if == WriteIf::Absent {
+                files.get(..index)
+            } else {
+                files.get(index + 1..)
+            };
             let mut replaced = HashSet::new();
             for folder in &file.folders {
-                if files.iter().skip(index + 1).any(|later| later.folders.contains(folder)) {
+                if winners.into_iter().flatten().any(|other| other.folders.contains(folder)) {
                     let items = file.keys.range(folder.clone()..);
                     replaced.extend(items.take_while(|key| key.starts_with(folder)).cloned());
                 }

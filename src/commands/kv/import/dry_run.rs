@@ -71,7 +71,6 @@ pub(super) fn announce(
     if shared.count > 0 {
         let winner = match options.write_if {
             WriteIf::Always | WriteIf::Different => "the later file",
-            // The first write makes the condition of the next one fail.
             WriteIf::Absent => "the earlier file",
             WriteIf::Unchanged if options.is_atomic => "the later file",
             WriteIf::Unchanged => "the first file that changes a key",

@@ -79,6 +79,8 @@ pub struct ImportArgs {
     #[command(flatten)]
     reading: FileOptions,
     /// Write only keys that don't exist
+    ///
+    /// If several files have the same key or list, the first one wins.
     #[arg(long, conflicts_with_all = ["if_unchanged", "skip_equal"])]
     if_absent: bool,
     /// Write only keys that have not changed since they were exported

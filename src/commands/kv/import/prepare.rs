@@ -37,9 +37,11 @@ pub(super) async fn prepare(
     if let Some(path) = &args.undo {
         check_undo_log(path, cx).await?;
     }
-    let lists = replace_lists(sources, cx, stop).await;
-    // Watchers must not see the value of a base before the one of its overlay.
-    options.merges_duplicates |= lists.can_overlap && options.write_if == WriteIf::Always;
+    let lists = replace_lists(sources, options.write_if, cx, stop).await;
+    // Watchers must not see the value of a base before the one of its overlay, and a preview must
+    // count each key once.
+    options.merges_duplicates |=
+        lists.can_overlap && matches!(options.write_if, WriteIf::Always | WriteIf::Absent);
     let mut inspected = Vec::new();
     for source in sources {
         source.read_pipe(args, cx)?;

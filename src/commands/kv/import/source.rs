@@ -14,7 +14,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeySource;
 use etcdtool_keys::import::{
     Feed, FileLists, ImportOptions, ImportStats, Input, Inspected, OverriddenRecords, Pipe,
-    ReplacedLists, file_notice, inspect,
+    ReplacedLists, WriteIf, file_notice, inspect,
 };
 use etcdtool_keys::records::{Directory, ReadOptions, RecordFormat, STDIN};
 use tokio_util::sync::CancellationToken;
@@ -41,7 +41,7 @@ pub(super) struct ImportSource {
     directory: Option<Arc<Directory>>,
     /// The part of a pipe that [`Self::read_pipe`] has read.
     pipe: Option<Pipe>,
-    /// The keys of the lists that a later file replaces.
+    /// The keys of the lists that another file replaces.
     replaced: Arc<HashSet<Vec<u8>>>,
 }
 
@@ -310,9 +310,10 @@ impl ImportSource {
     }
 }
 
-/// Makes each source leave out the lists that a later one replaces.
+/// Makes each source leave out the lists that another one replaces.
 pub(super) async fn replace_lists(
     sources: &mut [ImportSource],
+    write_if: WriteIf,
     cx: &Context,
     stop: &CancellationToken,
 ) -> ReplacedLists {
@@ -331,7 +332,7 @@ pub(super) async fn replace_lists(
         files.push(lists);
     }
 
-    let mut lists = ReplacedLists::find(&files);
+    let mut lists = ReplacedLists::find(&files, write_if);
     for (source, keys) in sources.iter_mut().zip(std::mem::take(&mut lists.by_file)) {
         source.replaced = Arc::new(keys);
     }

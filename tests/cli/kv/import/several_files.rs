@@ -149,6 +149,19 @@ fn list_in_a_later_file_replaces_that_of_an_earlier_one() {
 }
 
 #[test]
+fn with_if_absent_the_earlier_file_wins_for_values_and_whole_lists() {
+    let server = SERVERS.newest();
+    let own = file("absent-own.yaml", "absent:\n  port: 1\n  hosts: [own]\n");
+    let defaults =
+        file("absent-defaults.yaml", "absent:\n  port: 2\n  hosts: [a, b]\n  name: shop\n");
+    let preview = import_all(server, &[&own, &defaults], "--if-absent --dry-run -o json").expect(0);
+    let imported = import_all(server, &[&own, &defaults], "--if-absent -o json").expect(0);
+    assert_eq!([count(&preview, "new"), count(&imported, "written")], [3, 3]);
+    let values = run(server, "get absent/ --prefix --print-value-only");
+    assert_eq!(values.stdout_text(), "own\nshop\n1\n");
+}
+
+#[test]
 fn keep_going_writes_keys_before_standard_input_ends() {
     let server = SERVERS.newest();
     let (import, mut stdin) =

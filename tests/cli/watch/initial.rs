@@ -62,6 +62,28 @@ fn cursor_gets_a_position_only_after_the_initial_keys() {
 }
 
 #[test]
+fn deletion_of_a_key_that_an_interrupted_run_has_delivered_is_reported() {
+    let (server, folder) = (SERVERS.newest(), folder("initial-interrupted"));
+    for key in ["cut/a", "cut/b", "cut/c"] {
+        put(server, key, "1");
+    }
+    let follow = |failing: &str| {
+        let script = format!(
+            r#"echo $ETCD_WATCH_EVENT_TYPE$ETCD_WATCH_KEY | tr -d '"'; [ $ETCD_WATCH_KEY != '"{failing}"' ]"#
+        );
+        let line = "watch cut/ --prefix --initial --cursor at.json --resync";
+        with_command(server, &folder, line, &script)
+    };
+    assert_eq!(follow("cut/c"), (1, "PUTcut/a PUTcut/b PUTcut/c".to_owned()));
+    run(server, "del cut/a").expect(0);
+    // The names of both interrupted runs are kept.
+    assert_eq!(follow("cut/a"), (1, "DELETEcut/a".to_owned()));
+    run(server, "del cut/b").expect(0);
+    assert_eq!(follow(""), (0, "DELETEcut/a DELETEcut/b PUTcut/c".to_owned()));
+    assert_eq!(follow(""), (0, String::new()));
+}
+
+#[test]
 fn debounced_command_runs_once_for_all_prefixes_even_without_keys() {
     let (server, folder) = (SERVERS.newest(), folder("initial-burst"));
     let line = "watch once/a once/b --prefix --initial --debounce 100ms";

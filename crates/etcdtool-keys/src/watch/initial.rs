@@ -6,6 +6,8 @@ use etcdtool_client::kv::GetRequest;
 use etcdtool_client::watch::{Event, RetryPolicy, WatchRequest, WatchResponse};
 use etcdtool_client::{Connector, Result};
 
+use super::known_keys::{Keys, take_deleted};
+use super::tracker::Tracker;
 use crate::{Scan, ScanOptions};
 
 pub struct Initial<'a> {
@@ -25,13 +27,16 @@ pub enum Reported<T> {
 }
 
 impl Initial<'_> {
-    /// Passes each page of keys to `report`, until that returns a value.
+    /// Passes each page of keys to `report`, until that returns a value. The keys that an
+    /// interrupted run has delivered, and that are gone now, come first as deletions.
     pub async fn run<T>(
         &self,
+        tracker: Option<&mut Tracker>,
         report: impl AsyncFnMut(WatchResponse) -> Result<Option<T>>,
     ) -> Result<Reported<T>> {
         let mut last_key = None;
-        match self.list(&mut last_key, report).await {
+        let gone = tracker.map(|tracker| std::mem::take(&mut tracker.gone)).unwrap_or_default();
+        match self.list(gone, &mut last_key, report).await {
             Ok(None) => Ok(Reported::All),
             Ok(Some(end)) => Ok(Reported::Ended(end)),
             Err(error) if error.is(ServerError::Compacted) => Ok(Reported::UpTo(last_key)),
@@ -41,6 +46,7 @@ impl Initial<'_> {
 
     async fn list<T>(
         &self,
+        mut gone: Keys,
         last_key: &mut Option<Vec<u8>>,
         mut report: impl AsyncFnMut(WatchResponse) -> Result<Option<T>>,
     ) -> Result<Option<T>> {
@@ -50,6 +56,16 @@ impl Initial<'_> {
             ..ScanOptions::relaxed(&connection)
         };
         let revision = self.request.revision - 1;
+        // Report the deletions before the scan starts, because a compaction can make it fail.
+        if !gone.is_empty() {
+            let header = Some(PbResponseHeader { revision, ..PbResponseHeader::default() });
+            let events = take_deleted(&mut gone, None, revision).collect();
+            let response = WatchResponse { header, events, ..WatchResponse::default() };
+            if let Some(end) = report(response).await? {
+                return Ok(Some(end));
+            }
+        }
+
         let request = GetRequest { revision, ..GetRequest::of(self.request.range.for_reading()) };
         let mut scan = Scan::start(connection, request, options).await?;
         let header = Some(PbResponseHeader { revision, ..*scan.header() });

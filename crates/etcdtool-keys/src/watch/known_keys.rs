@@ -4,6 +4,9 @@
 //! The file has a header and a line for each change: `+REVISION KEY` or `-REVISION KEY`, with the
 //! key in base64, and `=REVISION` once all changes up to that revision are written. The file is
 //! saved first, so it is never behind the cursor. A damaged file counts as missing.
+//!
+//! Until the keys of `--initial` are handled, there is no cursor. The file then has the header
+//! `initial`, and a line for each key that a run may have delivered.
 
 use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};
@@ -13,6 +16,7 @@ use std::path::PathBuf;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use etcdtool_client::base::files::{Draft, LARGE, read_line_at_most};
+use etcdtool_client::kv::KeyValue;
 use etcdtool_client::watch::{DELETE, Event, PUT};
 use etcdtool_client::{Error, Result};
 
@@ -26,6 +30,31 @@ pub(super) fn apply(keys: &mut Keys, event: &Event) -> bool {
         (DELETE, Some(kv)) => keys.remove(&*kv.key),
         _ => false,
     }
+}
+
+/// Removes the keys before `end` (all keys if `None`) and returns deletion events for them. Their
+/// real revisions are unknown, so the events get the listing's `revision`.
+pub(super) fn take_deleted(
+    keys: &mut Keys,
+    end: Option<&[u8]>,
+    revision: i64,
+) -> impl Iterator<Item = Event> {
+    std::iter::from_fn(move || {
+        let is_deleted = keys.first().is_some_and(|key| end.is_none_or(|end| **key < *end));
+        if !is_deleted {
+            return None;
+        }
+        let key = keys.pop_first()?;
+        Some(Event {
+            r#type: DELETE,
+            kv: Some(KeyValue {
+                key: key.into_vec().into(),
+                mod_revision: revision,
+                ..KeyValue::default()
+            }),
+            prev_kv: None,
+        })
+    })
 }
 
 /// The file is rewritten once its line count exceeds twice the number of keys by this much.
@@ -49,20 +78,14 @@ impl KeysFile {
 
     /// The keys right before revision `next`; None if the file does not have them.
     pub(super) fn read(&self, next: i64) -> Option<Keys> {
-        let mut file = BufReader::new(File::open(&self.path).ok()?);
-        let mut next_line = || {
-            let mut line = Vec::new();
-            read_line_at_most(LARGE, &mut file, &mut line).ok()?;
-            line.pop_if(|byte| *byte == b'\n')?;
-            String::from_utf8(line).ok()
-        };
-        let first = next_line()?;
+        let mut lines = self.lines()?;
+        let first = lines.next()?;
         let start = first.strip_prefix(&self.header)?.strip_prefix(" from ")?;
         if start.parse::<i64>().ok()? >= next {
             return None;
         }
         let mut keys = Keys::new();
-        while let Some(line) = next_line() {
+        for line in lines {
             let (sign, rest) = line.split_at_checked(1)?;
             if sign == "=" {
                 if rest.parse::<i64>().ok()? >= next - 1 {
@@ -82,6 +105,27 @@ impl KeysFile {
         None
     }
 
+    /// The keys that interrupted runs of `--initial` may have delivered.
+    pub(super) fn read_initial(&self) -> Option<Keys> {
+        let mut lines = self.lines()?;
+        if lines.next()?.strip_prefix(&self.header)? != " initial" {
+            return None;
+        }
+        let keys = lines.map(|line| Some(STANDARD.decode(line.strip_prefix("+0 ")?).ok()?.into()));
+        keys.collect()
+    }
+
+    /// The file's lines, up to the first damaged one.
+    fn lines(&self) -> Option<impl Iterator<Item = String>> {
+        let mut file = BufReader::new(File::open(&self.path).ok()?);
+        Some(std::iter::from_fn(move || {
+            let mut line = Vec::new();
+            read_line_at_most(LARGE, &mut file, &mut line).ok()?;
+            line.pop_if(|byte| *byte == b'\n')?;
+            String::from_utf8(line).ok()
+        }))
+    }
+
     pub(super) fn needs_rewrite(&self, keys: &Keys) -> bool {
         self.file.is_none() || self.lines > 2 * keys.len() + MAX_OUTDATED
     }
@@ -89,23 +133,38 @@ impl KeysFile {
     /// Replaces the file with these keys as of `revision`. The cursor must already be saved at that
     /// revision.
     pub(super) fn rewrite(&mut self, keys: &Keys, revision: i64) -> Result<()> {
-        let mut draft = Draft::beside(&self.path)?;
-        let mut text = format!("{} from {revision}\n", self.header).into_bytes();
-        for key in keys {
-            add_line(&mut text, '+', 0, key);
-            if text.len() > 1 << 16 {
-                draft.write(&text)?;
-                text.clear();
-            }
-        }
-        text.extend_from_slice(format!("={revision}\n").as_bytes());
-        draft.write(&text)?;
-        draft.finish()?;
+        self.replace(&format!("from {revision}"), keys.iter(), &format!("={revision}\n"))?;
         let file = OpenOptions::new().append(true).open(&self.path);
         self.file = Some(file.map_err(|error| self.save_error(&error))?);
         self.unsaved.clear();
         self.lines = keys.len();
         Ok(())
+    }
+
+    /// Replaces the file with the keys that `--initial` has delivered or is about to deliver.
+    pub(super) fn save_initial(&self, current: &Keys, gone: &Keys) -> Result<()> {
+        self.replace("initial", current.union(gone), "")
+    }
+
+    /// Writes the header with `state`, a line for each key, and then `end`.
+    fn replace(
+        &self,
+        state: &str,
+        keys: impl Iterator<Item = impl AsRef<[u8]>>,
+        end: &str,
+    ) -> Result<()> {
+        let mut draft = Draft::beside(&self.path)?;
+        let mut text = format!("{} {state}\n", self.header).into_bytes();
+        for key in keys {
+            add_line(&mut text, '+', 0, key.as_ref());
+            if text.len() > 1 << 16 {
+                draft.write(&text)?;
+                text.clear();
+            }
+        }
+        text.extend_from_slice(end.as_bytes());
+        draft.write(&text)?;
+        draft.finish()
     }
 
     /// Adds an event that created or deleted a key.
@@ -149,8 +208,6 @@ fn add_line(text: &mut Vec<u8>, sign: char, revision: i64, key: &[u8]) {
 
 #[cfg(test)]
 mod tests {
-    use etcdtool_client::kv::KeyValue;
-
     use super::*;
 
     fn event(kind: i32, key: &[u8], revision: i64) -> Event {
@@ -194,6 +251,16 @@ mod tests {
             assert_eq!(file.read(next), expected, "{next}");
         }
         assert_eq!(KeysFile::new(path, "other".to_owned()).read(11), None);
+    }
+
+    #[test]
+    fn initial_keys_and_those_of_a_cursor_are_not_confused() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut file = KeysFile::new(folder.path().join("keys"), "head".to_owned());
+        file.save_initial(&keys(&[b"b"]), &keys(&[b"a"])).unwrap();
+        assert_eq!((file.read_initial(), file.read(11)), (Some(keys(&[b"a", b"b"])), None));
+        file.rewrite(&keys(&[b"b"]), 10).unwrap();
+        assert_eq!((file.read_initial(), file.read(11)), (None, Some(keys(&[b"b"]))));
     }
 
     #[test]

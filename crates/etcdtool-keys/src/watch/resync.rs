@@ -5,13 +5,13 @@ use std::ops::ControlFlow;
 
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::cluster::Witness;
-use etcdtool_client::kv::{GetRequest, KeyValue};
-use etcdtool_client::watch::{DELETE, Event, RetryPolicy, WatchResponse};
+use etcdtool_client::kv::GetRequest;
+use etcdtool_client::watch::{Event, RetryPolicy, WatchResponse};
 use etcdtool_client::{Connector, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::known_keys::Keys;
+use super::known_keys::{Keys, take_deleted};
 use super::tracker::{Listed, Tracker};
 use crate::{Scan, ScanOptions};
 
@@ -133,25 +133,4 @@ impl Resync<'_> {
             }
         }
     }
-}
-
-/// Removes the keys before `end` (all keys if `None`) and returns deletion events for them. Their
-/// real revisions are unknown, so the events get the listing's `revision`.
-fn take_deleted(keys: &mut Keys, end: Option<&[u8]>, revision: i64) -> impl Iterator<Item = Event> {
-    std::iter::from_fn(move || {
-        let is_deleted = keys.first().is_some_and(|key| end.is_none_or(|end| **key < *end));
-        if !is_deleted {
-            return None;
-        }
-        let key = keys.pop_first()?;
-        Some(Event {
-            r#type: DELETE,
-            kv: Some(KeyValue {
-                key: key.into_vec().into(),
-                mod_revision: revision,
-                ..KeyValue::default()
-            }),
-            prev_kv: None,
-        })
-    })
 }

@@ -29,6 +29,8 @@ pub struct Tracker {
     /// With `--resync`, the keys that exist at the revision the watch has reached. `None` if that
     /// revision was compacted before the keys could be listed.
     pub(super) keys: Option<Keys>,
+    /// The keys that an interrupted run of `--initial` may have delivered, and that no longer exist.
+    pub(super) gone: Keys,
     keys_file: Option<KeysFile>,
     position: Cursor,
     cursor: Option<CursorFile>,
@@ -104,7 +106,9 @@ impl Tracker {
                 let header = Cursor::new(start.cluster, &range, 1);
                 let header = serde_json::to_string(&header).map_err(anyhow::Error::from)?;
                 let file = KeysFile::new(cursor.beside(".keys"), header);
-                keys = file.read(next);
+                if !awaits_initial_keys {
+                    keys = file.read(next);
+                }
                 keys_file = Some(file);
             }
             if keys.is_none() && !is_restored {
@@ -112,7 +116,13 @@ impl Tracker {
             }
         }
 
+        let gone = match &keys_file {
+            Some(file) if awaits_initial_keys => note_initial_keys(file, keys.as_ref())?,
+            _ => Keys::new(),
+        };
+
         let mut tracker = Self {
+            gone,
             range,
             resync,
             shows_progress,
@@ -221,6 +231,24 @@ impl Tracker {
         }
         Ok(())
     }
+}
+
+/// Saves the names of the `current` keys before any of them is delivered, so that the next run can
+/// report their deletion if this one is interrupted. Returns the keys of earlier runs that are gone.
+fn note_initial_keys(file: &KeysFile, current: Option<&Keys>) -> Result<Keys> {
+    let mut gone = file.read_initial().unwrap_or_default();
+    let Some(current) = current else {
+        // The resync after this compaction lists all keys, but cannot tell which earlier ones are gone.
+        if gone.is_empty() {
+            return Ok(gone);
+        }
+        return Err(Error::failed("the history was compacted while the keys were being listed")
+            .with_reason(Reason::Compacted)
+            .hint("run the command again"));
+    };
+    gone.retain(|key| !current.contains(key));
+    file.save_initial(current, &gone)?;
+    Ok(gone)
 }
 
 /// The keys that existed at `revision`; None if that revision was compacted.

@@ -64,7 +64,8 @@ impl Watches<'_> {
                     has_initial = true;
                     let initial = Initial { connector, retry_policy, request };
                     let report = async |response| receiver.report(response, None).await;
-                    match (initial.run(report).await?, &mut tracker) {
+                    let reported = initial.run(tracker.as_deref_mut(), report).await?;
+                    match (reported, &mut tracker) {
                         (Reported::All, _) => continue,
                         (Reported::Ended(failed), _) => return Ok(Some(End::Command(failed))),
                         (Reported::UpTo(_), None) => {

@@ -213,6 +213,7 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     let mut watches = Watches::new(cx, printer.stream::<WatchOutput>()?, retry_policy);
     watches.deadline = deadline;
     watches.reads_history = watch.rev > 0;
+    watches.has_initial = args.initial;
     watches.filter = args.filter.patterns();
     watches.is_filtered = is_filtered;
     watches.shows_times = args.timestamps;

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::SERVERS;
 use crate::manual::{scripts, section, shell};
 use crate::support::{
-    Cluster, Running, folder, newest, put, run, tool, wait_for, words, write_keys,
+    Cluster, Running, folder, newest, put, run, tool, versions, wait_for, words, write_keys,
 };
 
 /// The next line, as its type, its key and whether it is synthetic.
@@ -134,6 +134,27 @@ fn compaction_in_the_initial_keys_fails_or_is_resynced_without_repeats() {
     events.sort();
     let puts = (0..KEYS - 1).map(|number| format!("put k/{number:04}"));
     assert_eq!(events, Vec::from_iter(std::iter::once("delete k/0000".to_owned()).chain(puts)));
+}
+
+/// Versions before 3.6 silently omit deletions at the compacted revision. The command for the
+/// initial key deletes that key and compacts, before the watch itself begins.
+#[test]
+fn deletion_at_the_compacted_revision_is_reported_or_fails_the_watch() {
+    for version in versions() {
+        let (server, folder) = (Cluster::start(&version, 1, &[]), folder("initial-deletion"));
+        put(&server, "k/a", "1");
+        let script = r#"echo $ETCD_WATCH_EVENT_TYPE; [ $ETCD_WATCH_EVENT_TYPE = \"PUT\" ] || exit 7
+            etcdtool del k/a; etcdtool compaction --latest --physical"#;
+        let line =
+            format!("etcdtool watch k/ --prefix --initial --timeout 20s -- sh -c '{script}'");
+        let ended = shell(&folder, &line).at(&server).run();
+        if version.at_least(&[3, 6]) {
+            assert!(ended.code == 7 && ended.stdout_text().contains("DELETE"), "{ended}");
+        } else {
+            assert!(ended.code == 1 && ended.stderr_text().contains("again"), "{ended}");
+            assert!(!ended.stderr_text().contains("--rev"), "{ended}");
+        }
+    }
 }
 
 #[test]

@@ -27,6 +27,7 @@ impl Watches<'_> {
     /// Begins `count` watches that are not tracked with the keys at `start`.
     pub(in crate::commands::watch) fn begin_with_keys(&mut self, count: usize, start: &Position) {
         self.watcher.expect_cluster(start);
+        self.watcher.require_all_events();
         self.listings.extend((0..count).map(|number| (number, Listing::Initial)));
     }
 

@@ -39,7 +39,11 @@ impl Watches<'_> {
         } else {
             format!("revision {next} was compacted, the oldest one is {oldest}")
         };
-        let restart = if self.is_tracked() {
+        let restart = if self.has_initial && self.is_tracked() {
+            "run the command again with another cursor file".to_owned()
+        } else if self.has_initial {
+            "run the command again".to_owned()
+        } else if self.is_tracked() {
             // Suggest a new file, because --rev has no effect with an existing one. Old members
             // lose part of the oldest revision, so skip that revision if it is the one that failed.
             let first = if oldest == next { oldest + 1 } else { oldest };

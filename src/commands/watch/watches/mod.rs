@@ -59,6 +59,8 @@ pub(crate) struct Watches<'a> {
     pub(super) is_filtered: bool,
     /// Whether `--rev` asks for past events.
     pub(super) reads_history: bool,
+    /// Whether `--initial` is given, which conflicts with the `--rev` that hints would suggest.
+    pub(super) has_initial: bool,
     /// `--timestamps`.
     pub(super) shows_times: bool,
     /// With `--debounce`, the events that wait for the command. All watches use the first queue
@@ -124,6 +126,7 @@ impl<'a> Watches<'a> {
             filter: KeyFilter::default(),
             is_filtered: false,
             reads_history: false,
+            has_initial: false,
             shows_times: false,
             burst: None,
             deadline: Deadline::never(),
@@ -223,13 +226,15 @@ impl<'a> Watches<'a> {
             return Err(error);
         };
         let unhandled = self.watches.iter().filter_map(|watch| watch.unhandled_revision).min();
+        let instead = if self.has_initial { " instead of --initial" } else { "" };
         if let Some(revision) = unhandled {
             return Err(error.add_hint(format!(
-                "the command may not have handled revision {revision} and later ones: continue with --rev {revision}"
+                "the command may not have handled revision {revision} and later ones: continue with --rev {revision}{instead}"
             )));
         }
-        let hint =
-            format!("no event before revision {next} was missed: continue with --rev {next}");
+        let hint = format!(
+            "no event before revision {next} was missed: continue with --rev {next}{instead}"
+        );
         Err(error.add_hint(hint))
     }
 }

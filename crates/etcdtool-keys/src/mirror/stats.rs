@@ -38,6 +38,8 @@ pub struct MirrorStats {
     pub comparisons: u64,
     /// The number of keys that only the destination had after the last comparison.
     pub extra: Option<u64>,
+    /// Whether more such keys than before have remained after a compaction of the source.
+    pub may_have_missed_deletions: bool,
     pub destination_reconnects: u64,
     /// When the oldest unwritten change arrived.
     pub behind_since: Option<Instant>,
@@ -94,6 +96,7 @@ impl SharedStats {
             .single("lag_revisions", "Number of revisions that are still to be applied.", lag_revisions)
             .single("lag_seconds", "Age of the oldest change that is still to be applied.", lag_time.as_secs_f64())
             .single("resyncs_total", "Number of comparisons of all keys.", stats.comparisons)
+            .single("deletions_missed", "1 if the destination may still have keys that the source deleted before a compaction.", u8::from(stats.may_have_missed_deletions))
             .family("reconnects_total", "Number of reconnects after a cluster was unreachable.")
             .sample(&[("side", "source")], self.source_reconnects.load(Relaxed))
             .sample(&[("side", "destination")], stats.destination_reconnects)

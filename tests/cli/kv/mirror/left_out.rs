@@ -1,7 +1,10 @@
 //! A mirror says which keys it deletes or keeps, and which cluster has failed.
 
-use super::{cluster, keys, once};
-use crate::support::{Cluster, free_url, newest, put, run};
+use rustix::process::Signal;
+
+use super::{cluster, keys, once, start};
+use crate::support::prometheus::{http_request, parse_samples};
+use crate::support::{Cluster, free_url, newest, put, run, wait_for};
 
 #[test]
 fn dry_run_counts_the_keys_that_a_run_deletes() {
@@ -62,6 +65,52 @@ fn once_fails_if_more_extra_keys_remain_after_a_compaction() {
     compact();
     let warned = mirror("").expect(0);
     assert!(warned.stderr_text().contains("warning: deletions may have been missed"), "{warned}");
+}
+
+#[test]
+fn running_mirror_remembers_that_it_may_have_missed_a_deletion() {
+    let (source, destination) = (cluster(), cluster());
+    // Runs a mirror until it follows the source, and returns its gauge and its messages.
+    let follow = |flags: &str| {
+        let flags = format!("--prefix k/ --metrics-addr :0 {flags}");
+        let mut mirror = start(&source, &destination, &flags);
+        mirror.wait_for_stderr("metrics are at http://");
+        let address = mirror.stderr_line().replace("/metrics", "");
+        let metric = |name: &str| {
+            parse_samples(&http_request(&address, "GET /metrics").1)
+                [&format!("etcdtool_mirror_{name}")]
+        };
+        let revision = put(&source, "k/beat", "1");
+        wait_for("the mirror", || {
+            metric("applied_revision") >= revision as f64
+                && metric("phase{phase=\"following\"}") == 1.0
+        });
+        let gauge = metric("deletions_missed");
+        (gauge, mirror.signal(Signal::TERM).2.contains("deletions may have been missed"))
+    };
+    let miss_deletion = |key: &str| {
+        put(&source, key, "1");
+        once(&source, &destination, "--prefix k/").expect(0);
+        run(&source, &format!("del {key}")).expect(0);
+        let revision = put(&source, "other", "1");
+        run(&source, &format!("compaction {revision}")).expect(0);
+    };
+
+    miss_deletion("k/1");
+    for _ in 0..2 {
+        assert_eq!(follow(""), (1.0, true));
+    }
+    run(&source, &format!("mirror {} --prefix k/ --dry-run", destination.endpoints[0])).expect(0);
+    once(&source, &destination, "--prefix k/").expect(5);
+    run(&destination, "del k/1").expect(0);
+    assert_eq!(follow(""), (0.0, false));
+
+    for (key, flag) in [("k/2", "--prune"), ("k/3", "--force")] {
+        miss_deletion(key);
+        assert_eq!(follow("").0, 1.0);
+        assert_eq!(follow(flag).0, 0.0);
+        assert_eq!(follow(""), (0.0, false));
+    }
 }
 
 #[test]

@@ -1,5 +1,8 @@
 //! Reports deletions that a compaction of the source may have hidden. Their keys cannot be told
 //! from the destination's own keys, so only a growing number of such keys is evidence.
+//!
+//! The checkpoint keeps its mark of the gap until a comparison finds no such evidence, or until
+//! `--force` accepts the keys.
 
 use etcdtool_client::Result;
 use etcdtool_client::base::{Refusal, counted};
@@ -9,27 +12,31 @@ use crate::mirror::checkpoint::CheckpointData;
 use crate::mirror::comparison::Differences;
 
 impl ContinuousMirror {
-    /// The checkpoint's number of extra keys, if `--once` must fail because more of them remain.
+    /// The checkpoint's number of extra keys, if more of them remain after a gap.
     pub(super) fn exceeded_extra(
         &self,
         saved: &CheckpointData,
         differences: &Differences,
     ) -> Option<u64> {
-        let is_checked = self.options.once && saved.has_gap;
-        saved.extra.filter(|earlier| is_checked && differences.lasting() > *earlier)
+        saved.extra.filter(|earlier| saved.has_gap && differences.lasting() > *earlier)
     }
 
     /// Warns of the keys that stay at the destination, unless the mirror fails because of them.
     pub(super) fn warn_of_missed_deletions(&self, differences: &Differences) {
-        if differences.kept() > 0 && differences.earlier_extra.is_none() {
-            self.reporter
-                .warn(&format!("{}; --prune deletes such keys", danger(differences.kept())));
+        let is_marked = differences.earlier_extra.is_some();
+        if differences.kept() == 0 || (is_marked && self.options.once) {
+            return;
         }
+        let mut warning = format!("{}; --prune deletes such keys", danger(differences.kept()));
+        if is_marked && !self.options.force {
+            warning += ", and --force accepts them";
+        }
+        self.reporter.warn(&warning);
     }
 
-    /// Fails after a run or a preview that has found more extra keys than its checkpoint had.
+    /// Fails if `--once` or its preview has found more extra keys than the checkpoint had.
     pub fn refuse_missed_deletions(&self, differences: &Differences) -> Result<()> {
-        let Some(earlier) = differences.earlier_extra else {
+        let (Some(earlier), true) = (differences.earlier_extra, self.options.once) else {
             return Ok(());
         };
         let danger = format!("{}, instead of {earlier}", danger(differences.lasting()));

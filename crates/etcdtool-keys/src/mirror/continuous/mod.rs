@@ -131,8 +131,8 @@ impl ContinuousMirror {
         source: &mut Position,
         leases: &Leases,
     ) -> Result<Differences> {
-        // `--prune` starts with a comparison, because only that finds keys that the source lacks.
-        let mut must_compare = self.options.prune;
+        // Only a comparison finds the keys that `--prune` deletes, or that a gap has left behind.
+        let mut must_compare = self.options.prune || checkpoint.data().has_gap;
         loop {
             if std::mem::take(&mut must_compare) || checkpoint.data().revision == 0 {
                 self.synchronize(source_cluster, checkpoint, source, leases).await?;
@@ -173,6 +173,10 @@ impl ContinuousMirror {
         self.check_start(&checkpoint, leases).await?;
         checkpoint.claim().await?;
         self.check_source(&mut checkpoint, source).await?;
+
+        // At revision 0, no comparison has judged the gap yet.
+        let is_marked = checkpoint.data().has_gap && checkpoint.data().revision > 0;
+        self.stats.update(|stats| stats.may_have_missed_deletions = is_marked);
 
         let state = checkpoint.data().leases.resumed(self.options.leases);
         checkpoint.set_leases(state);
@@ -406,7 +410,10 @@ impl ContinuousMirror {
         let message = format!("all keys as of revision {} are copied", differences.revision);
         self.reporter.status(&message);
         self.warn_of_leases(differences.leases_dropped);
-        self.stats.update(|stats| stats.extra = Some(differences.kept()));
+        self.stats.update(|stats| {
+            stats.extra = Some(differences.kept());
+            stats.may_have_missed_deletions = checkpoint.data().has_gap;
+        });
         if has_gap {
             self.warn_of_missed_deletions(&differences);
         } else if differences.kept() > 0 {

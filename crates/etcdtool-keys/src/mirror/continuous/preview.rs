@@ -79,7 +79,7 @@ impl ContinuousMirror {
             return Ok(if self.options.prune { Delete::All } else { Delete::None });
         }
 
-        if saved.revision > 0 && !self.options.once && !self.options.prune {
+        if saved.revision > 0 && !saved.has_gap && !self.options.once && !self.options.prune {
             self.reporter.status(&format!(
                 "note: the mirror would copy only the source's changes since revision {}; --once repairs all differences",
                 saved.revision

@@ -1,7 +1,8 @@
 //! What an application notices of three everyday jobs, with etcdctl and with etcdtool.
 //!
 //! Each run has a new cluster of three, which m3 leads. The application writes through m1, and
-//! holds a lease there with etcdctl. `BENCH_KEYS=N` sets the number of keys, and `BENCH_RUNS=N` the
+//! holds a lease there with etcdctl. A second lease is renewed at both m2 and m3, so that one of its
+//! members always serves clients. `BENCH_KEYS=N` sets the number of keys, and `BENCH_RUNS=N` the
 //! number of runs.
 
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -46,6 +47,7 @@ enum Client {
 struct Noticed {
     longest_write: Duration,
     has_lost_lease: bool,
+    has_lost_second_lease: bool,
     job_time: Duration,
     /// etcdtool's peak memory in bytes.
     memory: u64,
@@ -61,9 +63,10 @@ pub(crate) fn main() {
             let all = Vec::from_iter((0..runs).map(|_| observe(job, client, keys)));
             let writes = with_range(&Vec::from_iter(all.iter().map(|it| it.longest_write)));
             let lost = all.iter().filter(|it| it.has_lost_lease).count();
+            let second = all.iter().filter(|it| it.has_lost_second_lease).count();
             let times = with_range(&Vec::from_iter(all.iter().map(|it| it.job_time)));
             print!(
-                "  {client:?}: longest write {writes}, lease lost in {lost} of {runs}, job {times}"
+                "  {client:?}: longest write {writes}, lease lost in {lost} of {runs}, second lease in {second}, job {times}"
             );
             match all.iter().map(|it| it.memory >> 20).max() {
                 Some(memory @ 1..) => println!(", {memory} MiB"),
@@ -84,11 +87,18 @@ fn observe(job: &Job, client: Client, keys: usize) -> Noticed {
     let line = job.line.replace("M3", moved["to"]["id"].as_str().unwrap());
 
     let original = |line: &str| etcdctl(&cluster.version, &cluster, words(line));
-    let granted = run(&cluster, &format!("lease grant {} -o json", LEASE_TTL.as_secs())).json();
-    let lease = granted["id"].as_str().unwrap();
-    run(&cluster, &format!("put leased x --lease {lease}")).expect(0);
-    let renew = original(&format!("lease keep-alive {lease}"));
-    let _renewing = Running::start(renew.env("ETCDCTL_ENDPOINTS", &cluster.endpoints[0]));
+    let mut renewals = Vec::new();
+    for (key, endpoints) in
+        [("first", &cluster.endpoints[..1]), ("second", &cluster.endpoints[1..])]
+    {
+        let granted = run(&cluster, &format!("lease grant {} -o json", LEASE_TTL.as_secs())).json();
+        let lease = granted["id"].as_str().unwrap();
+        run(&cluster, &format!("put {key} x --lease {lease}")).expect(0);
+        for endpoint in endpoints {
+            let renew = original(&format!("lease keep-alive {lease}"));
+            renewals.push(Running::start(renew.env("ETCDCTL_ENDPOINTS", endpoint)));
+        }
+    }
 
     let is_over = AtomicBool::new(false);
     scope(|threads| {
@@ -114,8 +124,13 @@ fn observe(job: &Job, client: Client, keys: usize) -> Noticed {
         sleep(LEASE_TTL * 2);
         is_over.store(true, Ordering::Relaxed);
         let longest_write = writers.map(|it| it.join().unwrap()).into_iter().max().unwrap();
-        let has_lost_lease = stdout_of(&cluster, "get leased").is_empty();
-        Noticed { longest_write, has_lost_lease, job_time, memory: runs.memory() }
+        Noticed {
+            longest_write,
+            has_lost_lease: stdout_of(&cluster, "get first").is_empty(),
+            has_lost_second_lease: stdout_of(&cluster, "get second").is_empty(),
+            job_time,
+            memory: runs.memory(),
+        }
     })
 }
 

@@ -3,7 +3,7 @@
 use etcdtool_backups::catalog::BackupName;
 use etcdtool_client::Proxy;
 use etcdtool_client::cluster::{Minor, Release, version_numbers};
-use etcdtool_cluster::defragmentation::MinFree;
+use etcdtool_cluster::defragmentation::MinSpace;
 use etcdtool_cluster::{naming, new_members};
 use etcdtool_keys::records::ColumnNames;
 use etcdtool_keys::{Revisions, WriteChecksum, metrics_server};
@@ -11,7 +11,7 @@ use etcdtool_keys::{Revisions, WriteChecksum, metrics_server};
 pub(super) fn run(bytes: &[u8]) {
     let text = &*String::from_utf8_lossy(bytes);
     let _ = (text.parse::<Minor>(), text.parse::<Release>(), version_numbers(text));
-    let _ = (text.parse::<MinFree>(), text.parse::<metrics_server::Address>());
+    let _ = (text.parse::<MinSpace>(), text.parse::<metrics_server::Address>());
     let _ = (text.parse::<ColumnNames>(), text.parse::<WriteChecksum>());
     let _ = (naming::parse_id(text), new_members::parse("--initial-cluster", text));
     let _ = Proxy::new(text, text).address();

@@ -11,9 +11,9 @@ const OVERRIDABLE: &[&str] = &[
     // Formats
     "by", "columns", "conflict-exit-code", "encoding", "exit-codes", "format", "lists", "order", "separator", "sort-by",
     // Limits
-    "bump-revision", "consistency", "count", "depth", "fail-on", "if-free", "in-flight", "jobs", "keep", "keep-changes",
-    "keep-daily", "keep-hourly", "keep-last", "keep-monthly", "keep-weekly", "keep-within", "keep-yearly", "levels", "limit",
-    "max-changes", "max-deletes", "max-rate", "max-txn-ops", "top",
+    "bump-revision", "consistency", "count", "depth", "fail-on", "if-free", "if-size", "in-flight", "jobs", "keep",
+    "keep-changes", "keep-daily", "keep-hourly", "keep-last", "keep-monthly", "keep-weekly", "keep-within", "keep-yearly",
+    "levels", "limit", "max-changes", "max-deletes", "max-rate", "max-txn-ops", "top",
     // Times
     "debounce", "duration", "give-up-after", "interval", "lease-ttl", "max-age", "max-lag", "sample", "snapshot-interval",
     "timeout", "ttl", "verify-after", "wait",

@@ -12,7 +12,7 @@ use serde_json::Value;
 use crate::schema::check;
 use crate::support::{
     Action, Cluster, Members, Proxy, Running, Servers, free_url, newest, run, signal, tool,
-    wait_for, words,
+    versions, wait_for, words,
 };
 
 static SERVERS: Servers = Servers::new();
@@ -241,11 +241,43 @@ fn size_without_a_unit_causes_a_warning() {
     for (free, is_suspect) in
         [("20", true), ("0.5", true), ("20%", false), ("0", false), ("1000000", false)]
     {
-        let line = format!("defrag --dry-run --if-free {free}");
-        let planned = run(SERVERS.newest(), &line).expect(0);
-        let has_warning = planned.stderr_text().contains("add a unit");
-        assert_eq!(has_warning, is_suspect, "{planned}");
+        for flag in ["--if-free", "--if-size"] {
+            let line = format!("defrag --dry-run {flag} {free}");
+            let planned = run(SERVERS.newest(), &line).expect(0);
+            let has_warning = planned.stderr_text().contains("add a unit");
+            assert_eq!(has_warning, is_suspect, "{planned}");
+        }
     }
+}
+
+#[test]
+fn if_size_skips_a_smaller_database() {
+    for version in versions() {
+        let server = &Cluster::start(&version, 1, &["--etcd-arg=--quota-backend-bytes=40000000"]);
+        fragment(server);
+        for (flags, is_selected) in [
+            ("--if-size 100MB", false),
+            ("--if-size 80%", false),
+            ("--if-size 1GB --if-free 1MB", false),
+            ("--if-size 1MB --if-free 1GB", false),
+            ("--if-size 10% --dry-run", true),
+            ("--if-size 1MB --if-free 0", true),
+            ("--if-size 5MB", false),
+        ] {
+            let done = run(server, &format!("defrag {flags} -o json")).expect(0);
+            assert_eq!(done.json()[0].is_object(), is_selected, "{done}");
+        }
+    }
+}
+
+#[test]
+fn share_of_an_unlimited_quota_is_an_error() {
+    let server = &Cluster::start(&newest(), 1, &["--etcd-arg=--quota-backend-bytes=-1"]);
+    for flags in ["", "--dry-run"] {
+        let failed = run(server, &format!("defrag --if-size 80% {flags}")).expect(1);
+        assert!(failed.stdout.is_empty() && failed.stderr_text().contains("quota"), "{failed}");
+    }
+    run(server, "defrag --if-size 1kB").expect(0);
 }
 
 #[test]

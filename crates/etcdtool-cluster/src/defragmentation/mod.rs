@@ -4,9 +4,9 @@
 //! server continues even if the connection is lost.
 
 mod handover;
+mod min_space;
 mod other_runs;
 
-use std::str::FromStr;
 use std::time::Duration;
 
 use etcd_client::GetOptions;
@@ -17,6 +17,7 @@ use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Connector, Endpoint, Error, MemberId, Result};
 use tokio::time::{Instant, sleep};
 
+pub use self::min_space::MinSpace;
 pub use self::other_runs::OtherRuns;
 use crate::{Survey, Twins, naming};
 
@@ -63,48 +64,6 @@ pub struct DefragTargets {
     pub failed: Vec<(String, Error)>,
     /// The names of learners, which reject defragmentation requests.
     pub learners: Vec<String>,
-}
-
-/// The free space that makes a defragmentation worthwhile.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum MinFree {
-    /// Percentage of the database file.
-    Percent(f64),
-    Bytes(f64),
-}
-
-impl MinFree {
-    pub fn is_reached(self, status: &PbStatusResponse) -> bool {
-        let size = status.db_size as f64;
-        let free = size - status.db_size_in_use as f64;
-        match self {
-            Self::Percent(percent) => free >= size * percent / 100.0,
-            Self::Bytes(bytes) => free >= bytes,
-        }
-    }
-}
-
-impl FromStr for MinFree {
-    type Err = &'static str;
-
-    fn from_str(text: &str) -> std::result::Result<Self, Self::Err> {
-        const EXPECTED: &str = "expected a percentage such as 20%, or a size such as 500MB or 1GiB";
-        let is_unit = |c: char| !c.is_ascii_digit() && c != '.';
-        let (number, unit) = text.split_at(text.find(is_unit).unwrap_or(text.len()));
-        let number: f64 = number.parse().map_err(|_| EXPECTED)?;
-        let factor = match unit.trim_start().to_ascii_lowercase().as_str() {
-            "%" if number <= 100.0 => return Ok(Self::Percent(number)),
-            "" | "b" => 1.0,
-            "k" | "kb" => 1e3,
-            "m" | "mb" => 1e6,
-            "g" | "gb" => 1e9,
-            "ki" | "kib" => 1024.0,
-            "mi" | "mib" => 1024.0 * 1024.0,
-            "gi" | "gib" => 1024.0 * 1024.0 * 1024.0,
-            _ => return Err(EXPECTED),
-        };
-        Ok(Self::Bytes(number * factor))
-    }
 }
 
 impl DefragTargets {
@@ -337,34 +296,4 @@ impl DefragTarget {
 
 fn id(status: &PbStatusResponse) -> u64 {
     status.header.as_ref().map_or(0, |header| header.member_id)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn free_space_is_compared_with_a_part_or_a_size() {
-        let status = PbStatusResponse {
-            db_size: 1_000_000_000,
-            db_size_in_use: 800_000_000,
-            ..PbStatusResponse::default()
-        };
-        for (text, is_reached) in [
-            ("20%", true),
-            ("20.5 %", false),
-            ("0", true),
-            ("200MB", true),
-            ("0.2 gb", true),
-            ("200MiB", false),
-            ("190Mi", true),
-            ("1GiB", false),
-        ] {
-            let limit: MinFree = text.parse().unwrap();
-            assert_eq!(limit.is_reached(&status), is_reached, "{text}");
-        }
-        for wrong in ["", "%", "-1%", "101%", "1.2.3", "5TBs", "1e3", "half"] {
-            assert!(wrong.parse::<MinFree>().is_err(), "{wrong}");
-        }
-    }
 }

@@ -1,5 +1,6 @@
 //! `defrag`: returns unused space of the databases to the disk.
 
+mod conditions;
 pub mod data_dir;
 pub(super) mod leadership;
 pub mod output;
@@ -14,10 +15,10 @@ use etcdtool_client::base::error::{Kind, Stage};
 use etcdtool_client::base::golang::{duration, humanize};
 use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
-use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, MinFree, OtherRuns};
+use etcdtool_cluster::defragmentation::{DefragTarget, DefragTargets, OtherRuns};
 use etcdtool_cluster::health::risks_of_defragmenting;
-use futures_util::future::join_all;
 
+use self::conditions::Conditions;
 use self::leadership::HandoverOptions;
 use self::output::DefragOutput;
 use self::sequence::{ProgressLine, Sequence};
@@ -31,6 +32,7 @@ Examples:
   etcdtool defrag --cluster
   etcdtool defrag --cluster --move-leader=false
   etcdtool defrag --cluster --if-free 20%    # for cron jobs
+  etcdtool defrag --cluster --if-size 80%    # only near the quota
   etcdtool defrag --endpoints 10.0.0.1:2379 --timeout 1m
   etcdtool defrag --data-dir /var/lib/etcd   # of a stopped member
 
@@ -54,9 +56,8 @@ pub struct DefragArgs {
     /// Defragment all members of the cluster instead of --endpoints
     #[arg(long)]
     pub(crate) cluster: bool,
-    /// Only members that can free at least FREE, such as 20% or 1GB
-    #[arg(long, value_name = "FREE")]
-    if_free: Option<MinFree>,
+    #[command(flatten)]
+    conditions: Conditions,
     #[command(flatten)]
     handover: HandoverOptions,
     /// Show the order of the members and how much space each could free
@@ -72,7 +73,7 @@ pub struct DefragArgs {
     #[arg(
         long,
         value_name = "DIR",
-        conflicts_with_all = ["cluster", "if_free", "move_leader", "dry_run", "keep_going", "timeout"]
+        conflicts_with_all = ["cluster", "if_free", "if_size", "move_leader", "dry_run", "keep_going", "timeout"]
     )]
     data_dir: Option<PathBuf>,
 }
@@ -96,15 +97,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     };
     let is_for_person = printer.audience().is_person();
     let mut show = printer.series::<DefragOutput>()?;
-    // Free space comes in pages of at least 4 KiB, so the user probably forgot the unit of a
-    // smaller size.
-    if let Some(MinFree::Bytes(bytes @ ..4096.0)) = args.if_free
-        && bytes > 0.0
-    {
-        cx.reporter().warn(&format!(
-            "--if-free {bytes} means {bytes} bytes, which nearly every member can free: add a unit, as in 20% or 500MB"
-        ));
-    }
+    args.conditions.warn_of_missing_unit(cx);
 
     let connector = cx.connector();
     let mut other_runs;
@@ -129,10 +122,7 @@ pub async fn run(args: &DefragArgs, cx: &Context, printer: &mut Printer) -> Resu
     let failure = no_answer(&targets, &format!("{problem}{consequence}"));
     let has_response = !targets.members.is_empty();
 
-    if let Some(limit) = args.if_free {
-        let checks = targets.members.into_iter().map(|member| if_free(member, limit, cx));
-        targets.members = join_all(checks).await.into_iter().flatten().collect();
-    }
+    targets.members = args.conditions.select(targets.members, cx).await?;
     warn_of_faults(&targets.members, cx);
 
     if args.dry_run {
@@ -205,25 +195,6 @@ impl Sizes {
     fn has_freed_little(&self) -> bool {
         self.before.saturating_sub(self.after) < self.before / 100 * LITTLE_PERCENT
     }
-}
-
-/// Returns the member unless it has too little free space, even once its size has settled.
-async fn if_free(mut member: DefragTarget, limit: MinFree, cx: &Context) -> Option<DefragTarget> {
-    // After an error, decide by the status that the member has just returned.
-    if !limit.is_reached(&member.status)
-        && let Ok(settled) = member.settled_status(cx.connector()).await
-    {
-        member.status = settled;
-    }
-    if limit.is_reached(&member.status) {
-        return Some(member);
-    }
-
-    let name = member.label();
-    let space = space(&member.status);
-    cx.reporter()
-        .status(&format!("skipping {name}: {space}; a recent compaction may not be counted yet"));
-    None
 }
 
 pub(in crate::commands) fn mention_learners(targets: &DefragTargets, cx: &Context) {

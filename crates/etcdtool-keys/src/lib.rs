@@ -25,6 +25,7 @@ mod existing_file;
 pub mod expiry;
 mod export;
 pub mod import;
+mod key_change;
 mod key_file;
 pub mod keyspace;
 pub mod kubernetes;
@@ -56,6 +57,7 @@ pub use export::{
     DraftDirectory, Exported, FilesExport, TreeExport, export, export_files, export_in_thread,
     export_tree, is_compressed,
 };
+pub use key_change::KeyChange;
 pub use key_file::KeyFile;
 pub use lookup::read_keys;
 pub use notice::Notice;

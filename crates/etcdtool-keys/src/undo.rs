@@ -77,8 +77,8 @@ pub async fn find_saved_undo(
     keys.check(0, expected)?;
 
     let since = changes_since(file.into(), 0, &cluster, range, timeout, &progress()).await?;
-    for difference in since.differences {
-        keys.set_current(difference.key(), difference.new.clone());
+    for change in since.writes {
+        keys.set_current(change.key(), change.current.clone());
     }
     let ended = ended_leases(keys.changes(), &cluster).await?;
     Ok(keys.plan(&ended))

@@ -7,6 +7,7 @@ use std::io::{self, Write};
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::printable;
 use etcdtool_client::lease::hex_id;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::diff::KeyDifference;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -79,9 +80,12 @@ struct StateView<'a> {
     value_base64: Option<String>,
 }
 
+/// A key's state; `None` if the key does not exist.
+type State = Option<PbKeyValue>;
+
 impl DiffKind {
-    fn of(difference: &KeyDifference) -> Self {
-        match (&difference.old, &difference.new) {
+    fn of(old: &State, new: &State) -> Self {
+        match (old, new) {
             (None, _) => Self::Added,
             (_, None) => Self::Removed,
             _ => Self::Changed,
@@ -107,12 +111,20 @@ impl<'a> StateView<'a> {
 
 impl<'a> DiffDocument<'a> {
     pub(crate) fn new(difference: &'a KeyDifference, with_values: bool) -> Self {
+        Self::between(difference.key(), &difference.old, &difference.new, with_values)
+    }
+
+    pub(crate) fn of_change(change: &'a KeyChange, with_values: bool) -> Self {
+        Self::between(change.key(), &change.current, &change.wanted, with_values)
+    }
+
+    fn between(key: &'a [u8], old: &'a State, new: &'a State, with_values: bool) -> Self {
         let state = |kv: &'a PbKeyValue| StateView::new(kv, with_values);
         Self {
-            change: DiffKind::of(difference),
-            key: difference.key().into(),
-            old: difference.old.as_ref().map(state),
-            new: difference.new.as_ref().map(state),
+            change: DiffKind::of(old, new),
+            key: key.into(),
+            old: old.as_ref().map(state),
+            new: new.as_ref().map(state),
         }
     }
 }
@@ -137,7 +149,7 @@ impl View for DiffOutput {
 
 /// Writes the sign of the change and the key, without a line break.
 pub(crate) fn write_key(difference: &KeyDifference, out: &mut Text<'_>) -> io::Result<()> {
-    let (sign, tone) = match DiffKind::of(difference) {
+    let (sign, tone) = match DiffKind::of(&difference.old, &difference.new) {
         DiffKind::Added => ("+ ", Tone::Good),
         DiffKind::Removed => ("- ", Tone::Bad),
         DiffKind::Changed => ("~ ", Tone::Plain),
@@ -168,6 +180,6 @@ impl Output for DiffOutput {
     }
 
     fn table(&self) -> Table {
-        table!("CHANGE" => format!("{:?}", DiffKind::of(&self.difference)), "KEY" => printable(self.difference.key()))
+        table!("CHANGE" => format!("{:?}", DiffKind::of(&self.difference.old, &self.difference.new)), "KEY" => printable(self.difference.key()))
     }
 }

@@ -13,7 +13,7 @@ use serde::Serialize;
 use super::stretches::Stretches;
 use super::{Desired, Source};
 use crate::CountedKeys;
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::kubernetes::BrokenObjects;
 use crate::mirror::is_checkpoint;
 use crate::pruning::{other_pages, outside_of_directories};
@@ -39,8 +39,8 @@ pub struct Counts {
 pub struct Plan {
     /// The revision at which the cluster was read.
     pub revision: i64,
-    /// In the order of the keys. `old` is the state in the cluster, and `new` the one to write.
-    pub changes: Vec<KeyDifference>,
+    /// In the order of the keys.
+    pub changes: Vec<KeyChange>,
     pub counts: Counts,
     /// The keys that stay although the sources have another value, because they have a lease.
     pub leased: CountedKeys,
@@ -152,10 +152,9 @@ impl<'a> Planner<'a> {
         }
     }
 
-    fn change(&mut self, old: Option<PbKeyValue>, new: Option<PbKeyValue>) {
-        let written = old.as_ref().map_or(0, |old| old.mod_revision);
-        let change = KeyDifference { old, new };
-        self.plan.stretches.add(change.key(), written, true);
+    fn change(&mut self, current: Option<PbKeyValue>, wanted: Option<PbKeyValue>) {
+        let change = KeyChange { current, wanted };
+        self.plan.stretches.add(change.key(), change.revision(), true);
         self.plan.changes.push(change);
     }
 
@@ -183,7 +182,7 @@ impl<'a> Planner<'a> {
             found
                 .ok()
                 .and_then(|index| self.plan.changes.get(index))
-                .is_some_and(|it| it.old.is_none())
+                .is_some_and(|it| it.current.is_none())
         };
         let has_whole_keys = |source: &Source| {
             let records = source.records();
@@ -206,7 +205,7 @@ impl<'a> Planner<'a> {
     /// The most specific reason why the sources probably do not cover the keys to delete.
     fn wrong_deletions(&self) -> Option<Refusal> {
         let Plan { changes, counts, leased, .. } = &self.plan;
-        let keys = changes.iter().filter(|change| change.new.is_none()).map(KeyDifference::key);
+        let keys = changes.iter().filter(|change| change.wanted.is_none()).map(KeyChange::key);
         let mut deleted = CountedKeys::default();
         for key in keys.clone() {
             deleted.add(key);

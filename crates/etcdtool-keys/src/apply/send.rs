@@ -2,15 +2,15 @@
 
 use etcdtool_client::base::counted;
 use etcdtool_client::base::error::ServerError;
-use etcdtool_client::kv::{Batch, Compare, OPERATIONS, Write};
+use etcdtool_client::kv::{Batch, Compare, OPERATIONS};
 use etcdtool_client::{Connection, Error, Result};
 use tokio_util::sync::CancellationToken;
 
 use super::Plan;
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::past::deletion::arrange_for_deletion;
 use crate::request_size::{DEFAULT_BYTES, RequestSize};
-use crate::{Revisions, WriteChecksum, at_revision};
+use crate::{Revisions, WriteChecksum};
 
 /// A transaction with nested ones has half of the servers' limit for itself, and half for each of
 /// those.
@@ -32,9 +32,9 @@ pub struct Written {
 }
 
 impl Written {
-    fn add(&mut self, revision: i64, changes: &[&KeyDifference]) {
+    fn add(&mut self, revision: i64, changes: &[&KeyChange]) {
         for change in changes {
-            let value = change.new.as_ref().map(|new| new.value.as_slice());
+            let value = change.wanted.as_ref().map(|new| new.value.as_slice());
             self.checksum.add(revision, change.key(), value);
         }
         self.keys += changes.len() as u64;
@@ -42,17 +42,10 @@ impl Written {
     }
 }
 
-fn write_of(change: &KeyDifference) -> Write<'_> {
-    match &change.new {
-        Some(new) => Write::Put { key: &new.key, value: &new.value, lease: 0 },
-        None => Write::Delete { key: change.key() },
-    }
-}
-
-fn size_of<'a>(changes: impl IntoIterator<Item = &'a KeyDifference>) -> RequestSize {
+fn size_of<'a>(changes: impl IntoIterator<Item = &'a KeyChange>) -> RequestSize {
     let mut size = RequestSize::default();
     for change in changes {
-        size.add(&write_of(change));
+        size.add(&change.write());
     }
     size
 }
@@ -83,7 +76,7 @@ impl Plan {
                 "the plan has {changes}, but a transaction holds only {limit} unless the servers' --max-txn-ops is raised: {BATCHED}{why}"
             ));
         }
-        let payload: usize = self.changes.iter().map(|change| write_of(change).size()).sum();
+        let payload: usize = self.changes.iter().map(|change| change.write().size()).sum();
         if payload > DEFAULT_BYTES
             || (size.bytes > DEFAULT_BYTES && self.transaction(nests, None).bytes() > DEFAULT_BYTES)
         {
@@ -95,8 +88,8 @@ impl Plan {
     }
 
     /// The puts and the deletions, each in the order of their keys.
-    fn puts_and_deletions(&self) -> (Vec<&KeyDifference>, Vec<&KeyDifference>) {
-        self.changes.iter().partition(|change| change.new.is_some())
+    fn puts_and_deletions(&self) -> (Vec<&KeyChange>, Vec<&KeyChange>) {
+        self.changes.iter().partition(|change| change.wanted.is_some())
     }
 
     fn transaction(&self, nests: bool, fence: Option<&Compare>) -> Batch {
@@ -108,7 +101,7 @@ impl Plan {
         // nested.
         let (puts, deletions) = self.puts_and_deletions();
         for change in puts.into_iter().chain(deletions) {
-            batch.add(&[], &[write_of(change)]);
+            batch.add(&[], &[change.write()]);
         }
         batch
     }
@@ -156,7 +149,7 @@ impl Plan {
         // A value that the servers refuse must fail before anything is written. The deletions come
         // last, so that no key is missing before its replacement exists.
         let (mut puts, mut deletions) = self.puts_and_deletions();
-        puts.sort_by_key(|put| std::cmp::Reverse(write_of(put).size().max(BATCH_BYTES)));
+        puts.sort_by_key(|put| std::cmp::Reverse(put.write().size().max(BATCH_BYTES)));
         arrange_for_deletion(&mut deletions);
 
         let fence = Vec::from_iter(fence.cloned());
@@ -191,15 +184,14 @@ impl Plan {
 }
 
 /// The first changes that fit into one transaction, and at least one.
-fn first_batch(changes: &[&KeyDifference], limit: usize, fence: &[Compare]) -> Batch {
+fn first_batch(changes: &[&KeyChange], limit: usize, fence: &[Compare]) -> Batch {
     let mut batch = Batch::guarded(fence);
     for change in changes.iter().take(limit) {
-        let write = write_of(change);
+        let write = change.write();
         if !batch.is_empty() && batch.bytes() + write.size() > BATCH_BYTES {
             break;
         }
-        let revision = change.old.as_ref().map_or(0, |old| old.mod_revision);
-        batch.add(&[at_revision(change.key(), revision)], &[write]);
+        batch.add(&[change.condition()], &[write]);
     }
     batch
 }

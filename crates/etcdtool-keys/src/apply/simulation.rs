@@ -104,8 +104,8 @@ fn applied(plan: &Plan, cluster: &Cluster) -> Cluster {
     let mut after = cluster.clone();
     for change in &plan.changes {
         let key = String::from_utf8(change.key().to_vec()).unwrap();
-        assert_eq!(change.old.as_ref(), cluster.get(&key), "the plan has seen the old value");
-        match &change.new {
+        assert_eq!(change.current.as_ref(), cluster.get(&key), "the plan has seen the old value");
+        match &change.wanted {
             Some(new) => after.insert(key, new.clone()),
             None => after.remove(&key),
         };

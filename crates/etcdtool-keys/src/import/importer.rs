@@ -24,8 +24,8 @@ use super::repeated::SharedKeys;
 use super::rule::Rule;
 use super::stats::{ImportStats, LineProblem};
 use super::{Feed, UndoLog, prune};
+use crate::KeyChange;
 use crate::WriteChecksum;
-use crate::diff::KeyDifference;
 use crate::expiry::LeaseChanges;
 use crate::kubernetes::BrokenObjects;
 use crate::lookup::{read_keys, without_duplicates};
@@ -68,7 +68,7 @@ pub struct ImportPreview {
     pub first_keys: Vec<Vec<u8>>,
     /// The first keys that would be overwritten, with both values. A lease that the import would
     /// replace still has its ID from the file.
-    pub first_changes: Vec<KeyDifference>,
+    pub first_changes: Vec<KeyChange>,
     /// The new and changed keys. Collected only for `--atomic`.
     pub changes: Changes,
     /// Keys that would be deleted.
@@ -101,9 +101,9 @@ impl ImportPreview {
         self.changed += 1;
         self.broken_objects.check(&record.key, current.value, &record.value);
         if self.first_changes.len() < FIRST_KEYS {
-            self.first_changes.push(KeyDifference {
-                old: Some(current.into()),
-                new: Some(Pair { lease, ..Pair::from(record) }.into()),
+            self.first_changes.push(KeyChange {
+                current: Some(current.into()),
+                wanted: Some(Pair { lease, ..Pair::from(record) }.into()),
             });
         }
     }
@@ -222,7 +222,7 @@ impl Importer {
     /// imported afterwards.
     pub async fn prune(
         &mut self,
-        stale: Vec<KeyDifference>,
+        stale: Vec<KeyChange>,
         stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {

@@ -15,8 +15,8 @@ use tokio_util::sync::CancellationToken;
 use super::line_writer::{LineChange, LineWriter};
 use super::stats::{ImportStats, LineProblem};
 use super::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
+use crate::KeyChange;
 use crate::bulk::BulkOptions;
-use crate::diff::KeyDifference;
 use crate::expiry::{LeaseChanges, missing_leases};
 use crate::import::decision::Decision;
 use crate::lookup::without_duplicates;
@@ -53,15 +53,15 @@ fn is_same(state: Option<&KeyState>, current: Option<Pair<'_>>) -> bool {
     }
 }
 
-/// The difference's `old` side is the state to restore, and `new` is the current state.
-impl From<KeyDifference> for Undoable {
-    fn from(difference: KeyDifference) -> Self {
+/// An undo file has the state to restore in `old`, and the state that it replaces in `new`.
+impl From<KeyChange> for Undoable {
+    fn from(change: KeyChange) -> Self {
         let state = |kv: &Option<PbKeyValue>| kv.as_ref().map(|kv| KeyState::from(Pair::from(kv)));
         Self {
             line: 0,
-            key: difference.key().to_vec(),
-            old: state(&difference.old),
-            new: state(&difference.new),
+            key: change.key().to_vec(),
+            old: state(&change.wanted),
+            new: state(&change.current),
         }
     }
 }
@@ -130,9 +130,9 @@ impl Revert {
     }
 
     /// Counts keys as conflicts: they are not restored, because another client changed them.
-    pub fn add_conflicts(&mut self, conflicts: &[KeyDifference]) {
+    pub fn add_conflicts(&mut self, conflicts: &[KeyChange]) {
         for conflict in conflicts {
-            let current = conflict.new.as_ref().map(Pair::from);
+            let current = conflict.current.as_ref().map(Pair::from);
             let problem = LineProblem::changed(0, conflict.key(), current);
             self.writer.stats.add_problem(problem);
         }
@@ -158,17 +158,17 @@ impl Revert {
         written.and(finished)
     }
 
-    /// Restores each key to its `old` state, provided that it still has its `new` state. Skips a
+    /// Gives each key its wanted state, unless it has changed since the plan was made. Skips a
     /// key whose old lease ends in the meantime, because the key would have expired with it.
     pub async fn restore(
         &mut self,
-        differences: Vec<KeyDifference>,
+        changes: Vec<KeyChange>,
         stop: &CancellationToken,
         progress: &Progress,
     ) -> Result<()> {
         self.writer.skips_ended_leases = true;
         let written = async {
-            let mut rest = differences.into_iter().map(Undoable::from);
+            let mut rest = changes.into_iter().map(Undoable::from);
             while rest.len() > 0 && !stop.is_cancelled() {
                 let mut part = rest.by_ref().take(MAX_PART).collect();
                 self.skip_ended_leases(&mut part, progress).await;

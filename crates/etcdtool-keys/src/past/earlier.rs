@@ -8,13 +8,13 @@ use etcdtool_client::kv::{GetRequest, KeyRange, Pair};
 use etcdtool_client::{Connection, Result};
 
 use super::restoration::{LeftOut, take_unleased};
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::expiry::missing_leases;
 use crate::{KeySource, SortedKeys};
 
 pub struct Changes {
-    /// The keys whose value, lease or existence differs.
-    pub differences: Vec<KeyDifference>,
+    /// The writes that would restore the earlier state.
+    pub writes: Vec<KeyChange>,
     /// The number of keys in the range, as (then, now).
     pub keys: (usize, usize),
 }
@@ -37,7 +37,7 @@ pub async fn changes_since(
     let (mut old, mut new) =
         tokio::try_join!(read(source, revision), read(KeySource::Cluster(cluster.clone()), 0))?;
 
-    let mut differences = Vec::new();
+    let mut writes = Vec::new();
     let mut keys_then = 0;
     let mut keys_now = 0;
     loop {
@@ -45,33 +45,26 @@ pub async fn changes_since(
         new.peek().await?;
         let (then, now) = old.take_first(&mut new);
         if then.is_none() && now.is_none() {
-            return Ok(Changes { differences, keys: (keys_then, keys_now) });
+            return Ok(Changes { writes, keys: (keys_then, keys_now) });
         }
 
         keys_then += usize::from(then.is_some());
         keys_now += usize::from(now.is_some());
         progress.advance(1);
-        let difference = KeyDifference { old: then, new: now };
-        if differs(&difference) {
-            differences.push(difference);
+        let change = KeyChange { current: now, wanted: then };
+        if change.is_needed() {
+            writes.push(change);
         }
     }
 }
 
-pub(crate) fn differs(difference: &KeyDifference) -> bool {
-    match (&difference.old, &difference.new) {
-        (Some(old), Some(new)) => old.value != new.value || old.lease != new.lease,
-        (old, new) => old.is_some() || new.is_some(),
-    }
-}
-
-/// The leases of the old states that have expired or were revoked.
+/// The leases of the wanted states that have expired or were revoked.
 pub(crate) async fn ended_leases(
-    differences: impl Iterator<Item = &KeyDifference>,
+    writes: impl Iterator<Item = &KeyChange>,
     cluster: &Connection,
 ) -> Result<HashSet<i64>> {
-    let leases: HashSet<_> = differences
-        .filter_map(|it| it.old.as_ref())
+    let leases: HashSet<_> = writes
+        .filter_map(|it| it.wanted.as_ref())
         .map(|kv| kv.lease)
         .filter(|it| *it != 0)
         .collect();
@@ -79,18 +72,18 @@ pub(crate) async fn ended_leases(
 }
 
 /// Counts the keys by whether their old lease still exists.
-pub async fn count_by_lease(keys: &[KeyDifference], cluster: &Connection) -> Result<LeftOut> {
+pub async fn count_by_lease(keys: &[KeyChange], cluster: &Connection) -> Result<LeftOut> {
     let leases = ended_leases(keys.iter(), cluster).await?;
-    let states = keys.iter().filter_map(|key| key.old.as_ref());
+    let states = keys.iter().filter_map(|key| key.wanted.as_ref());
     let ended = states.filter(|old| leases.contains(&old.lease)).count();
     Ok(LeftOut { alive: keys.len() - ended, ended })
 }
 
 /// Checks which of the old leases have ended, and passes them to `take_unleased`.
 pub async fn replace_ended_leases(
-    differences: &mut Vec<KeyDifference>,
+    writes: &mut Vec<KeyChange>,
     cluster: &Connection,
-) -> Result<Vec<KeyDifference>> {
-    let ended = ended_leases(differences.iter(), cluster).await?;
-    Ok(take_unleased(differences, &ended))
+) -> Result<Vec<KeyChange>> {
+    let ended = ended_leases(writes.iter(), cluster).await?;
+    Ok(take_unleased(writes, &ended))
 }

@@ -5,7 +5,7 @@ use etcdtool_client::Result;
 use etcdtool_client::base::error::Kind;
 
 use super::earlier::Changes;
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 
 /// `state` is `VALUE`, `VALUE@LEASE`, or `-` for a missing key.
 pub(super) fn kv(key: &str, state: &str) -> Option<PbKeyValue> {
@@ -18,23 +18,21 @@ pub(super) fn kv(key: &str, state: &str) -> Option<PbKeyValue> {
     })
 }
 
-/// Each line is `KEY OLD NEW`, with the states of [`kv`].
-pub(super) fn differences(lines: &[&str]) -> Vec<KeyDifference> {
+/// Each line is `KEY WANTED CURRENT`, with the states of [`kv`].
+pub(super) fn key_changes(lines: &[&str]) -> Vec<KeyChange> {
     let parse = |line: &&str| {
         let words: Vec<_> = line.split(' ').collect();
-        let old = kv(words[0], words[1]);
-        let new = kv(words[0], words[2]);
-        KeyDifference { old, new }
+        KeyChange { wanted: kv(words[0], words[1]), current: kv(words[0], words[2]) }
     };
     lines.iter().map(parse).collect()
 }
 
-/// The changes between two states that contain only the keys in `lines`; see [`differences`].
+/// The changes between two states that contain only the keys in `lines`; see [`key_changes`].
 pub(super) fn changes(lines: &[&str]) -> Changes {
-    let differences = differences(lines);
-    let then = differences.iter().filter(|key| key.old.is_some()).count();
-    let now = differences.iter().filter(|key| key.new.is_some()).count();
-    Changes { differences, keys: (then, now) }
+    let writes = key_changes(lines);
+    let then = writes.iter().filter(|key| key.wanted.is_some()).count();
+    let now = writes.iter().filter(|key| key.current.is_some()).count();
+    Changes { writes, keys: (then, now) }
 }
 
 /// Fails the test unless the result is an error of this kind, with the text in its message or its

@@ -3,8 +3,8 @@
 use std::io::{self, Write};
 
 use etcdtool_client::base::printable;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::apply::{Counts, Plan, without_final_line_break};
-use etcdtool_keys::diff::KeyDifference;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -45,8 +45,8 @@ struct PlannedChange<'a> {
     only_line_break: bool,
 }
 
-fn is_only_line_break(change: &KeyDifference) -> bool {
-    let (Some(old), Some(new)) = (&change.old, &change.new) else {
+fn is_only_line_break(change: &KeyChange) -> bool {
+    let (Some(old), Some(new)) = (&change.current, &change.wanted) else {
         return false;
     };
     without_final_line_break(&old.value) == without_final_line_break(&new.value)
@@ -64,7 +64,7 @@ impl ApplyOutput<'_> {
 impl View for ApplyOutput<'_> {
     fn view(&self) -> ApplyDocument<'_> {
         let changes = self.plan.changes.iter().map(|change| PlannedChange {
-            difference: DiffDocument::new(change, self.with_values),
+            difference: DiffDocument::of_change(change, self.with_values),
             only_line_break: is_only_line_break(change),
         });
         ApplyDocument {
@@ -80,13 +80,14 @@ impl View for ApplyOutput<'_> {
 impl Output for ApplyOutput<'_> {
     fn plain(&self, out: &mut Text<'_>) -> io::Result<()> {
         for change in &self.plan.changes {
-            write_key(change, out)?;
+            let difference = change.clone().into();
+            write_key(&difference, out)?;
             if is_only_line_break(change) {
                 write!(out, " ({ONLY_LINE_BREAK})")?;
             }
             writeln!(out)?;
             if self.with_values {
-                write_values(change, out)?;
+                write_values(&difference, out)?;
             }
         }
         writeln!(out, "{}", self.summary())
@@ -94,7 +95,7 @@ impl Output for ApplyOutput<'_> {
 
     fn table(&self) -> Table {
         table!(&self.plan.changes, |change| {
-            "CHANGE" => match (&change.old, &change.new) {
+            "CHANGE" => match (&change.current, &change.wanted) {
                 (None, _) => "add",
                 (_, None) => "delete",
                 _ if is_only_line_break(change) => "change the final line break",

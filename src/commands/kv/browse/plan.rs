@@ -6,16 +6,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
-use etcdtool_client::kv::{Batch, CompareTarget, GetRequest, KeyRange, OPERATIONS, Write};
+use etcdtool_client::kv::{Batch, GetRequest, KeyRange, OPERATIONS};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::kubernetes::{is_object, moved_value_warning};
 use etcdtool_keys::past::earlier::replace_ended_leases;
 
 use super::changes::{DiffText, diff_line};
 use super::content::{Content, lines};
 use crate::commands::kv::del::output::DelOutput;
-use crate::commands::kv::shared::condition;
 use crate::commands::shared::wrap::without_middle;
 
 /// The servers' default limit on the size of a request, in bytes.
@@ -83,8 +82,7 @@ impl Written {
 }
 
 pub(super) struct Plan {
-    /// Each key's current state (`old`) and its wanted state (`new`).
-    changes: Vec<KeyDifference>,
+    changes: Vec<KeyChange>,
     pub(super) question: String,
     pub(super) description: Description,
     pub(super) is_undo: bool,
@@ -102,7 +100,7 @@ impl Plan {
                 require_absent(connection, &[KeyRange::single(&*key)]).await?;
                 let description = Description::new("created", "creation", &quoted(&key));
                 let new = Some(PbKeyValue { key, value, ..PbKeyValue::default() });
-                let changes = vec![KeyDifference { old: None, new }];
+                let changes = vec![KeyChange { current: None, wanted: new }];
                 Ok(Self::of(changes, "Create this key?".to_owned(), description))
             }
             Intent::Rename { from, to, is_directory } => {
@@ -113,22 +111,22 @@ impl Plan {
         }
     }
 
-    fn of(changes: Vec<KeyDifference>, question: String, description: Description) -> Self {
+    fn of(changes: Vec<KeyChange>, question: String, description: Description) -> Self {
         Self { changes, question, description, is_undo: false, lost_leases: 0, warning: None }
     }
 
     /// Whether this undoes a deletion.
     pub(super) fn is_undelete(&self) -> bool {
-        self.is_undo && self.changes.iter().all(|it| it.old.is_none())
+        self.is_undo && self.changes.iter().all(|it| it.current.is_none())
     }
 
     /// The first key that exists after the write.
     pub(super) fn first_written(&self) -> Option<&PbKeyValue> {
-        self.changes.iter().find_map(|it| it.new.as_ref())
+        self.changes.iter().find_map(|it| it.wanted.as_ref())
     }
 
     pub(super) fn first_key(&self) -> &[u8] {
-        self.changes.first().map_or(&[], KeyDifference::key)
+        self.changes.first().map_or(&[], KeyChange::key)
     }
 
     /// The pane content for the confirmation: the changed keys and, for a single key, the
@@ -136,22 +134,17 @@ impl Plan {
     pub(super) fn content(&self, shows_secrets: bool) -> Result<Content> {
         let mut text = String::new();
         for change in &self.changes {
-            let sign = match (&change.old, &change.new) {
-                (None, _) => '+',
-                (_, None) => '-',
-                _ => '~',
-            };
-            text += &format!("{sign} {}\n", printable(change.key()));
+            text += &format!("{}\n", printable(&change.signed_key()));
         }
         if let [change] = self.changes.as_slice() {
-            text += &DiffText::new().of(change.clone(), shows_secrets)?;
+            text += &DiffText::new().of(change.clone().into(), shows_secrets)?;
         }
         let mut summary = "the change".to_owned();
         if self.lost_leases > 0 {
             let keys = counted(self.lost_leases, "key", "keys");
             summary += &format!("; {keys} had a lease that has ended, and will not expire");
         }
-        let mut current = self.changes.iter().filter_map(|it| it.old.as_ref());
+        let mut current = self.changes.iter().filter_map(|it| it.current.as_ref());
         if current.any(|kv| is_object(&kv.value)) {
             summary += "; it bypasses the API server of Kubernetes, which owns these objects";
         }
@@ -165,14 +158,7 @@ impl Plan {
     pub(super) async fn write(&self, connection: &Connection) -> Result<Written> {
         let mut batch = Batch::default();
         for change in &self.changes {
-            let key = change.key();
-            // etcd compares the revision of a missing key as 0.
-            let seen = change.old.as_ref().map_or(0, |kv| kv.mod_revision);
-            let write = match &change.new {
-                Some(kv) => Write::Put { key, value: &kv.value, lease: kv.lease },
-                None => Write::Delete { key },
-            };
-            batch.add(&[condition::equal(key, CompareTarget::ModRevision(seen))], &[write]);
+            batch.add(&[change.condition()], &[change.write()]);
         }
         let answer = connection.write(&batch).await?;
         if !answer.succeeded {
@@ -209,14 +195,14 @@ async fn rename(
         let key = [to, old.key.get(from.len()..).unwrap_or_default()].concat();
         names.push(KeyRange::single(&*key));
         let new = Some(PbKeyValue { key, ..old.clone() });
-        changes.push(KeyDifference { old: Some(old), new: None });
-        changes.push(KeyDifference { old: None, new });
+        changes.push(KeyChange { current: Some(old), wanted: None });
+        changes.push(KeyChange { current: None, wanted: new });
     }
     require_absent(connection, &names).await?;
 
     let object = format!("{} to {}", quoted(from), quoted(to));
     let description = Description::new("renamed", "renaming", &object);
-    let mut moved = changes.iter().filter_map(|it| it.new.as_ref());
+    let mut moved = changes.iter().filter_map(|it| it.wanted.as_ref());
     let warning = moved.find_map(|kv| moved_value_warning(&kv.key, &kv.value));
     Ok(Plan { warning, ..Plan::of(changes, question, description) })
 }
@@ -234,7 +220,7 @@ async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
     let object = format!("{} to revision {}", quoted(&earlier.key), earlier.mod_revision);
     let description = Description::new("reverted", "revert", &object);
     let new = Some(PbKeyValue { lease: current.lease, ..earlier });
-    let changes = vec![KeyDifference { old: Some(current), new }];
+    let changes = vec![KeyChange { current: Some(current), wanted: new }];
     Ok(Plan::of(changes, question, description))
 }
 
@@ -282,19 +268,16 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
         if let (Some(old), Some(new)) = (&mut old, &new) {
             old.lease = new.lease;
         }
-        changes.push(KeyDifference { old, new });
+        changes.push(KeyChange { current: new, wanted: old });
     }
 
     let mut permanent = replace_ended_leases(&mut changes, connection).await?;
     let lost_leases = permanent.len();
-    for old in permanent.iter_mut().filter_map(|it| it.old.as_mut()) {
+    for old in permanent.iter_mut().filter_map(|it| it.wanted.as_mut()) {
         old.lease = 0;
     }
     changes.extend(permanent);
 
-    for change in &mut changes {
-        std::mem::swap(&mut change.old, &mut change.new);
-    }
     if changes.is_empty() {
         return Err(refusal("your last write has changed no key"));
     }

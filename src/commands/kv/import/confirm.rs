@@ -4,7 +4,7 @@ use etcdtool_client::Result;
 use etcdtool_client::base::{MAX_LISTED_KEYS, counted};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::watch;
-use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::import::{ImportOptions, ImportPreview, WriteIf};
 
 use super::ImportArgs;
@@ -19,7 +19,7 @@ pub(super) async fn confirm(
     options: &ImportOptions,
     sources: &[ImportSource],
     preview: Option<&ImportPreview>,
-    stale: &[KeyDifference],
+    stale: &[KeyChange],
     cx: &Context,
 ) -> Result<Option<i64>> {
     if options.write_if == WriteIf::Absent {
@@ -51,7 +51,7 @@ pub(super) async fn confirm(
     let now = watch::now(&cx.endless_connection().with_command_timeout(), &key).await?;
 
     let overwritten = counted(changed, "key", "keys");
-    let list = |sign: &[u8], keys: &[KeyDifference], total: usize| {
+    let list = |sign: &[u8], keys: &[KeyChange], total: usize| {
         let lines: Vec<_> =
             keys.iter().take(MAX_LISTED_KEYS).map(|it| [sign, it.key()].concat()).collect();
         cx.reporter().some_keys(lines.iter().map(Vec::as_slice), total);

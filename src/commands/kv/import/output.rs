@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use etcdtool_client::base::printable;
+use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::{ImportPreview, ImportStats, ProblemKind};
 use etcdtool_keys::records::RecordFormat;
 use schemars::JsonSchema;
@@ -190,7 +191,7 @@ impl<'a> ImportDryRunOutput<'a> {
         with_values: bool,
     ) -> Self {
         let mut first_changes = Vec::new();
-        for difference in preview.first_changes.iter().cloned() {
+        for difference in preview.first_changes.iter().cloned().map(KeyDifference::from) {
             let has_lease = difference.new.as_ref().is_some_and(|new| new.lease != 0);
             let is_lease_new = has_lease && replaces_leases;
             first_changes.push(DiffOutput { difference, with_values, is_lease_new });

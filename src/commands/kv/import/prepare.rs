@@ -4,8 +4,8 @@ use std::path::Path;
 
 use etcdtool_client::base::Refusal;
 use etcdtool_client::{Error, Result};
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::PrefixUse;
-use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::import::{ImportOptions, Inspected, UndoFile, UndoLog, WriteIf};
 use tokio_util::sync::CancellationToken;
 
@@ -19,7 +19,7 @@ pub(super) struct Prepared {
     /// One entry for each file; none for a stream.
     pub(super) inspected: Vec<Inspected>,
     /// The keys that `--prune` deletes.
-    pub(super) stale: Vec<KeyDifference>,
+    pub(super) stale: Vec<KeyChange>,
     /// Whether the files are only some of the parts of an export.
     pub(super) lacks_parts: bool,
     /// Not errors yet, so that a preview can list the keys first.

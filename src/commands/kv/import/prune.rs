@@ -4,7 +4,7 @@ use std::path::Path;
 
 use etcdtool_client::Result;
 use etcdtool_client::base::{Refusal, Suggestion};
-use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::import::prune::find_stale;
 use etcdtool_keys::import::prune::plan::{check_has_keys, plan};
 use etcdtool_keys::import::{ImportOptions, ImportStats, Inspected};
@@ -19,7 +19,7 @@ pub(super) async fn find(
     options: &ImportOptions,
     files: &[Inspected],
     cx: &Context,
-) -> Result<(Vec<KeyDifference>, Option<Refusal>)> {
+) -> Result<(Vec<KeyChange>, Option<Refusal>)> {
     let Some(prefix) = &options.prune else {
         return Ok((Vec::new(), None));
     };

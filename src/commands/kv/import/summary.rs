@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use etcdtool_client::base::{ConnectionFlags, MAX_LISTED_KEYS, Suggestion, counted, printable};
 use etcdtool_client::kv::KeyRange;
-use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::import::ImportStats;
 
 use crate::output::undecided::UndecidedKey;
@@ -28,23 +28,23 @@ pub struct RestoredKeys {
 }
 
 impl RestoredKeys {
-    /// Summarizes the plan. The `old` side of each difference is the state to restore.
+    /// Summarizes the plan.
     pub fn new(
-        differences: &[KeyDifference],
+        writes: &[KeyChange],
         undecided: Option<Vec<UndecidedKey>>,
         range: &KeyRange,
         flags: &ConnectionFlags,
     ) -> Self {
-        let lines = differences.iter().take(MAX_LISTED_KEYS).map(|difference| {
-            let key = printable(difference.key());
-            match &difference.old {
+        let lines = writes.iter().take(MAX_LISTED_KEYS).map(|change| {
+            let key = printable(change.key());
+            match &change.wanted {
                 Some(old) => format!("{key} ({})", readable_size(old.value.len() as u64)),
                 None => format!("{key} (deleted)"),
             }
         });
-        let has_values = differences.iter().any(|key| key.old.is_some());
+        let has_values = writes.iter().any(|key| key.wanted.is_some());
         Self {
-            total: Some(differences.len() as u64),
+            total: Some(writes.len() as u64),
             lines: lines.collect(),
             get_command: has_values.then(|| get_command(range).render(flags)),
             undecided,

@@ -5,7 +5,7 @@ use std::path::Path;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::expiry::DENIED_LEASE_HINT;
 use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, UndoLog, WriteIf};
 use etcdtool_keys::kubernetes::BrokenObjects;
@@ -122,7 +122,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    async fn prune(&mut self, stale: Vec<KeyDifference>) -> Result<()> {
+    async fn prune(&mut self, stale: Vec<KeyChange>) -> Result<()> {
         if stale.is_empty() || self.stop.is_cancelled() {
             return Ok(());
         }

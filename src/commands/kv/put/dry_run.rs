@@ -5,7 +5,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::printable;
 use etcdtool_client::kv::PutRequest;
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::diff::KeyDifference;
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::kubernetes::BrokenObjects;
 
@@ -60,9 +60,8 @@ pub(super) async fn run(
     if !request.ignore_lease {
         new.lease = request.lease;
     }
-    let difference = KeyDifference { old, new: Some(new) };
     Ok(DiffOutput {
-        difference,
+        difference: KeyChange { current: old, wanted: Some(new) }.into(),
         with_values: args.values || args.prev_kv,
         is_lease_new: ttl.is_some(),
     })

@@ -49,7 +49,7 @@ pub(super) async fn run(
     }
 
     let mut restoration = Restoration {
-        differences: undo.differences,
+        writes: undo.writes,
         conflicts: undo.conflicts,
         left_out: LeftOut { alive: 0, ended: undo.expired },
         ..Restoration::default()

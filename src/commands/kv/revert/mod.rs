@@ -99,20 +99,20 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
         Some(Emptying::Suspicious(warning)) => Some(warning),
         None => None,
     };
-    let differences = changes.differences;
+    let writes = changes.writes;
     if spared > 0 {
         let keys = counted(spared, "key", "keys");
         cx.reporter().status(&format!(
             "note: skipping {keys} with a lease, because running programs own such keys"
         ));
-    } else if differences.is_empty() {
+    } else if writes.is_empty() {
         cx.reporter().status("no key differs from that state");
         let now = GetRequest::of(range);
         missing::mention_prefix(cx.endless_connection().into(), &now, cx).await;
     }
 
-    let is_change_of_lease = last.is_some() && revert::has_same_values(&differences);
-    let restoration = options.plan(differences, &[], &state, cx).await?;
+    let is_change_of_lease = last.is_some() && revert::has_same_values(&writes);
+    let restoration = options.plan(writes, &[], &state, cx).await?;
     if is_change_of_lease {
         revert::check_restores_lease(&restoration)?;
     }

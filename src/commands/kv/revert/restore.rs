@@ -11,8 +11,8 @@ use etcdtool_client::base::{Outcome, Unit, counted, time};
 use etcdtool_client::kv::KeyRange;
 use etcdtool_client::lease::grant_lease;
 use etcdtool_client::{Error, Result};
+use etcdtool_keys::KeyChange;
 use etcdtool_keys::bulk::BulkOptions;
-use etcdtool_keys::diff::KeyDifference;
 use etcdtool_keys::expiry::LeaseChanges;
 use etcdtool_keys::import::Revert;
 use etcdtool_keys::past::earlier::{Changes, changes_since, count_by_lease, replace_ended_leases};
@@ -99,13 +99,13 @@ impl RestoreOptions {
     /// has left out for their lease. On a terminal, asks about a single key whose lease has ended.
     pub(crate) async fn plan(
         &self,
-        mut differences: Vec<KeyDifference>,
-        leased: &[KeyDifference],
+        mut writes: Vec<KeyChange>,
+        leased: &[KeyChange],
         state: &State,
         cx: &Context,
     ) -> Result<Restoration> {
         let cluster = cx.endless_connection();
-        let unleased = replace_ended_leases(&mut differences, &cluster).await?;
+        let unleased = replace_ended_leases(&mut writes, &cluster).await?;
         let must_ask = !unleased.is_empty() && cx.must_ask(self.guard) && !self.guard.dry_run;
         let chosen = match self.ended_leases {
             None if must_ask && !self.prefix => Some(ask_about_leases(&unleased, cx)?),
@@ -119,7 +119,7 @@ impl RestoreOptions {
             HashMap::new()
         };
 
-        let mut restoration = restoration::plan(differences, unleased, choice, &ttls);
+        let mut restoration = restoration::plan(writes, unleased, choice, &ttls);
         let skipped = count_by_lease(leased, &cluster).await?;
         restoration.left_out.alive += skipped.alive;
         restoration.left_out.ended += skipped.ended;
@@ -129,8 +129,8 @@ impl RestoreOptions {
     }
 }
 
-fn ask_about_leases(unleased: &[KeyDifference], cx: &Context) -> Result<EndedLeases> {
-    let names = unleased.iter().map(KeyDifference::key);
+fn ask_about_leases(unleased: &[KeyChange], cx: &Context) -> Result<EndedLeases> {
+    let names = unleased.iter().map(KeyChange::key);
     cx.reporter().some_keys(names, unleased.len());
     let keys = counted(unleased.len(), "key", "keys");
     let prompt =
@@ -149,7 +149,7 @@ async fn renew_leases(restoration: &mut Restoration, cx: &Context) -> Result<()>
         let connection = cx.endless_connection().with_command_timeout();
         successors.insert(lease, grant_lease(&connection, ttl, 0).await?.id);
     }
-    for old in restoration.differences.iter_mut().filter_map(|key| key.old.as_mut()) {
+    for old in restoration.writes.iter_mut().filter_map(|key| key.wanted.as_mut()) {
         old.lease = successors.get(&old.lease).copied().unwrap_or(old.lease);
     }
     Ok(())
@@ -165,7 +165,7 @@ pub(crate) async fn restore(
     printer: &mut Printer,
 ) -> Result<Outcome> {
     let complete = restoration.incomplete.take().map_or(Ok(()), Err);
-    let differences = &restoration.differences;
+    let writes = &restoration.writes;
     report_notices(&restoration.notice, cx);
     let has_warned = !cx.reporter().warnings().is_empty();
     report_notices(&restoration.risk, cx);
@@ -184,23 +184,14 @@ pub(crate) async fn restore(
     let confirms_single_key =
         doubtful.is_some() || (options.when.time.backups().is_some() && has_warned);
     let min_keys = if confirms_single_key { 1 } else { 2 };
-    if cx.must_ask(options.guard) && differences.len() >= min_keys {
+    if cx.must_ask(options.guard) && writes.len() >= min_keys {
         announce(&restoration, cx);
 
-        // Use the signs of `diff`, going from the current state to the earlier one.
-        let mut lines = Vec::new();
-        for key in differences {
-            let sign = match (&key.old, &key.new) {
-                (None, _) => b"- ",
-                (_, None) => b"+ ",
-                _ => b"~ ",
-            };
-            lines.push([sign, key.key()].concat());
-        }
+        let lines = Vec::from_iter(writes.iter().map(KeyChange::signed_key));
         let shown = lines.iter().map(Vec::as_slice);
-        cx.reporter().some_keys(shown, differences.len());
+        cx.reporter().some_keys(shown, writes.len());
         let time = doubtful.map(|at| format!(" as of {}", time::date_and_time(at.seconds)));
-        let summary = summary(differences, "Write", "delete");
+        let summary = summary(writes, "Write", "delete");
         cx.agree(&format!("{summary}{}?", time.unwrap_or_default()))?;
     }
 
@@ -224,17 +215,17 @@ fn announce(restoration: &Restoration, cx: &Context) {
     }
 
     let mut changes = LeaseChanges::default();
-    for KeyDifference { old: restored, new: current } in &restoration.differences {
-        if let Some(restored) = restored {
-            changes.add(&restored.key, current.as_ref().map(|kv| kv.lease), restored.lease != 0);
+    for KeyChange { current, wanted } in &restoration.writes {
+        if let Some(wanted) = wanted {
+            changes.add(&wanted.key, current.as_ref().map(|kv| kv.lease), wanted.lease != 0);
         }
     }
     expiry::report(&changes, cx);
 }
 
-fn summary(differences: &[KeyDifference], write: &str, delete: &str) -> String {
-    let deleted = differences.iter().filter(|key| key.old.is_none()).count();
-    let written = counted(differences.len() - deleted, "key", "keys");
+fn summary(writes: &[KeyChange], write: &str, delete: &str) -> String {
+    let deleted = writes.iter().filter(|key| key.wanted.is_none()).count();
+    let written = counted(writes.len() - deleted, "key", "keys");
     match deleted {
         0 => format!("{write} {written}"),
         deleted => format!("{write} {written} and {delete} {deleted}"),
@@ -248,14 +239,13 @@ fn show(
     cx: &Context,
     printer: &mut Printer,
 ) -> Result<()> {
-    let Restoration { differences, renewals, .. } = restoration;
-    let message = summary(&differences, "would write", "delete");
+    let Restoration { writes, renewals, .. } = restoration;
+    let message = summary(&writes, "would write", "delete");
     cx.reporter().status(&message);
     let mut show = printer.series::<Preview<'_>>()?;
-    for KeyDifference { old, new } in differences {
-        let is_lease_new = old.as_ref().is_some_and(|kv| renewals.contains_key(&kv.lease));
-        let difference = KeyDifference { old: new, new: old };
-        let change = DiffOutput { difference, with_values, is_lease_new };
+    for write in writes {
+        let is_lease_new = write.wanted.as_ref().is_some_and(|kv| renewals.contains_key(&kv.lease));
+        let change = DiffOutput { difference: write.into(), with_values, is_lease_new };
         show.add(&Preview::new(change, undecided))?;
     }
     show.end()
@@ -269,10 +259,10 @@ async fn write(
     printer: &mut Printer,
     stop: CancellationToken,
 ) -> Result<()> {
-    let differences = restoration.differences;
+    let writes = restoration.writes;
     let undo = start_undo_log(options.undo.as_deref(), cx).await?;
     let range = options.range();
-    let mut keys = RestoredKeys::new(&differences, undecided, &range, cx.connection_flags());
+    let mut keys = RestoredKeys::new(&writes, undecided, &range, cx.connection_flags());
     keys.recreated = restoration.recreated;
     let progress = cx.reporter().progress("restoring", keys.total, Unit::Items);
     let bulk = BulkOptions { repeats_lost: true, stop: stop.clone(), ..BulkOptions::default() };
@@ -280,7 +270,7 @@ async fn write(
     let timeout = cx.command_timeout();
     let mut revert = Revert::new(connection, timeout, bulk, undo, false);
     revert.add_conflicts(&restoration.conflicts);
-    let written = revert.restore(differences, &stop, &progress).await;
+    let written = revert.restore(writes, &stop, &progress).await;
     drop(progress);
     if revert.stats().skipped > 0 {
         let keys = counted(revert.stats().skipped, "key", "keys");

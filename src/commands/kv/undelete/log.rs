@@ -60,7 +60,7 @@ pub(super) async fn run(
         // Suggest no command, because `revert` cannot read a write-ahead log.
         risk: recreated::describe(&plan.recreated.keys).map(Notice::Risk),
         recreated: Some(plan.recreated.keys),
-        ..options.plan(plan.differences, &plan.leased, &state, cx).await?
+        ..options.plan(plan.writes, &plan.leased, &state, cx).await?
     };
     if !args.force && !args.wal.certain {
         restoration.incomplete = undecided_error(undecided.len()).or(restoration.incomplete);
@@ -90,9 +90,9 @@ async fn find_deletion(
     // still the last one.
     if has_later_entries(log.log(), cx).await? {
         let state = args.options.open(&When::entry(log, end), &cx.access(), cx).await?;
-        let differences = args.options.changes(&state, cx).await?.differences;
+        let writes = args.options.changes(&state, cx).await?.writes;
         let doubts = state.doubts.unwrap_or_default();
-        report_notices(&check_is_last(&deletion, end, &differences, &doubts)?, cx);
+        report_notices(&check_is_last(&deletion, end, &writes, &doubts)?, cx);
     }
     Ok((deletion, last_incomplete))
 }

@@ -93,7 +93,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     }
     let selection = args.selection();
     let flag = format!("--rev {}", state.revision);
-    let plan = undelete::plan(&selection, changes.differences, deletion.as_ref(), None, &flag);
+    let plan = undelete::plan(&selection, changes.writes, deletion.as_ref(), None, &flag);
     report_notices(&plan.notices, cx);
 
     let source = match deletion {
@@ -103,7 +103,7 @@ pub async fn run(args: &UndeleteArgs, cx: &Context, printer: &mut Printer) -> Re
     let restoration = Restoration {
         risk: recreated_warning(&plan.recreated, &source, cx),
         recreated: Some(plan.recreated.keys),
-        ..options.plan(plan.differences, &plan.leased, &state, cx).await?
+        ..options.plan(plan.writes, &plan.leased, &state, cx).await?
     };
     restore(options, restoration, None, cx, printer).await
 }

@@ -13,8 +13,8 @@ use etcdtool_client::kv::{Batch, OPERATIONS, Pair, Write};
 use etcdtool_client::{Error, Result};
 
 use super::stats::ImportStats;
+use crate::KeyChange;
 use crate::at_revision;
-use crate::diff::KeyDifference;
 use crate::records::Record;
 use crate::request_size::{DEFAULT_BYTES, MAX_BYTES, RequestSize};
 
@@ -79,13 +79,13 @@ pub struct Transaction {
 /// a key of the files. `compared` has the keys that the comparison has left out.
 pub fn plan(
     mut changes: Changes,
-    stale: &[KeyDifference],
+    stale: &[KeyChange],
     compared: &ImportStats,
 ) -> Result<Transaction> {
     check_complete(compared)?;
-    for current in stale.iter().filter_map(|difference| difference.new.as_ref()) {
-        let key = current.key.clone();
-        changes.add(Change { line: 0, key, value: None, lease: 0, revision: current.mod_revision });
+    for deletion in stale {
+        let key = deletion.key().to_vec();
+        changes.add(Change { line: 0, key, value: None, lease: 0, revision: deletion.revision() });
     }
     changes.size.check(WITHOUT_ATOMIC)?;
 

@@ -26,7 +26,7 @@ fn each_change_depends_on_the_revision_that_was_read() {
     let mut changes = Changes::default();
     changes.put(&record("new", 1), None);
     changes.put(&record("changed", 1), Some(at(b"changed", 7)));
-    let stale = [KeyDifference { old: None, new: Some(at(b"gone", 9).into()) }];
+    let stale = [KeyChange { wanted: None, current: Some(at(b"gone", 9).into()) }];
 
     let transaction = plan(changes, &stale, &ImportStats::default()).unwrap();
     let planned = Vec::from_iter(transaction.changes.iter().map(|it| (it.write(), it.revision)));

@@ -7,7 +7,7 @@ use etcdtool_client::base::Progress;
 use etcdtool_client::kv::Pair;
 use tokio_util::sync::CancellationToken;
 
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::import::UndoLog;
 use crate::import::decision::Decision;
 use crate::import::line_writer::{LineChange, LineWriter};
@@ -17,7 +17,7 @@ use crate::past::deletion::arrange_for_deletion;
 /// Deletes the sorted `stale` keys, except those whose value has changed since. `writer` must not
 /// have written yet, so that it finishes its first transaction before it sends the others.
 pub(in crate::import) async fn delete(
-    stale: Vec<KeyDifference>,
+    stale: Vec<KeyChange>,
     writer: &mut LineWriter<Undoable>,
     mut undo: Option<UndoLog>,
     stop: &CancellationToken,

@@ -13,14 +13,14 @@ use etcdtool_client::{Connection, Result};
 
 pub(super) use self::delete::delete;
 use super::inspect::Inspected;
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::mirror::is_checkpoint;
 use crate::scan::{Scan, ScanOptions};
 
 #[derive(Debug, Default)]
 pub struct StaleKeys {
-    /// The keys to delete. In each difference, `new` is the key's current state.
-    keys: Vec<KeyDifference>,
+    /// The keys to delete.
+    keys: Vec<KeyChange>,
     /// The number of keys kept because they have a lease, and so belong to a running process such
     /// as a lock holder.
     leased: u64,
@@ -30,7 +30,7 @@ pub struct StaleKeys {
 
 impl StaleKeys {
     fn names(&self) -> impl Iterator<Item = &[u8]> {
-        self.keys.iter().map(KeyDifference::key)
+        self.keys.iter().map(KeyChange::key)
     }
 
     /// Classifies an existing key below the prefix. Only keys to delete are kept in memory.
@@ -41,8 +41,7 @@ impl StaleKeys {
             return;
         }
         if pair.lease == 0 {
-            let new = Some(pair.into());
-            self.keys.push(KeyDifference { old: None, new });
+            self.keys.push(KeyChange { current: Some(pair.into()), wanted: None });
         } else {
             self.leased += 1;
         }

@@ -5,7 +5,7 @@ use etcdtool_client::base::{Refusal, counted, printable};
 use etcdtool_client::{Error, Result};
 
 use super::{StaleKeys, mistakes};
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::import::Inspected;
 use crate::pruning::{Reach, empties_target, outside_of_directories};
 use crate::records::{RecordFormat, check_file_name};
@@ -13,8 +13,8 @@ use crate::{Notice, PrefixRewrite};
 
 #[derive(Debug)]
 pub struct PrunePlan {
-    /// The keys to delete. In each difference, `new` is the key's current state.
-    pub deletions: Vec<KeyDifference>,
+    /// The keys to delete.
+    pub deletions: Vec<KeyChange>,
     pub notices: Vec<Notice>,
     /// Set if the files do not cover the keys to delete.
     pub refusal: Option<Refusal>,

@@ -48,7 +48,7 @@ fn prune(prefix: &str, rewrite: &PrefixRewrite, files: &[Inspected]) -> PrunePla
 }
 
 fn deleted(plan: &PrunePlan) -> Vec<&[u8]> {
-    plan.deletions.iter().map(KeyDifference::key).collect()
+    plan.deletions.iter().map(KeyChange::key).collect()
 }
 
 #[test]

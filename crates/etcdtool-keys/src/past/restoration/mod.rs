@@ -10,8 +10,8 @@ use etcdtool_client::Error;
 use etcdtool_client::base::counted;
 use etcdtool_client::base::error::{Kind, Reason};
 
+use crate::KeyChange;
 use crate::Notice;
-use crate::diff::KeyDifference;
 
 /// What happens to a key whose earlier lease has ended, and that has no lease now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -24,12 +24,12 @@ pub enum EndedLeases {
     Permanent,
 }
 
-/// The plan of `undelete` and `revert`. The old side of each difference is the state to restore.
+/// The plan of `undelete` and `revert`.
 #[derive(Debug, Default)]
 pub struct Restoration {
-    pub differences: Vec<KeyDifference>,
+    pub writes: Vec<KeyChange>,
     /// The keys to skip because other clients have changed them.
-    pub conflicts: Vec<KeyDifference>,
+    pub conflicts: Vec<KeyChange>,
     /// The keys that `undelete` leaves out because they were created again; `None` for `revert`.
     pub recreated: Option<Vec<Vec<u8>>>,
     /// The TTL of each ended lease that is replaced by a new one.
@@ -69,7 +69,7 @@ impl Restoration {
             format!("left out {keys} with a lease")
         } else if !is_own_history {
             format!("left out {keys} whose lease does not exist in this cluster")
-        } else if self.differences.is_empty() {
+        } else if self.writes.is_empty() {
             format!("nothing to restore except {keys} whose lease has ended")
         } else {
             return None;
@@ -82,21 +82,18 @@ impl Restoration {
 }
 
 /// Handles keys whose old lease is in `ended`. A key that differs only by that lease is dropped. A
-/// key that has a lease now keeps it. The remaining keys are removed from `differences` and
+/// key that has a lease now keeps it. The remaining keys are removed from `writes` and
 /// returned, still with their old lease.
-pub(crate) fn take_unleased(
-    differences: &mut Vec<KeyDifference>,
-    ended: &HashSet<i64>,
-) -> Vec<KeyDifference> {
+pub(crate) fn take_unleased(writes: &mut Vec<KeyChange>, ended: &HashSet<i64>) -> Vec<KeyChange> {
     let mut unleased = Vec::new();
-    differences.retain_mut(|difference| {
-        let Some(old) = &mut difference.old else {
+    writes.retain_mut(|change| {
+        let Some(old) = &mut change.wanted else {
             return true;
         };
         if !ended.contains(&old.lease) {
             return true;
         }
-        match &difference.new {
+        match &change.current {
             // Only the ended lease differs, so there is nothing to restore.
             Some(current) if current.value == old.value => false,
             Some(current) if current.lease != 0 => {
@@ -104,7 +101,7 @@ pub(crate) fn take_unleased(
                 true
             }
             _ => {
-                unleased.push(difference.clone());
+                unleased.push(change.clone());
                 false
             }
         }
@@ -115,8 +112,8 @@ pub(crate) fn take_unleased(
 /// Applies `choice` to the result of `take_unleased`. `ttls` has the TTL of each lease in the
 /// earlier state, if known.
 pub fn plan(
-    mut differences: Vec<KeyDifference>,
-    mut unleased: Vec<KeyDifference>,
+    mut writes: Vec<KeyChange>,
+    mut unleased: Vec<KeyChange>,
     choice: EndedLeases,
     ttls: &HashMap<i64, i64>,
 ) -> Restoration {
@@ -126,7 +123,7 @@ pub fn plan(
     let notice = match choice {
         _ if total == 0 => None,
         EndedLeases::Permanent => {
-            for old in unleased.iter_mut().filter_map(|key| key.old.as_mut()) {
+            for old in unleased.iter_mut().filter_map(|key| key.wanted.as_mut()) {
                 old.lease = 0;
             }
             Some(Notice::Warning(format!(
@@ -141,7 +138,7 @@ pub fn plan(
             Some(Notice::Warning(message))
         }
         EndedLeases::Renew => {
-            let lease_and_ttl = |key: &KeyDifference| ttls.get_key_value(&key.old.as_ref()?.lease);
+            let lease_and_ttl = |key: &KeyChange| ttls.get_key_value(&key.wanted.as_ref()?.lease);
             unleased.retain(|key| lease_and_ttl(key).is_some());
             renewals.extend(unleased.iter().filter_map(lease_and_ttl));
             let without_ttl = total - unleased.len();
@@ -157,7 +154,7 @@ pub fn plan(
     };
 
     let left_out = LeftOut { alive: 0, ended: total - unleased.len() };
-    differences.extend(unleased);
-    differences.sort_by(|one, other| one.key().cmp(other.key()));
-    Restoration { differences, renewals, notice, left_out, ..Restoration::default() }
+    writes.extend(unleased);
+    writes.sort_by(|one, other| one.key().cmp(other.key()));
+    Restoration { writes, renewals, notice, left_out, ..Restoration::default() }
 }

@@ -1,11 +1,11 @@
 use std::assert_matches;
 
 use super::*;
-use crate::past::fixtures::differences;
+use crate::past::fixtures::key_changes;
 
 /// The leases 1 and 2 have ended, and only the TTL of lease 1 is known.
 fn restore(lines: &[&str], choice: EndedLeases) -> Restoration {
-    let mut keys = differences(lines);
+    let mut keys = key_changes(lines);
     let unleased = take_unleased(&mut keys, &HashSet::from([1, 2]));
     plan(keys, unleased, choice, &HashMap::from([(1, 60), (9, 5)]))
 }
@@ -24,8 +24,8 @@ fn choice_does_not_affect_keys_that_need_no_new_lease() {
     ];
     for choice in EndedLeases::value_variants() {
         let plan = restore(&keys, *choice);
-        let expected = differences(&["a x@9 -", "b - y", "c x@8 y@8"]);
-        assert_eq!(plan.differences, expected);
+        let expected = key_changes(&["a x@9 -", "b - y", "c x@8 y@8"]);
+        assert_eq!(plan.writes, expected);
         assert_eq!((plan.notice, plan.renewals), (None, HashMap::new()));
     }
 }
@@ -33,8 +33,8 @@ fn choice_does_not_affect_keys_that_need_no_new_lease() {
 #[test]
 fn permanent_keys_have_no_lease_and_stay_in_order() {
     let plan = restore(KEYS, EndedLeases::Permanent);
-    let expected = differences(&["a x -", "b x -", "c x y", "d x -"]);
-    assert_eq!(plan.differences, expected);
+    let expected = key_changes(&["a x -", "b x -", "c x y", "d x -"]);
+    assert_eq!(plan.writes, expected);
     assert!(plan.renewals.is_empty());
     assert_matches!(plan.notice, Some(Notice::Warning(text)) if text.starts_with("3 keys had"));
 }
@@ -42,7 +42,7 @@ fn permanent_keys_have_no_lease_and_stay_in_order() {
 #[test]
 fn skipped_keys_are_counted() {
     let plan = restore(KEYS, EndedLeases::Skip);
-    assert_eq!(plan.differences, differences(&["b x -"]));
+    assert_eq!(plan.writes, key_changes(&["b x -"]));
     assert_eq!(plan.left_out, LeftOut { alive: 0, ended: 3 });
     assert_matches!(plan.notice, Some(Notice::Warning(text)) if text.contains("out 3 keys"));
 }
@@ -57,7 +57,7 @@ fn leaving_out_keys_fails_unless_it_was_chosen_or_they_have_expired() {
         (1, 0, &["a x -"], true, true),
     ] {
         let left_out = LeftOut { alive, ended };
-        let plan = Restoration { differences: differences(writes), left_out, ..Default::default() };
+        let plan = Restoration { writes: key_changes(writes), left_out, ..Default::default() };
         for choice in [None, Some(EndedLeases::Renew)] {
             assert_eq!(plan.lease_error(choice, is_own_history).is_some(), fails, "{plan:?}");
         }
@@ -68,8 +68,8 @@ fn leaving_out_keys_fails_unless_it_was_chosen_or_they_have_expired() {
 #[test]
 fn lease_is_renewed_once_and_only_with_a_known_ttl() {
     let plan = restore(KEYS, EndedLeases::Renew);
-    let expected = differences(&["a x@1 -", "b x -", "d x@1 -"]);
-    assert_eq!(plan.differences, expected);
+    let expected = key_changes(&["a x@1 -", "b x -", "d x@1 -"]);
+    assert_eq!(plan.writes, expected);
     assert_eq!(plan.renewals, HashMap::from([(1, 60)]));
     assert_matches!(plan.notice, Some(Notice::Risk(text)) if text.contains("out 1 key "));
     assert_eq!(restore(&["a x@1 -"], EndedLeases::Renew).notice, None);

@@ -10,18 +10,16 @@ use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{DELETE, Event};
 use etcdtool_client::{Error, Result};
 
-use crate::diff::KeyDifference;
-use crate::past::earlier::differs;
+use crate::KeyChange;
 use crate::{Revisions, WriteChecksum};
 
-/// The plan for undoing some revisions. In each difference, `old` is the state before them and
-/// `new` is the current state.
+/// The plan for undoing some revisions. Each key's wanted state is the one before them.
 #[derive(Default)]
 pub struct Undo {
     /// The keys that are still as the revisions left them.
-    pub differences: Vec<KeyDifference>,
+    pub writes: Vec<KeyChange>,
     /// The keys that have another state now.
-    pub conflicts: Vec<KeyDifference>,
+    pub conflicts: Vec<KeyChange>,
     /// The number of keys whose earlier lease has ended. They would have expired by now, so their
     /// old state counts as absent.
     pub expired: usize,
@@ -31,8 +29,8 @@ pub struct Undo {
 
 /// A key that the revisions have written.
 struct Written {
-    /// From the state before the revisions to the state after them.
-    change: KeyDifference,
+    /// From the state after the revisions back to the state before them.
+    change: KeyChange,
     later: Later,
 }
 
@@ -79,12 +77,12 @@ impl<'a> WrittenKeys<'a> {
         if let Some(known) = known
             && matches!(known.later, Later::Untouched)
         {
-            known.change.new = new;
+            known.change.current = new;
         } else if event.prev_kv.is_some() || is_creation {
             // If another revision wrote the key in between, start over from that state, so that its
             // write is kept.
             let old = event.prev_kv.as_ref().map(|kv| Pair::from(kv).into());
-            let change = KeyDifference { old, new };
+            let change = KeyChange { current: new, wanted: old };
             self.keys.insert(kv.key.to_vec(), Written { change, later: Later::Untouched });
         } else {
             return Err(self.compacted());
@@ -123,7 +121,7 @@ impl<'a> WrittenKeys<'a> {
         ))
     }
 
-    pub fn changes(&self) -> impl Iterator<Item = &KeyDifference> {
+    pub fn changes(&self) -> impl Iterator<Item = &KeyChange> {
         self.keys.values().map(|key| &key.change)
     }
 
@@ -132,31 +130,32 @@ impl<'a> WrittenKeys<'a> {
     pub fn plan(self, ended: &HashSet<i64>) -> Undo {
         let mut undo = Undo { has_writes: !self.keys.is_empty(), ..Undo::default() };
         for Written { mut change, mut later } in self.keys.into_values() {
-            if !differs(&change) {
+            if !change.is_needed() {
                 continue;
             }
             // A later change that was undone has left the key as these revisions wrote it.
             if let Later::Changed(current) = &later
-                && !differs(&KeyDifference { old: change.new.clone(), new: current.clone() })
+                && !(KeyChange { current: current.clone(), wanted: change.current.clone() })
+                    .is_needed()
             {
-                change.new.clone_from(current);
+                change.current.clone_from(current);
                 later = Later::Untouched;
             }
-            if change.old.as_ref().is_some_and(|old| ended.contains(&old.lease)) {
-                change.old = None;
+            if change.wanted.as_ref().is_some_and(|old| ended.contains(&old.lease)) {
+                change.wanted = None;
                 if matches!(later, Later::Untouched) {
                     undo.expired += 1;
                 }
                 // The revisions deleted a key that would have expired anyway, so skip it.
-                if change.new.is_none() {
+                if change.current.is_none() {
                     continue;
                 }
             }
             match later {
-                Later::Untouched => undo.differences.push(change),
+                Later::Untouched => undo.writes.push(change),
                 Later::Changed(current) => {
-                    change.new = current;
-                    if differs(&change) {
+                    change.current = current;
+                    if change.is_needed() {
                         undo.conflicts.push(change);
                     }
                 }
@@ -230,11 +229,11 @@ mod tests {
                 None => "-".to_owned(),
             };
             let mut plan = String::new();
-            for key in &undo.differences {
-                plan += &format!("write {} over {}", shown(&key.old), shown(&key.new));
+            for key in &undo.writes {
+                plan += &format!("write {} over {}", shown(&key.wanted), shown(&key.current));
             }
             for key in &undo.conflicts {
-                plan += &format!("leave {}", shown(&key.new));
+                plan += &format!("leave {}", shown(&key.current));
             }
             assert_eq!((&*plan, undo.expired), (expected, expired), "{states}");
             assert!(undo.has_writes);
@@ -273,6 +272,6 @@ mod tests {
         let key = keys.changes().next().unwrap().key().to_vec();
         keys.set_current(&key, kv("k", "c"));
         let undo = keys.plan(&HashSet::new());
-        assert_eq!((undo.differences.len(), undo.conflicts.len()), (0, 1));
+        assert_eq!((undo.writes.len(), undo.conflicts.len()), (0, 1));
     }
 }

@@ -13,8 +13,8 @@ use etcdtool_client::{Error, Result};
 
 use super::earlier::Changes;
 use super::restoration::Restoration;
+use crate::KeyChange;
 use crate::Notice;
-use crate::diff::KeyDifference;
 use crate::pruning::empties_target;
 
 const SNAPSHOT_HINT: &str = "use --from FILE to take the earlier state from a snapshot";
@@ -143,12 +143,12 @@ pub fn check_changes(range: &KeyRange, changes: &Changes, last: Option<LastChang
         return Ok(());
     };
     // Refuse if the key was written after the search, because that write would be undone too.
-    let differences = &changes.differences;
-    let has_later_write = differences
+    let writes = &changes.writes;
+    let has_later_write = writes
         .iter()
-        .filter_map(|key| key.new.as_ref())
+        .filter_map(|key| key.current.as_ref())
         .any(|current| current.mod_revision > last.last_writes);
-    if differences.is_empty() || has_later_write {
+    if writes.is_empty() || has_later_write {
         return Err(refusal("another client has just changed the key"));
     }
     Ok(())
@@ -193,26 +193,26 @@ pub fn spare_leased(range: &KeyRange, changes: &mut Changes) -> u64 {
     if range.is_single() {
         return 0;
     }
-    let is_leased = |KeyDifference { old, new }: &mut KeyDifference| {
-        new.as_ref().is_some_and(|now| now.lease != 0)
-            && old.as_ref().is_none_or(|then| then.lease != 0)
+    let is_leased = |change: &mut KeyChange| {
+        change.current.as_ref().is_some_and(|now| now.lease != 0)
+            && change.wanted.as_ref().is_none_or(|then| then.lease != 0)
     };
-    let spared = changes.differences.extract_if(.., is_leased).count();
+    let spared = changes.writes.extract_if(.., is_leased).count();
     changes.keys.1 -= spared;
     spared as u64
 }
 
 /// Whether the keys differ only by their leases.
-pub fn has_same_values(differences: &[KeyDifference]) -> bool {
-    differences.iter().all(|KeyDifference { old, new }| {
-        old.as_ref().map(|kv| &kv.value) == new.as_ref().map(|kv| &kv.value)
+pub fn has_same_values(writes: &[KeyChange]) -> bool {
+    writes.iter().all(|KeyChange { current, wanted }| {
+        current.as_ref().map(|kv| &kv.value) == wanted.as_ref().map(|kv| &kv.value)
     })
 }
 
 /// Fails if there is nothing to write because the earlier lease has ended. Call this if the last
 /// change only replaced the lease.
 pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
-    if restoration.differences.is_empty() {
+    if restoration.writes.is_empty() {
         let error = refusal("the key has its earlier value, and its earlier lease has ended")
             .with_reason(Reason::LeaseNotFound);
         return Err(error.hint(message!("{} for --rev", history_hint())));

@@ -1,5 +1,5 @@
 use super::*;
-use crate::past::fixtures::{assert_fails, changes, differences, kv};
+use crate::past::fixtures::{assert_fails, changes, key_changes, kv};
 
 /// Searches a key that has each state in turn, from revision 1. Other keys are written in the even
 /// revisions.
@@ -83,8 +83,8 @@ fn prefix_has_no_last_change() {
 fn write_after_the_search_is_not_taken_back() {
     let check = |last, lines: &[&str], written| {
         let mut changes = changes(lines);
-        let keys = changes.differences.iter_mut();
-        for current in keys.filter_map(|key| key.new.as_mut()) {
+        let keys = changes.writes.iter_mut();
+        for current in keys.filter_map(|key| key.current.as_mut()) {
             current.mod_revision = written;
         }
         check_changes(&KeyRange::single("k"), &changes, Some(last))
@@ -123,13 +123,13 @@ fn only_deleting_is_refused_for_a_prefix_from_a_file() {
 
 #[test]
 fn change_of_only_the_lease_needs_the_earlier_lease() {
-    assert!(has_same_values(&differences(&["k a@1 a"])));
+    assert!(has_same_values(&key_changes(&["k a@1 a"])));
     for other in ["k a@1 b", "k a@1 -", "k - a"] {
-        assert!(!has_same_values(&differences(&[other])), "{other}");
+        assert!(!has_same_values(&key_changes(&[other])), "{other}");
     }
     let mut restoration = Restoration::default();
     let nothing = check_restores_lease(&restoration);
     assert_fails(nothing, Kind::ConditionNotMet, "lease has ended");
-    restoration.differences = differences(&["k a@1 a"]);
+    restoration.writes = key_changes(&["k a@1 a"]);
     check_restores_lease(&restoration).unwrap();
 }

@@ -9,8 +9,8 @@ use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
 
 use super::{Selection, Terms, UndeletePlan, describe_keys, is_part_of, list_keys};
+use crate::KeyChange;
 use crate::Notice;
-use crate::diff::KeyDifference;
 use crate::past::deletion::Deletion;
 use crate::past::earlier::Changes;
 use crate::past::wal::{Chosen, Doubts, Undecided};
@@ -34,20 +34,20 @@ pub fn refusal_warning(deletion: &Deletion, doubtful: &BTreeSet<u64>) -> Option<
 }
 
 /// Fails if the cluster lacks keys that still exist at the log's last entry `end`, because
-/// `deletion` is then not the last one. `differences` and `doubts` describe the state at `end`.
+/// `deletion` is then not the last one. `writes` and `doubts` describe the state at `end`.
 pub fn check_is_last(
     deletion: &Deletion,
     end: u64,
-    differences: &[KeyDifference],
+    writes: &[KeyChange],
     doubts: &Doubts,
 ) -> Result<Option<Notice>> {
-    let is_undecided = |key: &KeyDifference| doubts.undecided.contains_key(key.key());
+    let is_undecided = |key: &KeyChange| doubts.undecided.contains_key(key.key());
     // Ignore leased keys, because they may simply have expired.
-    let is_lost = |key: &&KeyDifference| {
-        key.new.is_none() && key.old.as_ref().is_some_and(|old| old.lease == 0)
+    let is_lost = |key: &&KeyChange| {
+        key.current.is_none() && key.wanted.as_ref().is_some_and(|old| old.lease == 0)
     };
     // Prefer a decided key, because only that proves a later deletion.
-    let mut lost_keys = differences.iter().filter(is_lost);
+    let mut lost_keys = writes.iter().filter(is_lost);
     let decided = lost_keys.clone().find(|key| !is_undecided(key));
     let Some(lost) = decided.or_else(|| lost_keys.next()) else {
         return Ok(None);
@@ -106,12 +106,12 @@ pub fn plan<'a>(
         let message = format!("the write-ahead log does not have {keys} at entry {index}");
         return Err(Error::new(Kind::NotFound, message).hint(LOG.elsewhere));
     }
-    let differences = state.changes.differences;
+    let writes = state.changes.writes;
     // The keys that exist now, but not in the state.
     let existing: Vec<_> =
-        differences.iter().filter(|key| key.old.is_none()).map(|key| key.key().to_vec()).collect();
+        writes.iter().filter(|key| key.wanted.is_none()).map(|key| key.key().to_vec()).collect();
     let state_flag = format!("--until-index {index}");
-    let mut plan = super::plan(selection, differences, deletion, Some(doubts), &state_flag);
+    let mut plan = super::plan(selection, writes, deletion, Some(doubts), &state_flag);
 
     let has_unnamed_keys = deletion.is_none() || state.last_incomplete > index;
     if doubts.may_lack && has_unnamed_keys && !selection.range.is_single() {
@@ -132,7 +132,7 @@ pub fn plan<'a>(
                     && may_be_selected(selection, key, undecided)
             }
             Chosen::Likely | Chosen::Outdated | Chosen::Later => {
-                plan.differences.binary_search_by_key(&key.as_slice(), KeyDifference::key).is_ok()
+                plan.writes.binary_search_by_key(&key.as_slice(), KeyChange::key).is_ok()
             }
         };
         if is_selected {
@@ -140,8 +140,8 @@ pub fn plan<'a>(
         }
     }
     if only_certain {
-        let is_decided = |key: &KeyDifference| !doubts.undecided.contains_key(key.key());
-        plan.differences.retain(is_decided);
+        let is_decided = |key: &KeyChange| !doubts.undecided.contains_key(key.key());
+        plan.writes.retain(is_decided);
     }
     plan.notices.extend(describe_undecided(&selected, only_certain));
     Ok((plan, selected))

@@ -15,7 +15,7 @@ use super::deletion::{Deletion, LastDeletion};
 use super::earlier::Changes;
 use super::restoration::EndedLeases;
 use super::wal::Doubts;
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::{KeyFilter, Notice};
 
 /// The keys that the user has asked for.
@@ -33,14 +33,14 @@ impl Selection {
     }
 }
 
-/// The keys to restore. In each difference, `old` is the state to write.
+/// The keys to restore.
 #[derive(Debug)]
 pub struct UndeletePlan {
-    pub differences: Vec<KeyDifference>,
+    pub writes: Vec<KeyChange>,
     /// The keys that are left out because they were created again with another value.
     pub recreated: Recreated,
     /// The keys of the last deletion that are left out because they had a lease.
-    pub leased: Vec<KeyDifference>,
+    pub leased: Vec<KeyChange>,
     pub notices: Vec<Notice>,
 }
 
@@ -157,21 +157,21 @@ pub fn lacks_keys(range: &KeyRange, changes: &Changes) -> bool {
 /// flag and value that would restore the whole earlier state, for a warning.
 pub fn plan(
     selection: &Selection,
-    mut differences: Vec<KeyDifference>,
+    mut writes: Vec<KeyChange>,
     deletion: Option<&Deletion>,
     log: Option<&Doubts>,
     state_flag: &str,
 ) -> UndeletePlan {
-    let recreated = recreated::find(selection, &differences, deletion, log);
+    let recreated = recreated::find(selection, &writes, deletion, log);
 
     let filter = &selection.filter;
     let mut notices = Vec::new();
-    differences.retain(|difference| match (&difference.old, &difference.new) {
+    writes.retain(|change| match (&change.wanted, &change.current) {
         (Some(old), None) => filter.accepts(&Pair::from(old)) && is_part_of(deletion, &old.key),
         _ => false,
     });
 
-    if differences.is_empty() {
+    if writes.is_empty() {
         let selected = if filter.is_empty() { "" } else { "selected " };
         let message = format!("no {selected}key of that state is missing");
         notices.push(Notice::Status(message));
@@ -179,16 +179,16 @@ pub fn plan(
 
     // Skip leased keys, because they belong to a running process such as a lock holder.
     let skips_leased = deletion.is_some() && !selection.asks_for_leased_keys();
-    let (leased, differences): (Vec<_>, Vec<_>) = differences
+    let (leased, writes): (Vec<_>, Vec<_>) = writes
         .into_iter()
-        .partition(|key| skips_leased && key.old.as_ref().is_some_and(|old| old.lease != 0));
+        .partition(|key| skips_leased && key.wanted.as_ref().is_some_and(|old| old.lease != 0));
     if !leased.is_empty() {
         let keys = counted(leased.len(), "key", "keys");
         notices.push(Notice::Warning(format!(
             "leaving out {keys} with a lease: {state_flag} --ended-leases permanent restores all missing keys"
         )));
     }
-    UndeletePlan { differences, recreated, leased, notices }
+    UndeletePlan { writes, recreated, leased, notices }
 }
 
 /// Whether `deletion` deleted the key. Always true for `None`, which means that the user restores

@@ -5,7 +5,7 @@ use etcdtool_client::base::counted;
 use etcdtool_client::kv::Pair;
 
 use super::{Selection, is_part_of, list_keys};
-use crate::diff::KeyDifference;
+use crate::KeyChange;
 use crate::past::deletion::Deletion;
 use crate::past::wal::Doubts;
 
@@ -20,13 +20,13 @@ pub struct Recreated {
 
 pub(super) fn find(
     selection: &Selection,
-    differences: &[KeyDifference],
+    writes: &[KeyChange],
     deletion: Option<&Deletion>,
     log: Option<&Doubts>,
 ) -> Recreated {
     let mut found = Recreated::default();
-    for difference in differences {
-        let (Some(old), Some(new)) = (&difference.old, &difference.new) else {
+    for change in writes {
+        let (Some(old), Some(new)) = (&change.wanted, &change.current) else {
             continue;
         };
         // Ignore keys that always have a lease by default, because locks and registrations expire

@@ -7,7 +7,7 @@ use etcdtool_client::base::pattern::{Glob, Pattern};
 use super::log::{LOG, LogState, check_is_last, refusal_warning};
 use super::*;
 use crate::past::deletion::PreviousDeletion;
-use crate::past::fixtures::{assert_fails, changes, differences};
+use crate::past::fixtures::{assert_fails, changes, key_changes};
 use crate::past::wal::{Chosen, Doubts, Undecided};
 
 fn all_keys() -> Selection {
@@ -34,11 +34,11 @@ fn names<'a>(keys: impl Iterator<Item = &'a [u8]>) -> String {
 }
 
 fn restored(plan: &UndeletePlan) -> String {
-    names(plan.differences.iter().map(KeyDifference::key))
+    names(plan.writes.iter().map(KeyChange::key))
 }
 
 fn undelete(selection: &Selection, lines: &[&str], deletion: Option<&Deletion>) -> UndeletePlan {
-    plan(selection, differences(lines), deletion, None, "--rev 9")
+    plan(selection, key_changes(lines), deletion, None, "--rev 9")
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn existing_keys_are_never_written() {
     let keys = ["a 1 -", "b 1 2", "c - 2", "d 1@5 1"];
     for deletion in [None, Some(&deletion("a b c d"))] {
         let plan = undelete(&all_keys(), &keys, deletion);
-        assert_eq!(plan.differences, differences(&["a 1 -"]));
+        assert_eq!(plan.writes, key_changes(&["a 1 -"]));
         assert_eq!(plan.notices, []);
     }
 }
@@ -144,16 +144,16 @@ fn previous_deletion_is_offered_only_if_it_has_other_keys() {
 
 /// The differences of keys that were created in revision 5. Each line comes with the key's current
 /// create revision, and its current value is from revision 30.
-fn created_in(lines: &[(&str, i64)]) -> Vec<KeyDifference> {
+fn created_in(lines: &[(&str, i64)]) -> Vec<KeyChange> {
     let mut all = Vec::new();
     for (line, revision) in lines {
-        let mut difference = differences(&[*line]).remove(0);
-        difference.old.iter_mut().for_each(|old| old.create_revision = 5);
-        if let Some(new) = &mut difference.new {
+        let mut change = key_changes(&[*line]).remove(0);
+        change.wanted.iter_mut().for_each(|old| old.create_revision = 5);
+        if let Some(new) = &mut change.current {
             new.create_revision = *revision;
             new.mod_revision = 30;
         }
-        all.push(difference);
+        all.push(change);
     }
     all
 }
@@ -187,7 +187,7 @@ fn only_keys_that_were_created_again_with_another_value_are_reported() {
 fn rebuilt_cluster_can_create_a_key_in_the_same_revision() {
     for (last_write, expected) in [(29, ""), (30, "a"), (31, "a")] {
         let mut keys = created_in(&[("a tuned default", 5)]);
-        keys[0].old.as_mut().unwrap().mod_revision = last_write;
+        keys[0].wanted.as_mut().unwrap().mod_revision = last_write;
         assert_eq!(recreated_keys(&plan(&all_keys(), keys, None, None, "--rev 9")), expected);
     }
 }
@@ -219,7 +219,7 @@ fn key_was_created_again_if_the_log_deletes_it_or_ends_before_its_creation() {
     let deleted_later = [Vec::from("deleted")].into();
     let doubts = Doubts { deleted_later, max_revision: 20, ..Doubts::default() };
     let mut state = log_state(&["a 1 -"], &doubts);
-    state.changes.differences = created_in(&[
+    state.changes.writes = created_in(&[
         ("after-the-end 1 2", 21),
         ("deleted 1 2", 15),
         ("updated 1 2", 3),
@@ -282,7 +282,7 @@ fn only_doubtful_entries_of_the_deletion_are_reported() {
 #[test]
 fn key_lost_after_the_end_of_the_log_shows_a_later_deletion() {
     let doubts = doubts(&[("doubtful", Chosen::Likely)]);
-    let check = |lines| check_is_last(&deletion("a"), 20, &differences(lines), &doubts);
+    let check = |lines| check_is_last(&deletion("a"), 20, &key_changes(lines), &doubts);
     let harmless = check(&["changed 1 2", "created - 1", "expired 1@5 -"]);
     assert_eq!(harmless.unwrap(), None);
     let probable = check(&["doubtful 1 -"]).unwrap();

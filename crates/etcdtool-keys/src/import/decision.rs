@@ -2,7 +2,7 @@
 
 /// What happens to a change, given the current state of its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Decision {
+pub(crate) enum Decision {
     Write,
     /// The key has the value already.
     Equal,
@@ -15,7 +15,7 @@ pub(super) enum Decision {
 
 /// Why a key is left out by default. [`LeasedKeys`](super::LeasedKeys) explains each case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum LeaseProblem {
+pub(crate) enum LeaseProblem {
     Ended,
     Foreign,
     Renamed,

@@ -23,7 +23,7 @@ use super::options::{ImportOptions, WriteIf};
 use super::repeated::SharedKeys;
 use super::rule::Rule;
 use super::stats::{ImportStats, LineProblem};
-use super::{Feed, UndoLog, prune};
+use super::{Feed, prune};
 use crate::KeyChange;
 use crate::WriteChecksum;
 use crate::expiry::LeaseChanges;
@@ -31,6 +31,7 @@ use crate::kubernetes::BrokenObjects;
 use crate::lookup::{read_keys, without_duplicates};
 use crate::records::{Header, Record, RecordError, RecordFormat};
 use crate::scan::ScanOptions;
+use crate::undo_file::UndoLog;
 
 impl LineChange for Record {
     fn line(&self) -> u64 {

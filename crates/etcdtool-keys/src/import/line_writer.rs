@@ -17,9 +17,10 @@ use crate::at_revision;
 use crate::bulk::{BulkOptions, BulkWriter, Entry, WriteResult};
 use crate::lookup::read_keys;
 use crate::scan::ScanOptions;
+use crate::undo_file::{KeyState, Undoable};
 
 /// A change of one key.
-pub(super) trait LineChange: Send + Sync + 'static {
+pub(crate) trait LineChange: Send + Sync + 'static {
     fn line(&self) -> u64;
     fn key(&self) -> &[u8];
     fn write(&self) -> Write<'_>;
@@ -32,28 +33,49 @@ pub(super) trait LineChange: Send + Sync + 'static {
     }
 }
 
-pub(super) struct LineWriter<C> {
-    pub(super) connection: Connection,
+impl LineChange for Undoable {
+    fn line(&self) -> u64 {
+        self.line
+    }
+
+    fn key(&self) -> &[u8] {
+        &self.key
+    }
+
+    fn write(&self) -> Write<'_> {
+        match &self.old {
+            Some(old) => Write::Put { key: &self.key, value: &old.value, lease: old.lease },
+            None => Write::Delete { key: &self.key },
+        }
+    }
+
+    fn is_applied(&self, current: Option<Pair<'_>>) -> bool {
+        KeyState::is_same(self.old.as_ref(), current)
+    }
+}
+
+pub(crate) struct LineWriter<C> {
+    pub(crate) connection: Connection,
     /// How long each response may take.
-    pub(super) timeout: Duration,
-    pub(super) stats: ImportStats,
+    pub(crate) timeout: Duration,
+    pub(crate) stats: ImportStats,
     bulk: BulkWriter<Arc<C>>,
     /// Options for reads, which wait for unreachable members as long as writes do.
-    pub(super) reading: ScanOptions,
-    pub(super) stop: CancellationToken,
+    pub(crate) reading: ScanOptions,
+    pub(crate) stop: CancellationToken,
     /// Whether keys that were created meanwhile are skipped. Otherwise they are conflicts.
     skips_existing: bool,
     /// Whether a key whose lease ends before its write is skipped. Otherwise the write fails.
-    pub(super) skips_ended_leases: bool,
+    pub(crate) skips_ended_leases: bool,
     /// The leases that have ended during the writes.
     ended_leases: HashSet<i64>,
     /// The keys whose pending write removes their lease.
-    pub(super) losing_lease: HashSet<Vec<u8>>,
+    pub(crate) losing_lease: HashSet<Vec<u8>>,
 }
 
 impl<C: LineChange> LineWriter<C> {
     /// The connection must have no deadline.
-    pub(super) fn new(
+    pub(crate) fn new(
         connection: Connection,
         timeout: Duration,
         options: BulkOptions,
@@ -76,7 +98,7 @@ impl<C: LineChange> LineWriter<C> {
 
     /// Reads the current keys, and returns the changes that `decide` accepts, each with its key's
     /// revision. Keys must be unique.
-    pub(super) async fn select(
+    pub(crate) async fn select(
         &mut self,
         changes: &[Arc<C>],
         mut decide: impl FnMut(&C, Option<Pair<'_>>) -> Result<Decision>,
@@ -122,7 +144,7 @@ impl<C: LineChange> LineWriter<C> {
 
     /// Returns the keys that would lose their lease, with their current states. A refused read only
     /// sets `has_unchecked_leases`, because writing does not require read permission.
-    pub(super) async fn find_leased(
+    pub(crate) async fn find_leased(
         &mut self,
         changes: &[Arc<C>],
     ) -> Result<HashMap<Vec<u8>, PbKeyValue>> {
@@ -146,7 +168,7 @@ impl<C: LineChange> LineWriter<C> {
 
     /// Writes the change. If `revision` is given, writes only if the key was last modified at that
     /// revision.
-    pub(super) async fn write(&mut self, change: &Arc<C>, revision: Option<i64>) -> Result<()> {
+    pub(crate) async fn write(&mut self, change: &Arc<C>, revision: Option<i64>) -> Result<()> {
         // The cluster would refuse the whole transaction, which is then sent again in parts.
         if matches!(change.write(), Write::Put { lease, .. } if self.ended_leases.contains(&lease))
         {
@@ -159,7 +181,7 @@ impl<C: LineChange> LineWriter<C> {
     }
 
     /// Waits for all writes.
-    pub(super) async fn finish(&mut self) -> Result<()> {
+    pub(crate) async fn finish(&mut self) -> Result<()> {
         let finished = self.bulk.finish().await;
         self.stats.has_unknown_revisions |= self.bulk.has_unknown_revisions();
         let counted = self.count_results().await;
@@ -167,7 +189,7 @@ impl<C: LineChange> LineWriter<C> {
     }
 
     /// Counts the writes that were answered.
-    pub(super) async fn count_results(&mut self) -> Result<()> {
+    pub(crate) async fn count_results(&mut self) -> Result<()> {
         let mut unmet = Vec::new();
         for (change, result) in self.bulk.results() {
             let may_be_applied = matches!(

@@ -1,12 +1,12 @@
-//! Writes the records of files to a cluster, and can undo that.
+//! Writes the records of files to a cluster.
 
 pub mod atomic;
-mod decision;
+pub(crate) mod decision;
 mod feed;
 mod importer;
 mod inspect;
 mod leases;
-mod line_writer;
+pub(crate) mod line_writer;
 mod lists;
 mod live_leases;
 mod object_probes;
@@ -15,11 +15,9 @@ mod overridden;
 mod pipe;
 pub mod prune;
 mod repeated;
-mod revert;
 mod rule;
 mod sorted;
 mod stats;
-mod undo_file;
 
 pub use self::feed::{Feed, Input, file_notice};
 pub use self::importer::{ImportPreview, Importer};
@@ -30,7 +28,5 @@ pub use self::options::{ImportOptions, WriteIf};
 pub use self::overridden::OverriddenRecords;
 pub use self::pipe::Pipe;
 pub use self::repeated::{RepeatedKey, RepeatedKeys, SharedKeys};
-pub use self::revert::Revert;
 pub use self::sorted::{is_text_file, is_text_pipe, read_sorted};
 pub use self::stats::{ImportStats, LeasedKeys, LineProblem, ProblemKind};
-pub use self::undo_file::{UndoFile, UndoLog};

@@ -144,7 +144,7 @@ impl LineProblem {
     }
 
     /// A conflict: another client has changed the key.
-    pub(super) fn changed(line: u64, key: &[u8], current: Option<Pair<'_>>) -> Self {
+    pub(crate) fn changed(line: u64, key: &[u8], current: Option<Pair<'_>>) -> Self {
         let reason = match current {
             Some(current) => format!("it was changed at revision {}", current.mod_revision),
             None => "it was deleted, or its lease has expired".to_owned(),
@@ -213,7 +213,7 @@ impl ImportStats {
         self.last_revision = self.last_revision.max(revision);
     }
 
-    pub(super) fn add_problem(&mut self, mut problem: LineProblem) {
+    pub(crate) fn add_problem(&mut self, mut problem: LineProblem) {
         match problem.kind {
             ProblemKind::Failed => self.failed += 1,
             ProblemKind::Conflict => self.conflicts += 1,

@@ -6,7 +6,8 @@ use etcdtool_client::base::Refusal;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyChange;
 use etcdtool_keys::PrefixUse;
-use etcdtool_keys::import::{ImportOptions, Inspected, UndoFile, UndoLog, WriteIf};
+use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
+use etcdtool_keys::undo_file::{UndoFile, UndoLog};
 use tokio_util::sync::CancellationToken;
 
 use super::cluster::{check_cluster, cluster_id};

@@ -4,7 +4,8 @@ use std::path::Path;
 
 use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
-use etcdtool_keys::import::{Revert, UndoFile};
+use etcdtool_keys::revert::Revert;
+use etcdtool_keys::undo_file::UndoFile;
 use tokio_util::sync::CancellationToken;
 
 use super::ImportArgs;

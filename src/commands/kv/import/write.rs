@@ -7,9 +7,10 @@ use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyChange;
 use etcdtool_keys::expiry::DENIED_LEASE_HINT;
-use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, UndoLog, WriteIf};
+use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, WriteIf};
 use etcdtool_keys::kubernetes::BrokenObjects;
 use etcdtool_keys::records::RecordFormat;
+use etcdtool_keys::undo_file::UndoLog;
 use tokio_util::sync::CancellationToken;
 
 use super::cluster::{check_cluster, cluster_id};

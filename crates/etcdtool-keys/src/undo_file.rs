@@ -4,6 +4,7 @@ use std::fs::{File, TryLockError};
 use std::io::{self, BufRead, BufReader, BufWriter, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
+use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::files::{
     LARGE, behind_links, open_private, read_line_at_most, sync_folder_of,
 };
@@ -13,6 +14,7 @@ use etcdtool_client::{Error, Result};
 use serde::ser::SerializeMap as _;
 use serde::{Deserialize, Serialize, Serializer};
 
+use crate::KeyChange;
 use crate::records::{UNDO_FORMAT, bytes_of_fields, hex, serialize_bytes};
 
 /// Increased when an older version would misread a file.
@@ -76,9 +78,9 @@ struct Fields {
 }
 
 #[derive(Clone, Debug, Hash, PartialEq, Eq)]
-pub(super) struct KeyState {
-    pub(super) value: Vec<u8>,
-    pub(super) lease: i64,
+pub(crate) struct KeyState {
+    pub(crate) value: Vec<u8>,
+    pub(crate) lease: i64,
 }
 
 impl From<Pair<'_>> for KeyState {
@@ -89,24 +91,44 @@ impl From<Pair<'_>> for KeyState {
 
 impl KeyState {
     /// The state without its key.
-    pub(super) fn pair(&self) -> Pair<'_> {
+    pub(crate) fn pair(&self) -> Pair<'_> {
         Pair { value: &self.value, lease: self.lease, ..Pair::default() }
     }
 
-    pub(super) fn equals(&self, current: Pair<'_>) -> bool {
+    pub(crate) fn is_same(state: Option<&Self>, current: Option<Pair<'_>>) -> bool {
+        match (state, current) {
+            (Some(state), Some(current)) => state.equals(current),
+            (state, current) => state.is_none() && current.is_none(),
+        }
+    }
+
+    pub(crate) fn equals(&self, current: Pair<'_>) -> bool {
         self.value == current.value && self.lease == current.lease
     }
 }
 
 /// A write that can be undone.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Undoable {
-    pub(super) line: u64,
-    pub(super) key: Vec<u8>,
+pub(crate) struct Undoable {
+    pub(crate) line: u64,
+    pub(crate) key: Vec<u8>,
     /// None if the key did not exist.
-    pub(super) old: Option<KeyState>,
+    pub(crate) old: Option<KeyState>,
     /// None if the write has deleted the key.
-    pub(super) new: Option<KeyState>,
+    pub(crate) new: Option<KeyState>,
+}
+
+/// An undo file has the state to restore in `old`, and the state that it replaces in `new`.
+impl From<KeyChange> for Undoable {
+    fn from(change: KeyChange) -> Self {
+        let state = |kv: &Option<PbKeyValue>| kv.as_ref().map(|kv| KeyState::from(Pair::from(kv)));
+        Self {
+            line: 0,
+            key: change.key().to_vec(),
+            old: state(&change.wanted),
+            new: state(&change.current),
+        }
+    }
 }
 
 /// Writes an undo file.
@@ -172,7 +194,7 @@ impl UndoLog {
     }
 
     /// Records a key's current state and the state it is about to get.
-    pub(super) fn add(
+    pub(crate) fn add(
         &mut self,
         key: &[u8],
         current: Option<Pair<'_>>,
@@ -183,7 +205,7 @@ impl UndoLog {
     }
 
     /// Writes all lines to the disk, so that they survive a power failure.
-    pub(super) fn sync(&mut self) -> Result<()> {
+    pub(crate) fn sync(&mut self) -> Result<()> {
         let flushed = self.file.flush();
         let synced = flushed.and_then(|()| self.file.get_ref().sync_data());
         synced.map_err(|error| cannot_write(&self.path, &error))
@@ -290,7 +312,7 @@ impl UndoFile {
     }
 
     /// Returns the next batch of writes, going backwards through the file.
-    pub(super) fn next(&mut self) -> Result<Option<Vec<Undoable>>> {
+    pub(crate) fn next(&mut self) -> Result<Option<Vec<Undoable>>> {
         let Some((start, number)) = self.parts.pop() else {
             return Ok(None);
         };

@@ -5,66 +5,23 @@ use std::hash::BuildHasher;
 use std::sync::Arc;
 use std::time::Duration;
 
-use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::Progress;
-use etcdtool_client::kv::{Pair, Write};
+use etcdtool_client::kv::Pair;
 use etcdtool_client::{Connection, Result, lease};
 use foldhash::fast::RandomState;
 use tokio_util::sync::CancellationToken;
 
-use super::line_writer::{LineChange, LineWriter};
-use super::stats::{ImportStats, LineProblem};
-use super::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
 use crate::KeyChange;
 use crate::bulk::BulkOptions;
 use crate::expiry::{LeaseChanges, missing_leases};
 use crate::import::decision::Decision;
+use crate::import::line_writer::{LineChange, LineWriter};
+use crate::import::{ImportStats, LineProblem};
 use crate::lookup::without_duplicates;
+use crate::undo_file::{KeyState, UndoFile, UndoLog, Undoable};
 
 /// The number of keys that are read together.
 const MAX_PART: usize = 2048;
-
-impl LineChange for Undoable {
-    fn line(&self) -> u64 {
-        self.line
-    }
-
-    fn key(&self) -> &[u8] {
-        &self.key
-    }
-
-    fn write(&self) -> Write<'_> {
-        match &self.old {
-            Some(old) => Write::Put { key: &self.key, value: &old.value, lease: old.lease },
-            None => Write::Delete { key: &self.key },
-        }
-    }
-
-    fn is_applied(&self, current: Option<Pair<'_>>) -> bool {
-        is_same(self.old.as_ref(), current)
-    }
-}
-
-fn is_same(state: Option<&KeyState>, current: Option<Pair<'_>>) -> bool {
-    match (state, current) {
-        (None, None) => true,
-        (Some(state), Some(current)) => state.equals(current),
-        _ => false,
-    }
-}
-
-/// An undo file has the state to restore in `old`, and the state that it replaces in `new`.
-impl From<KeyChange> for Undoable {
-    fn from(change: KeyChange) -> Self {
-        let state = |kv: &Option<PbKeyValue>| kv.as_ref().map(|kv| KeyState::from(Pair::from(kv)));
-        Self {
-            line: 0,
-            key: change.key().to_vec(),
-            old: state(&change.wanted),
-            new: state(&change.current),
-        }
-    }
-}
 
 /// Hashes of the states that a dry run would have restored so far. Needed because an undo file can
 /// have several writes per key.
@@ -243,7 +200,7 @@ impl Revert {
             let decide = |undoable: &Undoable, current: Option<Pair<'_>>| {
                 let has = |state: &Option<KeyState>| {
                     let simulated = simulation.as_ref().and_then(|it| it.has(&undoable.key, state));
-                    simulated.unwrap_or_else(|| is_same(state.as_ref(), current))
+                    simulated.unwrap_or_else(|| KeyState::is_same(state.as_ref(), current))
                 };
                 if has(&undoable.old) {
                     return Ok(Decision::Equal);

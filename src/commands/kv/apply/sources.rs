@@ -13,8 +13,8 @@ use etcdtool_keys::records::{Directory, FileWarning, Patterns};
 use tokio_util::sync::CancellationToken;
 
 use super::ApplyArgs;
-use crate::commands::kv::import::{report_notices, report_repeated};
 use crate::commands::kv::shared::file_options::is_plain_directory;
+use crate::commands::kv::shared::notices::{report_notices, report_repeated};
 use crate::settings::context::Context;
 
 /// Reads all sources, and the patterns if one of them is a directory.

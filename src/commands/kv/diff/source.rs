@@ -16,9 +16,9 @@ use etcdtool_keys::past::{State, When};
 use etcdtool_keys::records::{RecordFormat, STDIN};
 use etcdtool_keys::{KeyFile, KeySource, Purpose};
 
-use crate::commands::kv::import::report_notices;
 use crate::commands::kv::mirror::connect_with;
 use crate::commands::kv::shared::file_options::{FILES_HINT, FileOptions, is_plain_directory};
+use crate::commands::kv::shared::notices::report_notices;
 use crate::settings::Settings;
 use crate::settings::context::Context;
 use crate::settings::options::{DestinationOptions, revision};

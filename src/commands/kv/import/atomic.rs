@@ -5,8 +5,9 @@ use etcdtool_keys::import::atomic::Transaction;
 use etcdtool_keys::import::{ImportOptions, ImportPreview};
 
 use super::ImportArgs;
-use super::report::report_problems;
-use super::write::{Written, start_undo_log};
+use super::write::Written;
+use crate::commands::kv::shared::import_report::report_problems;
+use crate::commands::kv::shared::undo_log::start_undo_log;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

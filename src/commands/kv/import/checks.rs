@@ -8,8 +8,8 @@ use etcdtool_keys::import::prune::plan::check_limit;
 use super::ImportArgs;
 use super::compare::Preview;
 use super::prepare::Prepared;
-use super::report::report_problems;
 use super::source::ImportSource;
+use crate::commands::kv::shared::import_report::report_problems;
 use crate::commands::kv::shared::{expiry, kubernetes};
 use crate::settings::context::Context;
 

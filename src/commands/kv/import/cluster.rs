@@ -1,10 +1,10 @@
 //! Checks that the keys and the cluster belong together.
 
-use etcdtool_client::cluster::{self, Listing};
-use etcdtool_client::{Connection, Error, Result};
+use etcdtool_client::{Error, Result};
 use etcdtool_keys::import::{ImportOptions, WriteIf};
 use etcdtool_keys::records::Header;
 
+use crate::commands::kv::shared::undo_log::cluster_id;
 use crate::settings::context::Context;
 
 /// Fails if `--if-unchanged` would compare revisions of another cluster.
@@ -27,9 +27,4 @@ pub(super) async fn check_cluster(
             Err(Error::usage(message).hint("run it without --if-unchanged"))
         }
     }
-}
-
-pub(super) async fn cluster_id(connection: &Connection) -> Result<u64> {
-    let members = cluster::list_members(connection, Listing::Local).await?;
-    Ok(members.header.map_or(0, |header| header.cluster_id))
 }

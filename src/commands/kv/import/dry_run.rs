@@ -9,11 +9,11 @@ use super::ImportArgs;
 use super::output::ImportDryRunOutput;
 use super::prepare::Prepared;
 use super::report::{
-    check_exit_code, check_leased, check_stats, most_severe, report_problems, warn_left_out,
-    warn_removed_leases,
+    check_exit_code, check_leased, most_severe, warn_left_out, warn_removed_leases,
 };
 use super::source::ImportSource;
 use crate::commands::kv::shared::expiry;
+use crate::commands::kv::shared::import_report::{check_stats, report_problems};
 use crate::output::Printer;
 use crate::settings::context::Context;
 

@@ -13,7 +13,6 @@ mod prepare;
 mod prune;
 mod report;
 mod source;
-mod summary;
 mod undo;
 mod write;
 
@@ -30,19 +29,16 @@ use tokio_util::sync::CancellationToken;
 use self::compare::{compare, needs_preview};
 use self::confirm::confirm;
 use self::options::LeaseChoice;
-use self::output::{ImportDryRunOutput, ImportOutput};
+use self::output::ImportDryRunOutput;
 use self::prepare::prepare;
 use self::source::ImportSource;
 use super::shared::file_options::FileOptions;
+use super::shared::import_output::ImportOutput;
 use super::shared::stoppable::run_until_signal;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{GuardOptions, Ttl};
-
-pub(super) use self::report::{report_notices, report_repeated, report_restored};
-pub(super) use self::summary::RestoredKeys;
-pub(super) use self::write::start_undo_log;
 
 const EXAMPLES: &str = "\
 Examples:

@@ -1,18 +1,16 @@
 //! The checks and warnings before anything is written. The import and its preview share them.
 
-use std::path::Path;
-
 use etcdtool_client::base::Refusal;
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyChange;
 use etcdtool_keys::PrefixUse;
 use etcdtool_keys::import::{ImportOptions, Inspected, WriteIf};
-use etcdtool_keys::undo_file::{UndoFile, UndoLog};
 use tokio_util::sync::CancellationToken;
 
-use super::cluster::{check_cluster, cluster_id};
+use super::cluster::check_cluster;
 use super::source::{ImportSource, overridden, replace_lists};
 use super::{ImportArgs, parts, prune};
+use crate::commands::kv::shared::undo_log::check_undo_log;
 use crate::settings::context::Context;
 
 /// The results of the checks.
@@ -77,21 +75,4 @@ pub(super) async fn prepare(
         lacks_parts,
         refusals: refusals.into_iter().flatten().collect(),
     })
-}
-
-/// Fails if the file of `--undo` is known to be unusable, without touching it.
-async fn check_undo_log(path: &Path, cx: &Context) -> Result<()> {
-    check_undo_name(path)?;
-    UndoLog::check(path)?;
-    if UndoFile::is_undo_file(path) {
-        UndoFile::open(path)?.check_cluster(cluster_id(&cx.connection()).await?)?;
-    }
-    Ok(())
-}
-
-pub(super) fn check_undo_name(path: &Path) -> Result<()> {
-    if path == Path::new("-") {
-        return Err(Error::usage("--undo needs a file, not standard output"));
-    }
-    Ok(())
 }

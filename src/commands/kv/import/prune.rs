@@ -9,7 +9,7 @@ use etcdtool_keys::import::prune::find_stale;
 use etcdtool_keys::import::prune::plan::{check_has_keys, plan};
 use etcdtool_keys::import::{ImportOptions, ImportStats, Inspected};
 
-use super::report::report_notices;
+use crate::commands::kv::shared::notices::report_notices;
 use crate::commands::kv::shared::undo::{self, Scope};
 use crate::settings::context::Context;
 

@@ -1,74 +1,14 @@
 //! Problems of an import: the messages, and the error at the end.
 
-use etcdtool_client::base::error::{Kind, Reason};
-use etcdtool_client::base::{Outcome, Suggestion, counted, message, printable};
+use etcdtool_client::base::error::Kind;
+use etcdtool_client::base::{Outcome, Suggestion, message};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::import::{ImportStats, LeasedKeys, LineProblem, RepeatedKey, RepeatedKeys};
+use etcdtool_keys::CountedKeys;
+use etcdtool_keys::import::{ImportStats, LeasedKeys};
 use etcdtool_keys::records::{RecordError, RecordFormat};
-use etcdtool_keys::{CountedKeys, Notice};
 
 use super::ImportArgs;
-use super::output::ImportOutput;
-use super::summary::RestoredKeys;
-use crate::commands::kv::shared::stoppable::report_interruption;
-use crate::output::Printer;
 use crate::settings::context::Context;
-
-pub(in crate::commands::kv) fn report_notices<'a>(
-    notices: impl IntoIterator<Item = &'a Notice>,
-    cx: &Context,
-) {
-    for notice in notices {
-        match notice {
-            Notice::Status(message) => cx.reporter().status(message),
-            Notice::Warning(message) => cx.reporter().warn(message),
-            Notice::Risk(message) => cx.reporter().warn_always(message),
-        }
-    }
-}
-
-/// Reports the lines that were not written, also with `--quiet`.
-pub(super) fn report_problems(stats: &ImportStats, cx: &Context) {
-    for LineProblem { file, line, key, reason, .. } in stats.problems() {
-        let file = file.as_ref().map(|file| format!("{file}: ")).unwrap_or_default();
-        let location = match (line, key.as_slice()) {
-            (0, key) => printable(key).into_owned(),
-            (line, []) => format!("line {line}"),
-            (line, key) => format!("line {line} ({})", printable(key)),
-        };
-        cx.reporter().problem(&format!("{file}{location}: {reason}"));
-    }
-    let shown = u64::try_from(stats.problems().len()).unwrap_or(u64::MAX);
-    let others = (stats.failed + stats.conflicts).saturating_sub(shown);
-    if others > 0 {
-        cx.reporter().problem(&format!("… and {others} more"));
-    }
-    if stats.perhaps_written > 0 {
-        let keys = counted(stats.perhaps_written, "unchanged key", "unchanged keys");
-        cx.reporter().problem(&format!(
-            "{keys} may have been written by this command: a response was lost, and the retry found them written"
-        ));
-    }
-}
-
-/// Reports duplicate keys in a file, even with `--quiet`.
-pub(in crate::commands::kv) fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context) {
-    let Some(RepeatedKey { key, lines }) = &repeated.first else {
-        return;
-    };
-    let key = printable(key);
-    let location = match lines {
-        [first, second] if first == second => "twice".to_owned(),
-        [first, second] => format!("on lines {first} and {second}"),
-    };
-    let others = match repeated.count - 1 {
-        0 => String::new(),
-        others => format!(", and {}", counted(others, "more repeated key", "more repeated keys")),
-    };
-    cx.reporter().warn_always(&format!(
-        "{file} has '{key}' {location}{others}: one value of each key remains"
-    ));
-}
 
 /// Warns that keys lose their lease, even with `--quiet`, because a lease's owner relies on its
 /// keys expiring.
@@ -122,30 +62,6 @@ pub(super) fn check_end(args: &ImportArgs, file: &str, broken: Option<&RecordErr
     }
 }
 
-/// Fails if lines were not written.
-pub(super) fn check_stats(stats: &ImportStats, is_preview: bool) -> Result<()> {
-    if stats.failed > 0 {
-        let message = if is_preview {
-            format!("{} cannot be imported", counted(stats.failed, "line", "lines"))
-        } else {
-            format!("{} not written", counted(stats.failed, "line was", "lines were"))
-        };
-        let kind = if stats.denied == stats.failed && stats.written == 0 {
-            Kind::Refused
-        } else {
-            Kind::Failed
-        };
-        let reason = (stats.without_lease == stats.failed).then_some(Reason::LeaseNotFound);
-        return Err(Error::new(kind, message).with_reason(reason));
-    }
-    if stats.conflicts > 0 {
-        let keys = counted(stats.conflicts, "key was", "keys were");
-        let message = format!("{keys} not written, because other clients have changed them");
-        return Err(Error::new(Kind::ConditionNotMet, message));
-    }
-    Ok(())
-}
-
 /// Reports the keys that are left out because of a lease. Fails unless that lease is known to have
 /// ended.
 pub(super) fn check_leased(leased: &LeasedKeys, cx: &Context) -> Result<()> {
@@ -186,37 +102,4 @@ pub(super) fn most_severe(first: Result<()>, second: Result<()>, cx: &Context) -
         cx.reporter().problem(&other.summary());
     }
     first.and(second)
-}
-
-/// Reports the result of restoring earlier values, whether the work finished or a signal stopped
-/// it.
-pub(in crate::commands::kv) fn report_restored(
-    restored: Result<()>,
-    stats: &ImportStats,
-    is_stopped: bool,
-    keys: RestoredKeys,
-    cx: &Context,
-    printer: &mut Printer,
-) -> Result<()> {
-    report_problems(stats, cx);
-    match restored {
-        // After a signal the writer stops waiting for the cluster, so report the interruption
-        // instead of this error.
-        Err(error) if is_stopped && error.kind() == Kind::Unreachable => {}
-        restored => restored.map_err(|error| error.after_writing(stats.written))?,
-    }
-    let total = keys.total;
-    printer.print(&ImportOutput {
-        is_complete: !is_stopped,
-        stats: stats.clone(),
-        formats: Vec::new(),
-        restored: Some(keys),
-        undo_command: None,
-        warnings: cx.reporter().warnings(),
-    })?;
-    if is_stopped {
-        report_interruption(stats.written + stats.equal, total, "restored", cx);
-        return Ok(());
-    }
-    check_stats(stats, false)
 }

@@ -20,8 +20,9 @@ use etcdtool_keys::records::{Directory, ReadOptions, RecordFormat, STDIN};
 use tokio_util::sync::CancellationToken;
 
 use super::ImportArgs;
-use super::report::{report_notices, report_problems, report_repeated};
 use crate::commands::kv::shared::file_options::{FILES_HINT, is_plain_directory};
+use crate::commands::kv::shared::import_report::report_problems;
+use crate::commands::kv::shared::notices::{report_notices, report_repeated};
 use crate::settings::context::Context;
 use crate::settings::options::bytes_of;
 

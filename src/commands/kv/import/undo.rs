@@ -9,13 +9,14 @@ use etcdtool_keys::undo_file::UndoFile;
 use tokio_util::sync::CancellationToken;
 
 use super::ImportArgs;
-use super::cluster::cluster_id;
-use super::output::ImportOutput;
-use super::report::{check_exit_code, check_late_copy, most_severe, report_restored};
+use super::report::{check_exit_code, check_late_copy, most_severe};
 use super::source::progress;
-use super::summary::RestoredKeys;
 use crate::commands::kv::shared::expiry;
+use crate::commands::kv::shared::import_output::ImportOutput;
+use crate::commands::kv::shared::import_report::report_restored;
+use crate::commands::kv::shared::import_summary::RestoredKeys;
 use crate::commands::kv::shared::stoppable::run_until_signal;
+use crate::commands::kv::shared::undo_log::cluster_id;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

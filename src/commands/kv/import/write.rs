@@ -1,7 +1,5 @@
 //! Writes the keys of the files.
 
-use std::path::Path;
-
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::{Progress, counted};
 use etcdtool_client::{Error, Result};
@@ -10,19 +8,20 @@ use etcdtool_keys::expiry::DENIED_LEASE_HINT;
 use etcdtool_keys::import::{Feed, ImportOptions, ImportStats, Importer, WriteIf};
 use etcdtool_keys::kubernetes::BrokenObjects;
 use etcdtool_keys::records::RecordFormat;
-use etcdtool_keys::undo_file::UndoLog;
 use tokio_util::sync::CancellationToken;
 
-use super::cluster::{check_cluster, cluster_id};
-use super::output::ImportOutput;
-use super::prepare::{Prepared, check_undo_name};
+use super::cluster::check_cluster;
+use super::prepare::Prepared;
 use super::report::{
-    check_end, check_late_copy, check_leased, check_stats, most_severe, report_formats,
-    report_problems, warn_left_out, warn_removed_leases,
+    check_end, check_late_copy, check_leased, most_severe, report_formats, warn_left_out,
+    warn_removed_leases,
 };
 use super::source::{Check, ImportSource, progress, total_keys};
 use super::{ImportArgs, parts, prune};
+use crate::commands::kv::shared::import_output::ImportOutput;
+use crate::commands::kv::shared::import_report::{check_stats, report_problems};
 use crate::commands::kv::shared::stoppable::report_interruption;
+use crate::commands::kv::shared::undo_log::start_undo_log;
 use crate::commands::kv::shared::{OVERWRITE_HINT, kubernetes};
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -227,23 +226,4 @@ impl Written {
         let result = most_severe(result, check_leased(&stats.leased, cx), cx);
         most_severe(check_late_copy(stats), result, cx)
     }
-}
-
-pub(in crate::commands::kv) async fn start_undo_log(
-    path: Option<&Path>,
-    cx: &Context,
-) -> Result<Option<UndoLog>> {
-    let Some(path) = path else {
-        return Ok(None);
-    };
-    check_undo_name(path)?;
-    let cluster_id = cluster_id(&cx.connection()).await?;
-    let log = UndoLog::open(path, cluster_id)?;
-    if log.earlier > 0 {
-        let path = path.display();
-        let writes = counted(log.earlier, "earlier write", "earlier writes");
-        let message = format!("appending to {path}: importing it also undoes {writes}");
-        cx.reporter().status(&message);
-    }
-    Ok(Some(log))
 }

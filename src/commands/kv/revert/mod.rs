@@ -15,9 +15,9 @@ use etcdtool_keys::past::{Access, ClusterGuard, When, revert};
 use etcdtool_keys::{Revisions, WriteChecksum};
 
 use self::restore::{RestoreOptions, restore};
-use super::import::output::ImportOutput;
-use super::import::report_notices;
+use super::shared::import_output::ImportOutput;
 use super::shared::missing;
+use super::shared::notices::report_notices;
 use crate::output::Printer;
 use crate::settings::context::Context;
 

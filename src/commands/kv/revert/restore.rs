@@ -22,9 +22,12 @@ use etcdtool_keys::revert::Revert;
 use etcdtool_keys::{KeySource, Purpose};
 use tokio_util::sync::CancellationToken;
 
-use crate::commands::kv::import::{RestoredKeys, report_notices, report_restored, start_undo_log};
 use crate::commands::kv::shared::expiry;
+use crate::commands::kv::shared::import_report::report_restored;
+use crate::commands::kv::shared::import_summary::RestoredKeys;
+use crate::commands::kv::shared::notices::report_notices;
 use crate::commands::kv::shared::stoppable::run_until_signal;
+use crate::commands::kv::shared::undo_log::start_undo_log;
 use crate::output::Printer;
 use crate::output::diff::DiffOutput;
 use crate::output::undecided::{Preview, UndecidedKey};

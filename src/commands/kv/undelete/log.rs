@@ -18,8 +18,8 @@ use etcdtool_keys::past::undelete::{accept, recreated};
 use etcdtool_keys::past::wal::{Doubts, LoggedHistory, WriteAheadLog};
 
 use super::UndeleteArgs;
-use crate::commands::kv::import::report_notices;
 use crate::commands::kv::revert::restore::restore;
+use crate::commands::kv::shared::notices::report_notices;
 use crate::output::Printer;
 use crate::output::undecided::UndecidedKey;
 use crate::settings::context::Context;

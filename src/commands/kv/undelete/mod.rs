@@ -14,10 +14,10 @@ use etcdtool_keys::past::undelete::recreated::{self, Recreated};
 use etcdtool_keys::past::undelete::{self, HISTORY, Selection};
 use etcdtool_keys::past::{State, When};
 
-use super::import::output::ImportOutput;
-use super::import::report_notices;
 use super::revert::restore::{RestoreOptions, restore};
+use super::shared::import_output::ImportOutput;
 use super::shared::missing;
+use super::shared::notices::report_notices;
 use crate::output::Printer;
 use crate::settings::context::Context;
 use crate::settings::options::{FilterOptions, WalOptions, WhenOptions};

@@ -2,10 +2,10 @@
 
 use etcdtool_client::base::error::{Kind, Reason};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::import::atomic::{self, Transaction};
 use etcdtool_keys::import::prune::plan::check_limit;
 
 use super::ImportArgs;
+use super::atomic::Atomic;
 use super::compare::Preview;
 use super::prepare::Prepared;
 use super::source::ImportSource;
@@ -20,7 +20,7 @@ pub(super) async fn run(
     prepared: &Prepared,
     preview: Option<&mut Preview>,
     cx: &Context,
-) -> Result<Option<Transaction>> {
+) -> Result<Option<Atomic>> {
     if let Some(preview) = &preview {
         preview.ended.clone()?;
     }
@@ -49,5 +49,5 @@ pub(super) async fn run(
     if !args.guard.dry_run {
         report_problems(&keys.stats, cx);
     }
-    atomic::plan(std::mem::take(&mut keys.changes), &prepared.stale, &keys.stats).map(Some)
+    Atomic::plan(keys, &prepared.stale).map(Some)
 }

@@ -29,7 +29,7 @@ pub(super) async fn needs_preview(
     prepared: &Prepared,
     cx: &Context,
 ) -> bool {
-    if args.guard.dry_run || args.atomic {
+    if args.atomic {
         return true;
     }
     if options.write_if == WriteIf::Absent || sources.iter().any(ImportSource::is_stream) {

@@ -2,10 +2,10 @@
 
 use etcdtool_client::Result;
 use etcdtool_client::base::{MAX_LISTED_KEYS, Outcome};
-use etcdtool_keys::import::atomic::Transaction;
 use etcdtool_keys::import::{ImportOptions, ImportPreview, LeaseMode, WriteIf};
 
 use super::ImportArgs;
+use super::atomic::Atomic;
 use super::output::ImportDryRunOutput;
 use super::prepare::Prepared;
 use super::report::{
@@ -40,11 +40,11 @@ pub(super) fn show(
 pub(super) fn verdict(
     args: &ImportArgs,
     preview: &ImportPreview,
-    transaction: Option<&Transaction>,
+    atomic: Option<&Atomic>,
     sources: &[ImportSource],
     cx: &Context,
 ) -> Result<Outcome> {
-    for warning in transaction.iter().flat_map(|it| it.size_warnings()) {
+    for warning in atomic.iter().flat_map(|it| it.transaction.size_warnings()) {
         cx.reporter().warn(&warning);
     }
     let stats = &preview.stats;

@@ -29,7 +29,6 @@ use tokio_util::sync::CancellationToken;
 use self::compare::{compare, needs_preview};
 use self::confirm::confirm;
 use self::options::LeaseChoice;
-use self::output::ImportDryRunOutput;
 use self::prepare::prepare;
 use self::source::ImportSource;
 use super::shared::file_options::FileOptions;
@@ -187,38 +186,26 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
         return undo::run(args, source.path(), cx, printer, &stop).await;
     }
 
-    if args.guard.dry_run {
-        printer.check::<ImportDryRunOutput<'_>>()?;
-    } else {
-        printer.check::<ImportOutput>()?;
-    }
+    printer.check::<ImportOutput>()?;
     let prepared = prepare(args, &mut options, &mut sources, cx, &stop).await?;
+    if args.guard.dry_run {
+        let mut preview = compare(args, &options, &sources, &prepared, cx, &stop).await?;
+        dry_run::show(args, &options, &prepared, &mut preview.keys, cx, printer)?;
+        let atomic = checks::run(args, &sources, &prepared, Some(&mut preview), cx).await?;
+        return dry_run::verdict(args, &preview.keys, atomic.as_ref(), &sources, cx);
+    }
+
     let mut preview = None;
     if needs_preview(args, &options, &sources, &prepared, cx).await {
         preview = Some(compare(args, &options, &sources, &prepared, cx, &stop).await?);
     }
-    if args.guard.dry_run
-        && let Some(preview) = &mut preview
-    {
-        dry_run::show(args, &options, &prepared, &mut preview.keys, cx, printer)?;
-    }
-
-    let transaction = checks::run(args, &sources, &prepared, preview.as_mut(), cx).await?;
-    let preview = preview.map(|preview| preview.keys);
-    if args.guard.dry_run
-        && let Some(preview) = &preview
-    {
-        return dry_run::verdict(args, preview, transaction.as_ref(), &sources, cx);
-    }
-
-    options.confirmed_at =
-        confirm(args, &options, &sources, preview.as_ref(), &prepared.stale, cx).await?;
+    let atomic = checks::run(args, &sources, &prepared, preview.as_mut(), cx).await?;
+    let keys = preview.as_ref().map(|preview| &preview.keys);
+    options.confirmed_at = confirm(args, &options, &sources, keys, &prepared.stale, cx).await?;
     cx.endless_connection().confirm("importing").await?;
     let work = async {
-        match transaction.zip(preview) {
-            Some((transaction, preview)) => {
-                Box::pin(atomic::commit(args, &options, transaction, preview, cx, printer)).await?;
-            }
+        match atomic {
+            Some(atomic) => Box::pin(atomic.commit(args, &options, cx, printer)).await?,
             None => {
                 Box::pin(write::write(args, options, &sources, prepared, cx, printer, stop.clone()))
                     .await?

@@ -67,6 +67,7 @@ pub use past::Purpose;
 pub use past::history::each_change_in;
 pub use past::history::{History, SavedHistory};
 pub use prefix::{PrefixRewrite, PrefixUse};
+pub use request_size::fits_one_request;
 pub use retry::retry_unreachable;
 pub use revisions::Revisions;
 pub use scan::{KeyFilter, KeySource, ReadMode, Scan, ScanOptions, count_keys};

@@ -15,6 +15,13 @@ const OVERHEAD: usize = 64;
 
 const RAISE_BYTES: &str = "raise the servers' --max-request-bytes, which is 1.5 MiB unless set";
 
+/// Whether these writes certainly fit into one request to a server with the default limit.
+pub fn fits_one_request<'a>(writes: impl Iterator<Item = Write<'a>>) -> bool {
+    let mut size = RequestSize::default();
+    writes.for_each(|write| size.add(&write));
+    size.bytes <= DEFAULT_BYTES
+}
+
 /// The size of the writes of one transaction.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RequestSize {

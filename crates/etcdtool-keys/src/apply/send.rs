@@ -164,11 +164,7 @@ impl Plan {
                         written.add(answer.revision, sent);
                         rest = later;
                     }
-                    Err(error)
-                        if sent.len() > 1
-                            && (error.is(ServerError::TooManyOperations)
-                                || error.is(ServerError::TooLarge)) =>
-                    {
+                    Err(error) if sent.len() > 1 && error.is_request_too_large() => {
                         limit = sent.len() / 2;
                     }
                     Err(error) if written.keys == 0 && error.is(ServerError::TooLarge) => {

@@ -2,13 +2,13 @@
 
 use etcd_client::proto::PbResponseHeader;
 use etcdtool_client::base::error::ServerError;
-use etcdtool_client::kv::GetRequest;
+use etcdtool_client::kv::{GetRequest, Pair};
 use etcdtool_client::watch::{Event, RetryPolicy, WatchRequest, WatchResponse};
 use etcdtool_client::{Connector, Result};
 
 use super::known_keys::{Keys, take_deleted};
+use super::pages::{report_pages, start_scan};
 use super::tracker::Tracker;
-use crate::{Scan, ScanOptions};
 
 pub struct Initial<'a> {
     pub connector: &'a Connector,
@@ -50,11 +50,6 @@ impl Initial<'_> {
         last_key: &mut Option<Vec<u8>>,
         mut report: impl AsyncFnMut(WatchResponse) -> Result<Option<T>>,
     ) -> Result<Option<T>> {
-        let connection = self.connector.endless_connection();
-        let options = ScanOptions {
-            retry_policy: Some(self.retry_policy),
-            ..ScanOptions::relaxed(&connection)
-        };
         let revision = self.request.revision - 1;
         // Report the deletions before the scan starts, because a compaction can make it fail.
         if !gone.is_empty() {
@@ -67,23 +62,15 @@ impl Initial<'_> {
         }
 
         let request = GetRequest { revision, ..GetRequest::of(self.request.range.for_reading()) };
-        let mut scan = Scan::start(connection, request, options).await?;
+        let mut scan = start_scan(self.connector, self.retry_policy, request).await?;
         let header = Some(PbResponseHeader { revision, ..*scan.header() });
-
-        while let Some(chunk) = scan.next().await? {
-            let mut events = Vec::new();
-            for pair in chunk.pairs() {
-                events.push(Event { kv: Some(pair?.into()), ..Event::default() });
-            }
-            let Some(last) = events.last().and_then(|event| event.kv.as_ref()) else {
-                continue;
-            };
-            *last_key = Some(last.key.to_vec());
-            let response = WatchResponse { header, events, ..WatchResponse::default() };
-            if let Some(end) = report(response).await? {
-                return Ok(Some(end));
-            }
-        }
-        Ok(None)
+        let add_put = |pair: Pair<'_>, events: &mut Vec<Event>| {
+            pair.key.clone_into(last_key.get_or_insert_default());
+            events.push(Event { kv: Some(pair.into()), ..Event::default() });
+        };
+        let report = async |events| {
+            report(WatchResponse { header, events, ..WatchResponse::default() }).await
+        };
+        report_pages(&mut scan, add_put, report).await
     }
 }

@@ -4,6 +4,7 @@
 mod cursor;
 mod initial;
 mod known_keys;
+mod pages;
 mod resync;
 mod tracker;
 

@@ -5,15 +5,15 @@ use std::ops::ControlFlow;
 
 use etcdtool_client::base::error::ServerError;
 use etcdtool_client::cluster::Witness;
-use etcdtool_client::kv::GetRequest;
+use etcdtool_client::kv::{GetRequest, Pair};
 use etcdtool_client::watch::{Event, RetryPolicy, WatchResponse};
 use etcdtool_client::{Connector, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::known_keys::{Keys, take_deleted};
+use super::pages::{report_pages, start_scan};
 use super::tracker::{Listed, Tracker};
-use crate::{Scan, ScanOptions};
 
 /// Revisions that the watch did not get.
 #[derive(Clone, Copy, Debug)]
@@ -77,13 +77,8 @@ impl Resync<'_> {
         listed: &mut Keys,
         report: &mut impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
     ) -> Result<ControlFlow<T, Listed>> {
-        let connection = self.connector.endless_connection();
-        let options = ScanOptions {
-            retry_policy: Some(self.retry_policy),
-            ..ScanOptions::relaxed(&connection)
-        };
         let request = GetRequest::of(tracker.range.for_reading());
-        let mut scan = Scan::start(connection, request, options).await?;
+        let mut scan = start_scan(self.connector, self.retry_policy, request).await?;
         let header = *scan.header();
         let revision = header.revision;
 
@@ -100,37 +95,26 @@ impl Resync<'_> {
         }
 
         let mut newest = None;
-        loop {
-            let chunk = scan.next().await?;
-            let mut events = Vec::new();
-            for pair in chunk.iter().flat_map(|chunk| chunk.pairs()) {
-                let pair = pair?;
-                Witness::note_pair(&mut newest, &pair);
-                // Both lists are sorted, so any known key before this one was deleted.
-                events.extend(take_deleted(known, Some(pair.key), revision));
-                let key = known.take(pair.key);
-                // Report an unknown key even if it is old, because it must come from another
-                // timeline.
-                let is_unseen = has_previous_keys && key.is_none();
-                listed.insert(key.unwrap_or_else(|| pair.key.into()));
-                if is_unseen || pair.mod_revision >= self.missing.from {
-                    events.push(Event { kv: Some(pair.into()), ..Event::default() });
-                }
+        let add_events = |pair: Pair<'_>, events: &mut Vec<Event>| {
+            Witness::note_pair(&mut newest, &pair);
+            // Both lists are sorted, so any known key before this one was deleted.
+            events.extend(take_deleted(known, Some(pair.key), revision));
+            let key = known.take(pair.key);
+            // Report an unknown key even if it is old, because it must come from another timeline.
+            let is_unseen = has_previous_keys && key.is_none();
+            listed.insert(key.unwrap_or_else(|| pair.key.into()));
+            if is_unseen || pair.mod_revision >= self.missing.from {
+                events.push(Event { kv: Some(pair.into()), ..Event::default() });
             }
-            if chunk.is_none() {
-                events.extend(take_deleted(known, None, revision));
-            }
-
-            if !events.is_empty()
-                && let Some(end) = report(response(events), None).await?
-            {
-                return Ok(ControlFlow::Break(end));
-            }
-            if chunk.is_none() {
-                let newest = newest.map(|write| write.read_at(revision));
-                let keys = std::mem::take(listed);
-                return Ok(ControlFlow::Continue(Listed { revision, keys, newest }));
-            }
+        };
+        let report_page = async |events| report(response(events), None).await;
+        let mut end = report_pages(&mut scan, add_events, report_page).await?;
+        if end.is_none() && !known.is_empty() {
+            end = report(response(take_deleted(known, None, revision).collect()), None).await?;
         }
+
+        let newest = newest.map(|write| write.read_at(revision));
+        let listed = Listed { revision, keys: std::mem::take(listed), newest };
+        Ok(end.map_or(ControlFlow::Continue(listed), ControlFlow::Break))
     }
 }

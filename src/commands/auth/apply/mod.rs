@@ -20,10 +20,9 @@ use self::passwords::Passwords;
 use super::definitions::read_definitions;
 use super::own_access::{caller, require_root_certificate};
 use super::send::make_change;
-use crate::output::Printer;
-use crate::settings::Format;
+use crate::output::{Printer, wants_structure};
 use crate::settings::context::Context;
-use crate::settings::options::{GuardOptions, OutputChoice};
+use crate::settings::options::GuardOptions;
 
 /// Make the users and roles match a YAML or JSON file
 ///
@@ -99,10 +98,7 @@ pub(super) async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -
 
     let mut output = AuthApplyOutput::new(&changes);
     // JSON and YAML are printed only once, after the changes, so that they include the result.
-    let is_document = matches!(
-        printer.format(),
-        Format::Ours(OutputChoice::Json | OutputChoice::Jsonl | OutputChoice::Yaml)
-    );
+    let is_document = wants_structure(printer.format());
     if !is_document {
         printer.print(&output)?;
     }

@@ -23,10 +23,9 @@ use super::shared::file_options::FileOptions;
 use super::shared::stoppable::{report_interruption, run_until_signal};
 use super::shared::{kubernetes, undo};
 use crate::commands::shared::git_bash;
-use crate::output::Printer;
-use crate::settings::Format;
+use crate::output::{Printer, wants_structure};
 use crate::settings::context::Context;
-use crate::settings::options::{Candidates, GuardOptions, OutputChoice, bytes_of};
+use crate::settings::options::{Candidates, GuardOptions, bytes_of};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -155,10 +154,7 @@ pub async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
 
     // A document has the result, too, so it can only be printed at the end.
-    let is_document = matches!(
-        printer.format(),
-        Format::Ours(OutputChoice::Json | OutputChoice::Jsonl | OutputChoice::Yaml)
-    );
+    let is_document = wants_structure(printer.format());
     if !is_document {
         printer.print(&output)?;
     } else if cx.must_ask(args.guard) && !plan.changes.is_empty() {

@@ -6,21 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::error::{Kind, ServerError};
 use etcdtool_client::base::{Message, Suggestion, counted, message, printable};
-use etcdtool_client::kv::{Batch, GetRequest, KeyRange, OPERATIONS};
+use etcdtool_client::kv::{Batch, GetRequest, KeyRange, OPERATIONS, Write};
 use etcdtool_client::{Connection, Error, Result};
-use etcdtool_keys::KeyChange;
 use etcdtool_keys::kubernetes::{is_object, moved_value_warning};
 use etcdtool_keys::past::earlier::replace_ended_leases;
+use etcdtool_keys::{KeyChange, fits_one_request};
 
 use super::changes::{DiffText, diff_line};
 use super::content::{Content, lines};
 use crate::commands::kv::del::output::DelOutput;
 use crate::commands::shared::wrap::without_middle;
-
-/// The servers' default limit on the size of a request, in bytes.
-const MAX_REQUEST: usize = 3 << 19;
-/// An upper bound for the bytes that a key adds to a transaction besides its name and value.
-const KEY_OVERHEAD: usize = 64;
 
 /// What the user has asked for.
 #[derive(Clone, Debug, PartialEq)]
@@ -301,10 +296,11 @@ pub(super) async fn can_undo_deletion(
     let Ok(keys) = read(connection, std::slice::from_ref(range), before).await else {
         return false;
     };
-
-    // Each name is in a condition and in a put.
-    let sizes = keys.values().map(|kv| 2 * kv.key.len() + kv.value.len() + KEY_OVERHEAD);
-    sizes.sum::<usize>() <= MAX_REQUEST
+    fits_one_request(keys.values().map(|kv| Write::Put {
+        key: &kv.key,
+        value: &kv.value,
+        lease: 0,
+    }))
 }
 
 async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()> {

@@ -9,7 +9,7 @@ use etcdtool_client::base::Outcome;
 use etcdtool_client::concurrency::DEFAULT_TTL;
 use etcdtool_client::{Error, Result};
 
-use super::lock::claim::{Claim, ClaimOptions};
+use super::lock::claim::{Claim, ClaimKind, ClaimOptions};
 use super::lock::subcommand::confirm_election;
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
@@ -87,7 +87,7 @@ pub async fn run(args: &ElectArgs, cx: &Context, printer: &mut Printer) -> Resul
 
             let claim = Claim {
                 cx,
-                kind: "leadership",
+                kind: ClaimKind::Leadership,
                 name,
                 value: bytes_of(proposal),
                 ttl: args.ttl,

@@ -20,6 +20,12 @@ use crate::output::{Printer, wants_structure};
 use crate::settings::context::Context;
 use crate::settings::options::os_string;
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ClaimKind {
+    Lock,
+    Leadership,
+}
+
 /// How long the command gets to exit after the claim is lost. Another client may already be running
 /// its own command.
 const TERMINATION_TIMEOUT: Duration = Duration::from_secs(3);
@@ -35,8 +41,7 @@ pub(crate) struct ClaimOptions {
 
 pub(crate) struct Claim<'a> {
     pub(crate) cx: &'a Context,
-    /// "lock" or "leadership", for messages.
-    pub(crate) kind: &'static str,
+    pub(crate) kind: ClaimKind,
     pub(crate) name: Vec<u8>,
     /// The value of the key, which other candidates see.
     pub(crate) value: Vec<u8>,
@@ -180,7 +185,7 @@ impl Claim<'_> {
                 return Err(self.lost(&Error::new(Kind::NotFound, "its key was deleted")));
             }
             // Scripts take the text for the lock's key, so leave out the holder.
-            if self.kind == "lock" && !wants_structure(printer.format()) {
+            if self.kind == ClaimKind::Lock && !wants_structure(printer.format()) {
                 response.kvs.iter_mut().for_each(|kv| kv.value.clear());
             }
             printer.print(&GetOutput::from(response))?;
@@ -272,7 +277,11 @@ impl Claim<'_> {
 
 impl std::fmt::Display for Claim<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{} {}", self.kind, printable(&self.name))
+        let kind = match self.kind {
+            ClaimKind::Lock => "lock",
+            ClaimKind::Leadership => "leadership",
+        };
+        write!(f, "{kind} {}", printable(&self.name))
     }
 }
 

@@ -13,7 +13,7 @@ use etcdtool_client::Result;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::base::error::{Kind, Reason};
 
-use self::claim::{Claim, ClaimOptions};
+use self::claim::{Claim, ClaimKind, ClaimOptions};
 use crate::commands::shared::git_bash;
 use crate::output::Printer;
 use crate::settings::context::Context;
@@ -98,7 +98,7 @@ pub async fn run(args: &LockArgs, cx: &Context, printer: &mut Printer) -> Result
     }
     let claim = Claim {
         cx,
-        kind: "lock",
+        kind: ClaimKind::Lock,
         name,
         value: holder::value(args.holder.as_deref(), args.detach),
         ttl: args.ttl,

@@ -17,7 +17,7 @@ use etcdtool::internal::output::Id;
 use etcdtool_client::Error;
 use etcdtool_client::auth::AuthStatusResponse;
 use etcdtool_client::base::error::Kind;
-use etcdtool_cluster::comparison::{Hashes, Verdict};
+use etcdtool_cluster::comparison::{Hashes, HashVerdict};
 use etcdtool_cluster::naming::Names;
 use prost::Message;
 
@@ -110,7 +110,7 @@ pub(super) fn run(bytes: &[u8]) {
             }
             show!(|hash| HashkvCompareOutput {
                 hashes: hashes(hash),
-                verdict: Verdict::Differ,
+                verdict: HashVerdict::Differ,
                 found: None,
             });
         }

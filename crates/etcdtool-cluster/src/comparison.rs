@@ -125,7 +125,8 @@ pub fn compacted_at(hash: &PbHashKvResponse) -> Option<i64> {
 /// The result of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-pub enum Verdict {
+#[schemars(rename = "Verdict")]
+pub enum HashVerdict {
     /// All members have the same hash.
     Equal,
     /// Two members have different hashes of the same revisions, or one lacks revisions although it
@@ -138,7 +139,7 @@ pub enum Verdict {
     NotComparable,
 }
 
-impl Verdict {
+impl HashVerdict {
     pub fn words(self) -> &'static str {
         match self {
             Self::Equal => "equal",
@@ -156,19 +157,19 @@ pub async fn compare(
     hash_all: impl AsyncFn(i64) -> Hashes,
     endpoints: &[Endpoint],
     connector: &Connector,
-) -> (Hashes, Verdict) {
+) -> (Hashes, HashVerdict) {
     let mut rev = pinned.unwrap_or(0);
     let mut attempt = 1;
     loop {
         let hashes = hash_all(rev).await;
         match judge(&hashes) {
-            Some(Verdict::Equal)
+            Some(HashVerdict::Equal)
                 if pinned.is_none() && lacks_revisions(&hashes, endpoints, connector).await =>
             {
-                return (hash_all(0).await, Verdict::Differ);
+                return (hash_all(0).await, HashVerdict::Differ);
             }
             Some(verdict) => return (hashes, verdict),
-            None if attempt == MAX_ATTEMPTS => return (hashes, Verdict::NotComparable),
+            None if attempt == MAX_ATTEMPTS => return (hashes, HashVerdict::NotComparable),
             None => {}
         }
         // Alternate between two revisions: the current one has no cached hash, but some members may
@@ -180,9 +181,9 @@ pub async fn compare(
 }
 
 /// Returns the verdict, or `None` if the hashes are inconclusive and another attempt may help.
-fn judge(hashes: &Hashes) -> Option<Verdict> {
+fn judge(hashes: &Hashes) -> Option<HashVerdict> {
     if hashes.different().is_some() {
-        return Some(Verdict::Differ);
+        return Some(HashVerdict::Differ);
     }
     let answered: Vec<_> = hashes
         .answered()
@@ -199,10 +200,10 @@ fn judge(hashes: &Hashes) -> Option<Verdict> {
     let is_transient =
         |error: &Error| error.is(ServerError::FutureRevision) || error.is(ServerError::Compacted);
     if answered.is_empty() || !errors.clone().all(is_transient) {
-        return Some(Verdict::NoAnswer);
+        return Some(HashVerdict::NoAnswer);
     }
     let is_equal = answered.array_windows().all(|[one, next]| one == next);
-    (is_equal && errors.count() == 0).then_some(Verdict::Equal)
+    (is_equal && errors.count() == 0).then_some(HashVerdict::Equal)
 }
 
 /// The current revision of each member.
@@ -257,7 +258,7 @@ mod tests {
 
     #[test]
     fn only_hashes_of_the_same_revisions_are_compared() {
-        let (equal, differ) = (Some(Verdict::Equal), Some(Verdict::Differ));
+        let (equal, differ) = (Some(HashVerdict::Equal), Some(HashVerdict::Differ));
         let unreachable = || failed("no endpoint could be reached");
         let learner = failed("etcdserver: rpc not supported for learner");
         let compacted = failed("mvcc: required revision has been compacted");
@@ -268,9 +269,9 @@ mod tests {
             (vec![hash(1, 9, 4), hash(2, 8, 4)], None),
             (vec![hash(1, 9, 4), hash(2, 9, 3)], None),
             (vec![hash(1, 9, 3), hash(1, 9, 4), hash(2, 9, 4)], differ),
-            (vec![hash(1, 9, 4), unreachable()], Some(Verdict::NoAnswer)),
+            (vec![hash(1, 9, 4), unreachable()], Some(HashVerdict::NoAnswer)),
             (vec![hash(1, 9, 4), hash(2, 9, 4), unreachable()], differ),
-            (vec![], Some(Verdict::NoAnswer)),
+            (vec![], Some(HashVerdict::NoAnswer)),
             (vec![hash(1, 9, 4), learner], equal),
             (vec![hash(1, 9, 4), compacted], None),
         ] {

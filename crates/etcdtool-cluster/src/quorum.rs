@@ -84,7 +84,7 @@ impl Quorum {
 
 /// The reason why a change is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum Blocker {
     /// The cluster has already lost its quorum.
     NoQuorum,
     LastVoter,
@@ -126,7 +126,7 @@ pub struct Assessment {
     pub before: Quorum,
     /// Immediately after the change: new members and URLs count as down.
     pub after: Quorum,
-    pub refusal: Option<Refusal>,
+    pub refusal: Option<Blocker>,
     pub warnings: Vec<Warning>,
 }
 
@@ -134,7 +134,7 @@ impl Assessment {
     /// The assessment of an update to the peer URLs that the member already has. Its peers stay
     /// connected, so the request only needs the present quorum.
     pub(crate) fn of_unchanged_urls(before: Quorum) -> Self {
-        let refusal = (!before.holds()).then_some(Refusal::NoQuorum);
+        let refusal = (!before.holds()).then_some(Blocker::NoQuorum);
         Self { before, after: before, refusal, warnings: Vec::new() }
     }
 }
@@ -147,17 +147,17 @@ pub(crate) fn assess(peers: &[Peer], change: PlannedChange, needs_all: bool) -> 
     // A change that affects only learners cannot cost the quorum.
     let same_voters = before.voters == after.voters && before.healthy == after.healthy;
     let refusal = if after.voters == 0 {
-        Some(Refusal::LastVoter)
+        Some(Blocker::LastVoter)
     } else if !before.holds() {
-        Some(Refusal::NoQuorum)
+        Some(Blocker::NoQuorum)
     } else if !same_voters && !after.holds() {
-        Some(Refusal::QuorumLost)
+        Some(Blocker::QuorumLost)
     } else if !matches!(change, PlannedChange::Replace(_)) {
         None
     } else if !after.admits_member(needs_all) {
-        Some(Refusal::OtherVoterDown)
+        Some(Blocker::OtherVoterDown)
     } else if after.learners() > 1 {
-        Some(Refusal::OtherLearner)
+        Some(Blocker::OtherLearner)
     } else {
         None
     };

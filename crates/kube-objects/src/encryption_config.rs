@@ -32,7 +32,7 @@ enum Provider {
 
 /// The reason why an API server with a configuration cannot read a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum Unreadable {
     /// The value is encrypted, and no entry has its resource.
     NotListed,
     /// The value is unencrypted, but the configuration does not list the `identity` provider for
@@ -84,7 +84,7 @@ impl EncryptionKeys {
     pub fn decrypt(&self, etcd_key: &[u8], envelope: Envelope<'_>) -> Result<Vec<u8>, Error> {
         match decrypt(self.all(), etcd_key, envelope) {
             Ok(Some(value)) => Ok(value),
-            Err(Refusal::WrongKey) => Err(Error::Decryption(format!(
+            Err(Unreadable::WrongKey) => Err(Error::Decryption(format!(
                 "the {} key {} of the configuration is another one, or the value is damaged",
                 envelope.provider, envelope.key
             ))),
@@ -111,14 +111,14 @@ impl EncryptionKeys {
     /// Why the API server cannot read a value of this resource; `None` if it can. For a KMS plugin,
     /// only the name is checked.
     #[must_use]
-    pub fn refusal(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> Option<Refusal> {
+    pub fn refusal(&self, resource: &str, etcd_key: &[u8], value: &[u8]) -> Option<Unreadable> {
         let providers = self.providers(resource);
         match (Envelope::of(value), providers.is_empty()) {
             (None, true) => None,
-            (Some(_), true) => Some(Refusal::NotListed),
+            (Some(_), true) => Some(Unreadable::NotListed),
             (None, false) => {
                 let has_identity = providers.iter().any(|it| matches!(it, Provider::Identity));
-                (!has_identity).then_some(Refusal::NoIdentity)
+                (!has_identity).then_some(Unreadable::NoIdentity)
             }
             (Some(envelope), false) => decrypt(providers, etcd_key, envelope).err(),
         }
@@ -183,8 +183,8 @@ fn decrypt<'a>(
     providers: impl IntoIterator<Item = &'a Provider>,
     etcd_key: &[u8],
     envelope: Envelope<'_>,
-) -> Result<Option<Vec<u8>>, Refusal> {
-    let mut refusal = Refusal::NoKey;
+) -> Result<Option<Vec<u8>>, Unreadable> {
+    let mut refusal = Unreadable::NoKey;
     for provider in providers {
         let Some(envelope) = provider.accept(envelope) else {
             continue;
@@ -194,7 +194,7 @@ fn decrypt<'a>(
         };
         match key.decrypt(etcd_key, envelope.data()) {
             Some(value) => return Ok(Some(value)),
-            None => refusal = Refusal::WrongKey,
+            None => refusal = Unreadable::WrongKey,
         }
     }
     Err(refusal)
@@ -296,13 +296,13 @@ mod tests {
         ] {
             for name in ["first", "second", "core", "apps", "all"] {
                 let value = format!("k8s:enc:kms:v2:{name}:").into_bytes();
-                let refusal = (!expected.contains(&name)).then_some(Refusal::NoKey);
+                let refusal = (!expected.contains(&name)).then_some(Unreadable::NoKey);
                 assert_eq!(keys.refusal(resource, b"", &value), refusal, "{resource}");
                 assert_eq!(keys.is_current(resource, b"", &value), name == expected[0]);
             }
         }
         let refusal = |value| keys.refusal("secrets", b"", value);
-        assert_eq!(refusal(b"k8s:enc:kms:v1:first:"), Some(Refusal::NoKey));
-        assert_eq!(refusal(b"{}"), Some(Refusal::NoIdentity));
+        assert_eq!(refusal(b"k8s:enc:kms:v1:first:"), Some(Unreadable::NoKey));
+        assert_eq!(refusal(b"{}"), Some(Unreadable::NoIdentity));
     }
 }

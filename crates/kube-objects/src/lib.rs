@@ -27,7 +27,7 @@ mod wire;
 pub use changes::{FieldChange, changes, unknown_changes};
 pub use edit::{DEFINITION_CLEANUP, cancel_deletion, retain_volume};
 pub use encryption::Envelope;
-pub use encryption_config::{EncryptionKeys, Refusal};
+pub use encryption_config::{EncryptionKeys, Unreadable};
 pub use error::Error;
 pub use labels::LabelSelector;
 pub use managers::{Manager, author, kept_fields, managers};

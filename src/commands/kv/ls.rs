@@ -6,7 +6,7 @@ use clap::Args;
 use etcdtool_client::base::Outcome;
 use etcdtool_client::lease;
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::keyspace::{Cursor, Entry, Levels, Listed, Store, list};
+use etcdtool_keys::keyspace::{Cursor, KeyInfo, Levels, Listed, Store, list};
 use etcdtool_keys::{Scan, ScanOptions};
 use etcdtool_kubernetes::KeyNames;
 use schemars::JsonSchema;
@@ -135,7 +135,7 @@ async fn all(has_sizes: bool, mut scan: Scan, mut show: ShowRows<'_, Listed>) ->
     show.begin(*scan.header())?;
     while let Some(chunk) = scan.next().await? {
         for pair in chunk.pairs() {
-            show.row(Listed::Key(Entry::new(&pair?, has_sizes)))?;
+            show.row(Listed::Key(KeyInfo::new(&pair?, has_sizes)))?;
         }
     }
     show.end().map(|()| scan.keys() == 0)

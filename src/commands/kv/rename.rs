@@ -8,7 +8,7 @@ use etcdtool_client::base::{Outcome, Suggestion, Unit, counted, printable};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::copy_rename::{
-    CopyOptions, CopyRequest, CopyStats, LeasedKeys, RenamePreview, are_targets_unchanged,
+    CopyOptions, CopyRequest, CopyStats, LeasePolicy, RenamePreview, are_targets_unchanged,
     check_rename, preview_rename, rename_atomically, rename_one_by_one,
 };
 use tokio_util::sync::CancellationToken;
@@ -78,7 +78,7 @@ impl RenameArgs {
             source: connection.clone(),
             destination: connection,
             is_one_cluster: true,
-            leased: LeasedKeys::Keep,
+            leased: LeasePolicy::Keep,
             rewrite,
             is_exact: self.names.exact,
             timeout: cx.command_timeout(),

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use clap::Args;
 use etcdtool_client::Result;
 use etcdtool_client::base::{Outcome, printable};
-use etcdtool_keys::keyspace::{Cursor, Node, Store, draw};
+use etcdtool_keys::keyspace::{Cursor, Store, TreeLine, draw};
 use etcdtool_kubernetes::KeyNames;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -85,7 +85,7 @@ enum Kind {
 
 /// The lines that connect the node to its parents, and the part of its name that its parent does
 /// not show.
-fn label(node: &Node) -> String {
+fn label(node: &TreeLine) -> String {
     let own = printable(node.name.get(node.known..).unwrap_or_default());
     let Some((has_next, parents)) = node.followed.split_last() else {
         return if own.is_empty() { ".".to_owned() } else { own.into_owned() };
@@ -96,7 +96,7 @@ fn label(node: &Node) -> String {
     parents.chain([branch, own]).collect()
 }
 
-impl Row for Node {
+impl Row for TreeLine {
     type Style = Option<KeyNames>;
 
     fn view(&self) -> TreeDocument<'_> {

@@ -12,7 +12,7 @@ use etcdtool_client::base::mode::Mode;
 use etcdtool_client::base::process::{self, Signals};
 use etcdtool_client::base::{Outcome, Reporter, shell_word};
 use etcdtool_client::{Connection, Deadline, Error, Result};
-use etcdtool_cluster::playground::{self, Cluster, Member, Spec};
+use etcdtool_cluster::playground::{self, Cluster, LocalMember, Spec};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -166,7 +166,7 @@ pub struct StartedMember {
 
 impl PlaygroundOutput {
     fn new(cluster: &Cluster, has_context: bool) -> Self {
-        let member = |member: &Member| StartedMember {
+        let member = |member: &LocalMember| StartedMember {
             name: member.name.clone(),
             client_url: member.client_url.clone(),
             peer_url: member.peer_url.clone(),

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use etcdtool_client::base::{Progress, Reporter, Unit};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, LeasedKeys, copy};
+use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, LeasePolicy, copy};
 use rustix::process::Signal;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
@@ -181,7 +181,7 @@ fn copy_reads_the_latest_revision_of_the_destination() {
         source: connection(&source, timeout),
         destination: connection(&destination, timeout),
         is_one_cluster: true,
-        leased: LeasedKeys::Keep,
+        leased: LeasePolicy::Keep,
         is_exact: false,
         rewrite: PrefixRewrite::new("alike/", "alike/"),
         timeout,

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::copy_rename::{CopyRequest, LeasedKeys, preview_rename, rename_atomically};
+use etcdtool_keys::copy_rename::{CopyRequest, LeasePolicy, preview_rename, rename_atomically};
 
 use super::copy::{SERVERS, below, fill, hidden_progress};
 use crate::support::{
@@ -73,7 +73,7 @@ fn rename_fails_if_keys_change_meanwhile() {
             source: connection.clone(),
             destination: connection.clone(),
             is_one_cluster: true,
-            leased: LeasedKeys::Keep,
+            leased: LeasePolicy::Keep,
             is_exact: false,
             rewrite: PrefixRewrite::new("racing/", "raced/"),
             timeout: Duration::from_mins(1),

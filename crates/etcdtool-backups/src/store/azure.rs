@@ -20,7 +20,7 @@ use url::{Url, form_urlencoded};
 
 use super::client::{CONTENT_MD5, Client, Completion, MARK, Store, content_md5};
 use super::dialect::{Advice, Dialect};
-use super::error::{Refusal, unusable, wrap};
+use super::error::{ErrorResponse, unusable, wrap};
 use super::http::{Http, no_retries};
 use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::token_file::TokenFile;
@@ -324,7 +324,7 @@ fn page_problem(page: &str) -> Option<&'static str> {
         .then_some("the listing is incomplete: the store sent no token for the next page")
 }
 
-fn advice(refusal: &Refusal) -> Option<Advice> {
+fn advice(refusal: &ErrorResponse) -> Option<Advice> {
     let help = Suggestion::local("help object-stores");
     let list = Suggestion::local("backup list");
     const IDENTITY: &str = "check AZURE_CLIENT_ID, AZURE_TENANT_ID, and the secret or the federated credential of the identity";

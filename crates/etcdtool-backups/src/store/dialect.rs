@@ -5,7 +5,7 @@ use etcdtool_client::base::error::Kind;
 use object_store::path::Path as Key;
 use quick_xml::escape::{EscapeError, unescape};
 
-use super::error::Refusal;
+use super::error::ErrorResponse;
 use super::xml;
 
 /// The kind of an error, and its hint.
@@ -29,7 +29,7 @@ pub(super) struct Dialect {
     /// The element in [`Dialect::object_element`] that has the key.
     pub(super) key_element: &'static str,
     /// Recognizes refusals, which are then not retried.
-    pub(super) advice: fn(&Refusal) -> Option<Advice>,
+    pub(super) advice: fn(&ErrorResponse) -> Option<Advice>,
 }
 
 impl Dialect {

@@ -79,7 +79,7 @@ fn first_words(text: &str) -> String {
 
 /// An error response. The rest of its body is dropped, since it can repeat the request with its
 /// token.
-pub(super) struct Refusal {
+pub(super) struct ErrorResponse {
     pub(super) status: StatusCode,
     /// Empty if the response has none.
     pub(super) code: String,
@@ -89,7 +89,7 @@ pub(super) struct Refusal {
     pub(super) is_of_listing: bool,
 }
 
-impl Refusal {
+impl ErrorResponse {
     pub(super) fn new(head: &Parts, body: &str, is_of_write: bool, is_of_listing: bool) -> Self {
         // Services for OAuth tokens answer in JSON.
         let json: Value = serde_json::from_str(body).unwrap_or_default();

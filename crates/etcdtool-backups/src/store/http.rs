@@ -18,7 +18,7 @@ use object_store::{ClientOptions, RetryConfig};
 use serde_json::Value;
 
 use super::connections::{Connections, Failure, origin};
-use super::error::{Refusal, unusable};
+use super::error::{ErrorResponse, unusable};
 use super::retry::{LONG, Retries, SHORT};
 use super::xml;
 
@@ -165,7 +165,7 @@ impl Http {
         // result.
         if !head.status.is_success() || xml::root(&text) == "Error" {
             let is_listing = purpose == Purpose::Listing;
-            let refusal = Refusal::new(&head, &text, purpose.is_write(), is_listing);
+            let refusal = ErrorResponse::new(&head, &text, purpose.is_write(), is_listing);
             return Err(self.refused(&refusal, purpose, origin));
         }
 
@@ -187,7 +187,7 @@ impl Http {
         Ok(HttpResponse::from_parts(head, body))
     }
 
-    fn refused(&self, refusal: &Refusal, purpose: Purpose, origin: String) -> Failure {
+    fn refused(&self, refusal: &ErrorResponse, purpose: Purpose, origin: String) -> Failure {
         let advice = (self.connections.dialect.advice)(refusal);
         let is_transient = advice.is_none() && refusal.is_transient();
         // After this conflict Amazon requires a new upload, but other stores accept a retry, so it

@@ -18,7 +18,7 @@ use url::Url;
 use super::aws::{CHECKSUM, ENDPOINT, RENEWABLE, amazon_url, has_credentials, with_credentials};
 use super::client::{CONTENT_MD5, Client, Completion, MARK, Store, content_md5};
 use super::dialect::{Advice, Dialect};
-use super::error::{Refusal, wrap};
+use super::error::{ErrorResponse, wrap};
 use super::http::{Http, no_retries};
 use super::settings::{StoreSettings, address, incomplete, require_tls, trimmed};
 use super::{profile, xml};
@@ -251,7 +251,7 @@ fn page_problem(page: &str) -> Option<&'static str> {
         .then_some("the listing is incomplete: the store sent no token for the next page")
 }
 
-fn advice(refusal: &Refusal) -> Option<Advice> {
+fn advice(refusal: &ErrorResponse) -> Option<Advice> {
     let help = Suggestion::local("help object-stores");
     let list = Suggestion::local("backup list");
     const KEYS: &str = "check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or the profile; temporary keys may have expired";

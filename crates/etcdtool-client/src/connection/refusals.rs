@@ -10,7 +10,7 @@ use crate::base::{Message, Suggestion, message};
 /// The kind, the stage and the hint of an error.
 type Report = (Kind, Stage, Hint);
 /// A substring of the server's message, its type if any code checks for it, and how to report it.
-type Refusal = (&'static str, Option<ServerError>, Option<Report>);
+type KnownMessage = (&'static str, Option<ServerError>, Option<Report>);
 
 #[derive(Clone, Copy)]
 enum Hint {
@@ -60,13 +60,13 @@ const HINTS_OF_CALLS: &[(&str, &str, &str)] = &[
     ("invalid auth management", "/etcdserverpb.Auth/RoleGrantPermission", "the end of a range must be after its key"),
 ];
 
-fn find(message: &str) -> Option<&'static Refusal> {
+fn find(message: &str) -> Option<&'static KnownMessage> {
     REFUSALS.iter().find(|(pattern, ..)| message.contains(pattern))
 }
 
 /// The known errors. The first pattern that the message contains wins.
 #[rustfmt::skip]
-const REFUSALS: &[Refusal] = {
+const REFUSALS: &[KnownMessage] = {
     use Hint::{Absent, Text, WithCommand};
     use Kind::{ConditionNotMet, Failed, NotFound, Refused, Unreachable};
     use ServerError::*;

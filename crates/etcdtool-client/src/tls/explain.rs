@@ -80,18 +80,18 @@ type Explained = (String, Option<&'static str>);
 
 /// A reason that the errors of rustls cannot express.
 #[derive(Debug)]
-struct Refusal(Explained);
+struct Rejection(Explained);
 
-impl fmt::Display for Refusal {
+impl fmt::Display for Rejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0.0)
     }
 }
 
-impl std::error::Error for Refusal {}
+impl std::error::Error for Rejection {}
 
 fn refusal(message: String, hint: &'static str) -> Error {
-    CertificateError::Other(OtherError(Arc::new(Refusal((message, Some(hint)))))).into()
+    CertificateError::Other(OtherError(Arc::new(Rejection((message, Some(hint)))))).into()
 }
 
 /// Adds the name of the authority that caused a chain error, if any, because rustls does not report
@@ -173,7 +173,7 @@ fn server_certificate(error: &CertificateError) -> Explained {
         NotValidYetContext, UnknownIssuer,
     };
     if let CertificateError::Other(other) = error
-        && let Some(Refusal(explained)) = other.0.downcast_ref()
+        && let Some(Rejection(explained)) = other.0.downcast_ref()
     {
         return explained.clone();
     }

@@ -22,7 +22,7 @@ use super::outage::is_outage;
 use super::scrape::Scrape;
 use super::timing::{Latency, Probes, Timing};
 use super::{unreached, write};
-use crate::comparison::{self, Hashes, Verdict};
+use crate::comparison::{self, HashVerdict, Hashes};
 use crate::corruption;
 use crate::naming::{self, Names};
 use crate::{Id, MemberStatus, Survey};
@@ -456,10 +456,12 @@ async fn data(survey: &Survey, connector: &Connector) -> Data {
         .filter_map(|(_, hash)| hash.as_ref().err())
         .any(|error| error.kind() == Kind::Refused);
     match (verdict, unreached.chain(hashes.missing()).next()) {
-        (Verdict::Differ, _) => Data::Differs,
-        (Verdict::Equal, None) => Data::Equal,
+        (HashVerdict::Differ, _) => Data::Differs,
+        (HashVerdict::Equal, None) => Data::Equal,
         _ if is_refused => Data::Unknown("only a user with the role root may hash it".to_owned()),
-        (Verdict::NotComparable, _) | (_, None) => Data::Unknown(verdict.words().to_owned()),
-        (_, Some(missing)) => Data::Unknown(format!("{}: {missing}", Verdict::NoAnswer.words())),
+        (HashVerdict::NotComparable, _) | (_, None) => Data::Unknown(verdict.words().to_owned()),
+        (_, Some(missing)) => {
+            Data::Unknown(format!("{}: {missing}", HashVerdict::NoAnswer.words()))
+        }
     }
 }

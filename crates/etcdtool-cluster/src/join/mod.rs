@@ -38,7 +38,7 @@ pub struct Facts<'a> {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub enum OldData {
+pub enum OldFiles {
     /// Nothing to move: there are no files, or they belong to the new member.
     Stays,
     /// Files without any write, such as those left by a failed start or by the first start of
@@ -58,7 +58,7 @@ pub struct Join {
     pub old: Option<PbMember>,
     /// The member that an earlier run has added.
     pub new: Option<PbMember>,
-    pub data: OldData,
+    pub data: OldFiles,
 }
 
 impl Facts<'_> {
@@ -79,7 +79,7 @@ impl Facts<'_> {
         }
         let data = match self.files {
             Some(files) => self.classify(files, old, new)?,
-            None => OldData::Stays,
+            None => OldFiles::Stays,
         };
         Ok(Join { old: old.cloned(), new: new.cloned(), data })
     }
@@ -158,30 +158,30 @@ impl Facts<'_> {
         files: &MemberFiles,
         old: Option<&PbMember>,
         new: Option<&PbMember>,
-    ) -> Result<OldData> {
+    ) -> Result<OldFiles> {
         let is_starting = files.state == State::InUse && files.ids.is_none();
         if new.is_some_and(|new| self.owner() == Some(new.id) || is_starting) {
-            return Ok(OldData::Stays);
+            return Ok(OldFiles::Stays);
         }
         // The first start of a package creates a cluster of one member under a default name. Test
         // for that first, because `check_owner` would reject the name.
         let is_standalone =
             files.ids.is_some() && self.is_foreign(files) && files.members.len() <= 1;
         if is_standalone && self.is_unwritten {
-            return Ok(OldData::Blank);
+            return Ok(OldFiles::Blank);
         }
         self.check_owner(files, old)?;
         let has_no_log = matches!(files.state, State::NoWalDir | State::NoWalFiles);
         let has_unused_database = files.applied_index == 0 && self.own_revision <= 1;
         if has_no_log && has_unused_database {
-            return Ok(OldData::Blank);
+            return Ok(OldFiles::Blank);
         }
         if self.is_foreign(files) && self.is_successor_of(files) {
-            return Ok(OldData::OfEarlierCluster);
+            return Ok(OldFiles::OfEarlierCluster);
         }
         let id_in_files = files.ids.map(|ids| ids.member);
         let old_id = old.map(|member| member.id);
-        Ok(OldData::OfMember(id_in_files.or(old_id).unwrap_or_default()))
+        Ok(OldFiles::OfMember(id_in_files.or(old_id).unwrap_or_default()))
     }
 
     /// Fails if the files were written under another name, or by a current member other than `old`.

@@ -67,7 +67,7 @@ fn facts<'a>(members: &'a [PbMember], files: Option<&'a MemberFiles>) -> Facts<'
 }
 
 /// The IDs of the member to remove and of its replacement, and what the files are.
-fn outcome(facts: &Facts) -> (Option<u64>, Option<u64>, OldData) {
+fn outcome(facts: &Facts) -> (Option<u64>, Option<u64>, OldFiles) {
     let Join { old, new, data } = facts.plan().unwrap();
     (old.map(|old| old.id), new.map(|new| new.id), data)
 }
@@ -102,13 +102,13 @@ fn settings_of_another_cluster_are_refused_unless_the_member_is_known() {
 #[test]
 fn second_run_keeps_the_learner_that_the_first_one_added() {
     let members = [voter(1, "m1", "a"), learner(4, "", "c")];
-    assert_eq!(outcome(&facts(&members, None)), (None, Some(4), OldData::Stays));
+    assert_eq!(outcome(&facts(&members, None)), (None, Some(4), OldFiles::Stays));
 }
 
 #[test]
 fn files_without_a_log_show_an_earlier_cluster_by_their_member_ids() {
     let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
-    for (stored_id, expected) in [(1, OldData::OfMember(3)), (11, OldData::OfEarlierCluster)] {
+    for (stored_id, expected) in [(1, OldFiles::OfMember(3)), (11, OldFiles::OfEarlierCluster)] {
         let files = without_log(files(7, 3, &[voter(stored_id, "m1", "a")]));
         assert_eq!(outcome(&facts(&members, Some(&files))), (Some(3), None, expected));
     }
@@ -123,7 +123,7 @@ fn old_member_is_found_by_its_name_or_else_by_its_peer_urls() {
         (learner(3, "", "d"), None),
     ] {
         let members = [voter(1, "m1", "a"), member];
-        assert_eq!(outcome(&facts(&members, None)), (expected, None, OldData::Stays));
+        assert_eq!(outcome(&facts(&members, None)), (expected, None, OldFiles::Stays));
     }
 }
 
@@ -151,7 +151,7 @@ fn started_member_is_the_replacement_only_if_it_can_continue_on_its_files() {
         let (old, new, data) = outcome(&facts(&members, Some(&files)));
         let expected = if is_new { (None, Some(3)) } else { (Some(3), None) };
         assert_eq!((old, new), expected, "{is_learner} {:?}", files.state);
-        assert_eq!(data == OldData::Stays, is_new);
+        assert_eq!(data == OldFiles::Stays, is_new);
     }
 }
 
@@ -159,9 +159,9 @@ fn started_member_is_the_replacement_only_if_it_can_continue_on_its_files() {
 fn files_without_ids_stay_only_while_the_replacement_is_starting_on_them() {
     let members = [voter(1, "m1", "a"), learner(4, "", "c")];
     for (files, expected) in [
-        (in_use(without_log(files(7, 4, &[]))), OldData::Stays),
-        (without_log(files(7, 3, &[])), OldData::OfMember(0)),
-        (in_use(files(7, 3, &[])), OldData::OfMember(3)),
+        (in_use(without_log(files(7, 4, &[]))), OldFiles::Stays),
+        (without_log(files(7, 3, &[])), OldFiles::OfMember(0)),
+        (in_use(files(7, 3, &[])), OldFiles::OfMember(3)),
     ] {
         assert_eq!(outcome(&facts(&members, Some(&files))), (None, Some(4), expected));
     }
@@ -172,7 +172,7 @@ fn unwritten_files_are_blank_only_if_their_log_shows_another_cluster_of_one_memb
     let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
     let is_blank = |files, is_unwritten| {
         let plan = Facts { is_unwritten, ..facts(&members, Some(&files)) }.plan();
-        plan.is_ok_and(|join| join.data == OldData::Blank)
+        plan.is_ok_and(|join| join.data == OldFiles::Blank)
     };
     let of_package = || files(6, 13, &[voter(13, "default", "localhost")]);
 
@@ -187,10 +187,10 @@ fn unwritten_files_are_blank_only_if_their_log_shows_another_cluster_of_one_memb
 fn files_without_a_log_are_blank_only_if_their_database_is_unused() {
     let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
     for (has_log, applied_index, own_revision, expected) in [
-        (false, 0, 1, OldData::Blank),
-        (false, 0, 2, OldData::OfMember(3)),
-        (false, 50, 1, OldData::OfMember(3)),
-        (true, 0, 1, OldData::OfMember(3)),
+        (false, 0, 1, OldFiles::Blank),
+        (false, 0, 2, OldFiles::OfMember(3)),
+        (false, 50, 1, OldFiles::OfMember(3)),
+        (true, 0, 1, OldFiles::OfMember(3)),
     ] {
         let files = MemberFiles { applied_index, ..files(7, 3, &members) };
         let files = if has_log { files } else { without_log(files) };
@@ -214,16 +214,16 @@ fn files_of_another_member_are_refused_with_the_step_that_fits() {
     }
 
     let unnamed = files(7, 9, &[voter(9, "", "c")]);
-    assert_eq!(outcome(&facts(&members, Some(&unnamed))).2, OldData::OfMember(9));
+    assert_eq!(outcome(&facts(&members, Some(&unnamed))).2, OldFiles::OfMember(9));
 }
 
 #[test]
 fn earlier_cluster_needs_a_voter_on_one_of_its_other_machines() {
     let files = files(6, 13, &[voter(11, "m1", "a"), voter(13, "m3", "c")]);
     for (other, expected) in [
-        (voter(1, "m1", "a"), OldData::OfEarlierCluster),
-        (learner(1, "m1", "a"), OldData::OfMember(13)),
-        (voter(1, "m1", "x"), OldData::OfMember(13)),
+        (voter(1, "m1", "a"), OldFiles::OfEarlierCluster),
+        (learner(1, "m1", "a"), OldFiles::OfMember(13)),
+        (voter(1, "m1", "x"), OldFiles::OfMember(13)),
     ] {
         let members = [other, voter(3, "m3", "c")];
         assert_eq!(outcome(&facts(&members, Some(&files))).2, expected, "{members:?}");
@@ -235,7 +235,7 @@ fn files_without_ids_or_members_are_not_taken_for_an_earlier_cluster() {
     let members = [voter(1, "m1", "a"), voter(3, "m3", "c")];
     let files = without_log(files(7, 3, &[]));
     let facts = Facts { configured_urls: urls("a"), ..facts(&members, Some(&files)) };
-    assert_eq!(outcome(&facts).2, OldData::OfMember(3));
+    assert_eq!(outcome(&facts).2, OldFiles::OfMember(3));
 }
 
 /// What the directory really is.
@@ -285,14 +285,14 @@ fn files_move_without_a_comparison_only_after_a_recovery() {
         };
         assert!(old.as_ref().is_none_or(|old| old.id == 3), "{truth:?} removes {old:?}");
         match data {
-            OldData::Stays => assert!(truth == Truth::OfNewLearner && old.is_none()),
-            OldData::OfEarlierCluster => {
+            OldFiles::Stays => assert!(truth == Truth::OfNewLearner && old.is_none()),
+            OldFiles::OfEarlierCluster => {
                 assert!(truth == Truth::BeforeRecovery && facts.revision >= 20)
             }
-            OldData::OfMember(_) => assert!(truth != Truth::OfOtherMember || files.ids.is_none()),
-            OldData::Blank => panic!("{truth:?} has writes"),
+            OldFiles::OfMember(_) => assert!(truth != Truth::OfOtherMember || files.ids.is_none()),
+            OldFiles::Blank => panic!("{truth:?} has writes"),
         }
-        confirmed += usize::from(data == OldData::OfEarlierCluster);
+        confirmed += usize::from(data == OldFiles::OfEarlierCluster);
     });
     assert!(confirmed > 100);
 }

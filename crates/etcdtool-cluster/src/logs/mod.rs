@@ -37,7 +37,7 @@ use self::order::{Parts, Sorted};
 use self::peer_requests::Transfers;
 pub(crate) use self::prefix::Precision;
 pub use self::refusals::Fault;
-pub(crate) use self::refusals::{Refusal, Refusals, Side};
+pub(crate) use self::refusals::{Refusals, RefusedHandshake, Side};
 pub use self::requests::Requests;
 pub(crate) use self::resets::Resets;
 pub(crate) use self::restarts::Restarts;
@@ -80,7 +80,7 @@ pub struct LogOutput {
     /// Whether the log has lines from members with different names.
     pub is_mixed: bool,
     /// The members that the log mentions, by ID. It can include this member.
-    pub peers: BTreeMap<String, Peer>,
+    pub peers: BTreeMap<String, LoggedPeer>,
     pub requests: Requests,
     events: LogEvents,
     /// The current window of each message that matters only if it is frequent.
@@ -127,7 +127,7 @@ pub struct LogOutput {
 
 /// What the log shows about another member.
 #[derive(Debug, Default)]
-pub struct Peer {
+pub struct LoggedPeer {
     /// The peer's URLs; empty if the log does not show that it is a member.
     pub urls: Vec<String>,
     /// Whether it is connected at the end of the log.
@@ -284,7 +284,7 @@ impl LogOutput {
     }
 
     /// The peers without this member.
-    pub fn others(&self) -> impl Iterator<Item = (&String, &Peer)> {
+    pub fn others(&self) -> impl Iterator<Item = (&String, &LoggedPeer)> {
         self.peers.iter().filter(|(id, _)| Some(*id) != self.id.as_ref())
     }
 

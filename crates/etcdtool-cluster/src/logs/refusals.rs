@@ -48,7 +48,7 @@ const FAULTS: &[(Fault, &[&str])] = &[
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Refusal {
+pub struct RefusedHandshake {
     pub fault: Fault,
     pub side: Side,
 }
@@ -56,7 +56,7 @@ pub struct Refusal {
 #[derive(Debug, Default)]
 pub struct Refusals {
     /// The failures of each kind, with the host of the last connection if the log has it.
-    all: BTreeMap<Refusal, (Tally, Option<String>)>,
+    all: BTreeMap<RefusedHandshake, (Tally, Option<String>)>,
 }
 
 impl Refusals {
@@ -82,18 +82,18 @@ impl Refusals {
         let field: Option<String> = entry.field("remote-addr");
         let address = field.as_deref().or_else(|| entry.between("from \"", "\""));
         let host = address.map(|it| it.rsplit_once(':').map_or(it, |(host, _)| host));
-        let (tally, last) = self.all.entry(Refusal { fault, side }).or_default();
+        let (tally, last) = self.all.entry(RefusedHandshake { fault, side }).or_default();
         tally.add(time, 0.0, message);
         *last = host.map(str::to_owned);
         Some(())
     }
 
     /// Each kind with its host, the most specific first.
-    pub fn iter(&self) -> impl Iterator<Item = (Refusal, &Tally, Option<&str>)> {
+    pub fn iter(&self) -> impl Iterator<Item = (RefusedHandshake, &Tally, Option<&str>)> {
         self.all.iter().map(|(refusal, (tally, host))| (*refusal, tally, host.as_deref()))
     }
 
-    pub(super) fn retain(&mut self, is_kept: impl Fn(Refusal, &Tally) -> bool) {
+    pub(super) fn retain(&mut self, is_kept: impl Fn(RefusedHandshake, &Tally) -> bool) {
         self.all.retain(|refusal, it| is_kept(*refusal, &it.0));
     }
 }

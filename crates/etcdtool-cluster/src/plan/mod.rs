@@ -7,7 +7,7 @@ pub use wording::name_in_use;
 
 use etcdtool_client::Error;
 
-use crate::quorum::{self, Assessment, PlannedChange, Refusal, Warning};
+use crate::quorum::{self, Assessment, Blocker, PlannedChange, Warning};
 use crate::{MemberStatus, Presence, Survey, peer_urls};
 
 #[derive(Debug)]
@@ -51,7 +51,7 @@ impl MembershipPlan {
         // from this machine.
         let is_blocked = !plan.is_acceptable() && !plan.has_unknown_members();
         if is_blocked && !waits {
-            plan.assessment.refusal.get_or_insert(Refusal::TooFewVoters);
+            plan.assessment.refusal.get_or_insert(Blocker::TooFewVoters);
         }
         plan
     }
@@ -82,9 +82,9 @@ impl MembershipPlan {
 
     pub fn replace(survey: Survey, member: PbMember, peer_urls: &[String]) -> Self {
         let refusal = match survey.members.iter().find(|seen| seen.member.id == member.id) {
-            Some(seen) if seen.is_defragmenting() => Some(Refusal::Defragmenting),
+            Some(seen) if seen.is_defragmenting() => Some(Blocker::Defragmenting),
             Some(seen) if seen.status().is_some() || seen.presence != Presence::Down => {
-                Some(Refusal::Responds)
+                Some(Blocker::Responds)
             }
             _ => None,
         };
@@ -109,10 +109,10 @@ impl MembershipPlan {
             plan.assessment = Assessment::of_unchanged_urls(plan.assessment.before);
         }
         if is_forgotten {
-            plan.assessment.refusal = Some(Refusal::ListedAsVoter);
+            plan.assessment.refusal = Some(Blocker::ListedAsVoter);
         }
         if plan.assessment.refusal.is_none() && plan.needs_unreachable(peer_urls, unreachable) {
-            plan.assessment.refusal = unreachable.first().copied().map(Refusal::PeerUnreachable);
+            plan.assessment.refusal = unreachable.first().copied().map(Blocker::PeerUnreachable);
         }
         plan
     }
@@ -136,7 +136,7 @@ impl MembershipPlan {
         let is_down = plan.assessment.warnings.contains(&Warning::LearnerDown);
         // A member gets its name at its first start, so an empty name means that it never started.
         if is_down && plan.member.name.is_empty() && !is_awaited {
-            plan.assessment.refusal = Some(Refusal::NotStarted);
+            plan.assessment.refusal = Some(Blocker::NotStarted);
         }
         plan
     }
@@ -150,7 +150,7 @@ impl MembershipPlan {
         let peers = survey.peers(member.id);
         let mut assessment = quorum::assess(&peers, change, survey.needs_all_to_add());
         if survey.behind_proxy.is_some() {
-            assessment.refusal = Some(Refusal::Hidden);
+            assessment.refusal = Some(Blocker::Hidden);
             assessment.warnings.clear();
         }
         Self { change, member, new_urls, survey, assessment }
@@ -159,7 +159,7 @@ impl MembershipPlan {
     /// Whether the change could lose the quorum, but keeps it if the members in an unknown state
     /// are healthy.
     fn depends_on_unknown_members(&self) -> bool {
-        if self.assessment.refusal != Some(Refusal::QuorumLost) {
+        if self.assessment.refusal != Some(Blocker::QuorumLost) {
             return false;
         }
 
@@ -173,7 +173,7 @@ impl MembershipPlan {
 
     /// Whether etcd refuses the change itself, so that --force does not help.
     pub fn is_impossible(&self) -> bool {
-        matches!(self.assessment.refusal, Some(Refusal::NotStarted | Refusal::LastVoter))
+        matches!(self.assessment.refusal, Some(Blocker::NotStarted | Blocker::LastVoter))
     }
 
     /// Whether etcd makes the change as soon as its members have been connected for 5 seconds.

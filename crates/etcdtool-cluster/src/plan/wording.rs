@@ -11,7 +11,7 @@ use etcdtool_client::majority_hint;
 
 use super::MembershipPlan;
 use crate::member_url::is_loopback;
-use crate::quorum::{PlannedChange, Quorum, Refusal, Warning};
+use crate::quorum::{Blocker, PlannedChange, Quorum, Warning};
 use crate::{MemberStatus, Presence, naming, peer_urls};
 
 const USE_OWN_URL: &str = "--peer-urls needs the address of the new member, usually with port 2380";
@@ -127,32 +127,32 @@ impl MembershipPlan {
         let before = self.assessment.before;
         let after = self.assessment.after;
         Some(match self.assessment.refusal? {
-            Refusal::NoQuorum => format!(
+            Blocker::NoQuorum => format!(
                 "only {} are known to be healthy, and {} are needed",
                 of_voters(before),
                 before.needed()
             ),
-            Refusal::LastVoter => "it is the last voter".to_owned(),
-            Refusal::Responds if self.has_unknown_members() => {
+            Blocker::LastVoter => "it is the last voter".to_owned(),
+            Blocker::Responds if self.has_unknown_members() => {
                 "it may still run, and its data would be lost".to_owned()
             }
-            Refusal::Responds => "it still responds, and its data would be lost".to_owned(),
-            Refusal::Defragmenting => {
+            Blocker::Responds => "it still responds, and its data would be lost".to_owned(),
+            Blocker::Defragmenting => {
                 "it is only defragmenting, and its data would be lost".to_owned()
             }
-            Refusal::OtherVoterDown => {
+            Blocker::OtherVoterDown => {
                 "another voter is down, and etcd could then refuse to add the new member".to_owned()
             }
-            Refusal::TooFewVoters => self.too_few_voters(),
-            Refusal::OtherLearner => {
+            Blocker::TooFewVoters => self.too_few_voters(),
+            Blocker::OtherLearner => {
                 "there is another learner, and etcd could then refuse to add the new member"
                     .to_owned()
             }
-            Refusal::ListedAsVoter => format!(
+            Blocker::ListedAsVoter => format!(
                 "etcd {} would list the learner as a voter from then on, though it would never vote and could not be promoted",
                 self.survey.forgets_learners().unwrap_or_default()
             ),
-            Refusal::PeerUnreachable(id) => {
+            Blocker::PeerUnreachable(id) => {
                 let name = self
                     .survey
                     .members
@@ -165,17 +165,17 @@ impl MembershipPlan {
                     name.unwrap_or_default()
                 )
             }
-            Refusal::NotStarted => "it has not started yet".to_owned(),
-            Refusal::Hidden => {
+            Blocker::NotStarted => "it has not started yet".to_owned(),
+            Blocker::Hidden => {
                 "etcd's gRPC proxy hides the members, so that the effect on the quorum is unknown"
                     .to_owned()
             }
-            Refusal::QuorumLost if self.has_unknown_members() => format!(
+            Blocker::QuorumLost if self.has_unknown_members() => format!(
                 "the cluster could lose its quorum: only {} are known to stay healthy, and {} are needed",
                 of_voters(after),
                 after.needed()
             ),
-            Refusal::QuorumLost => format!(
+            Blocker::QuorumLost => format!(
                 "the cluster would lose its quorum: {} would be healthy, and {} are needed",
                 of_voters(after),
                 after.needed()
@@ -202,51 +202,51 @@ impl MembershipPlan {
         }
 
         let advice = match (self.change, self.assessment.refusal) {
-            (_, Some(Refusal::NoQuorum)) => return self.how_to_find_quorum(),
-            (_, Some(Refusal::Hidden)) => {
+            (_, Some(Blocker::NoQuorum)) => return self.how_to_find_quorum(),
+            (_, Some(Blocker::Hidden)) => {
                 "set --endpoints to the addresses of the members; --force does it anyway"
             }
-            (_, Some(Refusal::Responds)) if self.has_unknown_members() => {
+            (_, Some(Blocker::Responds)) if self.has_unknown_members() => {
                 "use an endpoint of the leader, which shows the state of all members, or reach them with --endpoint-map; --force does it anyway"
             }
-            (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) if !self.is_acceptable() => {
+            (PlannedChange::AddVoter, Some(Blocker::QuorumLost)) if !self.is_acceptable() => {
                 "start the members that are down first, or remove those that are lost for good; even with --force, etcd refuses this unless it runs with --strict-reconfig-check=false"
             }
-            (PlannedChange::AddVoter, Some(Refusal::QuorumLost)) => {
+            (PlannedChange::AddVoter, Some(Blocker::QuorumLost)) => {
                 "add it with --learner, start it, then promote it; or start the members that are down first; --force adds it anyway"
             }
-            (PlannedChange::Update(_), Some(Refusal::QuorumLost)) => {
+            (PlannedChange::Update(_), Some(Blocker::QuorumLost)) => {
                 "start the members that are down first; --force updates it anyway, which is safe if the new URLs are right"
             }
-            (_, Some(Refusal::ListedAsVoter)) => {
+            (_, Some(Blocker::ListedAsVoter)) => {
                 "remove the learner and add it again with the new URLs; etcd 3.5.31, 3.6.12 and later do not have this fault; --force updates it anyway"
             }
-            (PlannedChange::Replace(_), Some(Refusal::LastVoter)) => {
+            (PlannedChange::Replace(_), Some(Blocker::LastVoter)) => {
                 return message!(
                     "the other members have no data: restore a backup with `{}`",
                     Suggestion::local("snapshot restore --in-place")
                 );
             }
-            (_, Some(Refusal::PeerUnreachable(_))) => {
+            (_, Some(Blocker::PeerUnreachable(_))) => {
                 "first restart the unreachable member with the address and scheme of its peer URLs in --listen-peer-urls, or correct its URLs with 'member update'; --force skips this check"
             }
-            (_, Some(Refusal::NotStarted)) => {
+            (_, Some(Blocker::NotStarted)) => {
                 "start the learner, then run this command with --wait"
             }
-            (_, Some(Refusal::Responds)) => {
+            (_, Some(Blocker::Responds)) => {
                 "stop it first; 'member update' changes only its peer URLs; --force replaces it anyway"
             }
-            (_, Some(Refusal::Defragmenting)) => {
+            (_, Some(Blocker::Defragmenting)) => {
                 "wait until the defragmentation has ended; --force replaces it anyway"
             }
-            (_, Some(Refusal::OtherVoterDown)) => {
+            (_, Some(Blocker::OtherVoterDown)) => {
                 "first start the other voter, or remove it with 'member remove'; --force does it anyway"
             }
-            (_, Some(Refusal::TooFewVoters)) => return self.how_to_make_room(),
-            (_, Some(Refusal::OtherLearner)) => {
+            (_, Some(Blocker::TooFewVoters)) => return self.how_to_make_room(),
+            (_, Some(Blocker::OtherLearner)) => {
                 "first promote the other learner, or remove it; --force does it anyway, for a cluster with a higher --max-learners"
             }
-            (_, Some(Refusal::LastVoter)) => "to shut down the cluster, stop its members",
+            (_, Some(Blocker::LastVoter)) => "to shut down the cluster, stop its members",
             _ => "start the members that are down first; --force does it anyway",
         };
         advice.into()
@@ -353,7 +353,7 @@ impl MembershipPlan {
         for member in &self.survey.members {
             let name = naming::name(&member.member);
             let role = self.role(member.member.id);
-            let unreachable = Some(Refusal::PeerUnreachable(member.member.id));
+            let unreachable = Some(Blocker::PeerUnreachable(member.member.id));
             lines.push(match member.problem() {
                 None if self.assessment.refusal == unreachable => {
                     format!("  {name}: {role}, unreachable at its peer URLs")
@@ -400,7 +400,7 @@ impl MembershipPlan {
 
     pub fn warnings(&self) -> Vec<String> {
         let mut warnings = Vec::new();
-        let is_defragmenting = self.assessment.refusal == Some(Refusal::Defragmenting);
+        let is_defragmenting = self.assessment.refusal == Some(Blocker::Defragmenting);
         if matches!(self.change, PlannedChange::Replace(_)) && !is_defragmenting {
             warnings.push(
                 "check on its machine that etcd has stopped: a running member that cannot be reached from here is removed as well"

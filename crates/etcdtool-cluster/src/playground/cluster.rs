@@ -12,7 +12,7 @@ use tokio::time::{self, Instant};
 
 use super::certificates::TlsFiles;
 use super::folder::Folder;
-use super::member::Member;
+use super::member::LocalMember;
 use super::ports::Ports;
 use super::processes::Processes;
 use super::readiness::Probe;
@@ -31,7 +31,7 @@ pub struct Cluster {
     // dropped.
     processes: Processes,
     folder: Folder,
-    members: Vec<Member>,
+    members: Vec<LocalMember>,
     ports: Vec<Ports>,
     tls: Option<TlsFiles>,
     password: Option<SecretString>,
@@ -62,7 +62,7 @@ impl Cluster {
     /// Starts the members after `prepare`, which may create their data directories.
     pub async fn start_on(
         spec: &Spec,
-        prepare: impl FnOnce(&[Member]) -> Result<()>,
+        prepare: impl FnOnce(&[LocalMember]) -> Result<()>,
     ) -> Result<Self> {
         let deadline = Instant::now() + spec.start_timeout;
         // Start the first member alone. A new member first asks the others for an existing cluster,
@@ -79,7 +79,7 @@ impl Cluster {
     /// Starts only the first member, and waits until it has opened its data. It may have no leader.
     pub async fn start_first(
         spec: &Spec,
-        prepare: impl FnOnce(&[Member]) -> Result<()>,
+        prepare: impl FnOnce(&[LocalMember]) -> Result<()>,
     ) -> Result<Self> {
         spec.check()?;
         let deadline = Instant::now() + spec.start_timeout;
@@ -87,7 +87,7 @@ impl Cluster {
         let root = folder.root();
         let scheme = if spec.tls { "https" } else { "http" };
         let members =
-            (1..).zip(&ports).map(|(number, ports)| Member::new(number, *ports, scheme, root));
+            (1..).zip(&ports).map(|(number, ports)| LocalMember::new(number, *ports, scheme, root));
         let mut cluster = Self {
             members: members.collect(),
             tls: spec.tls.then(|| TlsFiles::provide(root)).transpose()?,
@@ -166,7 +166,7 @@ impl Cluster {
         self.members.iter().map(|member| member.client_url.clone()).collect()
     }
 
-    pub fn members(&self) -> &[Member] {
+    pub fn members(&self) -> &[LocalMember] {
         &self.members
     }
 

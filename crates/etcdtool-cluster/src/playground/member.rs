@@ -9,7 +9,7 @@ use super::ports::Ports;
 use super::spec::Spec;
 
 #[derive(Clone, Debug)]
-pub struct Member {
+pub struct LocalMember {
     /// `m1`, `m2` and so on.
     pub name: String,
     pub client_url: String,
@@ -20,7 +20,7 @@ pub struct Member {
     pub log_file: PathBuf,
 }
 
-impl Member {
+impl LocalMember {
     pub(super) fn new(number: usize, ports: Ports, scheme: &str, root: &Path) -> Self {
         Self {
             name: format!("m{number}"),

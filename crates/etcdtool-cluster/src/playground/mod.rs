@@ -17,5 +17,5 @@ pub use cluster::Cluster;
 pub use command::run_command;
 pub use environment::pid_variable;
 pub use log::render as render_log;
-pub use member::Member;
+pub use member::LocalMember;
 pub use spec::Spec;

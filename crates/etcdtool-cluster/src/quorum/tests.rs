@@ -17,7 +17,7 @@ fn assess(peers: &[Peer], change: PlannedChange) -> Assessment {
     super::assess(peers, change, false)
 }
 
-fn refusal(letters: &str, change: PlannedChange) -> Option<Refusal> {
+fn refusal(letters: &str, change: PlannedChange) -> Option<Blocker> {
     assess(&peers(letters), change).refusal
 }
 
@@ -47,18 +47,18 @@ fn a_member_is_replaced_if_etcd_accepts_the_new_one() {
     for (letters, id, expected) in [
         ("VVv", 3, None),
         ("VVVV", 2, None),
-        ("VVvL", 4, Some(Refusal::OtherVoterDown)),
+        ("VVvL", 4, Some(Blocker::OtherVoterDown)),
         ("VVVvv", 5, None),
-        ("VVvL", 3, Some(Refusal::OtherLearner)),
+        ("VVvL", 3, Some(Blocker::OtherLearner)),
         ("Vl", 2, None),
-        ("VVv", 2, Some(Refusal::QuorumLost)),
-        ("Vv", 2, Some(Refusal::NoQuorum)),
-        ("V", 1, Some(Refusal::LastVoter)),
+        ("VVv", 2, Some(Blocker::QuorumLost)),
+        ("Vv", 2, Some(Blocker::NoQuorum)),
+        ("V", 1, Some(Blocker::LastVoter)),
     ] {
         assert_eq!(refusal(letters, PlannedChange::Replace(id)), expected, "{letters}");
     }
     let old = super::assess(&peers("VVVvv"), PlannedChange::Replace(5), true);
-    assert_eq!(old.refusal, Some(Refusal::OtherVoterDown));
+    assert_eq!(old.refusal, Some(Blocker::OtherVoterDown));
     let after = assess(&peers("VVv"), PlannedChange::Replace(3)).after;
     assert_eq!((after.members, after.voters, after.healthy), (3, 2, 2));
 }
@@ -84,14 +84,14 @@ fn a_voter_is_removed_if_the_others_have_a_quorum() {
         ("VVV", 1, None),
         ("VV", 2, None),
         ("VVv", 3, None),
-        ("VVv", 2, Some(Refusal::QuorumLost)),
+        ("VVv", 2, Some(Blocker::QuorumLost)),
         ("VVVv", 1, None),
-        ("VVVvv", 1, Some(Refusal::QuorumLost)),
+        ("VVVvv", 1, Some(Blocker::QuorumLost)),
         ("VVVvv", 5, None),
-        ("V", 1, Some(Refusal::LastVoter)),
-        ("VL", 1, Some(Refusal::LastVoter)),
-        ("Vv", 2, Some(Refusal::NoQuorum)),
-        ("Vvv", 3, Some(Refusal::NoQuorum)),
+        ("V", 1, Some(Blocker::LastVoter)),
+        ("VL", 1, Some(Blocker::LastVoter)),
+        ("Vv", 2, Some(Blocker::NoQuorum)),
+        ("Vvv", 3, Some(Blocker::NoQuorum)),
         ("VVvL", 4, None),
         ("VVvl", 4, None),
     ] {
@@ -102,15 +102,15 @@ fn a_voter_is_removed_if_the_others_have_a_quorum() {
 #[test]
 fn a_voter_is_added_if_the_cluster_has_a_quorum_without_it() {
     for (letters, expected) in [
-        ("V", Some(Refusal::QuorumLost)),
+        ("V", Some(Blocker::QuorumLost)),
         ("VV", None),
         ("VVV", None),
-        ("VVv", Some(Refusal::QuorumLost)),
+        ("VVv", Some(Blocker::QuorumLost)),
         ("VVVv", None),
         ("VVVVV", None),
         ("VVVVv", None),
-        ("VVVvv", Some(Refusal::QuorumLost)),
-        ("Vv", Some(Refusal::NoQuorum)),
+        ("VVVvv", Some(Blocker::QuorumLost)),
+        ("Vv", Some(Blocker::NoQuorum)),
     ] {
         assert_eq!(refusal(letters, PlannedChange::AddVoter), expected, "{letters}");
     }
@@ -131,9 +131,9 @@ fn adding_a_learner_is_safe() {
 fn a_learner_is_promoted_if_it_is_healthy_or_not_needed() {
     for (letters, id, expected) in [
         ("VL", 2, None),
-        ("Vl", 2, Some(Refusal::QuorumLost)),
+        ("Vl", 2, Some(Blocker::QuorumLost)),
         ("VVvL", 4, None),
-        ("VVvl", 4, Some(Refusal::QuorumLost)),
+        ("VVvl", 4, Some(Blocker::QuorumLost)),
         ("VVVl", 4, None),
     ] {
         assert_eq!(refusal(letters, PlannedChange::Promote(id)), expected, "{letters}");
@@ -146,9 +146,9 @@ fn a_learner_is_promoted_if_it_is_healthy_or_not_needed() {
 fn an_updated_member_counts_as_down() {
     for (letters, id, expected) in [
         ("V", 1, None),
-        ("VV", 1, Some(Refusal::QuorumLost)),
+        ("VV", 1, Some(Blocker::QuorumLost)),
         ("VVV", 1, None),
-        ("VVv", 1, Some(Refusal::QuorumLost)),
+        ("VVv", 1, Some(Blocker::QuorumLost)),
         ("VVv", 3, None),
         ("VVvL", 4, None),
     ] {
@@ -177,7 +177,7 @@ fn risky_changes_have_warnings() {
 
 #[test]
 fn update_to_the_same_urls_needs_only_the_present_quorum() {
-    for (letters, refusal) in [("VVv", None), ("Vvv", Some(Refusal::NoQuorum))] {
+    for (letters, refusal) in [("VVv", None), ("Vvv", Some(Blocker::NoQuorum))] {
         let before = Quorum::of(&peers(letters));
         let expected = Assessment { before, after: before, refusal, warnings: Vec::new() };
         assert_eq!(Assessment::of_unchanged_urls(before), expected);

@@ -19,7 +19,7 @@ use etcdtool_client::{Connection, Result};
 pub use self::desired::{Desired, Scope, without_final_line_break};
 use self::plan::Planner;
 pub use self::plan::{Counts, Plan};
-pub use self::send::Written;
+pub use self::send::ConfirmedWrites;
 pub use self::source::{Document, Source};
 use crate::SortedKeys;
 

@@ -25,13 +25,13 @@ const NO_NESTING: &str = "more changes need nested transactions, which a user ge
 
 /// The writes that the cluster has confirmed.
 #[derive(Debug, Default)]
-pub struct Written {
+pub struct ConfirmedWrites {
     pub keys: u64,
     pub revisions: Revisions,
     pub checksum: WriteChecksum,
 }
 
-impl Written {
+impl ConfirmedWrites {
     fn add(&mut self, revision: i64, changes: &[&KeyChange]) {
         for change in changes {
             let value = change.wanted.as_ref().map(|new| new.value.as_slice());
@@ -112,7 +112,7 @@ impl Plan {
         &self,
         fence: Option<&Compare>,
         connection: &Connection,
-        written: &mut Written,
+        written: &mut ConfirmedWrites,
     ) -> Result<bool> {
         let size = size_of(&self.changes);
         size.check(BATCHED)?;
@@ -144,7 +144,7 @@ impl Plan {
         fence: Option<&Compare>,
         connection: &Connection,
         stop: &CancellationToken,
-        written: &mut Written,
+        written: &mut ConfirmedWrites,
     ) -> Result<bool> {
         // A value that the servers refuse must fail before anything is written. The deletions come
         // last, so that no key is missing before its replacement exists.

@@ -28,7 +28,7 @@ pub struct CopyRequest {
     pub destination: Connection,
     /// Whether source and destination are the same cluster. If not, no lease can be kept.
     pub is_one_cluster: bool,
-    pub leased: LeasedKeys,
+    pub leased: LeasePolicy,
     pub rewrite: PrefixRewrite,
     /// Whether `rewrite` holds exact key names instead of prefixes.
     pub is_exact: bool,
@@ -38,7 +38,7 @@ pub struct CopyRequest {
 
 /// What happens to a source key that has a lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LeasedKeys {
+pub enum LeasePolicy {
     /// The copy gets the same lease. The lease does not exist in another cluster, so the key is
     /// left out there.
     Keep,
@@ -68,11 +68,11 @@ impl CopyRequest {
     async fn new_lease(&self, lease: i64) -> Result<Option<i64>> {
         let keeps = match self.leased {
             _ if lease == 0 => true,
-            LeasedKeys::Drop => return Ok(Some(0)),
-            LeasedKeys::Skip => false,
+            LeasePolicy::Drop => return Ok(Some(0)),
+            LeasePolicy::Skip => false,
             _ if !self.is_one_cluster => false,
-            LeasedKeys::Keep => true,
-            LeasedKeys::KeepIfHarmless => {
+            LeasePolicy::Keep => true,
+            LeasePolicy::KeepIfHarmless => {
                 Box::pin(self.rewrite.may_share_lease(&self.destination)).await?
             }
         };

@@ -11,7 +11,7 @@ use etcdtool_client::watch::RetryPolicy;
 use etcdtool_client::{Connection, Result};
 use tokio_util::sync::CancellationToken;
 
-use super::atomic::Changes;
+use super::atomic::CollectedChanges;
 use super::decision::{Decision, LeaseProblem};
 use super::feed::RecordChunk;
 use super::inspect::valid_records;
@@ -71,7 +71,7 @@ pub struct ImportPreview {
     /// replace still has its ID from the file.
     pub first_changes: Vec<KeyChange>,
     /// The new and changed keys. Collected only for `--atomic`.
-    pub changes: Changes,
+    pub changes: CollectedChanges,
     /// Keys that would be deleted.
     pub pruned: u64,
     pub first_pruned: Vec<Vec<u8>>,

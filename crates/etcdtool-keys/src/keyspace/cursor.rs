@@ -13,7 +13,7 @@ use crate::scan::{KeySource, Scan, ScanOptions, count_keys};
 
 /// A key without its value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Entry {
+pub struct KeyInfo {
     pub key: Vec<u8>,
     /// The revision of the last write.
     pub mod_revision: i64,
@@ -25,7 +25,7 @@ pub struct Entry {
     pub size: Option<u64>,
 }
 
-impl Entry {
+impl KeyInfo {
     pub fn new(pair: &Pair<'_>, with_size: bool) -> Self {
         Self {
             key: pair.key.to_vec(),
@@ -40,7 +40,7 @@ impl Entry {
 /// Where sorted keys come from.
 pub trait EntrySource: Send {
     /// Returns the next keys, or `None` after the last one.
-    fn next(&mut self) -> impl Future<Output = Result<Option<Vec<Entry>>>> + Send;
+    fn next(&mut self) -> impl Future<Output = Result<Option<Vec<KeyInfo>>>> + Send;
 
     /// Continues with the first key that is not less than this one.
     fn seek(&mut self, key: Vec<u8>) -> impl Future<Output = Result<()>> + Send;
@@ -59,7 +59,7 @@ const MAX_COUNTED_BYTES: usize = 4 << 20;
 
 pub struct Cursor<S> {
     source: S,
-    entries: VecDeque<Entry>,
+    entries: VecDeque<KeyInfo>,
     is_over: bool,
     skip_size: usize,
 }
@@ -75,7 +75,7 @@ impl<S: EntrySource> Cursor<S> {
     }
 
     /// Returns the current key, or `None` after the last one.
-    pub async fn peek(&mut self) -> Result<Option<&Entry>> {
+    pub async fn peek(&mut self) -> Result<Option<&KeyInfo>> {
         while self.entries.is_empty() && !self.is_over {
             self.read().await?;
         }
@@ -131,7 +131,7 @@ impl<S: EntrySource> Cursor<S> {
             self.is_over = true;
             return Ok(0);
         };
-        let size = |entry: &Entry| entry.key.len() as u64 + entry.size.unwrap_or_default();
+        let size = |entry: &KeyInfo| entry.key.len() as u64 + entry.size.unwrap_or_default();
         let size = entries.iter().map(size).sum::<u64>();
         self.entries.extend(entries);
         Ok(usize::try_from(size).unwrap_or(usize::MAX))
@@ -194,7 +194,7 @@ impl Store {
 }
 
 impl EntrySource for Store {
-    async fn next(&mut self) -> Result<Option<Vec<Entry>>> {
+    async fn next(&mut self) -> Result<Option<Vec<KeyInfo>>> {
         if self.is_over {
             return Ok(None);
         }
@@ -203,7 +203,7 @@ impl EntrySource for Store {
         };
         let mut entries = Vec::with_capacity(chunk.len());
         for pair in chunk.pairs() {
-            entries.push(Entry::new(&pair?, !self.request.keys_only));
+            entries.push(KeyInfo::new(&pair?, !self.request.keys_only));
         }
         Ok(Some(entries))
     }

@@ -9,9 +9,9 @@ mod usage;
 #[cfg(test)]
 mod tests;
 
-pub use cursor::{Cursor, Entry, EntrySource, Store};
+pub use cursor::{Cursor, EntrySource, KeyInfo, Store};
 pub use growth::{Directories, Growth, compare};
-pub use tree::{Node, draw};
+pub use tree::{TreeLine, draw};
 pub use usage::{Usage, Used, UsedBy};
 
 use etcdtool_client::Result;
@@ -37,7 +37,7 @@ impl Levels {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Listed {
-    Key(Entry),
+    Key(KeyInfo),
     /// The name, including the separator.
     Directory(Vec<u8>),
 }

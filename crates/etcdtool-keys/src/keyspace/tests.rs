@@ -19,9 +19,9 @@ struct Memory {
 }
 
 impl EntrySource for Memory {
-    async fn next(&mut self) -> Result<Option<Vec<Entry>>> {
+    async fn next(&mut self) -> Result<Option<Vec<KeyInfo>>> {
         let entry =
-            |key: &Vec<u8>| Entry { key: key.clone(), size: Some(SIZE), ..Entry::default() };
+            |key: &Vec<u8>| KeyInfo { key: key.clone(), size: Some(SIZE), ..KeyInfo::default() };
         let keys = self.keys.iter().skip(self.place).take(self.page);
         let entries: Vec<_> = keys.map(entry).collect();
         self.place += entries.len();
@@ -92,10 +92,10 @@ fn drawn(
     levels: &Levels,
     depth: Option<usize>,
     page: usize,
-) -> Vec<Node> {
+) -> Vec<TreeLine> {
     let mut nodes = Vec::new();
     let mut cursor = cursor(keys, levels, page);
-    let show = |node: &Node| {
+    let show = |node: &TreeLine| {
         nodes.push(node.clone());
         Ok(())
     };

@@ -6,7 +6,7 @@ use super::{Cursor, EntrySource, Levels};
 
 /// A line of the tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Node {
+pub struct TreeLine {
     /// The key, or the directory including the separator; for the root, the common prefix.
     pub name: Vec<u8>,
     /// The length of the parent node's name.
@@ -33,11 +33,17 @@ pub async fn draw(
     cursor: &mut Cursor<impl EntrySource>,
     levels: &Levels,
     depth: Option<usize>,
-    mut show: impl FnMut(&Node) -> Result<()>,
+    mut show: impl FnMut(&TreeLine) -> Result<()>,
 ) -> Result<()> {
     let prefix = &levels.prefix;
     let keys = cursor.count(prefix).await?;
-    show(&Node { name: prefix.clone(), known: 0, is_directory: true, keys, followed: Vec::new() })?;
+    show(&TreeLine {
+        name: prefix.clone(),
+        known: 0,
+        is_directory: true,
+        keys,
+        followed: Vec::new(),
+    })?;
 
     let depth = depth.unwrap_or(usize::MAX);
     if depth == 0 {
@@ -58,7 +64,7 @@ pub async fn draw(
             last.left = last.left.saturating_sub(keys);
         }
 
-        let node = Node {
+        let node = TreeLine {
             name,
             known,
             is_directory,

@@ -11,4 +11,4 @@ mod tracker;
 pub use cursor::CursorFile;
 pub use initial::{Initial, Reported};
 pub use resync::{Gap, Missing, Resync};
-pub use tracker::{Listed, Tracker};
+pub use tracker::{Resynced, Tracker};

@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::known_keys::{Keys, take_deleted};
 use super::pages::{report_pages, start_scan};
-use super::tracker::{Listed, Tracker};
+use super::tracker::{Resynced, Tracker};
 
 /// Revisions that the watch did not get.
 #[derive(Clone, Copy, Debug)]
@@ -54,7 +54,7 @@ impl Resync<'_> {
         &self,
         tracker: &mut Tracker,
         mut report: impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
-    ) -> Result<ControlFlow<T, Listed>> {
+    ) -> Result<ControlFlow<T, Resynced>> {
         let has_previous_keys = tracker.keys.is_some();
         let mut known = tracker.keys.take().unwrap_or_default();
         loop {
@@ -76,7 +76,7 @@ impl Resync<'_> {
         known: &mut Keys,
         listed: &mut Keys,
         report: &mut impl AsyncFnMut(WatchResponse, Option<Gap>) -> Result<Option<T>>,
-    ) -> Result<ControlFlow<T, Listed>> {
+    ) -> Result<ControlFlow<T, Resynced>> {
         let request = GetRequest::of(tracker.range.for_reading());
         let mut scan = start_scan(self.connector, self.retry_policy, request).await?;
         let header = *scan.header();
@@ -114,7 +114,7 @@ impl Resync<'_> {
         }
 
         let newest = newest.map(|write| write.read_at(revision));
-        let listed = Listed { revision, keys: std::mem::take(listed), newest };
+        let listed = Resynced { revision, keys: std::mem::take(listed), newest };
         Ok(end.map_or(ControlFlow::Continue(listed), ControlFlow::Break))
     }
 }

@@ -38,7 +38,7 @@ pub struct Tracker {
 }
 
 /// The state that a resync has reported.
-pub struct Listed {
+pub struct Resynced {
     pub(super) revision: i64,
     pub(super) keys: Keys,
     /// The newest write among the keys.
@@ -188,7 +188,7 @@ impl Tracker {
     }
 
     /// Continues after the revision of a resync.
-    pub fn resume_after(&mut self, Listed { revision, keys, newest }: Listed) {
+    pub fn resume_after(&mut self, Resynced { revision, keys, newest }: Resynced) {
         Witness::note(&mut self.position.last_writes, self.start.usable_witness(newest.as_ref()));
         self.keys = Some(keys);
         self.is_restored = false;

@@ -2,7 +2,9 @@
 
 use etcdtool_client::Result;
 use etcdtool_client::kv::Pair;
-use kube_objects::{EncryptionKeys, Envelope, Error as DecodeError, ObjectName, Refusal, validate};
+use kube_objects::{
+    EncryptionKeys, Envelope, Error as DecodeError, ObjectName, Unreadable, validate,
+};
 use serde_json::Value;
 
 use crate::fields::text;
@@ -28,7 +30,7 @@ pub(super) struct Item<'a> {
     pub(super) content: std::result::Result<Value, DecodeError>,
     pub(super) envelope: Option<Envelope<'a>>,
     /// Why the API server's configuration refuses the value, if the configuration is known.
-    pub(super) refusal: Option<Refusal>,
+    pub(super) refusal: Option<Unreadable>,
     /// The lengths of the whole key and of the value.
     pub(super) key_size: usize,
     pub(super) value_size: usize,

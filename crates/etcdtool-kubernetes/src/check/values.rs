@@ -2,7 +2,7 @@
 //! expire. A single unreadable value makes listing the whole resource fail.
 
 use etcdtool_client::base::{Suggestion, message};
-use kube_objects::{Envelope, Error as DecodeError, ObjectName, Refusal};
+use kube_objects::{Envelope, Error as DecodeError, ObjectName, Unreadable};
 
 use super::facts::{Fact, Facts};
 use super::findings::{Findings, Problem};
@@ -91,11 +91,11 @@ impl ValueCheck<'_> {
             (None, _) if !self.has_config => {
                 return unchecked("the configuration is unknown", NAME_CONFIG);
             }
-            (Some(Refusal::NotListed), _) => (
+            (Some(Unreadable::NotListed), _) => (
                 "but the configuration does not list the resource",
                 format!("add an entry with the {key} and `identity: {{}}`"),
             ),
-            (Some(Refusal::NoKey), _) => (
+            (Some(Unreadable::NoKey), _) => (
                 "which the configuration lacks for this resource",
                 format!("add the {key} after the current one"),
             ),

@@ -13,7 +13,7 @@ use etcdtool_client::base::{Outcome, counted};
 use etcdtool_client::kv::missing_in_kine;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::apply::{Desired, Plan, Scope, Written, read_plan};
+use etcdtool_keys::apply::{ConfirmedWrites, Desired, Plan, Scope, read_plan};
 use etcdtool_keys::import::prune::plan::{check_limit, pruned_prefix};
 use tokio_util::sync::CancellationToken;
 
@@ -132,7 +132,7 @@ pub async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Resul
         connection: cx.endless_connection(),
         cx,
         stop,
-        written: Written::default(),
+        written: ConfirmedWrites::default(),
     };
     let plan = deploy.plan(0).await?;
     let mut output = ApplyOutput {
@@ -162,7 +162,7 @@ pub async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
     let outcome = Box::pin(deploy.run(&plan)).await;
 
-    let Written { keys, revisions, checksum } = &deploy.written;
+    let ConfirmedWrites { keys, revisions, checksum } = &deploy.written;
     if *keys > 0 {
         let (first, last) = (revisions.first(), revisions.last());
         let when = if first == last {
@@ -188,7 +188,7 @@ struct Deploy<'a> {
     connection: Connection,
     cx: &'a Context,
     stop: CancellationToken,
-    written: Written,
+    written: ConfirmedWrites,
 }
 
 impl Deploy<'_> {

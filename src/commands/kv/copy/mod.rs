@@ -13,7 +13,7 @@ use etcdtool_client::base::{Outcome, Suggestion, Unit, counted};
 use etcdtool_client::watch;
 use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
-use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, LeasedKeys, copy};
+use etcdtool_keys::copy_rename::{CopyOptions, CopyRequest, CopyStats, LeasePolicy, copy};
 use etcdtool_keys::expiry::{DENIED_LEASE_HINT, RENAMED_WITH_LEASE};
 use etcdtool_keys::kubernetes::has_objects;
 use tokio_util::sync::CancellationToken;
@@ -86,12 +86,12 @@ enum LeaseChoice {
 }
 
 impl CopyArgs {
-    fn leased(&self) -> LeasedKeys {
+    fn leased(&self) -> LeasePolicy {
         match self.leases {
-            Some(LeaseChoice::Drop) => LeasedKeys::Drop,
-            Some(LeaseChoice::Keep) => LeasedKeys::Keep,
-            None if self.skip_leased => LeasedKeys::Skip,
-            None => LeasedKeys::KeepIfHarmless,
+            Some(LeaseChoice::Drop) => LeasePolicy::Drop,
+            Some(LeaseChoice::Keep) => LeasePolicy::Keep,
+            None if self.skip_leased => LeasePolicy::Skip,
+            None => LeasePolicy::KeepIfHarmless,
         }
     }
 

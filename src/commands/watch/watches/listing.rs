@@ -8,7 +8,7 @@ use etcdtool_client::kv::Pair;
 use etcdtool_client::watch::{WatchNumber, WatchRequest, WatchResponse};
 use etcdtool_client::{Error, Result};
 use etcdtool_keys::KeyFilter;
-use etcdtool_keys::watch::{Gap, Initial, Listed, Missing, Reported, Resync};
+use etcdtool_keys::watch::{Gap, Initial, Missing, Reported, Resync, Resynced};
 use jiff::Timestamp;
 use tokio::sync::watch;
 
@@ -95,7 +95,7 @@ impl Watches<'_> {
         self.resume(resynced)
     }
 
-    fn resume(&mut self, resynced: Vec<(WatchNumber, Listed)>) -> Result<Option<End>> {
+    fn resume(&mut self, resynced: Vec<(WatchNumber, Resynced)>) -> Result<Option<End>> {
         for (number, listed) in resynced {
             if let Some(tracker) = self.trackers.get_mut(number)
                 && let Some(watch) = self.watches.get(number)

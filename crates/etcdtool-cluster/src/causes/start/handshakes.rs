@@ -5,7 +5,7 @@ use etcdtool_client::base::{Message, Suggestion, counted, message};
 use super::case::{Case, quote};
 use super::peers::UNREACHABLE;
 use crate::causes::{Cause, RemedyAction};
-use crate::logs::{Fault, LogEvent, Refusal, Side, Tally};
+use crate::logs::{Fault, LogEvent, RefusedHandshake, Side, Tally};
 
 /// The minimum number of rejected handshakes in a working cluster. Fewer are usually a mistake at a
 /// terminal.
@@ -48,8 +48,13 @@ fn texts(fault: Fault) -> [&'static str; 4] {
     }
 }
 
-fn cause(case: &Case<'_>, refusal: Refusal, tally: &Tally, host: Option<&str>) -> Option<Cause> {
-    let Refusal { fault, side } = refusal;
+fn cause(
+    case: &Case<'_>,
+    refusal: RefusedHandshake,
+    tally: &Tally,
+    host: Option<&str>,
+) -> Option<Cause> {
+    let RefusedHandshake { fault, side } = refusal;
     let [of_client, of_peer, mut summary, mut remedy] = texts(fault);
     if fault == Fault::Plain && side != Side::Dialed {
         summary = "OTHER sends plain HTTP to a TLS port of MEMBER";
@@ -111,14 +116,14 @@ pub(super) fn add(case: &Case<'_>, causes: &mut Vec<Cause>) -> Option<()> {
     let has_peer_cause = causes.iter().any(is_of_peers);
     let serves = case.works() || case.has(LogEvent::Ready);
     let is_starting = case.has(LogEvent::Start) || case.has(LogEvent::Waits);
-    let is_enough = |refusal: &Refusal, tally: &Tally| {
+    let is_enough = |refusal: &RefusedHandshake, tally: &Tally| {
         let can_be_scan = refusal.fault >= Fault::Missing;
         let is_repeated = tally.count >= MIN_REFUSALS && (!can_be_scan || tally.span() >= MAX_SCAN);
         is_repeated || (!serves && (!can_be_scan || is_starting || log.is_mostly(tally)))
     };
 
     // Scanners and probes also trigger these faults, so ignore them if there is another cause.
-    let is_noise = |refusal: &Refusal| {
+    let is_noise = |refusal: &RefusedHandshake| {
         refusal.fault >= Fault::Missing && causes.iter().any(|cause| cause.id != UNREACHABLE)
     };
     let (refusal, tally, host) = log.refusals.iter().find(|(refusal, tally, _)| {

@@ -5,7 +5,7 @@ use etcdtool_client::base::{Suggestion, joined_with_and, message};
 use super::case::{Case, quote, works};
 use super::data::OTHER_CLUSTER;
 use crate::causes::{Cause, RemedyAction};
-use crate::logs::{LogEvent, Peer, Tally};
+use crate::logs::{LogEvent, LoggedPeer, Tally};
 use crate::quorum::majority;
 
 pub(super) const ALONE: &str = "alone";
@@ -18,7 +18,7 @@ const DEFAULT_PEER_URL: &str = "http://localhost:2380";
 /// Returns the failed probes if there are enough to call the peer unreachable. etcd logs two every
 /// 5 seconds. A few are tolerated, because they are logged once more after the peer is back, and
 /// briefly while it is busy.
-fn failed_probes<'a>(case: &Case<'_>, peer: &'a Peer) -> Option<&'a Tally> {
+fn failed_probes<'a>(case: &Case<'_>, peer: &'a LoggedPeer) -> Option<&'a Tally> {
     let is_excerpt = case.members.is_empty() && case.log?.is_excerpt();
     let dial = if is_excerpt { peer.last_dial.as_ref() } else { None };
     let probes = peer.events.get(&LogEvent::PeerUnreachable).or(dial)?;

@@ -43,12 +43,12 @@ impl Change {
 
 /// The collected changes. Above `MAX_BYTES`, only their size is added up.
 #[derive(Clone, Debug, Default)]
-pub struct Changes {
+pub struct CollectedChanges {
     kept: Vec<Change>,
     size: RequestSize,
 }
 
-impl Changes {
+impl CollectedChanges {
     /// Adds a record that differs from `current`. Each key may be added only once.
     pub(super) fn put(&mut self, record: &Record, current: Option<Pair<'_>>) {
         self.add(Change {
@@ -78,7 +78,7 @@ pub struct Transaction {
 /// Plans the transaction for `changes` and the deletion of the `stale` keys. Fails if it would lack
 /// a key of the files. `compared` has the keys that the comparison has left out.
 pub fn plan(
-    mut changes: Changes,
+    mut changes: CollectedChanges,
     stale: &[KeyChange],
     compared: &ImportStats,
 ) -> Result<Transaction> {

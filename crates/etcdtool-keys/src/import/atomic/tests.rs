@@ -12,8 +12,8 @@ fn record(key: &str, size: usize) -> Record {
     }
 }
 
-fn new_keys(count: usize, size: usize) -> Changes {
-    let mut changes = Changes::default();
+fn new_keys(count: usize, size: usize) -> CollectedChanges {
+    let mut changes = CollectedChanges::default();
     for number in 0..count {
         changes.put(&record(&number.to_string(), size), None);
     }
@@ -23,7 +23,7 @@ fn new_keys(count: usize, size: usize) -> Changes {
 #[test]
 fn each_change_depends_on_the_revision_that_was_read() {
     let at = |key: &'static [u8], mod_revision| Pair { key, mod_revision, ..Pair::default() };
-    let mut changes = Changes::default();
+    let mut changes = CollectedChanges::default();
     changes.put(&record("new", 1), None);
     changes.put(&record("changed", 1), Some(at(b"changed", 7)));
     let stale = [KeyChange { wanted: None, current: Some(at(b"gone", 9).into()) }];

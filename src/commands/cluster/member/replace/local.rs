@@ -14,7 +14,7 @@ use etcdtool_client::{Endpoint, Error, Result};
 use etcdtool_cluster::causes::safety;
 use etcdtool_cluster::corruption::{self, Corruption, Standing, compare_members};
 use etcdtool_cluster::in_place::running;
-use etcdtool_cluster::join::{Change, Facts, Join, OldData};
+use etcdtool_cluster::join::{Change, Facts, Join, OldFiles};
 use etcdtool_cluster::joining_member::initial_cluster;
 use etcdtool_cluster::member_files::{MemberFiles, State, WriteVerdict};
 use etcdtool_cluster::plan::MembershipPlan;
@@ -61,7 +61,7 @@ pub(super) async fn run(
     let is_running = local.files.as_ref().is_some_and(|it| it.state == State::InUse);
     if let Some(new) = new
         && is_running
-        && *data == OldData::Stays
+        && *data == OldFiles::Stays
     {
         check_running(new, &survey, &corruption, data_dir, cx)?;
         cx.reporter()
@@ -351,7 +351,7 @@ fn peer_urls(
 async fn plan_moves(
     args: &ReplaceArgs,
     local: &mut Local<'_>,
-    data: &OldData,
+    data: &OldFiles,
     cx: &Context,
 ) -> Result<Option<SetAsidePlan>> {
     let Some(files) = &mut local.files else {
@@ -361,19 +361,19 @@ async fn plan_moves(
     let is_forced = args.change.is_forced();
     let id = Id(files.ids.map_or(0, |ids| ids.member));
     match data {
-        OldData::Stays => return Ok(None),
-        OldData::OfMember(id) => {
+        OldFiles::Stays => return Ok(None),
+        OldFiles::OfMember(id) => {
             compare(files, Id(*id), cx).await?;
         }
-        OldData::Blank => files.write_verdict = WriteVerdict::Shared(String::new()),
-        OldData::OfEarlierCluster => {
+        OldFiles::Blank => files.write_verdict = WriteVerdict::Shared(String::new()),
+        OldFiles::OfEarlierCluster => {
             files.write_verdict = WriteVerdict::Incomplete(EARLIER_CLUSTER.to_owned())
         }
     }
 
     safety::check_directory(files, id).map_err(refusal)?;
     let is_confirmed = guard.yes || guard.dry_run || is_forced || cx.must_ask(guard);
-    if *data == OldData::OfEarlierCluster && !is_confirmed {
+    if *data == OldFiles::OfEarlierCluster && !is_confirmed {
         let error =
             Error::new(Kind::ConditionNotMet, format!("nothing was moved: {EARLIER_CLUSTER}"));
         return Err(error.hint("--yes moves them aside"));

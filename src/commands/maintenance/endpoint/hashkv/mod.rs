@@ -11,7 +11,7 @@ use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::golang::integer;
 use etcdtool_client::maintenance;
 use etcdtool_client::{Connection, Endpoint, Error, MemberId, Result};
-use etcdtool_cluster::comparison::{self, Hashes, Verdict};
+use etcdtool_cluster::comparison::{self, HashVerdict, Hashes};
 use etcdtool_cluster::{Presence, Survey, client_urls};
 use etcdtool_keys::KeySource;
 use etcdtool_keys::diff::{DiffOptions, DiffSource, KeyDiff};
@@ -125,13 +125,13 @@ async fn compare(
     };
     printer.print(&HashkvCompareOutput { hashes, verdict, found })?;
     match verdict {
-        Verdict::Equal => Ok(Outcome::DONE),
+        HashVerdict::Equal => Ok(Outcome::DONE),
         _ => Err(error),
     }
 }
 
 /// The verdict, and the names of the members without a hash.
-fn describe_failure(verdict: Verdict, hashes: &Hashes) -> String {
+fn describe_failure(verdict: HashVerdict, hashes: &Hashes) -> String {
     let mut missing = Vec::new();
     for (index, (_, hash)) in hashes.endpoints.iter().enumerate() {
         if hash.is_err() {

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use etcd_client::proto::PbHashKvResponse;
 use etcdtool_client::Error;
 use etcdtool_client::base::{Message, Suggestion, message, printable};
-use etcdtool_cluster::comparison::{Hashes, Verdict, compacted_at, hashed_revision};
+use etcdtool_cluster::comparison::{HashVerdict, Hashes, compacted_at, hashed_revision};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -28,7 +28,7 @@ pub struct BackendHashOutput<'a>(pub HashkvOutput<'a>);
 pub struct HashkvCompareOutput {
     /// The hashes of the last attempt.
     pub hashes: Hashes,
-    pub verdict: Verdict,
+    pub verdict: HashVerdict,
     /// What differs between two members with different hashes, if it could be read.
     pub found: Option<DifferentKeys>,
 }
@@ -82,7 +82,7 @@ pub struct HashkvCompareDocument<'a> {
     /// Whether the verdict is `equal`.
     ok: bool,
     /// Result of the comparison.
-    verdict: Verdict,
+    verdict: HashVerdict,
     /// The result as a sentence with the members and their hashes.
     reason: String,
     /// The first keys that differ between two members; null if no hashes differ, or if the keys
@@ -278,7 +278,7 @@ impl HashkvCompareOutput {
 impl View for HashkvCompareOutput {
     fn view(&self) -> HashkvCompareDocument<'_> {
         HashkvCompareDocument {
-            ok: self.verdict == Verdict::Equal,
+            ok: self.verdict == HashVerdict::Equal,
             verdict: self.verdict,
             reason: self.sentence(),
             different_keys: self
@@ -298,7 +298,7 @@ impl Output for HashkvCompareOutput {
     }
 
     fn table(&self) -> Table {
-        let verdict = Cell::verdict(self.verdict.words(), self.verdict == Verdict::Equal);
+        let verdict = Cell::verdict(self.verdict.words(), self.verdict == HashVerdict::Equal);
         table(&self.hashes, "VERDICT", &verdict)
     }
 }

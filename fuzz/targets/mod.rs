@@ -1,7 +1,7 @@
 //! Readers of everything that comes from outside. Each target passes bytes to the code that reads
 //! them in the program, and panics if that code does or if its result is impossible.
 //!
-//! `tests/cli/fuzz.rs` feeds them seeded inputs, `scripts/fuzz` runs them under cargo-fuzz.
+//! `tests/cli/project/fuzz.rs` feeds them seeded inputs, `scripts/fuzz` runs them under cargo-fuzz.
 
 mod answer;
 mod archive;

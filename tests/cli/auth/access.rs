@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::as_user;
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{Cluster, Version, drop_in, in_parallel, newest, run, versions, words};
 
 /// Those with a role.

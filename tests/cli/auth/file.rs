@@ -134,7 +134,7 @@ fn apply_shows_the_difference_and_changes_only_that() {
         }
         let changed = SHOP.replace("readwrite:", "write:").replace("motd", "news");
         let document = setup.apply(&changed, "--dry-run -o json").expect(0).json();
-        crate::schema::check("auth-apply", &document);
+        crate::conventions::schema::check("auth-apply", &document);
         assert_eq!(document["changes"][0]["permission"]["key"], "news");
         let table = setup.apply(&changed, "--dry-run -o table").expect(0);
         assert!(table.stdout_text().contains("revoke permission"), "{table}");
@@ -204,7 +204,7 @@ users:
 "#
         );
         let document = setup.run("auth export -o json").expect(0).json();
-        crate::schema::check("auth-export", &document);
+        crate::conventions::schema::check("auth-export", &document);
         assert!(setup.stdout("auth export -o table").contains("read all keys"));
         setup.run("snapshot save backup.db").expect(0);
         assert_eq!(setup.stdout("auth export auth.json"), "");

@@ -140,7 +140,7 @@ fn downgrade_status_leads_through_a_downgrade() {
     let mut restarted = Vec::new();
     for _ in 0..2 {
         let next = status(&members).expect(0).json();
-        crate::schema::check("downgrade-status", &next);
+        crate::conventions::schema::check("downgrade-status", &next);
         assert_eq!(next["phase"], "replacing");
         assert_eq!(next["target_version"], "3.6");
         let place = usize::from(next["next_member"] == "m2");

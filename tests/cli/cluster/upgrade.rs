@@ -7,7 +7,7 @@ use std::net::TcpStream;
 
 use serde_json::Value;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Action, Cluster, Finished, Members, Program, Proxy, Version, file, installed, newest_since,
     run, tool_as, wait_for, words,

@@ -213,7 +213,7 @@ fn objects_have_their_own_entries_and_times() {
     );
     assert_has("kube log -n shop", &["data.v: outdated -> latest", "configmap/a -n shop  deleted"]);
     let log = run("kube log cm/b -n shop -o json").expect(0).json();
-    crate::schema::check("kube-log", &log);
+    crate::conventions::schema::check("kube-log", &log);
     let logged = logged.changes("/kubernetes.io/configmaps/shop/b");
     for field in ["index", "revision"] {
         assert_eq!(log["changes"][2][field], logged[2][field], "{log}");

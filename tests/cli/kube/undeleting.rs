@@ -8,7 +8,7 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 
 use super::{KEYS, Kubernetes, assert_documented, assert_says, held, owned_by};
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{Finished, Program, Running, Terminal, put, run, tool, wait_for, words};
 
 pub(super) const CLAIM: &str = "persistentvolumeclaims/shop/data";

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, Finished, Servers, Terminal, file, measure_memory, newest, offline, run, tool, words,
     write_keys,

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use fastrand::Rng;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, Program, Running, Servers, offline, offline_line, run, tool, words, write_keys,
 };

@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use crate::conventions::schema::check;
 use crate::recovery::Logged;
-use crate::schema::check;
 use crate::support::{newest, put, stderr_of};
 
 /// Makes two backups in `b`, in which `k` is `old` and `new`. Returns their snapshots.

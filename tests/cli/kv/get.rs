@@ -241,7 +241,7 @@ fn get_each_reads_the_given_keys_in_their_order() {
         assert_eq!(get("--each each/a each/c --count-only"), "2\n");
         assert_eq!(get("each/a each/c --keys-only"), "each/a\neach/b\n");
         let document = run(server, "get --each each/a each/c -o json").json();
-        crate::schema::check("get", &document);
+        crate::conventions::schema::check("get", &document);
         assert_eq!(document["count"], 2);
         for flag in ["--exit-code", "--print-value-only", "--raw"] {
             run(server, &format!("get --each each/none each/a {flag}")).expect(4);

@@ -77,7 +77,7 @@ fn lock_status_lists_the_holder_and_then_the_waiting_clients() {
             wait_for("the client's key", || queue_length(server, "queue") == length);
         }
         let document = status("-o json").expect(0).json();
-        crate::schema::check("lock-status", &document);
+        crate::conventions::schema::check("lock-status", &document);
         assert!(document["queue"][2]["ttl"].as_i64() > Some(300), "{document}");
         let listed = status("").expect(0);
         let lines = Vec::from_iter(listed.stdout_text().lines());

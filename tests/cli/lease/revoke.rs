@@ -99,7 +99,7 @@ fn empty_leases_are_revoked_unless_they_have_got_keys() {
     revoke("--dry-run", &empty).expect(5);
     assert_eq!(stdout_of(&server, "lease list").lines().count(), 22);
     let revoked = revoke("-o json", &empty).expect(5).json();
-    crate::schema::check("lease-revoke-many", &revoked);
+    crate::conventions::schema::check("lease-revoke-many", &revoked);
     assert_eq!(stdout_of(&server, "lease list").lines().count(), 2);
     run(&server, "get late --exit-code").expect(0);
     revoke("", "").expect(0);

@@ -9,7 +9,7 @@ mod several_clusters;
 
 use std::path::PathBuf;
 
-use crate::schema;
+use crate::conventions::schema;
 use crate::support::{
     Action, Cluster, NO_HOME, Program, Proxy, Servers, folder, offline, offline_line, stderr_of,
     tool_as, words,

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{Cluster, Servers, Terminal, Transcript, run, tool, versions};
 
 static SERVERS: Servers = Servers::new();

@@ -27,7 +27,7 @@ use serde_json::Value;
 
 use super::snapshot::Folder;
 use super::snapshot::interrupted::{damaging_endpoint, large, stalling_endpoint};
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, Finished, Program, Running, Servers, Terminal, in_parallel, newest, offline, tool,
     wait_for, words,

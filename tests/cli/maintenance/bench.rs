@@ -4,7 +4,7 @@ mod interrupted;
 
 use serde_json::Value;
 
-use crate::schema;
+use crate::conventions::schema;
 use crate::support::{
     Cluster, Servers, Terminal, count_keys, drop_in, measure_memory, newest, run, tool, words,
 };

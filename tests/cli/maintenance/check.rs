@@ -17,7 +17,7 @@ fn check_perf_passes_or_fails_by_its_figures() {
         let line = "check perf --duration 1s --prefix perf/ -o json";
         let finished = tool(server, words(line)).run();
         let seen = finished.json();
-        crate::schema::check("check-perf", &seen);
+        crate::conventions::schema::check("check-perf", &seen);
         let enough = seen["writes_per_second"].as_f64().unwrap() > 135.0;
         let latency = |name: &str| seen["latency"][name].as_f64().unwrap();
         let passed = enough && latency("max_seconds") <= 0.5 && latency("stddev_seconds") <= 0.1;
@@ -74,7 +74,7 @@ fn check_datascale_measures_memory() {
         let line = "check datascale --prefix data/ --auto-compact --auto-defrag -o json";
         let finished = tool(&server, words(line)).run().expect(0);
         let seen = finished.json();
-        crate::schema::check("check-datascale", &seen);
+        crate::conventions::schema::check("check-datascale", &seen);
         let number = |name: &str| seen[name].as_i64().unwrap();
         assert_eq!(number("keys"), 10_000, "{finished}");
         let before = number("memory_before_bytes");

@@ -9,7 +9,7 @@ use std::sync::{Mutex, PoisonError};
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Action, Cluster, Members, Proxy, Running, Servers, free_url, newest, run, signal, tool,
     versions, wait_for, words,

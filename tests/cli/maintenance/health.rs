@@ -21,7 +21,7 @@ mod voters;
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, Finished, NewMember, Running, Terminal, every_version, free_url, in_parallel,
     installed, newest, newest_since, offline_line, require_etcd, run, signal, tool, versions,

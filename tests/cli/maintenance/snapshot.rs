@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 
 use rustix::process::Signal;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, EtcdLine, Program, Running, Servers, Terminal, Version, free_url, isolated_command,
     newest, normalize, run, signal, tool, wait_for, words,

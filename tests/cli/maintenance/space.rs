@@ -3,7 +3,7 @@
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, Finished, Members, NewMember, Program, SLOW_ELECTIONS, Servers, Terminal,
     USUAL_ELECTIONS, Version, free_url, installed, newest, offline, run, signal, tool, versions,

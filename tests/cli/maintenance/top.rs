@@ -5,7 +5,7 @@ mod charts;
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, Members, NewMember, Program, Running, Screen, Servers, free_url, metric, newest,
     newest_since, offline_line, put, run, signal, tool, versions, wait_for, words,

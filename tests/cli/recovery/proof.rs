@@ -10,7 +10,7 @@ use etcd_client::{
 use fastrand::Rng;
 
 use super::Logged;
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{Version, block_on, every_version, free_url, in_parallel, newest, repeats};
 
 const ROOT: &str = "--user root:secret";

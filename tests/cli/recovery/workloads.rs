@@ -180,7 +180,7 @@ fn restored(logged: &Logged, flags: &str) -> (Keys, BTreeMap<String, Vec<serde_j
     logged.run("del '' --prefix --all --yes");
     let line = format!("undelete '' --prefix {flags} --force --ended-leases permanent -o json");
     let output = logged.run(&line).json();
-    crate::schema::check("undelete", &output);
+    crate::conventions::schema::check("undelete", &output);
     let text = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
     let keys = logged.run("get '' --prefix -o json").json();
     let keys = keys["kvs"].as_array().unwrap().iter();

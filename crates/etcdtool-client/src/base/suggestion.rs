@@ -27,7 +27,7 @@
 //! ```
 //!
 //! Neither type implements `Display`, because `format!` would lose the flags. For the same reason,
-//! `tests/cli/suggestions.rs` refuses a command that is spelled out in a message.
+//! `tests/cli/conventions/suggestions.rs` refuses a command that is spelled out in a message.
 
 use std::fmt::Display;
 

@@ -20,7 +20,7 @@
 //! so they use `ChosenTimeline`.
 //!
 //! A write-ahead log has requests, a watch has results, and snapshots have gaps, so these three
-//! have no common type. `tests/cli/sources.rs` runs each command with each source.
+//! have no common type. `tests/cli/kv/sources.rs` runs each command with each source.
 
 pub mod backups;
 pub mod deletion;

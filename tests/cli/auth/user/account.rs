@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::auth::as_user;
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{Cluster, Servers, Terminal, drop_in, run, stdout_of, tool, versions, words};
 
 static SERVERS: Servers = Servers::new();

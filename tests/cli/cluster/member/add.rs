@@ -91,7 +91,7 @@ fn if_absent_prints_the_same_variables_again() {
     let twin = run(&cluster, &line.replace("add m2", "add m1")).expect(0);
     assert!(twin.stderr_text().contains("another member has the name m1"), "{twin}");
     let document = run(&cluster, &format!("{line} -o json")).json();
-    crate::schema::check("member-add", &document);
+    crate::conventions::schema::check("member-add", &document);
     assert_eq!(document["added"], false);
     assert_eq!(members(&cluster).len(), 2);
     let listed = document["members"].as_array().unwrap();

@@ -7,10 +7,10 @@ use std::time::{Duration, Instant};
 use rustix::process::Signal;
 use serde_json::Value;
 
+use crate::conventions::schema::check;
 use crate::maintenance::diagnose::slow::lab::{Lab, Link};
 use crate::maintenance::snapshot::Folder;
 use crate::recovery::assert_ends;
-use crate::schema::check;
 use crate::support::{
     self, Cluster, Members, Program, Running, SlowDisk, USUAL_ELECTIONS, Version, free_url,
     in_parallel, installed, metric, newest, newest_since, run, signal, spawn, tool, versions,

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::json;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{Cluster, newest, run, scratch, wait_until_applied};
 
 /// A cluster whose second member has lost a change of a value, as after a damaged disk.

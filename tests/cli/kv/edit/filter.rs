@@ -22,7 +22,7 @@ fn filter_keeps_the_lease_and_adds_no_line_break() {
     ] {
         tool(server, ["put", "filter/a", before, "--lease", "f117"]).run().expect(0);
         let done = filter("edit filter/a -o json", script).expect(0).json();
-        crate::schema::check("edit", &done);
+        crate::conventions::schema::check("edit", &done);
         assert_eq!(value("filter/a"), after);
         let now = run(server, "get filter/a -o json").json();
         assert_eq!(now["kvs"][0]["lease"], "000000000000f117");

@@ -62,7 +62,7 @@ fn export_jobs_write_all_keys_in_order() {
                 file.display()
             );
             let answer = run(server, &line).expect(0).json();
-            crate::schema::check("export-jobs", &answer);
+            crate::conventions::schema::check("export-jobs", &answer);
             assert_eq!(answer["keys"], 305, "{answer}");
             let parts: Vec<_> = (1..=jobs)
                 .map(|number| {

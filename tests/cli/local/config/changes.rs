@@ -1,7 +1,7 @@
 //! `config set`, `use`, `delete` and `import-env`.
 
 use super::Home;
-use crate::schema;
+use crate::conventions::schema;
 use crate::support::{offline, stderr_of};
 
 fn check_schemas(home: &Home) {

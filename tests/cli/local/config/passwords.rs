@@ -112,7 +112,7 @@ fn context_password_is_only_for_the_endpoints_of_the_context() {
 fn config_explain_reports_a_missing_password_file() {
     let home = home("gone", "127.0.0.1:1", "password-file = 'gone'");
     let document = home.run("config explain -o json").run().expect(0).json();
-    crate::schema::check("config-explain", &document);
+    crate::conventions::schema::check("config-explain", &document);
     let settings = document["settings"].as_array().unwrap();
     let of = |name: &str| settings.iter().find(|it| it["setting"] == name).unwrap();
     let problem = of("password-file")["error"].as_str().unwrap();

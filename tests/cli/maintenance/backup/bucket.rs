@@ -4,8 +4,8 @@ use serde_json::Value;
 
 use super::SERVERS;
 use super::encrypted::Key;
+use crate::conventions::schema::check;
 use crate::maintenance::snapshot::Folder;
-use crate::schema::check;
 use crate::support::{Cluster, Finished, Program, Store, in_parallel, put, stderr_of, tool, words};
 
 /// `STORE/` in the line is the bucket.

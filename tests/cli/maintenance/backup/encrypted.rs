@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use age::secrecy::ExposeSecret;
 
 use super::{SERVERS, create, listed, run};
+use crate::conventions::schema::check;
 use crate::maintenance::snapshot::Folder;
-use crate::schema::check;
 use crate::support::{Program, binary, offline_line, put, stderr_of, tool, words};
 
 /// A key pair of age.

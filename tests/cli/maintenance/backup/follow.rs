@@ -23,9 +23,9 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 
 use super::encrypted::Key;
+use crate::conventions::schema::check;
 use crate::maintenance::snapshot::Folder;
 use crate::recovery::assert_ends;
-use crate::schema::check;
 use crate::support::{
     Cluster, Finished, Member, Program, Running, Store, newest, offline_line, wait_for, words,
 };

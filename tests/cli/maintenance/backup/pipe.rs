@@ -6,9 +6,9 @@ use std::sync::atomic::Ordering;
 use rustix::process::Signal;
 
 use super::{SERVERS, listed};
+use crate::conventions::schema::check;
 use crate::maintenance::snapshot::Folder;
 use crate::maintenance::snapshot::interrupted::{damaging_endpoint, large, stalling_endpoint};
-use crate::schema::check;
 use crate::support::{
     Cluster, Program, Running, Terminal, newest, offline, require_namespaces, tool, wait_for, words,
 };

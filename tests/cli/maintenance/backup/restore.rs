@@ -3,8 +3,8 @@
 use serde_json::Value;
 
 use super::{SERVERS, copy, create, run};
+use crate::conventions::schema::check;
 use crate::maintenance::snapshot::Folder;
-use crate::schema::check;
 use crate::support::{Finished, offline_line};
 
 const NAMES: [&str; 3] =
@@ -83,7 +83,7 @@ fn check_takes_one_snapshot() {
     let checked = &check(&file)["backups"];
     assert!(checked[0]["name"] == NAMES[0] && checked[1].is_null(), "{checked}");
     std::fs::rename(folder.path(&file), folder.path("backup.db")).unwrap();
-    crate::schema::check("snapshot-check", &check("backup.db"));
+    crate::conventions::schema::check("snapshot-check", &check("backup.db"));
 }
 
 #[test]

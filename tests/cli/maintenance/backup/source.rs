@@ -5,8 +5,8 @@ use std::time::Duration;
 use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 
 use super::{create, listed, run};
+use crate::conventions::schema::check;
 use crate::maintenance::snapshot::Folder;
-use crate::schema::check;
 use crate::support::{
     Cluster, Members, SlowProxy, block_on, newest, offline_line, put, tool, words,
 };

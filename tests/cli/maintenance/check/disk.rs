@@ -19,7 +19,7 @@ fn check_disk_passes_or_fails_by_its_figures() {
     let folder = tempfile::tempdir_in(scratch()).unwrap();
     let finished = check(folder.path(), "--duration 1ms -o json").run();
     let seen = finished.json();
-    crate::schema::check("check-disk", &seen);
+    crate::conventions::schema::check("check-disk", &seen);
     let passed = seen["sync"]["p99_seconds"].as_f64().unwrap() < 0.01 && seen["in_memory"] == false;
     assert_eq!(seen["ok"], passed, "{finished}");
     assert_eq!(finished.code, if passed { 0 } else { 6 }, "{finished}");

@@ -4,7 +4,7 @@
 use etcd_client::{AlarmAction, AlarmOptions, AlarmType, Client};
 
 use super::expect;
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Action, Cluster, Members, Proxy, block_on, in_parallel, newest, run, tool, versions, wait_for,
     words,

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
+use crate::conventions::schema::check;
 use crate::local::completion::{candidates, request};
-use crate::schema::check;
 use crate::support::{
     Cluster, Finished, Members, Running, installed, newest, offline, offline_line, run, tool, words,
 };

@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use super::{Folder, SERVERS, restore, save};
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, EtcdLine, Program, Running, Version, both, free_url, offline, offline_line, run,
     wait_for, words,

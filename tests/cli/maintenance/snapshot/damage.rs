@@ -8,7 +8,7 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use super::Folder;
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     EtcdLine, Finished, Program, Running, Version, compressed, every_version, free_url, newest,
     newest_since, offline_line, tool_as, wait_for, words,

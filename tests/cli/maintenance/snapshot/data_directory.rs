@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::Folder;
 use super::stopped::interrupt_last_record;
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     EtcdLine, Finished, Program, Running, Version, both, every_version, free_url, newest, offline,
     offline_line, wait_for, words,

@@ -9,7 +9,7 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use super::{Folder, SERVERS, save};
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, Finished, NewMember, Program, Running, Terminal, Version, every_version, free_url,
     in_parallel, newest, offline, run, spawn, tool, wait_for, words, write_script,

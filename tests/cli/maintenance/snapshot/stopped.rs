@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use etcd_files::{Database, Edit};
 
 use super::{Folder, SERVERS, restore, save};
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Cluster, EtcdLine, Finished, Running, Version, every_version, free_url, installed, offline,
     run, wait_for, words,

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use rustix::process::{Pid, Signal, kill_process};
 
 use super::super::recording;
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Finished, Members, Program, Proxy, SlowDisk, Version, metric, wait_for, words,
 };

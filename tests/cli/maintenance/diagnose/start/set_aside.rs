@@ -53,7 +53,7 @@ fn set_aside_moves_only_the_data_of_that_stopped_member() {
         it.assert_refused(&m3, &format!("{directories} --force"), "does not fit");
     }
     let planned = it.set_aside(&m3, "m3 --dry-run -o json").expect(0).json();
-    crate::schema::check("member-set-aside", &planned);
+    crate::conventions::schema::check("member-set-aside", &planned);
     set_aside(&it, "m3");
     it.run("test -d m3/member.old/wal; test ! -e m3/member; test -d m1/member");
     it.transcribe(&mut transcript, "member set-aside m3 --data-dir m3");

@@ -291,6 +291,7 @@ const READS_NO_SAVED_TEXT: &[(&str, &str)] = &[
     ("crates/etcdtool-cluster/src/recovery/machine.rs", "the system's users and groups"),
     ("src/commands/kv/edit/", "a value, which keeps its bytes"),
     ("src/commands/kv/put/mod.rs", "a value, which keeps its bytes"),
+    ("crates/etcdtool-keys/src/undo_file.rs", "its own files"),
     ("crates/etcdtool-keys/src/import/", "the first bytes of a stream, which keys/records decodes"),
     ("crates/etcdtool-keys/src/records/directory.rs", "values, which keep their bytes"),
     ("crates/etcdtool-cluster/src/playground/", "its own files"),

@@ -10,7 +10,7 @@ use crate::support::{
 /// Checks the error against this row of error_table/errors.txt.
 fn check_row(server: &TlsServer, flags: &str, name: &str) {
     println!("on etcd {}", server.member.cluster.version);
-    crate::error_table::row(name, |form| server.get(&format!("{flags} {form}")));
+    crate::conventions::error_table::row(name, |form| server.get(&format!("{flags} {form}")));
     // The drop-in prints the same message for all of them, like etcdctl.
     let line = server.fill(&format!("get k --command-timeout 300ms {flags}"));
     let drop_in = tool_as("etcdctl", words(&line)).run().expect(1);

@@ -5,7 +5,9 @@
 //! Exit code 0 means that each named member was reached. What etcdctl can do there, etcdtool can.
 
 mod copies;
+mod distance;
 mod identity;
+mod limited_access;
 mod one_member;
 mod secured;
 
@@ -13,7 +15,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::schema::check;
+use crate::conventions::schema::check;
 use crate::support::{
     Finished, Layout, Site, Version, in_parallel, installed, newest, offline_etcdctl, versions,
     wait_for, words,

@@ -132,7 +132,7 @@ fn tables_have_one_style() {
     let server = filled_server(folder);
     let here = |line| tool(&server, words(line)).in_folder(folder);
     let mut page = record(&server, folder, PAGE);
-    let objects = include_bytes!("../kube/before.jsonl.zst");
+    let objects = include_bytes!("../../kube/before.jsonl.zst");
     here("import -").stdin(*objects).run().expect(0);
     here("lock deploy --detach --ttl 1h --holder ci").run().expect(0);
     page += &record(&server, folder, LATER);
@@ -166,7 +166,7 @@ fn tables_fit_80_columns_with_a_long_key() {
     let here = |line: &str| {
         tool(&server, words(line)).in_folder(folder.path()).env("XDG_CONFIG_HOME", folder.path())
     };
-    here("import -").stdin(*include_bytes!("../kube/before.jsonl.zst")).run().expect(0);
+    here("import -").stdin(*include_bytes!("../../kube/before.jsonl.zst")).run().expect(0);
     for line in ["lock deploy --detach --ttl 1h", "put KEY a", "put KEY b"] {
         here(&line.replace("KEY", LONG_KEY)).run().expect(0);
     }

@@ -42,7 +42,7 @@ impl Kubernetes {
     fn of_version(version: &Version) -> Self {
         let kubernetes =
             Self { server: Cluster::start(version, 1, &[]), folder: tempfile::tempdir().unwrap() };
-        kubernetes.import(include_bytes!("kube/before.jsonl.zst"));
+        kubernetes.import(include_bytes!("before.jsonl.zst"));
         kubernetes.save();
         kubernetes
     }
@@ -111,7 +111,7 @@ impl Kubernetes {
         for key in keys.stdout_text().lines().filter(|key| key.contains("/shop")) {
             tool(&self.server, ["del", key]).run().expect(0);
         }
-        self.import(include_bytes!("kube/after.jsonl.zst"));
+        self.import(include_bytes!("after.jsonl.zst"));
     }
 }
 

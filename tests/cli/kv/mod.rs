@@ -31,5 +31,7 @@ mod readings;
 mod recorded;
 mod rename;
 mod revert;
+mod smoke;
+mod sources;
 mod txn;
 mod undelete;

@@ -4,8 +4,8 @@ use rcgen::CertificateParams;
 use serde_json::{Value, json};
 
 use super::{TlsServer, dated};
+use crate::conventions::schema;
 use crate::maintenance::ping::without_padding;
-use crate::schema;
 use crate::support::{
     Authority, Finished, NAMES, certificate, normalize, offline_line, require_etcd, versions,
     versions_since,

@@ -125,9 +125,9 @@ fn cell_matches_text_with_ellipsis() {
 /// The tests' sources.
 fn sources() -> Vec<PathBuf> {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli");
-    let own = fs::read_dir(tests.join("error_table")).unwrap();
+    let own = fs::read_dir(tests.join("conventions/error_table")).unwrap();
     let own = own.map(|entry| entry.unwrap().path());
-    own.chain([tests.join("tls/errors.rs")]).collect()
+    own.chain([tests.join("client/tls/errors.rs")]).collect()
 }
 
 #[test]

@@ -56,7 +56,7 @@ impl Logged {
     /// The requests of the log for these keys.
     pub(crate) fn changes(&self, keys: &str) -> Vec<Value> {
         let history = self.run(&format!("history {keys} --from m1 --wal -o json")).json();
-        crate::schema::check("history-wal", &history);
+        crate::conventions::schema::check("history-wal", &history);
         history["changes"].as_array().unwrap().clone()
     }
 }

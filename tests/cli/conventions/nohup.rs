@@ -57,7 +57,7 @@ fn lock_below_nohup_ignores_sighup_without_proc() {
     lock.started_by(&unshare).run().expect(0);
 }
 
-const SIGNALS_TEST: &str = "nohup::programs_of_the_tests_have_default_signals";
+const SIGNALS_TEST: &str = "conventions::nohup::programs_of_the_tests_have_default_signals";
 
 #[test]
 fn programs_of_the_tests_have_default_signals() {

@@ -17,13 +17,13 @@ fn of_windows(text: &str) -> [Vec<u8>; 2] {
 #[test]
 fn files_of_windows_give_the_result_of_clean_ones() {
     let (server, folder) = (SERVERS.newest(), tempfile::tempdir().unwrap());
-    let report = include_str!("../incidents/member-down.json");
+    let report = include_str!("../../incidents/member-down.json");
     let namespace = r#"{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"default"}}"#;
     let put = tool(server, ["put", "/registry/namespaces/default", namespace]);
     put.run().expect(0);
     #[rustfmt::skip]
     let cases = [
-        ("kube get ns -o name --encryption-config saved", include_str!("kube/encryption.yaml"), 0),
+        ("kube get ns -o name --encryption-config saved", include_str!("../kube/encryption.yaml"), 0),
         ("health --from saved", report, 6),
         ("auth apply saved --dry-run", "roles:\n  shop: {}\nusers: {}\n", 0),
         ("txn --file saved", "\nget none\n\n\n", 0),

@@ -8,7 +8,7 @@ use fastrand::Rng;
 
 use crate::support::{in_parallel, repeats};
 
-#[path = "../../fuzz/targets/mod.rs"]
+#[path = "../../../fuzz/targets/mod.rs"]
 mod targets;
 
 /// Fragments at the limits of numbers and encodings.

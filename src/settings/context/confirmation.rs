@@ -39,6 +39,7 @@ impl Context {
 
     /// Asks for confirmation, unless `--yes` is given. Any answer other than `y` or `yes` is an
     /// error.
+    #[expect(clippy::disallowed_methods, reason = "the prompts of all commands")]
     pub fn agree(&self, question: &str) -> Result<()> {
         if self.yes {
             return Ok(());
@@ -74,6 +75,7 @@ impl Context {
     /// Offers on the terminal to fix the cause of an error, and returns whether the user or `--yes`
     /// accepted. The prompt times out, so that an unattended job with a terminal still gets the
     /// error.
+    #[expect(clippy::disallowed_methods, reason = "the prompts of all commands")]
     pub fn offer(&self, question: &str) -> bool {
         if !self.is_interactive() || self.environment.is_ci() || !is_foreground_job() {
             return false;

@@ -1,6 +1,6 @@
 //! `--yes` skips every confirmation prompt. `src/cli/yes.rs` tests that every command accepts it.
 
-use crate::support::{Servers, Terminal, source_files, tool, words};
+use crate::support::{Servers, Terminal, tool, words};
 
 static SERVERS: Servers = Servers::new();
 
@@ -12,20 +12,4 @@ fn prompt_for_an_abbreviation_can_be_skipped() {
     asked.type_line("n");
     assert_eq!(asked.end().1, 5);
     assert_eq!(start("lease gr 60 --yes").end().1, 0);
-}
-
-/// A prompt outside of `Context` would ignore the flag.
-#[test]
-fn only_the_context_and_protected_contexts_read_answers() {
-    let mut files = source_files();
-    files.retain(|file| file.code_lines().any(|it| it.contains("::line_from_terminal(")));
-    let mut names = Vec::from_iter(files.iter().map(|file| file.name.as_str()));
-    names.sort_unstable();
-    assert_eq!(
-        names,
-        [
-            "crates/etcdtool-client/src/connection/protection.rs",
-            "src/settings/context/confirmation.rs"
-        ]
-    );
 }

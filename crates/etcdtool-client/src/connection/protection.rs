@@ -86,6 +86,7 @@ impl Protection {
         Ok(())
     }
 
+    #[expect(clippy::disallowed_methods, reason = "--yes must not skip this prompt")]
     async fn ask(&self, doing: &str, reporter: &Reporter) -> Result<()> {
         if !reporter.is_terminal() {
             return Err(self.refused().hint(format!(

@@ -188,7 +188,7 @@ fn is_at_least_3_5(version: &str) -> bool {
 
 /// The cells of the table rows in RPCS.md that begin with code.
 fn rows() -> Vec<Vec<String>> {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("RPCS.md");
+    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/RPCS.md");
     let page = std::fs::read_to_string(page).unwrap();
     let rows = page.lines().filter(|line| line.starts_with("| `"));
     rows.map(|row| {

@@ -28,7 +28,7 @@ fn anchor(heading: &str) -> String {
 fn links_lead_to_files_and_headings() {
     let link = Regex::new(r"\]\(([^):#]*)(?:#([^)]*))?\)").unwrap();
     let mut wrong = Vec::new();
-    for path in [files_in("."), files_in("docs")].concat() {
+    for path in [files_in("."), files_in("docs"), files_in("docs/reference")].concat() {
         for found in link.captures_iter(&file(&path)) {
             let target = match &found[1] {
                 "" => repository().join(&path),

@@ -21,7 +21,7 @@ jobs:
       RELEASE_VERSION: ${{ vars.RELEASE_VERSION }}
       ETCDTOOL_ENDPOINTS: ${{ vars.ETCD_ENDPOINTS }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           submodules: recursive
       - name: Install etcdtool

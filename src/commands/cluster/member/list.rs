@@ -104,7 +104,7 @@ async fn show(
     if with_states {
         let states = states::check(listed, connection, start, cx).await;
         output.set_states(&states.by_id);
-        output.table_with_states = Some(states.table);
+        output.table = states.table;
         note = states.note;
     }
 

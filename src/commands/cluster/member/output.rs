@@ -23,9 +23,9 @@ pub struct MemberListOutput {
     leader: Option<Id>,
     /// The members, in etcd's order.
     members: Vec<ListedMember>,
-    /// The table. The members are asked for their states whenever the format shows it.
+    /// The table of the members' states, which are read whenever the format shows a table.
     #[serde(skip)]
-    pub(super) table_with_states: Option<Table>,
+    pub(super) table: Table,
 }
 
 /// A member in the list.
@@ -67,7 +67,7 @@ impl From<PbMemberListResponse> for MemberListOutput {
             header: response.header.into(),
             leader: None,
             members: members.collect(),
-            table_with_states: None,
+            table: Table::new(&[]),
         }
     }
 }
@@ -178,7 +178,7 @@ impl Output for MemberListOutput {
     }
 
     fn table(&self) -> Table {
-        self.table_with_states.clone().unwrap_or_else(|| Table::new(&[]))
+        self.table.clone()
     }
 
     fn lines(&self, out: &mut Lines<'_>) -> io::Result<()> {

@@ -6,12 +6,16 @@ use etcdtool_client::base::files::SavedFile;
 use etcdtool_client::{Error, Result};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
-const FILE: &str = ".etcdignore";
+pub(super) const FILE: &str = ".etcdignore";
 /// These come first, so that a file can take them back, as with `!.env`.
 const DEFAULTS: [&str; 2] = [".*", "*~"];
 
 #[derive(Debug)]
-pub struct Patterns(Gitignore);
+pub struct Patterns {
+    all: Gitignore,
+    /// Without the patterns that select files only by their extension, such as `*.json`.
+    named: Gitignore,
+}
 
 impl Patterns {
     /// Reads the patterns of all directories into one list, in which a later one wins.
@@ -29,33 +33,102 @@ impl Patterns {
 
     /// `files` has the name and the text of each file.
     pub(crate) fn parse(files: &[(String, String)]) -> Result<Self> {
-        let invalid = |place: String, error: ignore::Error| {
-            Error::failed(format!("{place} has an invalid pattern")).local_cause(error.to_string())
+        let invalid = |place: &str, reason: String| {
+            Error::failed(format!("{place} has an invalid pattern")).local_cause(reason)
         };
-        let mut builder = GitignoreBuilder::new(".");
+        let (mut all, mut named) = (GitignoreBuilder::new("."), GitignoreBuilder::new("."));
         let defaults = (String::new(), DEFAULTS.join("\n"));
         for (name, text) in [&defaults].into_iter().chain(files) {
             for (line, number) in text.lines().zip(1..) {
-                let added = builder.add_line(None, line);
-                added.map_err(|error| invalid(format!("line {number} of {name}"), error))?;
+                let invalid = |reason| invalid(&format!("line {number} of {name}"), reason);
+                let pattern = with_literal_braces(line).map_err(|reason| invalid(reason.into()))?;
+                all.add_line(None, &pattern).map_err(|error| invalid(error.to_string()))?;
+                if has_name(line) {
+                    named.add_line(None, &pattern).map_err(|error| invalid(error.to_string()))?;
+                }
             }
         }
-        builder.build().map(Self).map_err(|error| invalid(FILE.to_owned(), error))
+        let build = |builder: GitignoreBuilder| {
+            builder.build().map_err(|error| invalid(FILE, error.to_string()))
+        };
+        Ok(Self { all: build(all)?, named: build(named)? })
     }
 
     /// Whether the patterns match this path itself, whatever they say of its folders.
     pub(super) fn matches(&self, path: &[u8], is_folder: bool) -> bool {
-        self.0.matched(&*String::from_utf8_lossy(path), is_folder).is_ignore()
+        matches(&self.all, path, is_folder)
     }
 
-    /// Whether a file with this path would not be read. As in Git, no pattern brings it back if one
-    /// of its folders is ignored.
+    /// Whether a file with this path would not be read.
     pub(crate) fn hides(&self, path: &[u8]) -> bool {
-        let mut folders = memchr::memchr_iter(b'/', path).map(|slash| path.split_at(slash).0);
-        path.split(|byte| *byte == b'/').any(is_never_read)
-            || folders.any(|folder| self.matches(folder, true))
-            || self.matches(path, false)
+        hides(&self.all, path)
     }
+
+    /// Whether a pattern hides the file by its name or its folder, and not only by its extension.
+    pub(crate) fn hides_by_name(&self, path: &[u8]) -> bool {
+        self.hides(path) && hides(&self.named, path)
+    }
+}
+
+fn matches(patterns: &Gitignore, path: &[u8], is_folder: bool) -> bool {
+    patterns.matched(&*String::from_utf8_lossy(path), is_folder).is_ignore()
+}
+
+/// As in Git, no pattern brings a file back if one of its folders is ignored.
+fn hides(patterns: &Gitignore, path: &[u8]) -> bool {
+    let mut folders = memchr::memchr_iter(b'/', path).map(|slash| path.split_at(slash).0);
+    path.split(|byte| *byte == b'/').any(is_never_read)
+        || folders.any(|folder| matches(patterns, folder, true))
+        || matches(patterns, path, false)
+}
+
+/// Whether the pattern has more than wildcards, slashes and an extension.
+fn has_name(pattern: &str) -> bool {
+    let pattern = pattern.trim_end();
+    let stem = match pattern.rsplit_once('.') {
+        Some((stem, extension)) if stem.ends_with('*') && !extension.contains('/') => stem,
+        _ => pattern,
+    };
+    stem.contains(|letter| !"*?/".contains(letter))
+}
+
+/// Escapes the braces of a line, because Git reads them literally, while the library would read
+/// them as alternatives. The error is the reason why the line is invalid.
+fn with_literal_braces(line: &str) -> std::result::Result<String, &'static str> {
+    if line.contains(['\0', '\r']) {
+        return Err(
+            "it contains a NUL byte, or a CR without an LF: save the file as UTF-8, with LF or CRLF line endings",
+        );
+    }
+    if line.starts_with('#') {
+        return Ok(String::new());
+    }
+    let mut pattern = String::new();
+    let (mut is_in_class, mut is_in_braces, mut has_comma) = (false, false, false);
+    let mut letters = line.chars();
+    while let Some(letter) = letters.next() {
+        match letter {
+            '\\' => {
+                pattern.extend([letter].into_iter().chain(letters.next()));
+                continue;
+            }
+            '[' | ']' => is_in_class = letter == '[',
+            _ if is_in_class => {}
+            ',' => has_comma = is_in_braces,
+            '}' if has_comma => {
+                return Err(
+                    r"as in Git, {a,b} does not list alternatives: write a line for each name, or \{a,b\} for a name with braces",
+                );
+            }
+            '{' | '}' => {
+                is_in_braces = letter == '{';
+                pattern.push('\\');
+            }
+            _ => {}
+        }
+        pattern.push(letter);
+    }
+    Ok(pattern)
 }
 
 /// Whether no pattern can bring this name back. Kubernetes keeps the versions of a mounted
@@ -80,5 +153,33 @@ mod tests {
         for path in ["port", "shop/.env", "shop/jobs/7", "jobs", "keep.md"] {
             assert!(!patterns.hides(path.as_bytes()), "{path}");
         }
+    }
+
+    fn parse(text: &str) -> Result<Patterns> {
+        Patterns::parse(&[(String::new(), text.to_owned())])
+    }
+
+    #[test]
+    fn braces_are_literal_and_a_list_in_them_is_an_error() {
+        let patterns = parse("# not {a,b}\n{a}\n\\{c,d\\}\nx,{y}\n[{,}]z\nopen{").unwrap();
+        for path in ["{a}", "{c,d}", "x,{y}", ",z", "open{"] {
+            assert!(patterns.hides(path.as_bytes()), "{path}");
+        }
+        assert!(!patterns.hides(b"a") && !patterns.hides(b"c"));
+        for text in ["/{jobs,locks}/", "*.{md,txt}", "a\0", "a\rb\r", "a\r"] {
+            assert!(parse(text).is_err(), "{text:?}");
+        }
+    }
+
+    #[test]
+    fn extension_alone_is_no_name() {
+        for pattern in ["*", "*.json", "/*.json", "**/*.y*ml", "*/", "*.* "] {
+            assert!(!has_name(pattern), "{pattern}");
+        }
+        for pattern in ["secrets.yaml", "vault/*.env", "*.enc.yaml", ".*", "*~", "!*.json"] {
+            assert!(has_name(pattern), "{pattern}");
+        }
+        let patterns = parse("secrets.json\n*.json").unwrap();
+        assert!(patterns.hides_by_name(b"secrets.json") && !patterns.hides_by_name(b"a.json"));
     }
 }

@@ -7,7 +7,7 @@ use std::fmt::Display;
 use etcdtool_client::base::{Message, Refusal, printable, shell_bytes};
 use etcdtool_client::kv::KeyRange;
 
-use crate::records::Directory;
+use crate::records::{Directory, Layout};
 use crate::{CountedKeys, PrefixRewrite};
 
 /// The keys that a pruning can delete.
@@ -223,29 +223,23 @@ pub(crate) fn outside_of_export<'a>(
     Some(Refusal::new(danger, remedy))
 }
 
-/// Refuses to delete keys that are missing from the directories only because of how those were
-/// checked out or named. `deleted` has each key, and the path that its file would have.
+/// Refuses to delete keys whose files exist, after a glob such as `config/*` has made each folder a
+/// source. `deleted` has each key with its name, which is the key without its prefix.
 pub(crate) fn outside_of_directories<'a>(
     directories: &[&Directory],
+    layout: Layout,
     deleted: impl Iterator<Item = (&'a [u8], Vec<u8>)>,
 ) -> Option<Refusal> {
-    let (mut unfetched, mut moved_up) = (CountedKeys::default(), CountedKeys::default());
-    for (key, path) in deleted {
-        if directories.iter().flat_map(|it| &it.unfetched).any(|folder| path.starts_with(folder)) {
-            unfetched.add(key);
-        }
+    let mut moved_up = CountedKeys::default();
+    for (key, name) in deleted {
         let is_moved_up = |directory: &&Directory| {
-            let below = path.strip_prefix(directory.name.as_slice());
-            below.and_then(|it| it.strip_prefix(b"/")).is_some_and(|it| directory.has_file(it))
+            let below = name.strip_prefix(directory.name.as_slice());
+            let below = below.and_then(|rest| rest.strip_prefix(b"/"));
+            below.is_some_and(|name| layout.files_for(name).iter().any(|it| directory.has_file(it)))
         };
         if directories.len() > 1 && directories.iter().any(is_moved_up) {
             moved_up.add(key);
         }
-    }
-
-    if unfetched.count > 0 {
-        let danger = format!("--prune deletes {unfetched} of a Git submodule that was not fetched");
-        return Some(Refusal::new(danger, "run `git submodule update --init --recursive`"));
     }
     (moved_up.count > 0).then(|| {
         let danger = format!(

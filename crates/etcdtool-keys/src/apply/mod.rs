@@ -4,7 +4,11 @@
 //! [`Plan::send`] writes the difference.
 
 mod desired;
+mod document;
+mod file_value;
+mod merge;
 mod plan;
+mod scope;
 mod send;
 #[cfg(test)]
 mod simulation;
@@ -16,11 +20,13 @@ use std::time::Duration;
 use etcdtool_client::kv::GetRequest;
 use etcdtool_client::{Connection, Result};
 
-pub use self::desired::{Desired, Scope, without_final_line_break};
+pub use self::desired::{Desired, Inputs};
+pub use self::file_value::without_final_line_break;
 use self::plan::Planner;
 pub use self::plan::{Counts, Plan};
+pub use self::scope::Scope;
 pub use self::send::ConfirmedWrites;
-pub use self::source::{Document, Source};
+pub use self::source::Source;
 use crate::SortedKeys;
 
 /// Plans the changes as of `revision`, or of the current one if that is 0. The connection must have

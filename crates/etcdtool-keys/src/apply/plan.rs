@@ -1,6 +1,6 @@
 //! Compares the desired state with the keys of the cluster, and finds what forbids the changes.
 
-use std::collections::btree_map;
+use std::collections::{BTreeSet, btree_map};
 use std::iter::Peekable;
 
 use etcd_client::proto::PbKeyValue;
@@ -10,6 +10,7 @@ use etcdtool_client::{Error, Result};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::merge::Value;
 use super::stretches::Stretches;
 use super::{Desired, Source};
 use crate::CountedKeys;
@@ -17,6 +18,7 @@ use crate::KeyChange;
 use crate::kubernetes::BrokenObjects;
 use crate::mirror::is_checkpoint;
 use crate::pruning::{other_pages, outside_of_directories};
+use crate::records::{FileWarning, JsonValue, Layout};
 
 /// The number of keys by what happens to them.
 #[derive(Clone, Copy, Debug, Default, Serialize, JsonSchema)]
@@ -73,11 +75,15 @@ impl Plan {
 pub(super) struct Planner<'a> {
     desired: &'a Desired<'a>,
     /// The names and values after the last key.
-    rest: Peekable<btree_map::Iter<'a, &'a [u8], &'a [u8]>>,
+    rest: Peekable<btree_map::Iter<'a, &'a [u8], Value<'a>>>,
     /// The excluded prefixes after the last key.
     excluded: &'a [Vec<u8>],
-    /// The items that stay in the cluster although their list no longer has them.
+    /// The keys that stay in the cluster although an overlay or a shorter list has removed them.
     surplus: CountedKeys,
+    /// The keys whose JSON object or array is replaced with something that is not JSON.
+    broken_json: CountedKeys,
+    /// Whether a key of the sources exists in the cluster.
+    has_common_key: bool,
     plan: Plan,
 }
 
@@ -85,9 +91,11 @@ impl<'a> Planner<'a> {
     pub(super) fn new(desired: &'a Desired<'a>) -> Self {
         Self {
             desired,
-            rest: desired.values.iter().peekable(),
+            rest: desired.merged.values.iter().peekable(),
             excluded: &desired.scope.excluded,
             surplus: CountedKeys::default(),
+            broken_json: CountedKeys::default(),
+            has_common_key: false,
             plan: Plan::default(),
         }
     }
@@ -96,15 +104,16 @@ impl<'a> Planner<'a> {
     pub(super) fn add(&mut self, current: PbKeyValue) {
         let name = current.key.trim_prefix(self.desired.scope.prefix.as_slice());
         while let Some((name, value)) = self.rest.next_if(|(next, _)| **next < name) {
-            self.add_new(name, value);
+            self.add_new(name, &value.bytes);
         }
         self.pass_excluded(&current.key);
-        let wanted = self.rest.next_if(|(next, _)| **next == name).map(|(_, value)| *value);
+        let wanted = self.rest.next_if(|(next, _)| **next == name).map(|(_, value)| value);
+        self.has_common_key |= wanted.is_some() && !self.desired.only_set.contains(name);
         let has_lease = current.lease != 0;
         let plan = &mut self.plan;
 
         match wanted {
-            Some(value) if value == current.value => {
+            Some(value) if value.equals(&current.value) => {
                 plan.counts.equal += 1;
                 if has_lease {
                     plan.stretches.cut(current.mod_revision);
@@ -116,19 +125,22 @@ impl<'a> Planner<'a> {
                 plan.leased.add(&current.key);
                 self.keep(&current);
             }
-            Some(value) => {
+            Some(Value { bytes: value, .. }) => {
                 plan.counts.changed += 1;
+                if JsonValue::is_object_or_array(&current.value) && !JsonValue::is_valid(value) {
+                    self.broken_json.add(&current.key);
+                }
                 plan.broken_objects.check(&current.key, &current.value, value);
                 let new = new_state(current.key.clone(), value);
                 self.change(Some(current), Some(new));
             }
             None if has_lease || is_checkpoint(&current.value) => self.keep(&current),
-            None if self.desired.prunes && self.desired.speaks_for(name) => {
+            None if self.desired.inputs.prunes && self.desired.speaks_for(name) => {
                 plan.counts.deleted += 1;
                 self.change(Some(current), None);
             }
             None => {
-                if self.desired.is_list_item(name) {
+                if self.desired.is_removed(name) {
                     self.surplus.add(&current.key);
                 }
                 self.keep(&current);
@@ -165,11 +177,18 @@ impl<'a> Planner<'a> {
 
     pub(super) fn finish(mut self, revision: i64) -> Plan {
         while let Some((name, value)) = self.rest.next() {
-            self.add_new(name, value);
+            self.add_new(name, &value.bytes);
         }
         self.plan.revision = revision;
         self.plan.counts.ignored = self.desired.ignored;
-        let refusals = [self.doubled_prefix(), self.wrong_deletions(), self.mixed_list()];
+        let refusals = [
+            self.doubled_prefix(),
+            self.forgotten_layout(),
+            self.wrong_deletions(),
+            self.desired.empty_map.clone(),
+            self.broken_json(),
+            self.surplus_keys(),
+        ];
         Plan { refusals: refusals.into_iter().flatten().collect(), ..self.plan }
     }
 
@@ -185,11 +204,10 @@ impl<'a> Planner<'a> {
                 .is_some_and(|it| it.current.is_none())
         };
         let has_whole_keys = |source: &Source| {
-            let records = source.records();
-            !records.is_empty()
-                && records.iter().all(|it| it.key.starts_with(prefix) && is_added(&it.key))
+            source.names().next().is_some()
+                && source.names().all(|name| name.starts_with(prefix) && is_added(name))
         };
-        if prefix.is_empty() || !self.desired.sources.iter().any(has_whole_keys) {
+        if prefix.is_empty() || !self.desired.inputs.sources.iter().any(has_whole_keys) {
             return None;
         }
         let shown = printable(prefix);
@@ -202,10 +220,40 @@ impl<'a> Planner<'a> {
         ))
     }
 
+    fn deleted_keys(&self) -> impl Iterator<Item = &[u8]> + Clone {
+        self.plan.changes.iter().filter(|change| change.wanted.is_none()).map(KeyChange::key)
+    }
+
+    /// Detects a missing `--documents`, which would replace the keys of a document with one key
+    /// that holds the whole file.
+    fn forgotten_layout(&self) -> Option<Refusal> {
+        if self.desired.inputs.layout != Layout::Raw || self.desired.directories.is_empty() {
+            return None;
+        }
+        let deleted = BTreeSet::from_iter(self.deleted_keys());
+        for change in self.plan.changes.iter().filter(|change| change.current.is_none()) {
+            let Some((stem, _)) = Layout::Expand.document(change.key()) else {
+                continue;
+            };
+            let folder = [stem, b"/"].concat();
+            let next = deleted.range(folder.as_slice()..).next();
+            let (key, layout) = match next.filter(|key| key.starts_with(&folder)) {
+                Some(key) => (*key, "expand"),
+                None if deleted.contains(stem) => (stem, "json"),
+                None => continue,
+            };
+            let (file, key) = (printable(change.key()), printable(key));
+            return Some(Refusal::new(
+                format!("the plan stores a whole file as '{file}', and deletes '{key}'"),
+                format!("to read the file as a document, add --documents {layout}"),
+            ));
+        }
+        None
+    }
+
     /// The most specific reason why the sources probably do not cover the keys to delete.
     fn wrong_deletions(&self) -> Option<Refusal> {
-        let Plan { changes, counts, leased, .. } = &self.plan;
-        let keys = changes.iter().filter(|change| change.wanted.is_none()).map(KeyChange::key);
+        let keys = self.deleted_keys();
         let mut deleted = CountedKeys::default();
         for key in keys.clone() {
             deleted.add(key);
@@ -214,20 +262,17 @@ impl<'a> Planner<'a> {
             return None;
         }
 
-        if self
-            .desired
-            .sources
-            .iter()
-            .any(|it| matches!(it, Source::Document(page) if page.has_more))
-        {
+        let Desired { inputs, directories, .. } = self.desired;
+        let mut documents = inputs.sources.iter().flat_map(|source| &source.documents);
+        if documents.any(|document| document.warnings.contains(&FileWarning::Partial)) {
             return Some(other_pages(&deleted));
         }
         let prefix = self.desired.scope.prefix.as_slice();
         let paths = keys.map(|key| (key, key.trim_prefix(prefix).to_vec()));
-        if let Some(refusal) = outside_of_directories(&self.desired.directories(), paths) {
+        if let Some(refusal) = outside_of_directories(directories, inputs.layout, paths) {
             return Some(refusal);
         }
-        (counts.changed + counts.equal == 0 && leased.count == 0).then(|| {
+        (!self.has_common_key).then(|| {
             let danger = format!(
                 "no key of the sources exists below '{}', and --prune deletes {deleted}",
                 printable(prefix)
@@ -236,9 +281,18 @@ impl<'a> Planner<'a> {
         })
     }
 
-    fn mixed_list(&self) -> Option<Refusal> {
-        let danger =
-            format!("a list has become shorter, but {} would stay in the cluster", self.surplus);
+    fn broken_json(&self) -> Option<Refusal> {
+        let danger = format!("the plan replaces JSON with invalid JSON in {}", self.broken_json);
+        let remedy =
+            "check the syntax of the new value, and look for an empty file or a merge conflict";
+        (self.broken_json.count > 0).then(|| Refusal::new(danger, remedy))
+    }
+
+    fn surplus_keys(&self) -> Option<Refusal> {
+        let danger = format!(
+            "an overlay or a shorter list removes {}, which would stay in the cluster",
+            self.surplus
+        );
         (self.surplus.count > 0)
             .then(|| Refusal::new(danger, "add --prune, and check its plan with --dry-run"))
     }

@@ -1,59 +1,120 @@
-//! A directory or a document, read into memory.
+//! A directory or a file, read into memory.
 
-use etcdtool_client::base::printable;
+use std::collections::HashMap;
+use std::io::BufReader;
+use std::path::Path;
+
+use etcdtool_client::base::files::peek;
+use etcdtool_client::base::{Refusal, printable};
 use etcdtool_client::{Error, Result};
-use tokio_util::sync::CancellationToken;
 
-use crate::import::{Feed, RepeatedKeys};
-use crate::records::{Directory, FileWarning, Record};
+use super::document::Document;
+use super::scope::Scope;
+use crate::import::Input;
+use crate::records::{Directory, FlawKind, Layout, ReadOptions, Record, RecordError, shown_path};
 
-#[derive(Debug)]
-pub enum Source {
-    Directory(Directory),
-    Document(Document),
-}
+/// Enough of a file to recognise a Git LFS pointer.
+const START: usize = 128;
 
+/// The files of one source do not override each other.
 #[derive(Debug, Default)]
-pub struct Document {
-    pub(super) records: Vec<Record>,
-    /// The common beginning of the keys of each list.
-    pub(super) lists: Vec<Vec<u8>>,
-    /// Whether it is a page of a result that has more keys.
-    pub(super) has_more: bool,
-    pub repeated: RepeatedKeys,
-}
-
-impl Document {
-    pub fn is_empty(&self) -> bool {
-        self.records.is_empty()
-    }
-
-    /// Reads the feed to its end, and fails at its first error. `name` is used in messages.
-    pub async fn read(feed: &mut Feed, name: &str, stop: &CancellationToken) -> Result<Self> {
-        let mut document = Self::default();
-        while let Some(chunk) = feed.next(stop).await {
-            for record in chunk {
-                let record = record.map_err(|error| error.explained(name))?;
-                if record.lease != 0 {
-                    let key = printable(&record.key);
-                    return Err(Error::failed(format!("'{key}' has a lease in {name}"))
-                        .hint("apply writes only permanent keys: remove the key, or use import"));
-                }
-                document.repeated.add(&record);
-                document.records.push(record);
-            }
-        }
-        document.lists = feed.list_folders().to_vec();
-        document.has_more = feed.warnings().contains(&FileWarning::Partial);
-        Ok(document)
-    }
+pub struct Source {
+    /// `None` for a file. It lists the documents too, but without their content.
+    pub(super) directory: Option<Directory>,
+    pub(super) layout: Layout,
+    pub documents: Vec<Document>,
 }
 
 impl Source {
-    pub(super) fn records(&self) -> &[Record] {
-        match self {
-            Self::Directory(directory) => &directory.records,
-            Self::Document(document) => &document.records,
+    /// Reads a file as a document. `refuse` decides about a sign of an incomplete checkout.
+    pub fn of_file(
+        path: &Path,
+        options: ReadOptions,
+        refuse: impl Fn(Refusal) -> Result<()>,
+    ) -> Result<Self> {
+        let name = path.display().to_string();
+        let file = BufReader::new(Input::File(path.to_owned()).open(&name)?);
+        let (start, file) = peek(file, START)
+            .map_err(|error| RecordError::unreadable(1, error).explained(&name))?;
+        if let Some(flaw) = FlawKind::of_content(&start) {
+            refuse(flaw.refusal(&name))?;
         }
+        Ok(Self { documents: vec![Document::read(file, name, b"", options)?], ..Self::default() })
+    }
+
+    /// Parses the documents of the directory at `path`, except those that `scope` excludes.
+    /// `refuse` decides about each sign of an incomplete checkout, before anything is parsed.
+    pub fn of_directory(
+        mut directory: Directory,
+        path: &Path,
+        layout: Layout,
+        scope: &Scope,
+        options: &ReadOptions,
+        refuse: impl Fn(Refusal) -> Result<()>,
+    ) -> Result<Self> {
+        for flaw in &directory.flaws {
+            if !scope.excludes(&layout.beginning(&flaw.path)) {
+                refuse(flaw.refusal(path))?;
+            }
+        }
+
+        let mut documents = Vec::new();
+        for file in &mut directory.records {
+            let Some((_, format)) = layout.document(&file.key) else {
+                continue;
+            };
+            let beginning = layout.beginning(&file.key);
+            if scope.excludes(&beginning) {
+                directory.ignored.insert(file.key.clone());
+                continue;
+            }
+            let (text, name) = (std::mem::take(&mut file.value), shown_path(path, &file.key));
+            let options = ReadOptions { format: Some(format), columns: None, ..options.clone() };
+            documents.push(if layout == Layout::Json {
+                Document::read_json(&text, name, &beginning, &options)?
+            } else {
+                Document::read(text.as_slice(), name, &beginning, options)?
+            });
+        }
+
+        let source = Self { directory: Some(directory), layout, documents };
+        source.check_unique(path)?;
+        Ok(source)
+    }
+
+    /// The files that are single keys.
+    pub(super) fn raw_files(&self) -> impl Iterator<Item = &Record> {
+        let files = self.directory.iter().flat_map(|directory| &directory.records);
+        files.filter(|file| self.layout.document(&file.key).is_none())
+    }
+
+    /// The names of all its keys.
+    pub(super) fn names(&self) -> impl Iterator<Item = &[u8]> {
+        let raw = self.raw_files().map(|file| file.key.as_slice());
+        raw.chain(self.documents.iter().flat_map(Document::names))
+    }
+
+    /// Fails if two files of the directory at `path` give the same key.
+    fn check_unique(&self, path: &Path) -> Result<()> {
+        let both = |one: &str, other: &str, name: &[u8]| {
+            Error::failed(format!("{one} and {other} both give the key '{}'", printable(name)))
+                .hint("remove one of them, or move it into a later source so that it overrides the other")
+        };
+        let mut files = HashMap::new();
+        for document in &self.documents {
+            for name in document.names() {
+                if let Some(first) = files.insert(name, document.name.as_str())
+                    && first != document.name
+                {
+                    return Err(both(first, &document.name, name));
+                }
+            }
+        }
+        for file in self.raw_files() {
+            if let Some(document) = files.get(file.key.as_slice()) {
+                return Err(both(document, &shown_path(path, &file.key), &file.key));
+            }
+        }
+        Ok(())
     }
 }

@@ -1,5 +1,6 @@
 //! The format `files`: each file below a directory is one key.
 
+use std::collections::HashSet;
 use std::fs;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -10,9 +11,9 @@ use etcdtool_client::base::{counted, printable};
 use etcdtool_client::{Error, Result};
 use walkdir::cursor::{Cursor, Dir, DirEntry};
 
+use super::checkout::{Flaw, FlawKind, is_unfetched};
 use super::lines::{MAX_LINE, too_long};
-use super::patterns::{Patterns, is_never_read};
-use super::submodule::is_unfetched;
+use super::patterns::{self, Patterns, is_never_read};
 use super::{Record, check_path};
 
 /// The limit for the sum of all files, which are held in memory.
@@ -26,10 +27,10 @@ pub struct Directory {
     pub(crate) name: Vec<u8>,
     /// Sorted by key.
     pub records: Vec<Record>,
-    /// The number of files and folders that the patterns have matched.
-    pub(crate) ignored: u64,
-    /// The empty folders of Git submodules, each with a slash at its end.
-    pub(crate) unfetched: Vec<Vec<u8>>,
+    /// The paths of the files and folders that the patterns have matched.
+    pub(crate) ignored: HashSet<Vec<u8>>,
+    /// Each command decides which of these concern its keys.
+    pub flaws: Vec<Flaw>,
     /// Set if links that leave the directory were followed.
     pub warning: Option<String>,
 }
@@ -50,13 +51,27 @@ impl Directory {
     pub fn read_with(path: &Path, patterns: Option<&Patterns>, is_forced: bool) -> Result<Self> {
         let listing = Listing::of(Walk { top: path, patterns, is_forced, pass: Pass::Names })?;
         let records = listing.read()?;
+        let mut flaws = listing.flaws;
+        if is_unfetched(path) {
+            flaws.push(Flaw { path: Vec::new(), kind: FlawKind::UnfetchedSubmodule });
+        }
+        for record in &records {
+            let kind = FlawKind::of_content(&record.value);
+            flaws.extend(kind.map(|kind| Flaw { path: record.key.clone(), kind }));
+        }
 
         let warning = listing.leaving_links.first().map(|first| {
             let links = counted(listing.leaving_links.len(), "link", "links");
             format!("followed {links} out of {}, such as {}", shown(path), shown(first))
         });
         let name = path.file_name().unwrap_or_default().as_encoded_bytes().to_vec();
-        Ok(Self { name, records, ignored: listing.ignored, unfetched: listing.unfetched, warning })
+        Ok(Self { name, records, ignored: listing.ignored, flaws, warning })
+    }
+
+    /// Whether this file or one of its folders exists here, and is ignored.
+    pub(crate) fn has_ignored(&self, path: &[u8]) -> bool {
+        let mut folders = memchr::memchr_iter(b'/', path).map(|slash| path.split_at(slash).0);
+        self.ignored.contains(path) || folders.any(|folder| self.ignored.contains(folder))
     }
 
     pub(crate) fn has_file(&self, name: &[u8]) -> bool {
@@ -97,8 +112,8 @@ struct Listing<'a> {
     /// The content of each file, if the pass reads it.
     values: Vec<Vec<u8>>,
     bytes: u64,
-    ignored: u64,
-    unfetched: Vec<Vec<u8>>,
+    ignored: HashSet<Vec<u8>>,
+    flaws: Vec<Flaw>,
     leaving_links: Vec<PathBuf>,
     /// For each link on the way to the current file, the real path of the folder that has the link.
     link_folders: Vec<PathBuf>,
@@ -117,8 +132,8 @@ impl<'a> Listing<'a> {
             files: Vec::new(),
             values: Vec::new(),
             bytes: 0,
-            ignored: 0,
-            unfetched: Vec::new(),
+            ignored: HashSet::new(),
+            flaws: Vec::new(),
             leaving_links: Vec::new(),
             link_folders: Vec::new(),
         };
@@ -168,7 +183,8 @@ impl<'a> Listing<'a> {
                 continue;
             }
             if is_folder && self.walk.pass == Pass::Names && is_unfetched(entry.path()) {
-                self.unfetched.push([&key[..], b"/"].concat());
+                let path = [&key[..], b"/"].concat();
+                self.flaws.push(Flaw { path, kind: FlawKind::UnfetchedSubmodule });
             }
             if is_link {
                 self.add_link(parent, entry, key)?;
@@ -179,16 +195,22 @@ impl<'a> Listing<'a> {
         Ok(())
     }
 
-    /// Whether the entry with this name and this key is left out. Counts it if a pattern says so.
+    /// Whether the entry with this name and this key is left out. Notes it if a pattern says so.
     fn skips(&mut self, name: &[u8], key: &[u8], is_folder: bool) -> bool {
         let Some(patterns) = self.walk.patterns else {
             return name.starts_with(b".");
         };
+        if name == patterns::FILE.as_bytes() && key != name {
+            let path = key.trim_suffix(name).to_vec();
+            self.flaws.push(Flaw { path, kind: FlawKind::NestedPatterns });
+        }
         if is_never_read(name) {
             return true;
         }
         let is_ignored = patterns.matches(key, is_folder);
-        self.ignored += u64::from(is_ignored);
+        if is_ignored {
+            self.ignored.insert(key.to_vec());
+        }
         is_ignored
     }
 

@@ -2,6 +2,7 @@
 //! at a time.
 
 mod bytes;
+mod checkout;
 mod csv;
 mod detect;
 mod digest;
@@ -16,12 +17,13 @@ mod first_few;
 mod format;
 mod header;
 mod input;
+mod json_value;
 mod jsonl;
 mod key_list;
+mod layout;
 mod lines;
 mod patterns;
 mod properties;
-mod submodule;
 mod tree;
 mod tree_writer;
 mod warning;
@@ -31,6 +33,8 @@ use std::io::BufRead;
 use std::path::PathBuf;
 
 pub(super) use self::bytes::{bytes_of_fields, hex, serialize_bytes};
+pub(crate) use self::checkout::shown_path;
+pub use self::checkout::{Flaw, FlawKind};
 pub use self::csv::ColumnNames;
 use self::csv::Csv;
 pub use self::directory::Directory;
@@ -46,12 +50,15 @@ pub(crate) use self::format::{is_snapshot_name, is_text_name};
 pub(crate) use self::header::UNDO_FORMAT;
 pub use self::header::{FilePart, Header, Range};
 pub use self::input::{NamedEncoding, open_text};
+pub(crate) use self::json_value::JsonValue;
 use self::jsonl::Jsonl;
 use self::key_list::KeyList;
+pub use self::layout::Layout;
 pub use self::patterns::Patterns;
 use self::properties::Properties;
 pub use self::tree::Lists;
 use self::tree::Tree;
+pub(crate) use self::tree::{Part, Shape};
 pub use self::tree_writer::TreeSyntax;
 pub(crate) use self::tree_writer::TreeWriter;
 pub use self::warning::FileWarning;
@@ -102,6 +109,8 @@ pub struct ReadOptions {
     /// Whether the file can be read only once. Documents are then verified before their first key
     /// is returned.
     pub is_stream: bool,
+    /// Whether a tree is merged with other sources. It can then contain null, and has an outline.
+    pub is_overlay: bool,
 }
 
 impl ReadOptions {
@@ -123,6 +132,11 @@ trait Reader: Send {
     /// The key prefix of each list whose items are keys. Valid after the last record.
     fn list_folders(&self) -> &[Vec<u8>] {
         &[]
+    }
+
+    /// The maps, lists and nulls of an overlay. Valid after the last record.
+    fn take_outline(&mut self) -> Vec<Part> {
+        Vec::new()
     }
 
     /// The warning about the file's content, if there is one. Valid after the last record.
@@ -188,7 +202,7 @@ impl<'r> Records<'r> {
                         RecordFormat::EtcdctlGet => {
                             Box::new(Pairs::of_etcdctl(text.clone(), is_binary))
                         }
-                        _ => Box::new(Tree::open(text.clone(), format, options.lists)?),
+                        _ => Box::new(Tree::open(text.clone(), format, options)?),
                     })
                 };
                 if options.is_stream {
@@ -216,6 +230,11 @@ impl<'r> Records<'r> {
     /// The key prefix of each list in a tree, such as `app/hosts/`. Valid after the last record.
     pub(crate) fn list_folders(&self) -> &[Vec<u8>] {
         self.reader.list_folders()
+    }
+
+    /// The maps, lists and nulls of an overlay. Valid after the last record.
+    pub(crate) fn take_outline(&mut self) -> Vec<Part> {
+        self.reader.take_outline()
     }
 
     pub fn format(&self) -> RecordFormat {

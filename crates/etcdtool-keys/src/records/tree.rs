@@ -10,8 +10,8 @@ use etcdtool_client::base::golang;
 use etcdtool_client::base::printable;
 use foldhash::quality::RandomState;
 
-use super::document::{self, Document, Event};
-use super::{FileWarning, FirstFew, Reader, Record, RecordError, RecordFormat};
+use super::document::{self, BLANK, Document, Event};
+use super::{FileWarning, FirstFew, ReadOptions, Reader, Record, RecordError, RecordFormat};
 
 pub(super) const SEPARATOR: u8 = b'/';
 /// The maximum size of a document, in bytes.
@@ -29,6 +29,26 @@ pub enum Lists {
     Refuse,
 }
 
+/// A map, a list or a null in a tree. An overlay needs these to decide what it replaces.
+#[derive(Debug)]
+pub(crate) struct Part {
+    /// The common beginning of the keys in it: its name and a slash, or nothing for the top.
+    pub(crate) folder: Vec<u8>,
+    pub(crate) shape: Shape,
+    pub(crate) line: u64,
+    /// Whether it is the whole document.
+    pub(crate) is_top: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Shape {
+    Map,
+    /// A map whose names are all numbers, so that it can address the items of a list.
+    Items,
+    List,
+    Null,
+}
+
 pub(super) struct Tree {
     document: Box<dyn Document>,
     lists: Lists,
@@ -44,6 +64,8 @@ pub(super) struct Tree {
     empty_paths: FirstFew,
     /// The paths of the lists that are not inside another list, each with a slash at its end.
     list_folders: Vec<Vec<u8>>,
+    /// Collected only for an overlay.
+    outline: Option<Vec<Part>>,
 }
 
 /// An open map or list.
@@ -53,20 +75,20 @@ struct Level {
     /// The next item's index; none for a map.
     item: Option<u64>,
     is_empty: bool,
+    has_only_numbers: bool,
+    line: u64,
 }
 
 impl Tree {
     pub(super) fn open(
         text: Bytes,
         format: RecordFormat,
-        lists: Lists,
+        options: &ReadOptions,
     ) -> Result<Self, RecordError> {
         Ok(Self {
-            document: match format {
-                RecordFormat::Toml => document::open_toml(&text)?,
-                _ => document::open_json_or_yaml(Box::new(text.reader()))?,
-            },
-            lists,
+            document: open_document(text, format)?,
+            lists: options.lists,
+            outline: options.is_overlay.then(Vec::new),
             path: Vec::new(),
             levels: Vec::new(),
             has_ended: false,
@@ -105,6 +127,13 @@ impl Tree {
         }
 
         match event {
+            Event::Scalar(scalar) if scalar.is_blank() && self.outline.is_some() => invalid(BLANK),
+            Event::Scalar(scalar)
+                if scalar.is_null() && self.outline.is_some() && !self.is_in_list() =>
+            {
+                self.add_part(Shape::Null, line);
+                Ok(None)
+            }
             Event::Scalar(scalar) if scalar.is_null() => {
                 invalid("null is not a value: write \"\" for an empty one, \"null\" for the word")
             }
@@ -113,20 +142,45 @@ impl Tree {
                 invalid("this is a list: --lists index or --lists json imports it")
             }
             Event::List if self.lists == Lists::Json && !self.levels.is_empty() => {
-                list_to_json(&mut *self.document, line).map(Some)
+                self.add_part(Shape::List, line);
+                list_to_json(&mut *self.document, line, self.outline.is_some()).map(Some)
             }
             event => {
-                if event == Event::List && self.levels.iter().all(|level| level.item.is_none()) {
-                    let slash: &[u8] = if self.levels.is_empty() { &[] } else { &[SEPARATOR] };
-                    self.list_folders.push([&self.path, slash].concat());
+                if event == Event::List && !self.is_in_list() {
+                    self.list_folders.push(self.folder());
                 }
                 self.levels.push(Level {
                     length: self.path.len(),
                     item: (event == Event::List).then_some(0),
                     is_empty: true,
+                    has_only_numbers: true,
+                    line,
                 });
                 Ok(None)
             }
+        }
+    }
+
+    fn is_in_list(&self) -> bool {
+        self.levels.iter().any(|level| level.item.is_some())
+    }
+
+    /// The common beginning of the keys under the current path.
+    fn folder(&self) -> Vec<u8> {
+        let slash: &[u8] = if self.levels.is_empty() { &[] } else { &[SEPARATOR] };
+        [&self.path, slash].concat()
+    }
+
+    /// Adds the current path to the outline, if one is collected.
+    fn add_part(&mut self, shape: Shape, line: u64) {
+        if let Some(mut outline) = self.outline.take() {
+            outline.push(Part {
+                folder: self.folder(),
+                shape,
+                line,
+                is_top: self.levels.is_empty(),
+            });
+            self.outline = Some(outline);
         }
     }
 
@@ -134,6 +188,7 @@ impl Tree {
     fn enter(&mut self, name: &[u8]) {
         if let Some(level) = self.levels.last_mut() {
             level.is_empty = false;
+            level.has_only_numbers &= !name.is_empty() && name.iter().all(u8::is_ascii_digit);
             self.path.truncate(level.length);
         }
         if self.levels.len() > 1 {
@@ -144,17 +199,33 @@ impl Tree {
 
     /// Ends the innermost map or list.
     fn leave(&mut self) {
-        let is_empty = self.levels.pop().is_some_and(|level| level.is_empty);
+        let Some(level) = self.levels.pop() else {
+            return;
+        };
+        self.path.truncate(level.length);
         self.has_ended = self.levels.is_empty();
-        if is_empty && !self.has_ended {
+        if level.is_empty && !self.has_ended {
             self.empty_paths.add(|| format!("'{}'", printable(&self.path)));
         }
+
+        let shape = match level {
+            Level { item: Some(_), .. } => Shape::List,
+            // The document `{}` is an overlay that changes nothing.
+            Level { is_empty: true, .. } if self.has_ended => return,
+            Level { is_empty: false, has_only_numbers: true, .. } => Shape::Items,
+            _ => Shape::Map,
+        };
+        self.add_part(shape, level.line);
     }
 }
 
 impl Reader for Tree {
     fn list_folders(&self) -> &[Vec<u8>] {
         &self.list_folders
+    }
+
+    fn take_outline(&mut self) -> Vec<Part> {
+        self.outline.take().unwrap_or_default()
     }
 
     fn next(&mut self) -> Result<Option<Record>, RecordError> {
@@ -184,6 +255,17 @@ impl Reader for Tree {
     }
 }
 
+/// Parses TOML, or else JSON or YAML.
+pub(super) fn open_document(
+    text: Bytes,
+    format: RecordFormat,
+) -> Result<Box<dyn Document>, RecordError> {
+    match format {
+        RecordFormat::Toml => document::open_toml(&text),
+        _ => document::open_json_or_yaml(Box::new(text.reader())),
+    }
+}
+
 pub(super) fn read_text(mut input: impl BufRead) -> Result<Bytes, RecordError> {
     let mut text = Vec::new();
     loop {
@@ -208,7 +290,11 @@ pub(super) fn read_text(mut input: impl BufRead) -> Result<Bytes, RecordError> {
 
 /// Reads the rest of a list as JSON text. Numbers, booleans and null keep their type; everything
 /// else is text.
-fn list_to_json(document: &mut dyn Document, line: u64) -> Result<Vec<u8>, RecordError> {
+fn list_to_json(
+    document: &mut dyn Document,
+    line: u64,
+    is_overlay: bool,
+) -> Result<Vec<u8>, RecordError> {
     let mut text = vec![b'['];
     let mut ends = vec![b']'];
     while let Some(&end) = ends.last() {
@@ -237,6 +323,9 @@ fn list_to_json(document: &mut dyn Document, line: u64) -> Result<Vec<u8>, Recor
             Event::Name(name) => {
                 quote(&name, &mut text).map_err(invalid)?;
                 text.push(b':');
+            }
+            Event::Scalar(scalar) if scalar.is_blank() && is_overlay => {
+                return Err(RecordError::file(line, BLANK));
             }
             Event::Scalar(scalar) if scalar.is_null() => text.extend(b"null"),
             Event::Scalar(scalar) if scalar.is_json_literal() => text.extend(scalar.bytes),

@@ -15,6 +15,7 @@ use etcdtool_client::{Connection, Error, Result};
 use etcdtool_keys::PrefixRewrite;
 use etcdtool_keys::apply::{ConfirmedWrites, Desired, Plan, Scope, read_plan};
 use etcdtool_keys::import::prune::plan::{check_limit, pruned_prefix};
+use etcdtool_keys::records::Layout;
 use tokio_util::sync::CancellationToken;
 
 use self::output::ApplyOutput;
@@ -30,8 +31,9 @@ use crate::settings::options::{Candidates, GuardOptions, bytes_of};
 const EXAMPLES: &str = "\
 Examples:
   etcdtool apply config/ --prefix app/ --prune --dry-run
-  etcdtool apply config/ prod/ --prefix app/ --prune
+  etcdtool apply config/ prod/ --prefix app/ --documents expand --prune
   etcdtool apply config/ prod.yaml --prefix app/ --exclude app/jobs/
+  etcdtool apply config/ --prefix app/ --set image/tag=v2
 
 The plan lists each key that is added (+), changed (~) or deleted (-), and is written in one
 transaction. Equal keys and keys with a lease are never written. The patterns of a file .etcdignore
@@ -47,12 +49,25 @@ const ATTEMPTS: usize = 10;
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ApplyArgs {
-    /// Directories with a file for each key, or documents; a later one wins
+    /// Directories or documents; a later one wins
     #[arg(value_name = "SOURCE", required = true, value_parser = OsStringValueParser::new().map(PathBuf::from), value_hint = clap::ValueHint::AnyPath)]
     sources: Vec<PathBuf>,
     /// Put the keys below PREFIX, such as app/
     #[arg(long, value_name = "PREFIX", required = true, add = Candidates::Keys)]
     prefix: OsString,
+    /// How to read a directory: raw, expand or json
+    ///
+    /// With raw, the default, each file is one key. With expand, a file cart.yaml that contains
+    /// `port: 80` gives the key cart/port. With json, it gives the key cart with the value
+    /// {"port":80}.
+    ///
+    /// Documents are the files that end in .yaml, .yml, .json or .toml, and with expand also in .env
+    /// or .properties. Other files are always single keys.
+    #[arg(long, value_name = "MODE", value_enum, hide_possible_values = true)]
+    documents: Option<Layout>,
+    /// Set the key NAME under --prefix, after all sources; can be repeated
+    #[arg(long, value_name = "NAME=VALUE")]
+    set: Vec<OsString>,
     /// Delete the keys below --prefix that the sources do not have
     #[arg(long)]
     prune: bool,
@@ -65,7 +80,7 @@ pub struct ApplyArgs {
     /// Skip keys that have a lease, instead of failing if they differ
     #[arg(long)]
     skip_leased: bool,
-    /// Keep the final line break of a file with one line of text
+    /// Keep all bytes of a one-line file, including its final line break
     #[arg(long)]
     keep_newline: bool,
     #[command(flatten)]
@@ -121,17 +136,18 @@ impl ApplyArgs {
 pub async fn run(args: &ApplyArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     printer.check::<ApplyOutput<'_>>()?;
     args.fence.check()?;
+    // Check the form of the key now, because a plan without changes would not use it.
+    args.fence.condition()?;
     let scope = args.scope(cx)?;
-    let stop = CancellationToken::new();
-    let (sources, patterns) = sources::read(args, cx, &stop).await?;
-    let desired = Desired::new(&scope, &sources, patterns.as_ref(), args.keep_newline, args.prune)?;
+    let inputs = sources::read(args, &scope, cx)?;
+    let desired = Desired::new(&scope, &inputs)?;
 
     let mut deploy = Deploy {
         args,
         desired,
         connection: cx.endless_connection(),
         cx,
-        stop,
+        stop: CancellationToken::new(),
         written: ConfirmedWrites::default(),
     };
     let plan = deploy.plan(0).await?;
@@ -206,6 +222,7 @@ impl Deploy<'_> {
                 .hint("only --dry-run works there; import writes one key at a time"));
         }
         if shown.changes.is_empty() {
+            self.args.fence.require_held(&self.connection.with_command_timeout()).await?;
             return Ok(Outcome::DONE);
         }
 

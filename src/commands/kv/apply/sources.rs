@@ -4,70 +4,111 @@ use std::path::{Path, PathBuf};
 
 use etcdtool_backups::Address;
 use etcdtool_backups::snapshot::open::is_snapshot;
-use etcdtool_client::base::files::SavedFile;
-use etcdtool_client::base::{Suggestion, message};
+use etcdtool_client::base::{Refusal, Suggestion, message};
 use etcdtool_client::{Error, Result};
-use etcdtool_keys::apply::{Document, Source};
-use etcdtool_keys::import::{Feed, Input, file_notice};
-use etcdtool_keys::records::{Directory, FileWarning, Patterns};
-use tokio_util::sync::CancellationToken;
+use etcdtool_keys::apply::{Inputs, Scope, Source};
+use etcdtool_keys::import::file_notice;
+use etcdtool_keys::records::{Directory, Layout, Patterns};
 
 use super::ApplyArgs;
 use crate::commands::kv::shared::file_options::is_plain_directory;
 use crate::commands::kv::shared::notices::{report_notices, report_repeated};
 use crate::settings::context::Context;
+use crate::settings::options::bytes_of;
 
-/// Reads all sources, and the patterns if one of them is a directory.
-pub(super) async fn read(
-    args: &ApplyArgs,
-    cx: &Context,
-    stop: &CancellationToken,
-) -> Result<(Vec<Source>, Option<Patterns>)> {
+/// Reads all sources, their patterns and `--set`.
+pub(super) fn read(args: &ApplyArgs, scope: &Scope, cx: &Context) -> Result<Inputs> {
     let is_directory = |path: &Path| args.reading.reads_directories() || is_plain_directory(path);
-    let directories: Vec<_> =
-        args.sources.iter().map(PathBuf::as_path).filter(|it| is_directory(it)).collect();
-    let format_flag = args.reading.given().filter(|_| !args.reading.reads_directories());
-    if directories.len() == args.sources.len()
-        && let Some(flag) = format_flag.or(args.reading.given_for_text())
-    {
-        return Err(Error::usage(format!("{flag} has no effect: all sources are directories")));
-    }
+    let (directories, files): (Vec<_>, Vec<_>) =
+        args.sources.iter().map(PathBuf::as_path).partition(|path| is_directory(path));
+    check_flags(args, !directories.is_empty(), files.first().copied())?;
+    let settings =
+        args.set.iter().map(|word| scope.setting(&bytes_of(word))).collect::<Result<_>>()?;
     let patterns = if directories.is_empty() { None } else { Some(Patterns::read(directories)?) };
 
+    let layout = args.documents.unwrap_or_default();
+    let refuse = |refusal: Refusal| refusal.unless_forced(args.force, cx.reporter());
     let mut sources = Vec::new();
     for path in &args.sources {
-        // A failed checkout or a failed template leaves this, while an overlay without keys has at
-        // least a comment or a .gitkeep.
-        let is_empty = match path.read_dir() {
-            Ok(mut entries) => entries.next().is_none(),
-            Err(_) => path.metadata().is_ok_and(|it| it.is_file() && it.len() == 0),
-        };
-        if is_empty {
-            return Err(Error::failed(format!("{} is empty", path.display()))
-                .hint("check how it was fetched or written; an overlay without keys needs a .gitkeep, or `{}` as its text"));
-        }
-
-        sources.push(if is_directory(path) {
+        let options = args.reading.read_options(path);
+        let source = if is_directory(path) {
             let directory = Directory::read_with(path, patterns.as_ref(), args.force)?;
             if let Some(warning) = &directory.warning {
                 cx.reporter().warn_always(warning);
             }
-            Source::Directory(directory)
+            let source = Source::of_directory(directory, path, layout, scope, &options, refuse)?;
+            check_not_empty(path)?;
+            source
         } else {
-            Source::Document(read_document(path, args, cx, stop).await?)
-        });
+            check_file(path, cx)?;
+            Source::of_file(path, options, refuse)?
+        };
+
+        for document in &source.documents {
+            if document.is_export {
+                return Err(has_whole_keys(Path::new(&document.name), "an export"));
+            }
+            for warning in &document.warnings {
+                report_notices([&file_notice(warning, &document.name, args.prune)], cx);
+            }
+            report_repeated(&document.name, &document.repeated, cx);
+        }
+        sources.push(source);
     }
-    Ok((sources, patterns))
+    let (keeps_newline, prunes) = (args.keep_newline, args.prune);
+    Ok(Inputs { sources, layout, patterns, settings, keeps_newline, prunes })
 }
 
-async fn read_document(
-    path: &Path,
-    args: &ApplyArgs,
-    cx: &Context,
-    stop: &CancellationToken,
-) -> Result<Document> {
-    let name = path.display().to_string();
+/// Rejects a flag that does not fit the sources. `file` is the first source that is not a directory.
+fn check_flags(args: &ApplyArgs, has_directory: bool, file: Option<&Path>) -> Result<()> {
+    let layout = args.documents.unwrap_or_default();
+    if args.documents.is_some() && !has_directory {
+        return Err(Error::usage("--documents has no effect: none of the sources is a directory")
+            .hint(
+                "check the paths; a file that you pass as a source is always read as a document",
+            ));
+    }
+    if layout == Layout::Json && !args.set.is_empty() {
+        return Err(Error::usage("--set cannot be combined with --documents json")
+            .hint("put the change into a document in a later directory"));
+    }
+    if let Some(file) = file {
+        if layout == Layout::Json {
+            let message =
+                format!("--documents json needs directories, but {} is not one", file.display());
+            return Err(Error::usage(message).hint("a document's path in its directory is its key"));
+        }
+        return Ok(());
+    }
+
+    let used: &[&str] = match layout {
+        Layout::Raw => &[],
+        Layout::Expand => &["--encoding", "--lists"],
+        Layout::Json => &["--encoding"],
+    };
+    let format = args.reading.format.filter(|_| !args.reading.reads_directories());
+    let unused = args.reading.text_flags().find(|flag| !used.contains(flag));
+    match format.map(|_| "--format").or(unused) {
+        Some(flag) => {
+            Err(Error::usage(format!("{flag} has no effect: all sources are directories")))
+        }
+        None => Ok(()),
+    }
+}
+
+/// A failed checkout leaves an empty directory, while an overlay without keys has a .gitkeep.
+fn check_not_empty(directory: &Path) -> Result<()> {
+    if directory.read_dir().is_ok_and(|mut entries| entries.next().is_none()) {
+        return Err(Error::failed(format!("{} is empty", directory.display()))
+            .hint("check how it was fetched; an overlay without keys needs a .gitkeep"));
+    }
+    Ok(())
+}
+
+/// Rejects a pipe and a snapshot.
+fn check_file(path: &Path, cx: &Context) -> Result<()> {
     if path == Path::new("-") || path.metadata().is_ok_and(|it| !it.is_file() && !it.is_dir()) {
+        let name = path.display();
         let message =
             format!("{name} is not a file or directory: input from a pipe can be incomplete");
         return Err(Error::usage(message).hint("save it to a file, and apply that"));
@@ -75,29 +116,7 @@ async fn read_document(
     if is_snapshot(&Address::new(path), &cx.storage()) {
         return Err(has_whole_keys(path, "a snapshot"));
     }
-
-    let options = args.reading.read_options(path);
-    let feed = Feed::open(Input::File(path.to_owned()), options, &name, stop).await?;
-    let mut feed = feed.ok_or_else(|| Error::failed(format!("reading {name} was stopped")))?;
-    if feed.header().is_some() {
-        return Err(has_whole_keys(path, "an export"));
-    }
-    let document = Document::read(&mut feed, &name, stop).await?;
-    // jq and yq print this for a wrong path. As an overlay, it would deploy the values of the base.
-    let is_null = |file: SavedFile| file.lossy_text().trim() == "null";
-    if document.is_empty() && SavedFile::open(path).is_ok_and(is_null) {
-        return Err(Error::failed(format!("{name} contains only null"))
-            .hint("check the program that wrote it; for a source without keys, write {}"));
-    }
-
-    // An empty list is the way to remove all items, so it is no reason for a warning.
-    for warning in
-        feed.warnings().iter().filter(|it| !matches!(it, FileWarning::EmptyContainers(_)))
-    {
-        report_notices([&file_notice(warning, &name, args.prune)], cx);
-    }
-    report_repeated(&name, &document.repeated, cx);
-    Ok(document)
+    Ok(())
 }
 
 fn has_whole_keys(path: &Path, kind: &str) -> Error {

@@ -79,6 +79,10 @@ impl ImportSource {
             let address = Address::new(path);
             if args.reading.reads_directories() {
                 let directory = args.reading.read_directory(path, args.force, cx)?;
+                let prefix = bytes_of(&args.prefix);
+                for flaw in directory.flaws.iter().filter(|flaw| flaw.is_under(&prefix)) {
+                    flaw.refusal(path).unless_forced(args.force, cx.reporter())?;
+                }
                 source.directory = Some(Arc::new(directory));
             } else if is_plain_directory(path) && !source.is_stdin() {
                 let message = format!("{} is a directory, but not a data directory", source.name());

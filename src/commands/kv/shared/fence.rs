@@ -69,7 +69,7 @@ impl FenceOptions {
             // Remove the read of the lock, because the caller expects only its own responses.
             let lock_key = response.responses.pop().and_then(key_of);
             if lock_key.is_none_or(|kv| kv.lease != lease) {
-                return Err(not_held(&key, "is no longer held"));
+                return Err(not_held(&format!("the lock {} is no longer held", printable(&key))));
             }
         }
         Ok(response)
@@ -143,7 +143,7 @@ impl FenceOptions {
             return Ok(None);
         };
         let lease = lease_of_key(&key).ok_or_else(|| {
-            not_held(&key, "does not exist").hint("the key of a lock is NAME/LEASE_ID")
+            not_held(&format!("--fence {} is not the key of a lock", printable(&key)))
         })?;
         Ok(Some((key, lease)))
     }
@@ -156,7 +156,7 @@ fn key_of(read: PbResponseOp) -> Option<PbKeyValue> {
     }
 }
 
-fn not_held(key: &[u8], state: &str) -> Error {
-    let message = format!("nothing was changed: the lock {} {state}", printable(key));
-    Error::new(Kind::ConditionNotMet, message)
+fn not_held(problem: &str) -> Error {
+    Error::new(Kind::ConditionNotMet, format!("nothing was changed: {problem}"))
+        .hint("the key of a lock is NAME/LEASE_ID; in the command that lock runs, use --fence \"$ETCD_LOCK_KEY\"")
 }

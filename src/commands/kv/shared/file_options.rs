@@ -67,7 +67,7 @@ impl FileOptions {
         is_forced: bool,
         cx: &Context,
     ) -> Result<Directory> {
-        if let Some(flag) = self.given_for_text() {
+        if let Some(flag) = self.text_flags().next() {
             let message =
                 format!("{flag} has no effect: --format files keeps the bytes of each file");
             return Err(Error::usage(message));
@@ -81,17 +81,17 @@ impl FileOptions {
 
     /// The first of these flags that is given.
     pub(crate) fn given(&self) -> Option<&'static str> {
-        self.format.map(|_| "--format").or(self.given_for_text())
+        self.format.map(|_| "--format").or(self.text_flags().next())
     }
 
-    /// The first given flag that says how to parse text.
-    pub(crate) fn given_for_text(&self) -> Option<&'static str> {
+    /// The given flags that say how to parse text.
+    pub(crate) fn text_flags(&self) -> impl Iterator<Item = &'static str> {
         [
             (self.encoding.is_some(), "--encoding"),
             (self.columns.is_some(), "--columns"),
             (self.lists != Lists::Index, "--lists"),
         ]
         .into_iter()
-        .find_map(|(is_given, flag)| is_given.then_some(flag))
+        .filter_map(|(is_given, flag)| is_given.then_some(flag))
     }
 }

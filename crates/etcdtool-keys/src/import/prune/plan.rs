@@ -8,7 +8,7 @@ use super::{StaleKeys, mistakes};
 use crate::KeyChange;
 use crate::import::Inspected;
 use crate::pruning::{Reach, empties_target, outside_of_directories};
-use crate::records::{RecordFormat, check_file_name};
+use crate::records::{Layout, RecordFormat, check_file_name};
 use crate::{Notice, PrefixRewrite};
 
 #[derive(Debug)]
@@ -67,7 +67,7 @@ pub fn plan(
         }
         let directories = Vec::from_iter(files.iter().filter_map(|file| file.directory.as_deref()));
         let deleted = stale.names().map(|key| (key, to_name.apply(key)));
-        refusal = refusal.or_else(|| outside_of_directories(&directories, deleted));
+        refusal = refusal.or_else(|| outside_of_directories(&directories, Layout::Raw, deleted));
     }
 
     let mut notices = Vec::new();

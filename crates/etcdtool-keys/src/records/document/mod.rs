@@ -17,6 +17,9 @@ use etcdtool_client::base::files::Decoded;
 use self::yaml::Yaml;
 use super::{Input, RecordError};
 
+/// Why `apply` rejects a blank value, which a failed template leaves behind.
+pub(super) const BLANK: &str = "the value is missing: write \"\" for an empty value, or null to remove the key of an earlier source";
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Event {
     /// A map begins. Names and values follow alternately.
@@ -43,6 +46,11 @@ pub(super) struct Scalar {
 impl Scalar {
     pub(super) fn is_null(&self) -> bool {
         self.is_plain && matches!(&*self.bytes, b"" | b"~" | b"null" | b"Null" | b"NULL")
+    }
+
+    /// Whether the value is missing, as in `password:`.
+    pub(super) fn is_blank(&self) -> bool {
+        self.is_plain && self.bytes.is_empty()
     }
 
     /// Whether it is a number, a boolean or null, as JSON writes them.

@@ -57,7 +57,14 @@ impl<R: BufRead> Yaml<R> {
                 if is_plain {
                     check_plain(&value, is_name)?;
                 }
-                let bytes = bytes(value, tag.as_deref())?;
+                let mut bytes = bytes(value, tag.as_deref())?;
+                // The parser reports a blank value as `~`, which would look like a deliberate null.
+                if is_plain
+                    && !is_name
+                    && matches!(style, ScalarStyle::Plain { implicit: true, .. })
+                {
+                    bytes.clear();
+                }
                 if is_name { Event::Name(bytes) } else { Event::Scalar(Scalar { bytes, is_plain }) }
             }
             _ => return Ok(None),

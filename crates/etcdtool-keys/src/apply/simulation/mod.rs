@@ -1,15 +1,18 @@
 //! Plans random sources for random clusters, and compares the result with a model that looks at one
 //! key at a time.
 
-use std::collections::BTreeMap;
+mod documents;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use etcd_client::proto::PbKeyValue;
 use etcdtool_client::base::simulation::for_each_seed;
 use fastrand::Rng;
 
+use super::document::Document;
 use super::plan::Planner;
-use super::{Desired, Document, Plan, Scope, Source};
-use crate::records::{Directory, Patterns, Record};
+use super::{Desired, Inputs, Plan, Scope, Source};
+use crate::records::{Directory, Part, Patterns, Record, Shape};
 
 type Cluster = BTreeMap<String, PbKeyValue>;
 
@@ -35,12 +38,20 @@ fn is_excluded(key: &str) -> bool {
     EXCLUDED.iter().any(|exclude| key.starts_with(exclude))
 }
 
-/// Adds a random source to `sources`, and its keys to `wanted`.
-fn add_source(rng: &mut Rng, sources: &mut Vec<Source>, wanted: &mut BTreeMap<String, String>) {
+/// Adds a random source to `sources`, and its keys to `wanted`. `removed` gets the keys that its
+/// list replaces.
+fn add_source(
+    rng: &mut Rng,
+    sources: &mut Vec<Source>,
+    wanted: &mut BTreeMap<String, String>,
+    removed: &mut BTreeSet<String>,
+) {
     let is_directory = rng.bool();
     let has_list = !is_directory && rng.bool();
     if has_list {
-        wanted.retain(|key, _| !key.starts_with("app/hosts/"));
+        removed.extend(
+            wanted.extract_if(.., |key, _| key.starts_with("app/hosts/")).map(|(key, _)| key),
+        );
     }
 
     let mut records = BTreeMap::new();
@@ -63,10 +74,15 @@ fn add_source(rng: &mut Rng, sources: &mut Vec<Source>, wanted: &mut BTreeMap<St
 
     let records = records.into_values().collect();
     sources.push(if is_directory {
-        Source::Directory(Directory { records, ..Directory::default() })
+        Source {
+            directory: Some(Directory { records, ..Directory::default() }),
+            ..Source::default()
+        }
     } else {
-        let lists = Vec::from_iter(has_list.then(|| b"hosts/".to_vec()));
-        Source::Document(Document { records, lists, ..Document::default() })
+        let list = Part { folder: b"hosts/".to_vec(), shape: Shape::List, line: 1, is_top: false };
+        let outline = Vec::from_iter(has_list.then_some(list));
+        let documents = vec![Document { records, outline, ..Document::default() }];
+        Source { documents, ..Source::default() }
     });
 }
 
@@ -114,20 +130,20 @@ fn applied(plan: &Plan, cluster: &Cluster) -> Cluster {
 }
 
 fn run(rng: &mut Rng) {
-    let (mut sources, mut wanted) = (Vec::new(), BTreeMap::new());
+    let (mut sources, mut wanted, mut removed) = (Vec::new(), BTreeMap::new(), BTreeSet::new());
     for _ in 0..rng.usize(1..4) {
-        add_source(rng, &mut sources, &mut wanted);
+        add_source(rng, &mut sources, &mut wanted, &mut removed);
     }
     wanted.retain(|key, _| !is_excluded(key));
-    let has_directory = sources.iter().any(|source| matches!(source, Source::Directory(_)));
-    let has_list =
-        sources.iter().any(|it| matches!(it, Source::Document(it) if !it.lists.is_empty()));
+    let has_directory = sources.iter().any(|source| source.directory.is_some());
+    let has_list = sources.iter().flat_map(|source| &source.documents).any(Document::is_tree);
     let patterns =
         Patterns::parse(&[(String::new(), "*.md\nvault/\n!vault/b".to_owned())]).unwrap();
     let scope = Scope::new(PREFIX.into(), EXCLUDED.map(Vec::from).into()).unwrap();
     let prunes = rng.bool();
-    let desired = Desired::new(&scope, &sources, has_directory.then_some(&patterns), false, prunes);
-    let Ok(desired) = desired else {
+    let patterns = has_directory.then_some(patterns);
+    let inputs = Inputs { sources, patterns, prunes, ..Inputs::default() };
+    let Ok(desired) = Desired::new(&scope, &inputs) else {
         return assert!(wanted.is_empty());
     };
 
@@ -141,18 +157,22 @@ fn run(rng: &mut Rng) {
         let is_foreign =
             !key.starts_with(PREFIX) || is_excluded(key) || old.is_some_and(|it| it.lease != 0);
         let is_item = has_list && ["hosts/0", "hosts/1", "hosts/2"].contains(&name);
+        let is_removed = is_item || removed.contains(key);
         match wanted.get(key) {
             _ if is_foreign => assert_eq!(old, new, "{key} belongs to another program"),
             Some(value) if old.is_some_and(|old| old.value == value.as_bytes()) => {
                 assert_eq!(old, new, "{key} is equal");
             }
             Some(value) => assert_eq!(new.unwrap().value, value.as_bytes(), "{key}"),
-            None if prunes && (!has_directory || can_be_file(name) || is_item) => {
+            None if prunes
+                && !name.is_empty()
+                && (!has_directory || can_be_file(name) || is_removed) =>
+            {
                 assert_eq!(new, None, "{key}")
             }
             None => {
                 assert_eq!(old, new, "no source speaks for {key}");
-                has_surplus |= is_item;
+                has_surplus |= is_removed;
             }
         }
     }

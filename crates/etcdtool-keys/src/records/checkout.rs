@@ -1,0 +1,99 @@
+//! Detects the signs that a directory does not have the files that its repository has.
+
+use std::path::Path;
+
+use etcdtool_client::base::files::SavedFile;
+use etcdtool_client::base::{Refusal, printable};
+
+const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/v1";
+const GIT_CRYPT: &[u8] = b"\0GITCRYPT\0";
+
+/// A problem with a file or a folder in a directory.
+#[derive(Debug)]
+pub struct Flaw {
+    /// The path in the directory. A folder ends in a slash, and the directory itself is empty.
+    pub path: Vec<u8>,
+    pub kind: FlawKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FlawKind {
+    UnfetchedSubmodule,
+    LfsPointer,
+    Encrypted,
+    /// The folder has an `.etcdignore`, which takes effect only at the top.
+    NestedPatterns,
+}
+
+impl FlawKind {
+    /// The flaw of a file that begins with these bytes, if it has one.
+    pub(crate) fn of_content(start: &[u8]) -> Option<Self> {
+        if start
+            .strip_prefix(LFS_POINTER)
+            .is_some_and(|rest| rest.trim_ascii_start().starts_with(b"oid "))
+        {
+            return Some(Self::LfsPointer);
+        }
+        start.starts_with(GIT_CRYPT).then_some(Self::Encrypted)
+    }
+
+    /// The refusal for the file or folder with this name.
+    pub(crate) fn refusal(self, name: &str) -> Refusal {
+        let (problem, remedy) = match self {
+            Self::UnfetchedSubmodule => (
+                "is a Git submodule that was not fetched",
+                "run `git submodule update --init --recursive --force`",
+            ),
+            Self::LfsPointer => ("is a Git LFS pointer, not the real file", "run `git lfs pull`"),
+            Self::Encrypted => ("is still encrypted by git-crypt", "run `git-crypt unlock`"),
+            Self::NestedPatterns => (
+                "has an .etcdignore, which only takes effect at the top of a source",
+                "move its patterns into the .etcdignore at the top",
+            ),
+        };
+        Refusal::new(format!("{name} {problem}"), remedy)
+    }
+}
+
+impl Flaw {
+    /// Whether it affects a file whose path begins with `prefix`.
+    pub fn is_under(&self, prefix: &[u8]) -> bool {
+        self.path.starts_with(prefix)
+            || (self.path.ends_with(b"/") && prefix.starts_with(&self.path))
+    }
+
+    /// `directory` is the path of the directory that has this flaw.
+    pub fn refusal(&self, directory: &Path) -> Refusal {
+        self.kind.refusal(&shown_path(directory, &self.path))
+    }
+}
+
+/// The path of a file in a directory, for messages.
+pub(crate) fn shown_path(directory: &Path, path: &[u8]) -> String {
+    let directory = directory.as_os_str().as_encoded_bytes().trim_suffix(b"/");
+    printable(&[directory, b"/", path].concat()).into_owned()
+}
+
+/// Whether the folder has nothing except `.git`, and a `.gitmodules` above it lists it.
+pub(super) fn is_unfetched(folder: &Path) -> bool {
+    let is_git =
+        |entry: std::io::Result<std::fs::DirEntry>| entry.is_ok_and(|it| it.file_name() == ".git");
+    if !folder.read_dir().is_ok_and(|mut entries| entries.all(is_git)) {
+        return false;
+    }
+    let folder = folder.canonicalize().unwrap_or_else(|_| folder.to_owned());
+    for parent in folder.ancestors().skip(1) {
+        let Ok(file) = SavedFile::open(&parent.join(".gitmodules")) else {
+            continue;
+        };
+        for line in file.lossy_text().lines() {
+            if let Some((name, path)) = line.split_once('=')
+                && name.trim() == "path"
+                && parent.join(path.trim().trim_matches('"')) == folder
+            {
+                return true;
+            }
+        }
+    }
+    false
+}

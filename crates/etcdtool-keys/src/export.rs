@@ -7,8 +7,8 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use etcdtool_client::base::files::compressor;
-use etcdtool_client::base::{Progress, to_hex};
-use etcdtool_client::kv::Chunk;
+use etcdtool_client::base::{Progress, printable, to_hex};
+use etcdtool_client::kv::{Chunk, Pair};
 use etcdtool_client::{Error, Result};
 use ring::digest::{SHA256, digest};
 use tokio::sync::mpsc;
@@ -31,9 +31,11 @@ pub struct Exported {
 }
 
 /// How to write a tree, which cannot hold leases.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct TreeExport {
     pub syntax: TreeSyntax,
+    /// The beginning of each key, which is not part of its name in the tree.
+    pub strip_prefix: Vec<u8>,
     /// Whether keys with a lease are written without it. Otherwise they are left out, because an
     /// import would make them permanent.
     pub drops_leases: bool,
@@ -94,6 +96,19 @@ pub async fn export_in_thread(
     exported.map_err(|error| Error::failed(error.to_string()))?
 }
 
+fn name_in_tree<'a>(key: &'a [u8], prefix: &[u8]) -> Result<&'a [u8]> {
+    let (problem, hint) = match files::strip(key, prefix)? {
+        [] => ("would have an empty name", "leave the key out with --match '!GLOB'"),
+        [b'/', ..] if !prefix.is_empty() => {
+            ("would have a name that begins with a slash", "add that slash to --strip-prefix")
+        }
+        name => return Ok(name),
+    };
+    let (key, prefix) = (printable(key), printable(prefix));
+    Err(Error::failed(format!("cannot strip '{prefix}' from '{key}': the key {problem}"))
+        .hint(hint))
+}
+
 /// Writes the rest of the scan as a tree. Writes nothing if a key does not fit the format. `name`
 /// is the file name.
 pub async fn export_tree(
@@ -109,7 +124,7 @@ pub async fn export_tree(
         for pair in held.chunk.pairs() {
             let pair = pair?;
             if pair.lease == 0 || options.drops_leases {
-                tree.add(pair)?;
+                tree.add(Pair { key: name_in_tree(pair.key, &options.strip_prefix)?, ..pair })?;
             } else {
                 left_out += 1;
             }

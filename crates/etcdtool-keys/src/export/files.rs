@@ -6,17 +6,20 @@ use std::path::Path;
 use etcdtool_client::base::error::system_reason;
 use etcdtool_client::base::output::while_writing;
 use etcdtool_client::base::{Progress, printable, to_hex};
+use etcdtool_client::kv::Pair;
 use etcdtool_client::{Error, Result};
 use ring::digest::{Context, SHA256, digest};
 
 use super::{DraftDirectory, Exported};
-use crate::records::{Written, check_file_name};
+use crate::records::{JsonValue, Layout, Written, check_file_name};
 use crate::scan::Scan;
 
 #[derive(Clone, Debug)]
 pub struct FilesExport {
     /// The beginning of each key, which is not part of its file's path.
     pub strip_prefix: Vec<u8>,
+    /// With [`Layout::Json`], the name of a JSON object or array gets the extension `.json`.
+    pub layout: Layout,
     /// Whether keys with a lease are written without it. Otherwise they are left out.
     pub drops_leases: bool,
 }
@@ -38,14 +41,14 @@ pub async fn export_files(
                 left_out += 1;
                 continue;
             }
-            let name = file_name(pair.key, &options.strip_prefix)?;
+            let name = &file_name(pair, options)?;
             let written = while_writing(pair.value.len(), || draft.write(path(name)?, pair.value));
             written.map_err(|error| unwritten(pair.key, &error))?;
 
             keys += 1;
             size += pair.value.len() as u64;
             let checksum = to_hex(digest(&SHA256, pair.value).as_ref());
-            listing.update(&[checksum.as_bytes(), b"  ", name, b"\n"].concat());
+            listing.update(&[checksum.as_bytes(), b"  ", name.as_slice(), b"\n"].concat());
             // Let the caller notice a signal, because the files of one chunk can take seconds.
             tokio::task::coop::consume_budget().await;
         }
@@ -55,14 +58,25 @@ pub async fn export_files(
     Ok(Exported { written, size, left_out })
 }
 
-/// The path of the key's file below the directory.
-fn file_name<'a>(key: &'a [u8], prefix: &[u8]) -> Result<&'a [u8]> {
-    let Some(name) = key.strip_prefix(prefix) else {
+pub(super) fn strip<'a>(key: &'a [u8], prefix: &[u8]) -> Result<&'a [u8]> {
+    key.strip_prefix(prefix).ok_or_else(|| {
         let (key, prefix) = (printable(key), printable(prefix));
         let message = format!("cannot strip '{prefix}' from '{key}': the key has another prefix");
-        return Err(Error::failed(message).hint("select the keys with --prefix"));
-    };
-    match check_file_name(name) {
+        Error::failed(message).hint("select the keys with --prefix")
+    })
+}
+
+/// The path of the key's file below the directory.
+fn file_name(Pair { key, value, .. }: Pair<'_>, options: &FilesExport) -> Result<Vec<u8>> {
+    let mut name = strip(key, &options.strip_prefix)?.to_vec();
+    let is_document = options.layout == Layout::Json && JsonValue::of_stored(value).is_some();
+    if is_document && check_file_name(&name).is_ok() {
+        name.extend(b".json");
+    } else if options.layout.document(&name).is_some() {
+        let reason = "its value is not a JSON object or array, but apply would read it as a document because of its extension";
+        return Err(no_file(key, reason).hint("export the keys without --documents"));
+    }
+    match check_file_name(&name) {
         Ok(()) => Ok(name),
         Err(reason) if name.starts_with(b"/") => {
             Err(no_file(key, reason)

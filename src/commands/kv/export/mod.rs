@@ -24,7 +24,7 @@ use etcdtool_client::{Error, Result};
 use etcdtool_cluster::alarms::alarms;
 use etcdtool_cluster::corruption::compare_members;
 use etcdtool_keys::past::State;
-use etcdtool_keys::records::{FilePart, Header, is_yaml_name, unsupported_export_name};
+use etcdtool_keys::records::{FilePart, Header, Layout, is_yaml_name, unsupported_export_name};
 use etcdtool_keys::{
     Exported, FilesExport, KeyFilter, KeySource, Purpose, Scan, ScanOptions, TreeExport,
 };
@@ -89,9 +89,14 @@ pub struct ExportArgs {
     /// If a key cannot be a path, no file is written.
     #[arg(long, value_name = "FORMAT", value_enum)]
     format: Option<ExportFormat>,
-    /// With --format files, strip PREFIX from each key to get its path
+    /// Strip PREFIX from each key, for a tree or for --format files
     #[arg(long, value_name = "PREFIX")]
     strip_prefix: Option<OsString>,
+    /// With --format files, json adds .json to the names of JSON documents
+    ///
+    /// `apply --documents json` reads such a directory. The default is raw.
+    #[arg(long, value_name = "MODE", value_parser = ["raw", "json"], hide_possible_values = true)]
+    documents: Option<String>,
     /// Write N files at once, each with a part of the keys and with 1-of-N in its name
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=64))]
     pub(super) jobs: u64,
@@ -150,11 +155,15 @@ pub fn check_name(file: &Path) -> Result<()> {
 pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Result<Outcome> {
     if args.format == Some(ExportFormat::Files) {
         files::check(args)?;
-    } else if args.strip_prefix.is_some() {
-        return Err(Error::usage("--strip-prefix is only for --format files")
-            .hint("add --format files for a directory, or pass --strip-prefix to the import"));
+    } else if args.documents.is_some() {
+        return Err(Error::usage("--documents is only for --format files")
+            .hint("add --format files to write a directory"));
     }
     let format = format::choose(args.format, args.file(), printer)?;
+    if args.strip_prefix.is_some() && format == ExportFormat::Jsonl {
+        return Err(Error::usage("--strip-prefix is only for a tree or for --format files")
+            .hint("JSON lines keep the whole keys, so pass --strip-prefix to the import"));
+    }
     if args.drops_leases() && format == ExportFormat::Jsonl {
         let message = "--leases drop is only for a tree or files: JSON lines keep the leases";
         return Err(Error::usage(message).hint("remove it here, and pass it to the import"));
@@ -220,12 +229,17 @@ async fn export(
     }
 
     let drops_leases = args.drops_leases();
+    let strip_prefix = args.strip_prefix.as_ref().map(bytes_of).unwrap_or_default();
     let work = Work {
         request: args.request(&state),
         source: state.keys,
         filter: args.filter(),
         part: None,
-        tree: format.tree().map(|syntax| TreeExport { syntax, drops_leases }),
+        tree: format.tree().map(|syntax| TreeExport {
+            syntax,
+            strip_prefix: strip_prefix.clone(),
+            drops_leases,
+        }),
     };
     let Some(file) = args.file() else {
         let progress = work.progress(cx).await?;
@@ -243,8 +257,9 @@ async fn export(
 
     printer.check::<ExportOutput>()?;
     let written = if format == ExportFormat::Files {
-        let strip_prefix = args.strip_prefix.as_ref().map(bytes_of).unwrap_or_default();
-        files::write(work, &FilesExport { strip_prefix, drops_leases }, file, cx).await?
+        let layout =
+            if args.documents.as_deref() == Some("json") { Layout::Json } else { Layout::Raw };
+        files::write(work, &FilesExport { strip_prefix, layout, drops_leases }, file, cx).await?
     } else {
         work.write(file, args.overwrite, cx).await?
     };
@@ -315,7 +330,7 @@ impl Work {
         progress: &Progress,
         write: impl FnMut(&[u8]) -> Result<()>,
     ) -> Result<(Header, Exported)> {
-        let tree = self.tree;
+        let tree = self.tree.clone();
         let is_compressed = etcdtool_keys::is_compressed(name);
         let (mut scan, header) = self.start(cx).await?;
         let exported = match tree {

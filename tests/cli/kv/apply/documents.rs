@@ -234,3 +234,34 @@ fn fence_must_be_a_held_lock_even_without_changes() {
     run(server, "put deploy/fe9ce x --lease fe9ce").expect(0);
     checkout.run(&format!("apply {line} deploy/fe9ce")).expect(0);
 }
+
+#[test]
+fn exported_prefix_is_adopted_without_a_change() {
+    let server = SERVERS.newest();
+    for (name, value) in [
+        ("example", r#"{"host": "192.0.2.1", "text": null, "path": "\/"}"#),
+        ("example/www", "[]\n"),
+        ("hosts/0", "on\n"),
+        ("routes.json", "{}"),
+        ("twice", r#"{"a":1,"a":2}"#),
+    ] {
+        put(server, &format!("adopt/{name}"), value);
+    }
+    let checkout = Checkout::with(&[]);
+    let export = |flags: &str| checkout.run(&format!("export {flags} --prefix adopt/"));
+    for (target, format, documents) in
+        [("a.yaml", "yaml", ""), ("a.json", "json", ""), ("zone", "files", "--documents json")]
+    {
+        export(&format!("{target} --format {format} {documents} --strip-prefix adopt/")).expect(0);
+        let line = format!("apply {target} --prefix adopt/ {documents} --keep-newline --prune");
+        checkout.run(&format!("{line} --dry-run --exit-code")).expect(0);
+    }
+    for file in ["example.json", "example/www.json", "routes.json.json", "twice"] {
+        assert!(checkout.path("zone").join(file).is_file(), "{file}");
+    }
+
+    export("slip.yaml --strip-prefix adopt").expect(1);
+    put(server, "adopt/raw.yaml", "a: 1");
+    export("slip --format files --documents json --strip-prefix adopt/").expect(1);
+    assert!(!checkout.path("slip.yaml").exists() && !checkout.path("slip").exists());
+}

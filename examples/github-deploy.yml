@@ -3,6 +3,10 @@
 #
 # A pull request can read the secrets that its job gets. So give the environment `plan` the certificate of a user who may only read
 # the prefix, and limit the environment `production` to the branch main. Its user also needs to read and write the prefix deploy/.
+#
+# GitHub does not isolate the jobs on a self-hosted runner, so a pull request could leave a program behind that reads the secrets of
+# a later deploy. Give the two kinds of jobs separate runners, with the labels below. A pull request can also edit those labels, so
+# put the production runners into a runner group that only this workflow on the branch main may use.
 name: etcd deploy
 on:
   pull_request:
@@ -13,7 +17,9 @@ permissions:
 jobs:
   apply:
     # The runner must be able to reach the members.
-    runs-on: self-hosted
+    runs-on:
+      - self-hosted
+      - ${{ github.event_name == 'push' && 'etcd-production' || 'etcd-plan' }}
     environment: ${{ github.event_name == 'push' && 'production' || 'plan' }}
     timeout-minutes: 10
     env:
@@ -24,6 +30,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           submodules: recursive
+          lfs: true
       - name: Install etcdtool
         shell: bash
         run: |
@@ -51,8 +58,14 @@ jobs:
           echo "$KEY_PEM" > "$ETCDTOOL_KEY"
           set -- config/ prod/ --prefix app/ --prune --max-deletes 10
           if [ "$GITHUB_EVENT_NAME" = push ]; then
-            # shellcheck disable=SC2016  # lock sets the variable for its command
-            etcdtool lock deploy -- sh -c 'etcdtool apply "$@" --fence "$ETCD_LOCK_KEY"' sh "$@"
+            # The lock orders the jobs by their arrival, so a slow job could deploy an older commit over a newer one.
+            # shellcheck disable=SC2016  # lock sets ETCD_LOCK_KEY for its command
+            etcdtool lock deploy -- sh -ec '
+              head=$(git ls-remote --exit-code origin "$GITHUB_REF")
+              case $head in
+                "$GITHUB_SHA"*) etcdtool apply "$@" --fence "$ETCD_LOCK_KEY" ;;
+                *) echo "skipping the deploy: $GITHUB_SHA is no longer the head of $GITHUB_REF" ;;
+              esac' sh "$@"
           else
             etcdtool apply "$@" --dry-run
           fi

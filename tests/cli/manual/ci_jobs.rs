@@ -137,7 +137,7 @@ fn ci_jobs_end_with_the_finding_if_there_is_no_cause() {
 }
 
 #[test]
-#[ignore = "needs: curl"]
+#[ignore = "needs: curl and git"]
 fn deploy_job_plans_in_a_pull_request_and_writes_after_the_merge() {
     let cluster = Cluster::start(&newest(), 1, &["--tls"]);
     let folder = tempfile::tempdir().unwrap();
@@ -146,10 +146,27 @@ fn deploy_job_plans_in_a_pull_request_and_writes_after_the_merge() {
         fs::create_dir(folder.path().join(name)).unwrap();
         fs::write(folder.path().join(name).join("port"), name).unwrap();
     }
-    for (event, code) in [("pull_request", 4), ("push", 0)] {
+    // The repository is its own remote, and its branch has one commit after the first.
+    let script = "git init -q -b main && git remote add origin . && for text in old new; do
+        git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m $text
+        git rev-parse HEAD; done";
+    let commits = Program::new("sh", ["-c", script]).in_folder(folder.path()).run().expect(0);
+    let (old, new) = commits.stdout_text().trim().split_once('\n').unwrap();
+
+    let start = |event: &str, commit: &str, branch: &str| {
         let program = job.program("1s", folder.path()).env("GITHUB_WORKSPACE", folder.path());
-        let done = program.env("GITHUB_EVENT_NAME", event).run().expect(0);
-        assert!(done.stdout_text().starts_with("+ app/port"), "{done}");
+        let program = program.env("GITHUB_EVENT_NAME", event).env("GITHUB_SHA", commit);
+        program.env("GITHUB_REF", format!("refs/heads/{branch}")).run()
+    };
+    // A failed lookup must not look like a skipped deploy.
+    assert_ne!(start("push", new, "missing").code, 0);
+    for (event, commit, printed, code) in [
+        ("pull_request", new, "+ app/port", 4),
+        ("push", old, "skipping", 4),
+        ("push", new, "+ app/port", 0),
+    ] {
+        let done = start(event, commit, "main").expect(0);
+        assert!(done.stdout_text().starts_with(printed), "{done}");
         run(&cluster, "get app/port --exit-code").expect(code);
     }
 }

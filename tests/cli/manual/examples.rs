@@ -17,6 +17,7 @@ fn examples_print_the_documented_output() {
         &page("scripting"),
         &page("import-export"),
         &page("backup"),
+        &page("deploy"),
         undo,
     ] {
         run_examples(&Cluster::start(&newest(), 1, &[]), text);

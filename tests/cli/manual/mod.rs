@@ -39,6 +39,16 @@ pub(crate) fn scripts(text: &str) -> Vec<String> {
     blocks.collect()
 }
 
+/// Saves the files that a text shows. Each is a block whose first line is a comment with its path.
+pub(crate) fn write_files(text: &str, folder: &Path) {
+    let block = regex::Regex::new(r"(?s)```(?:yaml|gitignore)\n(# (\S+/\S+)\n.*?)```").unwrap();
+    for found in block.captures_iter(text) {
+        let path = folder.join(&found[2]);
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(path, &found[1]).unwrap();
+    }
+}
+
 /// A command in a page and its output there.
 struct Step {
     command: String,
@@ -49,6 +59,7 @@ struct Step {
 /// differs.
 pub(crate) fn run_examples(cluster: &Cluster, text: &str) {
     let folder = tempfile::tempdir().unwrap();
+    write_files(text, folder.path());
     run_steps(&steps(text), |script| shell(folder.path(), script).at(cluster));
 }
 

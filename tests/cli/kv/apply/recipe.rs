@@ -3,18 +3,48 @@
 use serde_json::Value;
 
 use super::Checkout;
-use crate::manual::{file, scripts, shell};
+use crate::manual::{scripts, section, shell, write_files};
 use crate::support::{Cluster, Running, lines, newest, put, run, stdout_of, tool, words};
+
+fn first_line(heading: &str) -> String {
+    scripts(&section("deploy", heading))[0].lines().next().unwrap().to_owned()
+}
+
+/// Saves the files of a program's recipe, and runs its command. Returns that command's arguments.
+pub(super) fn follow_recipe(program: &str, checkout: &Checkout, cluster: &Cluster) -> String {
+    write_files(&section("deploy", program), &checkout.path(""));
+    let line = first_line(program);
+    shell(&checkout.path(""), &line).at(cluster).run().expect(0);
+    line.replace("etcdtool ", "")
+}
+
+#[test]
+fn recipes_for_apisix_and_patroni_leave_the_programs_own_keys_alone() {
+    let (cluster, checkout) = (Cluster::start(&newest(), 1, &[]), Checkout::with(&[]));
+    for key in ["/apisix/routes/", "/service/shop/initialize"] {
+        put(&cluster, key, "own");
+    }
+    for program in ["APISIX", "Patroni"] {
+        follow_recipe(program, &checkout, &cluster);
+    }
+    let expected = [
+        "own",
+        r#"{"uri":"/shop/*","upstream":{"type":"roundrobin","nodes":{"127.0.0.1:8080":1}}}"#,
+        r#"{"ttl":30,"postgresql":{"parameters":{"max_connections":200,"hot_standby":"on"}}}"#,
+        "own\n",
+    ];
+    assert_eq!(stdout_of(&cluster, "get / --prefix --print-value-only"), expected.join("\n"));
+}
 
 #[test]
 #[ignore = "slow: three members with TLS"]
 fn restricted_user_deploys_in_one_revision_beside_a_service() {
-    let scripts = scripts(&file("docs/deploy.md")).join("\n");
-    let [export, plan, deploy, drift, locked] =
-        Vec::from_iter(scripts.lines().filter(|it| !it.is_empty()))[..]
-    else {
-        panic!("the page has five lines: {scripts}");
-    };
+    let [export, drift, locked] =
+        ["Adopt an existing prefix", "Check for drift, and roll back", "Overlapping deploys"]
+            .map(first_line);
+    let (export, drift, locked) = (&*export, &*drift, &*locked);
+    let plan = drift.trim_suffix(" --exit-code");
+    let deploy = plan.trim_suffix(" --dry-run");
     let cluster = Cluster::start(&newest(), 3, &["--tls", "--auth"]);
     run(&cluster, "user add ci:pw --readwrite app/ --readwrite deploy/").expect(0);
     for key in ["app/db/host", "app/equal", "app/old", "apple"] {

@@ -22,6 +22,8 @@ slow-servers: minio
 	scripts/install-tools test-slow
 	scripts/downloads/get-conda kubernetes kubernetes-server kubernetes-client
 	scripts/downloads/get-conda rclone rclone
+	scripts/downloads/get-conda traefik traefik
+	scripts/downloads/get-conda coredns coredns
 	scripts/downloads/get-azurite
 
 servers: etcd slow-servers ## Install all servers that tests run: etcd and kine need Go, the others micromamba

@@ -1,5 +1,6 @@
 //! `apply`: its plan, its sources and its guards.
 
+mod consumers;
 mod documents;
 mod recipe;
 mod transaction;

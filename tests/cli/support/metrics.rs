@@ -45,7 +45,7 @@ pub(super) fn metrics(endpoint: &str) -> String {
 }
 
 /// The whole response, with its headers.
-pub(super) fn http_get(endpoint: &str, path: &str) -> String {
+pub(crate) fn http_get(endpoint: &str, path: &str) -> String {
     let mut response = String::new();
     send_get(endpoint, path).read_to_string(&mut response).unwrap();
     response

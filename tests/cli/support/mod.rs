@@ -63,7 +63,9 @@ pub(crate) use link::Link;
 pub(crate) use member::{AUTO_TLS, Member};
 pub(crate) use members::Members;
 pub(crate) use memory::{measure_memory, peak_memory};
-pub(crate) use metrics::{calls_with_code, metric, metric_sum, started_calls, successful_calls};
+pub(crate) use metrics::{
+    calls_with_code, http_get, metric, metric_sum, started_calls, successful_calls,
+};
 pub(crate) use namespaces::require_namespaces;
 pub(crate) use new_member::NewMember;
 pub(crate) use parallel::{both, in_parallel};
@@ -89,7 +91,7 @@ pub(crate) use source_files::{
 };
 pub(crate) use spawn::spawn;
 pub(crate) use storage_version::wait_for_storage_version;
-pub(crate) use store::Store;
+pub(crate) use store::{Store, installed_tool};
 pub(crate) use terminal::Terminal;
 pub(crate) use tls_member::TlsMember;
 pub(crate) use transcript::{Transcript, normalize, run, words};

@@ -63,7 +63,7 @@ impl Store {
     }
 
     fn start_minio(name: &'static str, has_tls: bool) -> Self {
-        let program = installed("minio/bin/minio", "MinIO");
+        let program = installed_tool("minio/bin/minio", "MinIO");
         let (folder, address) = (folder(name), free_address());
         let (data, certificates) = (folder.join("data"), folder.join("certificates"));
         fs::create_dir_all(data.join("backups")).unwrap();
@@ -90,7 +90,7 @@ impl Store {
     pub(crate) fn rclone() -> &'static Self {
         static SHARED: OnceLock<Store> = OnceLock::new();
         SHARED.get_or_init(|| {
-            let program = installed("rclone/bin/rclone", "rclone");
+            let program = installed_tool("rclone/bin/rclone", "rclone");
             let (folder, address) = (folder("rclone"), free_address());
             fs::create_dir_all(folder.join("data/backups")).unwrap();
             let process = start(&program, &folder, |command| {
@@ -125,7 +125,7 @@ impl Store {
     pub(crate) fn azurite() -> &'static Self {
         static SHARED: OnceLock<Store> = OnceLock::new();
         SHARED.get_or_init(|| {
-            let node = installed("azurite/node", "Azurite");
+            let node = installed_tool("azurite/node", "Azurite");
             let script = node.with_file_name("node_modules/azurite/dist/src/blob/main.js");
             let (address, key) = (free_address(), BASE64_STANDARD.encode(PASSWORD));
             let (host, port) = address.split_once(':').unwrap();
@@ -272,7 +272,7 @@ impl Drop for Store {
 }
 
 /// A program below `target/tools`.
-fn installed(path: &str, name: &str) -> PathBuf {
+pub(crate) fn installed_tool(path: &str, name: &str) -> PathBuf {
     let program = super::in_target("tools").join(path);
     if !program.exists() {
         skip(&format!("needs {name}, which `make servers` installs"));

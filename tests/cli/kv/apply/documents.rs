@@ -5,7 +5,7 @@ use std::fs;
 use super::{Checkout, SERVERS, put_all, state};
 use crate::support::{put, run};
 
-pub(super) fn checkout(files: &[(&str, &str)]) -> Checkout {
+fn checkout(files: &[(&str, &str)]) -> Checkout {
     let checkout = Checkout::with(&[]);
     for (path, text) in files {
         checkout.write(path, text.as_bytes());

@@ -61,7 +61,7 @@ impl DiffText {
     pub(super) fn of(&mut self, difference: KeyDifference, shows_secrets: bool) -> Result<String> {
         let mut states = difference.old.iter().chain(&difference.new);
         if !shows_secrets && states.any(is_secret) {
-            return Ok("    a secret: x shows it\n".to_owned());
+            return Ok("    a secret: press x to show it\n".to_owned());
         }
         self.text(&DiffOutput::with_values(difference))
     }
@@ -88,7 +88,7 @@ pub(super) fn diff_line(line: &str) -> Line<'static> {
 /// The changes of a key since it was created, the newest one first.
 pub(super) async fn history(reader: &Reader, key: &[u8], shows_secrets: bool) -> Result<Content> {
     let KeySource::Cluster(connection) = &reader.source else {
-        return Err(Error::usage("the history is only in a cluster"));
+        return Err(Error::usage("history is only available from a cluster"));
     };
 
     // Start at the key's creation, because the member has to read every revision after the starting

@@ -169,7 +169,7 @@ fn text_of(kv: &PbKeyValue, shows_secrets: bool) -> (&'static str, Option<String
             // Hide managedFields, because it can be longer than the rest of the object.
             metadata.remove("managedFields");
         }
-        let kind = if is_hidden { "Kubernetes secret (x shows it)" } else { "Kubernetes object" };
+        let kind = if is_hidden { "Kubernetes secret (x to show)" } else { "Kubernetes object" };
         return (kind, yaml::of_json(&object).ok());
     }
     let Some(text) = as_text(&kv.value) else {

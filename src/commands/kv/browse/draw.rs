@@ -19,24 +19,24 @@ Move
   Home End, g G     first, last row     Tab             tree or value
   Right, l          open a prefix       Left            close it, or go up
   Enter, f          full-screen value   Esc             back
-  mouse             click and wheel; it selects text in a full-screen value
+  mouse             click and scroll; selects text in a full-screen value
 Find
   /                 filter by key as you type; Tab: also by value
-  Esc               show all keys again, at the selected one
+  Esc               show all keys again, keeping the selection
   s                 search in the value; also / in a full-screen value
   n  N              next, previous match of the search or the filter
 Read
   h                 history of the key
   y  Y              copy the key, the value
   x                 show or hide the values of Kubernetes secrets
-Change, after a question
+Change (asks for confirmation)
   e                 edit the value in $VISUAL or $EDITOR
   a                 add a key
   m  d              rename, delete the key or all keys with the prefix
   Enter             in the history: revert to the selected value
   u                 undo your last change
 Other               r  reload    q  quit    ?  this help
-Signs               ●  changed within 5 seconds    200+  not all keys searched";
+Symbols             ●  changed within 5 seconds    200+  not all keys searched";
 
 /// What the top line of the screen shows.
 pub(super) struct Heading {

@@ -114,7 +114,7 @@ impl State {
                 Some(text) => return Action::Copy(text.clone()),
                 None => {
                     self.notice = message!(
-                        "only text can be copied: `{}` writes other values",
+                        "only text can be copied: use `{}` for other values",
                         Suggestion::on_cluster("get --raw")
                     )
                 }

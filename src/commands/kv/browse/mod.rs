@@ -43,8 +43,8 @@ Examples:
   etcdtool browse /registry/configmaps/
   etcdtool browse --from backup.db         # needs no server
 
-Keys: `q` quits, `?` shows all keys. Only the keys on the screen are loaded. A watch of the PREFIX
-updates them, and receives each written value.";
+Press `q` to quit, or `?` for all shortcuts. Only the keys on the screen are loaded. They are kept
+up to date by a watch on PREFIX, which receives every value that is written.";
 
 /// Browse keys and values on the terminal
 #[derive(Args, Clone, Debug)]

@@ -72,7 +72,7 @@ impl Written {
     }
 
     pub(super) fn undelete_hint(&self) -> Message {
-        message!("`{}` restores them; q prints this command in one line", self.undelete_command())
+        message!("`{}` restores them; q prints this command on one line", self.undelete_command())
     }
 }
 
@@ -137,11 +137,11 @@ impl Plan {
         let mut summary = "the change".to_owned();
         if self.lost_leases > 0 {
             let keys = counted(self.lost_leases, "key", "keys");
-            summary += &format!("; {keys} had a lease that has ended, and will not expire");
+            summary += &format!("; {keys} whose lease has ended will never expire");
         }
         let mut current = self.changes.iter().filter_map(|it| it.current.as_ref());
         if current.any(|kv| is_object(&kv.value)) {
-            summary += "; it bypasses the API server of Kubernetes, which owns these objects";
+            summary += "; it bypasses the Kubernetes API server, which owns these objects";
         }
         if let Some(warning) = &self.warning {
             summary += &format!("; {warning}");
@@ -209,7 +209,7 @@ async fn revert(connection: &Connection, earlier: PbKeyValue) -> Result<Plan> {
         return Err(refusal("the key was deleted"));
     };
     if current.value == earlier.value {
-        return Err(refusal("the key has this value"));
+        return Err(refusal("the key already has this value"));
     }
     let question = format!("Write the value of revision {} again?", earlier.mod_revision);
     let object = format!("{} to revision {}", quoted(&earlier.key), earlier.mod_revision);
@@ -225,7 +225,7 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     let mut before = read(connection, ranges, revision).await.map_err(|error| {
         if error.is(ServerError::Compacted) {
             refusal("the earlier state was compacted").hint(message!(
-                "`{}` can take it from a snapshot",
+                "`{}` can restore it from a snapshot",
                 Suggestion::on_cluster("revert")
             ))
         } else {
@@ -274,7 +274,7 @@ async fn undo(connection: &Connection, written: &Written) -> Result<Plan> {
     changes.extend(permanent);
 
     if changes.is_empty() {
-        return Err(refusal("your last write has changed no key"));
+        return Err(refusal("your last write did not change any keys"));
     }
 
     let name = &written.description.name;
@@ -305,7 +305,7 @@ pub(super) async fn can_undo_deletion(
 
 async fn require_absent(connection: &Connection, keys: &[KeyRange]) -> Result<()> {
     match read(connection, keys, 0).await?.keys().next() {
-        Some(key) => Err(refusal(&format!("'{}' exists", printable(key)))),
+        Some(key) => Err(refusal(&format!("'{}' already exists", printable(key)))),
         None => Ok(()),
     }
 }
@@ -325,7 +325,7 @@ async fn read(connection: &Connection, ranges: &[KeyRange], revision: i64) -> Re
 }
 
 fn too_many() -> Error {
-    refusal("the keys are too many for one transaction")
+    refusal("there are too many keys for one transaction")
 }
 
 fn refusal(reason: &str) -> Error {

@@ -21,7 +21,7 @@ pub(super) fn lines(state: &State) -> Vec<Line<'static>> {
     let Some(selected) = state.tree.selected_row() else {
         let text = match &state.filter {
             Some(_) if state.has_unread_keys => "no match so far: Enter searches all keys",
-            Some(filter) if !filter.has_values => "no match: Tab searches the values, too",
+            Some(filter) if !filter.has_values => "no match: Tab also searches values",
             Some(_) => "no match",
             None => "no keys",
         };

@@ -16,7 +16,7 @@ impl Browser<'_> {
         let cx = self.cx;
         if let Some(error) = &self.last_failure {
             cx.reporter()
-                .warn_always(&format!("the last change ended with an error: {}", error.summary()));
+                .warn_always(&format!("the last change returned an error: {}", error.summary()));
         }
         let finished = self.finish_pending_write().await;
 

@@ -188,7 +188,7 @@ impl<'c> Browser<'c> {
                 let size = readable_size(text.len() as u64);
                 let encoded = STANDARD.encode(text);
                 self.state.notice = if encoded.len() > MAX_COPIED {
-                    message!("{size} are too much for the clipboard")
+                    message!("too large for the clipboard: {size}")
                 } else {
                     screen.send(&format!("\x1b]52;c;{encoded}\x07"))?;
                     // The terminal sends no reply, so it may have ignored the text.
@@ -204,7 +204,7 @@ impl<'c> Browser<'c> {
         if self.write.is_none() {
             self.write = Some(Box::pin(write));
         } else {
-            self.state.notice = "not started: the last change still runs".into();
+            self.state.notice = "not started: the last change is still in progress".into();
         }
     }
 
@@ -216,7 +216,7 @@ impl<'c> Browser<'c> {
 
     fn find(&mut self, is_backward: bool) {
         let (Some(filter), Some(row)) = (&self.search, self.state.tree.selected_row()) else {
-            self.state.notice = "/ sets the text to find".into();
+            self.state.notice = "press / to enter the text to find".into();
             return;
         };
         self.state.notice = message!("searching '{}' (Esc stops)", &filter.text);
@@ -293,7 +293,7 @@ impl<'c> Browser<'c> {
                 self.state.is_limited = true;
                 self.loads.reader.ranges = ranges;
                 self.restart();
-                self.state.notice = "only the keys that you may read".into();
+                self.state.notice = "showing only the keys that you may read".into();
             }
             Message::Page(Err(error)) => self.state.problem = Some(error.reason()),
             // Ignore outdated content, because the pane may be showing a change to confirm by now.
@@ -336,7 +336,7 @@ impl<'c> Browser<'c> {
             }
             Message::Unwatched(Ended::Refused(reason)) => {
                 self.watch = Some(Status::Unwatched);
-                self.state.problem = Some(format!("the watch has ended, r reloads: {reason}"));
+                self.state.problem = Some(format!("the watch has stopped (r to reload): {reason}"));
             }
             Message::Counted(directory, keys) => {
                 if keys == 0 {

@@ -99,9 +99,7 @@ impl Browser<'_> {
     pub(super) fn undo(&mut self) {
         match self.written.last() {
             Some(written) => self.plan(Intent::Undo(written.clone())),
-            None => {
-                self.state.notice = "nothing to undo: h shows the changes of other clients".into()
-            }
+            None => self.state.notice = "nothing to undo: h shows other clients' changes".into(),
         }
     }
 
@@ -184,7 +182,8 @@ impl Browser<'_> {
             Ok(Some(value)) => self.propose_edit(edit, value, "", WRITE_PROMPT)?,
             Ok(None) => self.state.notice = SAME.into(),
             Err(error) if error.is_signal() => {
-                let error = Error::failed("nothing was written: Ctrl-C has ended the editor");
+                let error =
+                    Error::failed("nothing was written: the editor was interrupted by Ctrl-C");
                 self.report(&edit.keep_text(error));
             }
             Err(error) => self.report(&edit.keep_text(error)),
@@ -234,7 +233,7 @@ impl Browser<'_> {
             Step::Edited(edit, Ok(Attempt::Merged(value))) => {
                 let question = "Another client has changed the value. Write the merged value?";
                 let theirs = DiffText::new().text(&edit.other_difference())?;
-                let preface = format!("of the other client:\n{theirs}yours:\n");
+                let preface = format!("the other client's change:\n{theirs}yours:\n");
                 self.propose_edit(edit, value, &preface, question)?;
             }
             Step::Edited(mut edit, Ok(Attempt::Same)) => {

@@ -36,8 +36,8 @@ Examples:
   etcdtool apply config/ --prefix app/ --set image/tag=v2
 
 The plan lists each key that is added (+), changed (~) or deleted (-), and is written in one
-transaction. Equal keys and keys with a lease are never written. The patterns of a file .etcdignore
-at the top of a directory hide paths and their keys, as do .* and *~.
+transaction. Unchanged keys and keys with a lease are never written. Paths and their keys are
+ignored if they match .*, *~ or a pattern in the .etcdignore file at the top of a directory.
 
 Exit code 5 if the plan is refused, or if another client changes its keys first. Exit code 6 if it
 was written, but the prefix does not match.";
@@ -52,7 +52,7 @@ pub struct ApplyArgs {
     /// Directories or documents; a later one wins
     #[arg(value_name = "SOURCE", required = true, value_parser = OsStringValueParser::new().map(PathBuf::from), value_hint = clap::ValueHint::AnyPath)]
     sources: Vec<PathBuf>,
-    /// Put the keys below PREFIX, such as app/
+    /// Put the keys under PREFIX, such as app/
     #[arg(long, value_name = "PREFIX", required = true, add = Candidates::Keys)]
     prefix: OsString,
     /// How to read a directory: raw, expand or json
@@ -68,13 +68,13 @@ pub struct ApplyArgs {
     /// Set the key NAME under --prefix, after all sources; can be repeated
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<OsString>,
-    /// Delete the keys below --prefix that the sources do not have
+    /// Delete keys under --prefix that are not in the sources
     #[arg(long)]
     prune: bool,
     /// Write nothing if --prune would delete more than N keys
     #[arg(long, value_name = "N", requires = "prune")]
     max_deletes: Option<usize>,
-    /// Neither read nor change the keys with PREFIX; can be repeated
+    /// Do not read or change keys under PREFIX; can be repeated
     #[arg(long, value_name = "PREFIX", add = Candidates::Keys)]
     exclude: Vec<OsString>,
     /// Skip keys that have a lease, instead of failing if they differ
@@ -85,7 +85,7 @@ pub struct ApplyArgs {
     keep_newline: bool,
     #[command(flatten)]
     reading: FileOptions,
-    /// Show the changed lines of each value, which can be secrets
+    /// Show the changed lines of each value; may reveal secrets
     #[arg(long)]
     values: bool,
     /// With --dry-run, exit with code 5 if a key would change
@@ -93,7 +93,7 @@ pub struct ApplyArgs {
     exit_code: bool,
     /// Write in several transactions, for a plan that does not fit into one
     ///
-    /// Readers can then see a part of the plan. The deletions come last.
+    /// Readers may then see a partly applied plan. Deletions come last.
     #[arg(long)]
     batched: bool,
     /// Go ahead even if the prefix, a source or a deletion looks wrong
@@ -112,7 +112,7 @@ impl ApplyArgs {
         git_bash::warn_if_converted(&scope.prefix, cx);
         if self.prune {
             pruned_prefix(&scope.prefix, &PrefixRewrite::default())
-                .map_err(|error| error.hint("name one, such as --prefix app/"))?;
+                .map_err(|error| error.hint("specify one, such as --prefix app/"))?;
         }
         if let Some(refusal) = scope.refusal() {
             refusal.unless_forced(self.force, cx.reporter())?;
@@ -263,9 +263,9 @@ impl Deploy<'_> {
             return self.verify(plan).await;
         }
         let message =
-            "nothing was written: other clients keep writing between the keys of the plan";
+            "nothing was written: other clients keep writing keys that lie between the plan's keys";
         Err(conflict(Kind::ConditionNotMet, message).add_hint(
-            "--exclude leaves their prefix out, and --batched compares only the changed keys",
+            "use --exclude to ignore their prefix, or --batched to compare only the changed keys",
         ))
     }
 
@@ -309,7 +309,7 @@ impl Deploy<'_> {
         let after = self.plan(revision).await.map_err(|error| {
             Error::new(Kind::Unhealthy, "the plan was written, but the result could not be checked")
                 .because(&error)
-                .hint("--dry-run shows whether keys differ")
+                .hint("use --dry-run to see whether any keys differ")
         })?;
         if after.changes.is_empty() && !self.has_leased_difference(&after) {
             return Ok(());
@@ -328,5 +328,5 @@ impl Deploy<'_> {
 fn conflict(kind: Kind, message: impl Into<String>) -> Error {
     Error::new(kind, message)
         .with_reason(Reason::Conflict)
-        .hint("run the command again, which makes a new plan")
+        .hint("run the command again to make a new plan")
 }

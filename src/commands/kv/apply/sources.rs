@@ -76,7 +76,9 @@ fn check_flags(args: &ApplyArgs, has_directory: bool, file: Option<&Path>) -> Re
         if layout == Layout::Json {
             let message =
                 format!("--documents json needs directories, but {} is not one", file.display());
-            return Err(Error::usage(message).hint("a document's path in its directory is its key"));
+            return Err(
+                Error::usage(message).hint("each document's key is its path within the directory")
+            );
         }
         return Ok(());
     }
@@ -122,6 +124,6 @@ fn check_file(path: &Path, cx: &Context) -> Result<()> {
 fn has_whole_keys(path: &Path, kind: &str) -> Error {
     let import =
         Suggestion::on_cluster("import --dry-run").operand(path.as_os_str().as_encoded_bytes());
-    Error::usage(format!("{} is {kind}: its keys have their prefix already", path.display()))
-        .hint(message!("`{}` shows what an import of it would write", import))
+    Error::usage(format!("{} is {kind}: its keys already include their prefix", path.display()))
+        .hint(message!("`{}` shows what importing it would write", import))
 }

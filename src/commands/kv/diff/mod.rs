@@ -39,18 +39,18 @@ Examples:
   etcdtool diff --prefix jobs/ --new-prefix old-jobs/
   etcdtool diff backup.db --limit 1 > /dev/null || echo changed
 
-OLD and NEW are the current cluster if omitted, or one of these:
+OLD and NEW default to the current cluster. Each can be one of these:
   FILE          a snapshot, a data directory, or any file that `import` reads
   -             such a file on standard input
   DIRECTORY     with --format files, a key for each file in it
   @NAME         a context
   HOST:PORT     endpoints, separated by commas
   rev=REVISION  the current cluster as of REVISION
-A path that looks like one of the others needs ./ in front.
+If a path looks like one of the other forms, put ./ in front of it.
 
 The output has a line for each key that differs:
-  + KEY         only NEW has it
-  - KEY         only OLD has it
+  + KEY         only in NEW
+  - KEY         only in OLD
   ~ KEY         the values differ
 
 Leases and revisions are compared only between members of one cluster. Exit code 0 if there is no
@@ -96,7 +96,7 @@ pub struct DiffArgs {
     limit: Option<u64>,
     #[command(flatten)]
     files: FileOptions,
-    /// Follow links that leave the directory of --format files
+    /// With --format files, follow links that point outside the directory
     #[arg(long, requires = "format")]
     force: bool,
 }
@@ -190,15 +190,15 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
 
     if only_in_store > 0 && args.prefix.is_empty() && args.new_prefix.is_none() {
         cx.reporter().status(if args.files.reads_directories() && text_files == [true, false] {
-            "note: the directory was compared with all keys; --new-prefix names their prefix"
+            "note: the directory was compared with all keys; use --new-prefix to specify its prefix in the cluster"
         } else {
-            "note: the file was compared with all keys; --prefix selects some of them"
+            "note: the file was compared with all keys; use --prefix to compare only some of them"
         });
     }
     if text_files == [true, false] && stats.different() > 0 && cx.reporter().is_terminal() {
         cx.reporter().status(
             &message!(
-                "note: - is the state in the file, + the other one; `{}` with --dry-run shows what an import would change",
+                "note: - shows the file and + shows the other source; `{}` with --dry-run shows what an import would change",
                 Suggestion::on_cluster("import")
             ),
         );
@@ -210,7 +210,7 @@ pub async fn run(args: &DiffArgs, cx: &Context, printer: &mut Printer) -> Result
             "nothing in the file was compared: none of its keys has the prefix",
         )
         .hint(
-            "to compare a file with the keys below PREFIX, use `diff FILE --new-prefix PREFIX`",
+            "to compare a file with the keys under PREFIX, use `diff FILE --new-prefix PREFIX`",
         ));
     }
     let failure = (stats.different() > 0).then_some(Kind::ConditionNotMet);
@@ -232,7 +232,7 @@ fn warn_of_wrong_prefix(args: &DiffArgs, stats: DiffStats, text_files: [bool; 2]
     };
     if !prefix.is_empty() {
         let prefix = bytes_of(prefix);
-        let message = format!("{subject} to compare with the prefix '{}'", printable(&prefix));
+        let message = format!("{subject} to compare under the prefix '{}'", printable(&prefix));
         cx.reporter().warn(&message);
     }
 }

@@ -48,7 +48,7 @@ impl Compared {
         };
         Ok(match text.strip_prefix(REVISION) {
             Some(number) => match revision(number)? {
-                0 => return Err("revisions count from 1".to_owned()),
+                0 => return Err("revisions start at 1".to_owned()),
                 revision => Self::Revision(revision),
             },
             None if text.starts_with('@') => Self::Context(text.to_owned()),

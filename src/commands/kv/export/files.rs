@@ -13,14 +13,14 @@ use crate::settings::context::Context;
 pub(super) fn check(args: &ExportArgs) -> Result<()> {
     let Some(directory) = args.file() else {
         return Err(Error::usage("--format files writes a directory, not standard output")
-            .hint("specify a new or an empty directory"));
+            .hint("specify a new or empty directory"));
     };
     if directory.is_empty() {
         return Err(Error::usage("the directory name is empty"));
     }
     if is_compressed(directory) {
         let message = format!("--format files cannot compress: {}", directory.display());
-        return Err(Error::usage(message).hint("specify a directory without the extension .zst"));
+        return Err(Error::usage(message).hint("specify a directory without the .zst extension"));
     }
     if args.jobs > 1 {
         return Err(Error::usage("--format files writes one directory: remove --jobs"));

@@ -66,6 +66,7 @@ pub(super) fn choose(
 pub(super) fn mention_tree(flag: Option<ExportFormat>, file: &Path, cx: &Context) {
     let is_json = file.extension().is_some_and(|it| it == "json");
     if is_json && flag.is_none() && cx.reporter().is_terminal() {
-        cx.reporter().status("note: the file gets JSON lines; use --format json for a tree");
+        cx.reporter()
+            .status("note: the file is written as JSON lines; use --format json for a tree");
     }
 }

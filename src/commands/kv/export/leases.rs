@@ -20,9 +20,9 @@ pub(super) fn check_left_out(keys: u64, format: ExportFormat) -> Result<()> {
     }
     let keys = counted(keys, "key", "keys");
     let format = if format == ExportFormat::Files { "files" } else { "a tree" };
-    let message = format!("left out {keys} with a lease, because {format} cannot hold leases");
+    let message = format!("skipped {keys} with a lease, because {format} cannot hold leases");
     Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-        "add --skip-leased to accept that, and pass it to `{}`, too; --leases drop exports such keys, and an import then makes them permanent",
+        "add --skip-leased to accept this, and also pass it to `{}`; or use --leases drop to export keys without their lease, so that an import makes them permanent",
         Suggestion::on_cluster("diff")
     )))
 }

@@ -50,12 +50,12 @@ Examples:
   etcdtool export --match '/registry/secrets/**' secrets.jsonl
   etcdtool export --jobs 4 all.jsonl.zst   # four files at once
 
-All keys are as of one revision; exit code 1 if it is compacted during the export. FILE appears
-only once it is complete, and only its owner may read it. Its last line has the number of keys, so
-that an incomplete copy is detected.
+All keys are read at one revision; if it is compacted during the export, the exit code is 1. FILE
+appears only once it is complete, and only its owner can read it. Its last line records the number
+of keys, so that an incomplete copy can be detected.
 
-A tree or a directory cannot hold leases, so it leaves out keys that have one: exit code 5, unless
---skip-leased or --leases drop is given.";
+A tree or a directory cannot hold leases, so keys with a lease are skipped. The exit code is then
+5, unless you pass --skip-leased or --leases drop.";
 
 /// The file name to assume when verifying a tree for standard output. It also serves for JSON,
 /// which `import` reads the same way.
@@ -75,7 +75,7 @@ pub struct ExportArgs {
     keys: ExportedRangeOptions,
     #[command(flatten)]
     filter: FilterOptions,
-    /// Leave out keys that have a lease
+    /// Skip keys that have a lease
     #[arg(long)]
     skip_leased: bool,
     /// With drop, write leased keys to a tree or to files, without the lease
@@ -97,7 +97,7 @@ pub struct ExportArgs {
     /// `apply --documents json` reads such a directory. The default is raw.
     #[arg(long, value_name = "MODE", value_parser = ["raw", "json"], hide_possible_values = true)]
     documents: Option<String>,
-    /// Write N files at once, each with a part of the keys and with 1-of-N in its name
+    /// Split the keys across N files, written in parallel, with 1-of-N in their names
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=64))]
     pub(super) jobs: u64,
     #[command(flatten)]
@@ -139,9 +139,9 @@ impl ExportArgs {
 pub fn check_name(file: &Path) -> Result<()> {
     let end = file.as_os_str().as_encoded_bytes().last();
     if end.is_some_and(|&end| is_separator(end.into())) {
-        let message = format!("{} is not the name of a file", file.display());
+        let message = format!("{} is not a file name", file.display());
         return Err(Error::usage(message)
-            .hint("select the keys with --prefix; export writes a directory with --format files"));
+            .hint("use --prefix to select keys, or --format files to write a directory"));
     }
     match unsupported_export_name(file) {
         Some((format, hint)) => {
@@ -162,7 +162,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
     let format = format::choose(args.format, args.file(), printer)?;
     if args.strip_prefix.is_some() && format == ExportFormat::Jsonl {
         return Err(Error::usage("--strip-prefix is only for a tree or for --format files")
-            .hint("JSON lines keep the whole keys, so pass --strip-prefix to the import"));
+            .hint("JSON lines keep the full key names, so pass --strip-prefix to the import"));
     }
     if args.drops_leases() && format == ExportFormat::Jsonl {
         let message = "--leases drop is only for a tree or files: JSON lines keep the leases";
@@ -211,7 +211,7 @@ pub async fn run(args: &ExportArgs, cx: &Context, printer: &mut Printer) -> Resu
         && !args.skip_leased
     {
         cx.reporter().status(
-            "note: these are all keys; the argument names the file, and --prefix selects keys",
+            "note: this export includes all keys; the argument is the file name, so use --prefix to select keys",
         );
     }
     Ok(Outcome::DONE)
@@ -355,7 +355,7 @@ impl Work {
 fn warn_of_corrupt_alarm(status: &PbStatusResponse, cx: &Context) {
     if alarms(&status.errors).iter().any(|alarm| alarm.kind == AlarmKind::Corrupt) {
         cx.reporter().warn_always_once(&message!(
-            "the export may have wrong values, because the alarm CORRUPT is raised; compare the members with `{}`, and export from a member of the majority",
+            "the export may contain wrong values, because the CORRUPT alarm is raised; compare the members with `{}`, and export from one that agrees with the majority",
             compare_members()
         ));
     }

@@ -33,7 +33,8 @@ pub(super) async fn run(
     };
 
     kubernetes::refuse(&keys.broken_objects, args.force, cx)?;
-    let effect = "keys with a missing lease would not be written; --lease-ttl creates it";
+    let effect =
+        "keys with a missing lease would not be written; use --lease-ttl to create missing leases";
     let lacks_lease = expiry::warn_of_missing(keys.needed_leases.clone(), effect, cx).await;
     // A plain run writes the other keys first, and fails then.
     if lacks_lease && (args.guard.dry_run || args.atomic) {

@@ -31,7 +31,7 @@ pub(super) async fn confirm(
     let Some(preview) = preview else {
         // A stream can be read only once, so ask without a preview.
         if cx.must_ask(args.guard) {
-            cx.agree("Overwrite the keys that exist?")?;
+            cx.agree("Overwrite existing keys?")?;
         }
         return Ok(None);
     };

@@ -75,6 +75,6 @@ pub(super) fn announce(
             WriteIf::Unchanged if options.is_atomic => "the later file",
             WriteIf::Unchanged => "the first file that changes a key",
         };
-        cx.reporter().status(&format!("note: several files have {shared}: {winner} wins"));
+        cx.reporter().status(&format!("note: several files contain {shared}: {winner} wins"));
     }
 }

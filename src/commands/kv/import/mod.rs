@@ -47,7 +47,7 @@ Examples:
   etcdtool import app.yaml --prefix app/ --prune --max-deletes 5 --atomic
   etcdtool import jobs.jsonl --skip-equal --undo before.jsonl
   etcdtool import before.jsonl              # undo that import
-  etcdtool import jobs.*-of-*.jsonl.zst     # files of export --jobs
+  etcdtool import jobs.*-of-*.jsonl.zst     # files from export --jobs
   etcdtool import backup.db --prefix app/ --if-absent   # from a snapshot
   etcdtool import dump.txt --format lines --encoding windows-1252
   etcdtool import settings.csv --columns key=Name,value=Setting
@@ -59,10 +59,10 @@ Files, and pipes of up to 64 MiB, are checked before anything is sent: an incomp
 reported with their number, and the others are written. Exit code 5 means conflicts or leased keys,
 and 1 other failures. To finish an interrupted import, run it again.";
 
-/// Write the keys of a file to the cluster
+/// Write keys from a file to the cluster
 ///
-/// It reads files of `export`, snapshots and many other formats. Existing keys are overwritten by
-/// default; on a terminal it asks if there are several.
+/// Reads files written by `export`, snapshots and many other formats. Existing keys are overwritten
+/// by default; on a terminal, it asks for confirmation before overwriting more than one.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ImportArgs {
@@ -85,13 +85,13 @@ pub struct ImportArgs {
     if_unchanged: bool,
     /// Skip keys that already have the same value and lease
     ///
-    /// If the files have a key several times, only its last value is written, as with --prune.
-    /// A pipe of over 64 MiB, or with --keep-going, is not checked for that.
+    /// If a key appears several times in the files, only its last value is written, as with
+    /// --prune. A pipe of over 64 MiB, or with --keep-going, is not checked for duplicates.
     #[arg(long)]
     skip_equal: bool,
-    /// Delete keys below --prefix that the files lack
+    /// Delete keys under --prefix that are not in the files
     ///
-    /// A pipe must end within 64 MiB, and be an export or one JSON list or tree.
+    /// Piped input must be an export or a single JSON list or tree, of at most 64 MiB.
     #[arg(long, conflicts_with_all = ["if_absent", "if_unchanged", "keep_going", "partial"])]
     prune: bool,
     /// Write nothing if --prune would delete more than N keys
@@ -101,8 +101,8 @@ pub struct ImportArgs {
     max_deletes: Option<usize>,
     /// Write all changes and deletions in one transaction, or nothing
     ///
-    /// Equal keys are left alone. The exit code is 5 if another client changes one of the other
-    /// keys meanwhile, or if a key would be left out because of a lease. By default, servers accept
+    /// Unchanged keys are left alone. The exit code is 5 if another client changes one of the other
+    /// keys meanwhile, or if a key would be skipped because of a lease. By default, servers accept
     /// 128 changes (--max-txn-ops) and 1.5 MiB (--max-request-bytes).
     #[arg(long, conflicts_with_all = ["keep_going", "partial", "max_rate"])]
     pub(crate) atomic: bool,
@@ -120,13 +120,13 @@ pub struct ImportArgs {
     add_prefix: OsString,
     /// What to do with leases [default: keep those that are alive in the cluster]
     ///
-    /// By default, a key is left out if its lease is not in the cluster, or if it gets another name
+    /// By default, a key is skipped if its lease is not in the cluster, or if the key is renamed
     /// while authentication is on. Only an export or a snapshot removes the lease of an existing
     /// key.
     ///
-    /// drop attaches none. keep attaches the lease with the same ID, which --lease-ttl creates if
-    /// it is missing. new creates one with --lease-ttl for each lease in the file. Leases are not
-    /// renewed.
+    /// drop writes keys without a lease. keep attaches the lease with the same ID, which
+    /// --lease-ttl creates if it is missing. new creates a lease with --lease-ttl for each lease in
+    /// the file. Leases are not renewed.
     #[arg(long, value_name = "WHAT", value_enum)]
     leases: Option<LeaseChoice>,
     /// TTL of new leases
@@ -151,10 +151,10 @@ pub struct ImportArgs {
     partial: bool,
     /// Prune keys that the files do not cover, and replace Kubernetes objects
     ///
-    /// Also import a shorter list, although old items remain.
+    /// Also import a list that has become shorter, even though its old items remain.
     #[arg(long)]
     force: bool,
-    /// With --dry-run, show the changed values, which can be secrets
+    /// With --dry-run, show the changed values; may reveal secrets
     #[arg(long, requires = "dry_run")]
     values: bool,
     /// With --dry-run, exit with code 5 if a key would change
@@ -174,13 +174,13 @@ pub async fn run(args: &ImportArgs, cx: &Context, printer: &mut Printer) -> Resu
     if let Some(source) = undoing {
         let name = source.name();
         if let Some(flag) = args.flag_without_effect_on_undo() {
-            let message = format!("{flag} has no effect: {name} undoes an import");
+            let message = format!("{flag} has no effect: {name} is an undo file");
             return Err(Error::usage(message).hint(
                 "use only --dry-run, --exit-code, --yes, --max-rate and --in-flight with it",
             ));
         }
         if sources.len() > 1 {
-            let message = format!("{name} undoes an import: import it separately");
+            let message = format!("{name} is an undo file: import it separately");
             return Err(Error::usage(message));
         }
         return undo::run(args, source.path(), cx, printer, &stop).await;

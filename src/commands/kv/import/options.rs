@@ -87,8 +87,10 @@ impl ImportArgs {
     pub(super) fn missed_prefix(&self, selection: PrefixUse) -> Option<Refusal> {
         let prefix = bytes_of(&self.prefix);
         let danger = format!("no key in the files begins with '{}'", printable(&prefix));
-        let remedy =
-            format!("to put the keys below it, use --add-prefix {} instead", shell_bytes(&prefix));
+        let remedy = format!(
+            "to put the keys under that prefix, use --add-prefix {} instead",
+            shell_bytes(&prefix)
+        );
         selection.is_missed().then(|| Refusal::new(danger, remedy))
     }
 
@@ -102,8 +104,10 @@ impl ImportArgs {
         } else {
             return None;
         };
-        let danger =
-            format!("a file 'port' would become the key '{}port'", printable(prefix.as_bytes()));
+        let danger = format!(
+            "a file named 'port' would become the key '{}port'",
+            printable(prefix.as_bytes())
+        );
         (self.reading.reads_directories() && self.strip_prefix.is_empty())
             .then(|| Refusal::new(danger, remedy))
     }

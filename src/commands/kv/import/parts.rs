@@ -58,7 +58,7 @@ pub(super) fn check_missing(args: &ImportArgs, headers: &[Header], cx: &Context)
     }
     if !args.partial {
         return Err(Error::failed(problem).hint(
-            "nothing was sent; name all files of the export, or use --partial to import only these",
+            "nothing was sent; pass all of the export's files, or use --partial to import only these",
         ));
     }
     cx.reporter().problem(&problem);

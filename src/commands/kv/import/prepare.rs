@@ -47,7 +47,7 @@ pub(super) async fn prepare(
         if args.atomic && source.is_stream() {
             let name = source.name();
             let message =
-                format!("--atomic reads its input twice, but {name} is too long for that");
+                format!("--atomic reads its input twice, but {name} is too large for that");
             return Err(Error::usage(message).hint("save it to a file, and import that"));
         }
         if let Some(file) = source.inspect(options, cx, stop).await? {

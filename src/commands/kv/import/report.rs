@@ -15,7 +15,7 @@ use crate::settings::context::Context;
 pub(super) fn warn_removed_leases(keys: &CountedKeys, cx: &Context) {
     if keys.count > 0 {
         cx.reporter().warn_always(&format!(
-            "the import removes the lease of {keys}: keys without a lease never expire; --skip-leased skips keys with a lease"
+            "the import removes the lease from {keys}: keys without a lease never expire; use --skip-leased to skip keys with a lease"
         ));
     }
 }
@@ -32,7 +32,7 @@ pub(super) fn warn_left_out(
         return;
     }
     if stats.selected == 0 {
-        let message = format!("no key has the prefix: --prefix leaves out {keys}");
+        let message = format!("no key has the prefix: --prefix excludes {keys}");
         cx.reporter().warn(&message);
     } else if formats.contains(&RecordFormat::Tree) && !args.prune {
         // Skip this with --prune, which has already warned before the first write.
@@ -51,7 +51,7 @@ pub(super) fn check_end(args: &ImportArgs, file: &str, broken: Option<&RecordErr
     match broken {
         Some(error) if !(args.partial && error.is_truncated()) => {
             let error = error.explained(file);
-            let written = "the keys before that were written";
+            let written = "the keys up to that point were written";
             let hint = match error.hint_message() {
                 Some(advice) => message!("{written}; {}", advice),
                 None => written.into(),
@@ -68,7 +68,7 @@ pub(super) fn check_leased(leased: &LeasedKeys, cx: &Context) -> Result<()> {
     let ended = &leased.ended;
     if ended.count > 0 {
         cx.reporter().status(&format!(
-            "note: left out {ended} whose lease has ended; --leases drop imports such keys without a lease"
+            "note: skipped {ended} whose lease has ended; use --leases drop to import such keys without a lease"
         ));
     }
 
@@ -76,7 +76,7 @@ pub(super) fn check_leased(leased: &LeasedKeys, cx: &Context) -> Result<()> {
     if reasons.is_empty() {
         return Ok(());
     }
-    Err(leased.error(format!("left out {}", reasons.join(", and "))))
+    Err(leased.error(format!("skipped {}", reasons.join(", and "))))
 }
 
 /// Fails if a finished import has repeated a write whose first copy can still arrive.
@@ -84,9 +84,9 @@ pub(super) fn check_late_copy(stats: &ImportStats) -> Result<()> {
     if !stats.has_unknown_revisions {
         return Ok(());
     }
-    let message = "the import has finished, but the first copy of a repeated write can still arrive and undo later changes";
+    let message = "the import has finished, but the first attempt of a retried write may still arrive and undo later changes";
     Err(Error::new(Kind::OutcomeUnknown, message).hint(message!(
-        "a minute after all members and tunnels work again, check the latest writes with `{}`",
+        "wait until all members and tunnels have been working for a minute, then check the latest writes with `{}`",
         Suggestion::on_cluster("history --prefix").operand(b"")
     )))
 }

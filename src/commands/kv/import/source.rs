@@ -126,7 +126,7 @@ impl ImportSource {
         };
         self.pipe = Some(Pipe::read(input, MAX_PIPE, &self.name())?);
         if args.prune && self.is_stream() {
-            return Err(self.unfit_for_prune(&format!("has more than {} MiB", MAX_PIPE >> 20)));
+            return Err(self.unfit_for_prune(&format!("is larger than {} MiB", MAX_PIPE >> 20)));
         }
         Ok(())
     }
@@ -308,7 +308,7 @@ impl ImportSource {
             && !pipe.has_visible_end(inspected, self.options.encoding)
         {
             return Err(self.unfit_for_prune(
-                "is neither an export nor one JSON list or tree, so it can have been cut short",
+                "is neither an export nor a single JSON list or tree, so it may have been truncated",
             ));
         }
         Ok(())

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use etcdtool_client::Result;
-use etcdtool_client::base::Outcome;
+use etcdtool_client::base::{Outcome, counted};
 use etcdtool_keys::revert::Revert;
 use etcdtool_keys::undo_file::UndoFile;
 use tokio_util::sync::CancellationToken;
@@ -33,14 +33,14 @@ pub(super) async fn run(
     if file.is_cut() {
         let path = path.display();
         cx.reporter().warn_always(&format!(
-            "the last line of {path} is incomplete and was skipped: if the file was cut, some writes are not undone"
+            "the last line of {path} is incomplete and was skipped: if the file was truncated, some writes are not undone"
         ));
     }
     if !args.guard.dry_run {
         // Ask first, because the undo deletes the keys that the import created.
         if cx.must_ask(args.guard) {
-            let lines = file.lines();
-            cx.agree(&format!("Undo {lines} writes of an import?"))?;
+            let writes = counted(file.lines(), "write", "writes");
+            cx.agree(&format!("Undo {writes} from an import?"))?;
         }
         cx.endless_connection().confirm("undoing an import").await?;
     }

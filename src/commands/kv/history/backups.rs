@@ -57,8 +57,7 @@ pub(super) async fn show(
     chosen.add_snapshots(&mut saved, needed, &cx.storage())?;
     if !saved.add_events(std::mem::take(&mut events.events)) {
         let choice = chosen.lineage.last_file().map(|it| it.choice()).unwrap_or_default();
-        reporter
-            .warn(&format!("leaving out the saved changes: they are {BEFORE_RESTORE}; {choice}"));
+        reporter.warn(&format!("ignoring the saved changes: they are {BEFORE_RESTORE}; {choice}"));
         events = SavedEvents::default();
         chosen.route = None;
     }

@@ -37,7 +37,7 @@ pub(super) fn show(
 
     let mut reach = log.describe();
     if history.may_lack(range) {
-        reach += "; keys that were last written before are missing";
+        reach += "; keys last written before these entries are missing";
     }
     cx.reporter().status(&reach);
 

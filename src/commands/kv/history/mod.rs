@@ -30,21 +30,22 @@ Examples:
   etcdtool history app/ --prefix --rev 4711   # from that revision on
   etcdtool history config --from backup.db    # needs no server
   etcdtool history config --backups /var/backups/etcd --at '1 day ago'
-  etcdtool history app/ --prefix --from /var/lib/etcd --wal   # also compacted
+  etcdtool history app/ --prefix --from /var/lib/etcd --wal   # even compacted
   etcdtool history app/ --prefix -o jsonl | jq 'select(.type == \"delete\")'
 
-After a compaction, only the last earlier write of each key is left. The member reads all its
-revisions since then, and delays writes meanwhile: in a large database, begin at a later --rev.
+Of the writes before a compaction, only the last one to each key is kept. The member reads all later
+revisions and delays writes while it does, so in a large database, start at a later --rev.
 
-The files of `backup create` have earlier changes, and times. Those of `backup follow` have each
-change, with its time of receipt. With --backups, all changes are kept in memory, and the cluster
-may be down. --at and --rev limit the files that are read. --at also selects the timeline before a restore.
+Files written by `backup create` add earlier changes and times. Files written by `backup follow`
+contain every change and the time it was received. --backups works even if the cluster is down, and
+keeps all changes in memory. --at and --rev limit which files are read. --at also selects the
+timeline before a restore.
 
-With --wal, the number of each change is the index of its entry in the write-ahead log, not a revision. The
-entries are requests, not results: those that were not applied, or may not have been, are marked. With a
-snapshot as --base, or the whole write-ahead log of a cluster, the table and JSON also have the revisions.";
+With --wal, changes are numbered by their index in the write-ahead log, not by revision. The entries
+are requests, not results: those that were not applied, or may not have been, are marked. With a
+snapshot as --base, or a cluster's whole write-ahead log, the table and JSON also show revisions.";
 
-/// Show the changes of keys, the newest one last
+/// Show the changes to keys, oldest first
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 #[command(group(ArgGroup::new("times").args(["backups", "wal"])))]
@@ -56,10 +57,10 @@ pub struct HistoryArgs {
     /// All keys with the prefix KEY
     #[arg(long)]
     prefix: bool,
-    /// Show the changes from REVISION on
+    /// Show the changes starting at REVISION
     #[arg(long, value_name = "REVISION", value_parser = revision, default_value_t = 0, hide_default_value = true)]
     rev: i64,
-    /// Add the changes in the backups of DIR, and the times around each change
+    /// Include changes from the backups in DIR, with approximate times
     #[arg(long, value_name = "DIR", value_parser = location(), value_hint = clap::ValueHint::DirPath)]
     backups: Option<Address>,
     #[command(flatten)]
@@ -72,7 +73,7 @@ pub struct HistoryArgs {
     diff: bool,
     /// Read a snapshot or a data directory instead of a cluster
     ///
-    /// A directory or a bucket of backups means its newest one.
+    /// For a directory or a bucket of backups, the newest backup is read.
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with = "backups")]
     from: Option<Address>,
     #[command(flatten)]
@@ -140,7 +141,7 @@ pub async fn run(args: &HistoryArgs, cx: &Context, printer: &mut Printer) -> Res
 
 fn warn_of_compaction(revision: i64, cx: &Context) {
     cx.reporter().warn(&format!(
-        "changes before revision {revision} were compacted, except for the last one of each key"
+        "changes before revision {revision} were compacted, except for the last change to each key"
     ));
 }
 
@@ -153,7 +154,7 @@ fn explain_nothing(range: &KeyRange, first: i64, current: i64, cx: &Context) {
             "revision {first} is in the future: the cluster is at revision {current}"
         ));
     } else if first > 1 {
-        reporter.status(&format!("no changes from revision {first} on"));
+        reporter.status(&format!("no changes at or after revision {first}"));
     } else {
         reporter.status(&missing::nothing_in(range));
     }

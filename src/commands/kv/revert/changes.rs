@@ -57,7 +57,7 @@ pub(super) async fn run(
     // Replace the hint, because --changes cannot restore such keys.
     restoration.incomplete = restoration.lease_error(options.ended_leases, true).map(|error| {
         error.hint(message!(
-            "--ended-leases skip accepts that; `{}` with --rev {} --ended-leases permanent restores missing keys, which then never expire",
+            "add --ended-leases skip to accept this; `{}` with --rev {} --ended-leases permanent restores missing keys, which then never expire",
             Suggestion::on_cluster("undelete"),
             (revisions.first() - 1).to_string()
         ))

@@ -31,31 +31,31 @@ Examples:
   etcdtool revert app/ --prefix --from backup.db --undo before.jsonl
   etcdtool import before.jsonl                   # undo that
 
-Keys that did not exist in that state are deleted. With --prefix, a key that has a lease now stays,
-unless it was permanent then. Each key is written only if it is unchanged since the preview: exit
-code 5 if a key was left out for that. If a key's earlier lease has ended, --ended-leases decides.
-With --prefix, it leaves such keys out by default: exit code 5 if the state is from a file, or if
-nothing else is written.
+Keys that did not exist in that state are deleted. With --prefix, a key that now has a lease is left
+alone, unless it had no lease in that state. A key that has changed since the preview is skipped,
+and the exit code is 5. If a key's earlier lease has ended, --ended-leases decides what happens.
+With --prefix, such keys are skipped by default; the exit code is then 5 if the state comes from a
+file, or if nothing else is written.
 
-Exit code 5, before any write, for another cluster's backups unless --cluster-id names that cluster,
-and for a snapshot that has no key with the prefix.
+It exits with code 5 before writing anything if the backups belong to another cluster (unless you
+specify that cluster with --cluster-id), or if the snapshot has no keys under the prefix.
 
---changes restores only keys that are as these revisions left them: exit code 5 if a key was left
-out for that. A key whose earlier lease has ended counts as deleted. With --backups, the revisions
-are those that 'history --backups' lists. Printed undo commands have --checksum, so that they fail
-with exit code 5 on another cluster.";
+--changes restores only keys that are still as those revisions left them; if it skips any others,
+the exit code is 5. A key whose earlier lease has ended counts as deleted. With --backups, use the
+revisions that 'history --backups' lists. Printed undo commands include --checksum, so that they
+fail with exit code 5 on another cluster.";
 
 /// Restore the earlier values of keys
 ///
-/// By default it undoes the last change to KEY. Asks for confirmation on a terminal before it
-/// changes more than one key.
+/// By default it undoes the last change to KEY. Asks for confirmation on a terminal before
+/// changing more than one key.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("rev", |rev| rev.help("Restore the state as of REVISION [default: before the last change]")))]
 pub struct RevertArgs {
     #[command(flatten)]
     options: RestoreOptions,
-    /// Undo only the writes of REVISIONS, such as 12-14,17
+    /// Undo only the writes made in REVISIONS, such as 12-14,17
     #[arg(long, value_name = "REVISIONS", conflicts_with_all = ["rev", "at", "from"])]
     changes: Option<Revisions>,
     /// Write nothing unless the writes of --changes have the checksum HEX
@@ -103,7 +103,7 @@ pub async fn run(args: &RevertArgs, cx: &Context, printer: &mut Printer) -> Resu
     if spared > 0 {
         let keys = counted(spared, "key", "keys");
         cx.reporter().status(&format!(
-            "note: skipping {keys} with a lease, because running programs own such keys"
+            "note: skipping {keys} with a lease, because leased keys belong to running programs"
         ));
     } else if writes.is_empty() {
         cx.reporter().status("no key differs from that state");

@@ -51,12 +51,12 @@ pub(crate) struct RestoreOptions {
     undo: Option<PathBuf>,
     /// What to do with keys whose lease has ended [default with --prefix: skip]
     ///
-    /// skip leaves them out. renew grants a lease with the old TTL, which only a snapshot or a
-    /// write-ahead log has. permanent writes them without a lease. For a single key, the default is
-    /// to ask on a terminal, and otherwise permanent.
+    /// skip does not restore them. renew grants a lease with the old TTL, which is only available
+    /// from a snapshot or a write-ahead log. permanent writes them without a lease. For a single
+    /// key, the default is to ask on a terminal, and otherwise permanent.
     #[arg(long, value_name = "ACTION")]
     pub(crate) ended_leases: Option<EndedLeases>,
-    /// With --dry-run, show the values, which can be secrets
+    /// With --dry-run, show the values; may reveal secrets
     #[arg(long, requires = "dry_run")]
     values: bool,
     #[command(flatten)]
@@ -88,7 +88,7 @@ impl RestoreOptions {
         let source = state.keys.clone();
         let revision = state.revision;
         if revision == 0 && source.address().is_none() {
-            return Err(Error::usage("--rev 0 is the current state: revisions count from 1"));
+            return Err(Error::usage("--rev 0 is the current state: revisions start at 1"));
         }
         let cluster = cx.endless_connection();
         let range = self.range();
@@ -137,7 +137,7 @@ fn ask_about_leases(unleased: &[KeyChange], cx: &Context) -> Result<EndedLeases>
     cx.reporter().some_keys(names, unleased.len());
     let keys = counted(unleased.len(), "key", "keys");
     let prompt =
-        format!("{keys} had a lease that has ended. Restore without a lease, never to expire?");
+        format!("{keys} had a lease that has ended. Restore permanently, without a lease?");
     match cx.agree(&prompt) {
         Ok(()) => Ok(EndedLeases::Permanent),
         Err(error) if error.is_declined() => Ok(EndedLeases::Skip),
@@ -214,7 +214,7 @@ pub(crate) async fn restore(
 fn announce(restoration: &Restoration, cx: &Context) {
     if !restoration.conflicts.is_empty() {
         let keys = counted(restoration.conflicts.len(), "key", "keys");
-        cx.reporter().warn(&format!("would leave {keys} that other clients have changed since"));
+        cx.reporter().warn(&format!("would skip {keys} that another client has since changed"));
     }
 
     let mut changes = LeaseChanges::default();
@@ -277,7 +277,8 @@ async fn write(
     drop(progress);
     if revert.stats().skipped > 0 {
         let keys = counted(revert.stats().skipped, "key", "keys");
-        cx.reporter().warn(&format!("leaving out {keys} whose lease has ended during the command"));
+        cx.reporter()
+            .warn(&format!("skipping {keys} whose lease ended while the command was running"));
     }
     let is_stopped = stop.is_cancelled();
     let mut stats = revert.stats().clone();

@@ -32,19 +32,20 @@ Examples:
   etcdtool undelete app/ --prefix --from /var/lib/etcd --wal   # no snapshot
   etcdtool undelete app/ --prefix --from /var/lib/etcd --wal --base backup.db
 
-By default it restores the keys that the last deletion has removed; exit code 5 if it is not clear
-where that began. To find it, the member reads its revisions back to there, and delays writes
-meanwhile. Existing keys are not changed. Exit code 4 if the history, the revision or the snapshot
-does not have the keys.
+By default it restores the keys removed by the last deletion, and exits with code 5 if it is unclear
+where that deletion began. To find the deletion, the member reads all revisions back to it, which
+delays writes. Existing keys are not changed. The exit code is 4 if the keys are not in the history,
+the revision or the snapshot.
 
-With --prefix, keys of the last deletion that had a lease are left out. A chosen revision, time or
-snapshot includes those whose lease still exists. Exit code 5 if a key is left out for its lease,
-unless --ended-leases skip is given, or the cluster's history shows that the lease has ended and
-other keys are restored. With --wal, uncertain keys are left out: exit code 5 without --certain.";
+With --prefix, keys from the last deletion are skipped if they had a lease. If you choose a
+revision, time or snapshot, keys whose lease still exists are restored. The exit code is 5 if a key
+is skipped because of its lease, unless you pass --ended-leases skip, or the cluster's history shows
+that the lease has ended and other keys are restored. With --wal, uncertain keys are skipped, and
+the exit code is 5 unless you pass --certain.";
 
 /// Restore deleted keys
 ///
-/// Asks for confirmation on a terminal before it writes more than one key.
+/// Asks for confirmation on a terminal before writing more than one key.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("rev", |rev| rev.help("Restore missing keys as of REVISION [default: before the last deletion]")))]
@@ -142,7 +143,8 @@ async fn find_deletion(range: &KeyRange, cx: &Context) -> Result<Deletion> {
     drop(progress);
     let is_directory = range.is_single() && range.key().ends_with(b"/");
     if matches!(found, LastDeletion::None) && is_directory {
-        cx.reporter().status("note: this is one key; use --prefix to search the keys below it");
+        cx.reporter()
+            .status("note: this selects a single key; use --prefix to search the keys under it");
     }
     let (deletion, notice) = undelete::accept(found, range, &HISTORY)?;
     report_notices([&notice], cx);

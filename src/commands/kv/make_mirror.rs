@@ -26,11 +26,11 @@ Examples:
   ETCDTOOL_DEST_PASSWORD=… etcdtool make-mirror --dest-user m https://b:2379
 
 It copies all keys as of one revision, then every later change, with a transaction for each
-revision. It runs until interrupted, and prints every 30 seconds how many keys it has written and
-deleted. Leases are not mirrored. Other keys at the destination stay. It waits up to 5 minutes
-for a source or a destination that restarts.";
+revision. It runs until interrupted, and prints the number of written and deleted keys every 30
+seconds. Leases are not mirrored. Other keys at the destination are kept. If the source or the
+destination restarts, it waits for up to 5 minutes.";
 
-/// Copy changes of keys to another cluster, as etcdctl does
+/// Copy key changes to another cluster, as etcdctl does
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct MakeMirrorArgs {
@@ -45,7 +45,7 @@ pub struct MakeMirrorArgs {
         add = Candidates::Keys
     )]
     prefix: OsString,
-    /// Skip the initial copy, and mirror the changes from REVISION on
+    /// Skip the initial copy, and mirror changes starting at REVISION
     #[arg(long, value_name = "REVISION", value_parser = integer::parse, default_value_t = 0, hide_default_value = true)]
     pub(crate) rev: i64,
     /// Maximum number of operations per transaction at the destination

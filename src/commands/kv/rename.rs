@@ -31,13 +31,14 @@ Examples:
   etcdtool rename jobs/ old-jobs/ --batched   # any number of keys
   etcdtool rename cfg/db cfg/store --exact    # one key
 
-All keys are renamed in one transaction, or none: exit code 5 if one of them has changed
-meanwhile. Values and leases stay; revisions and versions restart. Keys that are created under
-SRC_PREFIX while the command runs keep their names. With --batched, readers see some keys under
-the old prefix and some under the new one; after an interruption, running it again completes the
-rename. On a terminal, the command offers --batched if the keys do not fit into one transaction.";
+All keys are renamed in one transaction. If one of them changes meanwhile, nothing is renamed and
+the exit code is 5. Values and leases are kept; revisions and versions start over. Keys created
+under SRC_PREFIX while the command is running keep their names. With --batched, readers see some
+keys under the old prefix and some under the new one; if it is interrupted, run it again to finish.
+On a terminal, the command offers --batched if the keys do not fit into one transaction.";
 
-const HINT: &str = "--batched uses several transactions; until the end, readers see both prefixes";
+const HINT: &str =
+    "--batched uses several transactions; readers see both prefixes until it finishes";
 
 /// Move keys to another prefix
 #[derive(Args, Clone, Debug)]
@@ -167,7 +168,7 @@ fn check_renamed(args: &RenameArgs, counts: &CopyStats) -> Result<()> {
     if counts.unmet == 0 {
         return Ok(());
     }
-    let error = changed(&format!("keys that were not renamed: {}", counts.unmet));
+    let error = changed(&format!("{} not renamed", counted(counts.unmet, "key was", "keys were")));
     if args.overwrite && counts.has_kept_later_write {
         return Err(error.hint(OVERWRITE_HINT));
     }
@@ -183,10 +184,13 @@ fn check_new_names(args: &RenameArgs, preview: &RenamePreview) -> Result<()> {
     };
     let taken = preview.stats.changed + preview.stats.equal;
     let first = printable(first);
-    let message = format!("{taken} of the new keys already exist; the first one is '{first}'");
+    let message = match taken {
+        1 => format!("the new key '{first}' already exists"),
+        _ => format!("{taken} of the new keys already exist; the first one is '{first}'"),
+    };
     Err(Error::new(Kind::ConditionNotMet, message)
         .with_reason(Reason::AlreadyExists)
-        .hint("use --overwrite to replace them"))
+        .hint("use --overwrite to replace existing keys"))
 }
 
 /// Whether the keys are too many or too large for one transaction. Other errors are left for the
@@ -256,6 +260,7 @@ async fn in_one_transaction(
 }
 
 fn changed(result: &str) -> Error {
-    let message = format!("{result}: a key has changed since it was read, or its new name exists");
+    let message =
+        format!("{result}: a key has changed since it was read, or its new name is already taken");
     Error::new(Kind::ConditionNotMet, message).hint("run it again")
 }

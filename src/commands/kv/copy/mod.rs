@@ -36,13 +36,14 @@ Examples:
   etcdtool copy jobs/ backup/jobs/ --if-absent
   etcdtool copy config config.bak --exact            # one key
 
-All keys are as of one revision. Keys that have the same value and lease at the destination
-already are skipped, so an interrupted copy is completed by running it again. Other keys at the
-destination stay. After exit code 8 the last writes are unknown: --dry-run counts the keys that are
-left. Keys that other clients write during the confirmation prompt are kept: exit code 5.
+All keys are read at one revision. Keys that already have the same value and lease at the
+destination are skipped, so you can finish an interrupted copy by running it again. Other keys at
+the destination are kept. Exit code 8 means that the outcome of the last writes is unknown; use
+--dry-run to count the remaining keys. If other clients write keys during the confirmation prompt,
+those keys are kept, and the exit code is 5.
 
-Within a cluster without authentication, a copy has the lease of its original. Otherwise, keys with
-a lease are left out, and the exit code is 5, unless --skip-leased or --leases is given.";
+Within a cluster without authentication, a copy shares the original's lease. Otherwise, keys with
+a lease are left out, and the exit code is 5, unless you pass --skip-leased or --leases.";
 
 /// The folder in which a Kubernetes API server stores its objects by default.
 const REGISTRY: &[u8] = b"/registry/";
@@ -62,7 +63,7 @@ pub struct CopyArgs {
     to: Option<String>,
     #[command(flatten)]
     names: NameOptions,
-    /// Skip keys that exist
+    /// Skip keys that already exist
     #[arg(long)]
     if_absent: bool,
     /// Skip source keys that have a lease
@@ -133,7 +134,7 @@ impl CopyArgs {
             }
             None => {
                 if let Some(flag) = self.destination_options.first_given() {
-                    let hint = "name the destination with --to; without it, the copies are written to this cluster";
+                    let hint = "specify the destination with --to; without it, the copies are written to this cluster";
                     return Err(
                         Error::usage(format!("{flag} has no effect without --to")).hint(hint)
                     );
@@ -329,8 +330,8 @@ pub(super) fn check_refused(counts: &CopyStats) -> Result<()> {
     match &counts.refusal {
         None => Ok(()),
         Some(first) => {
-            let refused = counts.refused;
-            let message = format!("refused keys: {refused}; the others were written");
+            let refused = counted(counts.refused, "key was", "keys were");
+            let message = format!("{refused} refused; any other keys were written");
             Err(Error::new(first.kind(), message).because(first))
         }
     }

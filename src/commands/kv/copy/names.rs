@@ -16,7 +16,7 @@ pub(crate) struct NameOptions {
     pub(crate) exact: bool,
     /// Select all keys that begin with SRC_PREFIX
     ///
-    /// That is the default, unless SRC_PREFIX is also the name of a key.
+    /// This is the default, unless SRC_PREFIX is also the name of a key.
     #[arg(long)]
     prefix: bool,
     /// Go ahead even if a name looks wrong, or a Kubernetes object would break

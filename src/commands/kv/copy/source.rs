@@ -29,7 +29,7 @@ pub(crate) fn check_names(
     }
     if is_one_cluster && from == to {
         return Err(Error::usage(
-            "the destination is the source: use another name or another cluster",
+            "the source and the destination are the same: use another name or another cluster",
         ));
     }
     if is_one_cluster && !is_exact && rewrite.overlaps() && (is_folder(from) || is_folder(to)) {
@@ -78,6 +78,6 @@ pub(super) fn is_folder(name: &[u8]) -> bool {
 /// are not copied yet.
 fn overlapping_prefixes() -> Error {
     Error::usage("within one cluster, neither prefix may begin with the other").hint(
-        "use --exact to select a single key; for all keys with the prefix, use a third prefix in between",
+        "use --exact to select a single key; for all keys with the prefix, go through a temporary third prefix",
     )
 }

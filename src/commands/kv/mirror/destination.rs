@@ -59,7 +59,7 @@ pub(in crate::commands) async fn connect_with(
 pub(in crate::commands) async fn require_one_destination(destination: &Connection) -> Result<()> {
     let checked = destination.clone().require_one_cluster_without_login().await;
     checked.map_err(|error| {
-        error.about("at the destination").hint("name the endpoints of one cluster only")
+        error.about("at the destination").hint("specify endpoints from one cluster only")
     })
 }
 

@@ -46,8 +46,8 @@ Examples:
 
 It writes the keys that differ, then follows the source. The checkpoint is written at the
 destination, in the same transactions as the keys, so a restarted mirror resumes without repeating
-changes. It waits for unreachable clusters without a limit. The copy of a key with a lease expires
-within one TTL after the mirror has stopped. Stop the mirror at a failover.";
+changes. It waits indefinitely for an unreachable cluster. The copy of a key with a lease expires
+within one TTL after the mirror has stopped. Stop the mirror when you fail over.";
 
 /// The default of `--lease-ttl`, in seconds. It lets the copies outlast a restart of the mirror.
 const DEFAULT_LEASE_TTL: i64 = 60;
@@ -79,18 +79,18 @@ pub struct MirrorArgs {
     /// Prefix at the destination, instead of --prefix
     #[arg(long, value_name = "PREFIX")]
     dest_prefix: Option<OsString>,
-    /// Exit when the destination has the state that the source had at the start
+    /// Exit once the destination has the source's state as of the start
     ///
     /// Exit code 3 if TLS fails for 20 seconds. In a cron job, add --give-up-after.
     #[arg(long)]
     pub(crate) once: bool,
-    /// Delete keys that only the destination has; compares all keys at each start
+    /// Delete keys found only at the destination; compares all keys on each start
     #[arg(long)]
     prune: bool,
-    /// Go ahead although the direction, the source or a prefix looks wrong
+    /// Go ahead even if the direction, the source or a prefix looks wrong
     #[arg(long)]
     force: bool,
-    /// What to do with the leases of the keys
+    /// What to do with the keys' leases
     #[arg(long, value_name = "WHAT", value_enum, default_value = "keep")]
     leases: LeaseChoice,
     /// Minimum TTL of the leases at the destination [default: 60s]
@@ -98,12 +98,12 @@ pub struct MirrorArgs {
     /// In a cron job, it must be longer than the time between two runs.
     #[arg(long, value_name = "TTL")]
     lease_ttl: Option<Ttl>,
-    /// Maximum number of changes per transaction [default: limit of the destination]
+    /// Maximum number of changes per transaction [default: the destination's limit]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     max_changes: Option<u32>,
-    /// Checkpoint key at the destination [default: one below __etcdtool/mirror/]
+    /// Checkpoint key at the destination [default: one under __etcdtool/mirror/]
     ///
-    /// It must not have the mirrored prefix.
+    /// It must not be under the mirrored prefix.
     #[arg(long, value_name = "KEY")]
     checkpoint_key: Option<OsString>,
     /// Local file for the checkpoint, instead of a key at the destination
@@ -207,7 +207,7 @@ pub async fn run(args: &MirrorArgs, cx: &Context, printer: &mut Printer) -> Resu
             Ok(None) => {}
             // Only warn, because a run would wait for the cluster instead of failing.
             Err(error) => {
-                let check = "a mirror runs in the opposite direction";
+                let check = "a mirror is running in the opposite direction";
                 cx.reporter().warn_of_failed_check(check, &error);
             }
         }
@@ -281,7 +281,7 @@ async fn ask(mirror: &ContinuousMirror, cx: &Context) -> Result<()> {
     }
     if deletes {
         let keys = counted(extra, "key", "keys");
-        cx.agree(&format!("Delete {keys} that only the destination has?"))?;
+        cx.agree(&format!("Delete {keys} found only at the destination?"))?;
     }
     Ok(())
 }

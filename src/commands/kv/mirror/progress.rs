@@ -65,14 +65,16 @@ pub(crate) async fn show_until_end<T>(
 
     if ended.as_ref().is_ok_and(|outcome| *outcome != Outcome::DONE) {
         let next = match (mirroring, stats.get().revision) {
-            (Mirroring::Simple, revision @ 1..) => format!("--rev {} continues", revision + 1),
+            (Mirroring::Simple, revision @ 1..) => {
+                format!("use --rev {} to continue", revision + 1)
+            }
             _ => "run the same command again to continue".to_owned(),
         };
         reporter.status(&format!("interrupted; {next}"));
     }
     if stats.get().has_unfenced_write {
         reporter.warn_always(
-            "the last write got no response: it can still arrive at the destination, and undo newer changes there. Before other clients write to the destination, run the mirror again, or wait until all of its members and tunnels have worked for a minute",
+            "the last write got no response: it may still arrive at the destination and undo newer changes there. Before other clients write to the destination, run the mirror again, or wait until all of its members and tunnels have been working for a minute",
         );
     }
     if stats.get().is_lower_bound {

@@ -25,8 +25,8 @@ Examples:
 
 /// Drop the history before a revision
 ///
-/// Current keys and values stay. Asks for confirmation on a terminal. With --latest or --keep, exit
-/// code 0 even if there is nothing to compact.
+/// Current keys and values are kept. Asks for confirmation on a terminal. With --latest or --keep,
+/// exits with code 0 even if there is nothing to compact.
 #[derive(Args, Clone, Debug)]
 #[command(visible_alias = "compact", after_help = EXAMPLES)]
 pub struct CompactionArgs {

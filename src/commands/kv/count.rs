@@ -41,7 +41,7 @@ pub struct CountArgs {
     /// Count all keys with the prefix KEY
     #[arg(long, conflicts_with = "from_key", requires = "key")]
     prefix: bool,
-    /// Count all keys from KEY on, in byte order
+    /// Count all keys from KEY onwards, in byte order
     #[arg(long, requires = "key")]
     from_key: bool,
     #[command(flatten)]

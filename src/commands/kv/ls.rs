@@ -33,9 +33,9 @@ Examples:
 
 Keys that share a prefix up to the next separator are shown as one line with that prefix.
 A key named jobs/ is listed under the prefix jobs/. Large prefixes are not
-read completely. Exit code 0 even if no key has the PREFIX.";
+read completely. Exits with code 0 even if there are no keys under PREFIX.";
 
-/// List the keys of one level
+/// List keys, one level at a time
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct LsArgs {

@@ -24,7 +24,7 @@ Examples:
   etcdtool tree /registry/ --depth 2
   etcdtool tree app. --separator . -o jsonl
 
-Prefixes end with the separator and show the number of their keys. A key that is equal to its
+Prefixes end with the separator and show how many keys they contain. A key that is equal to its
 prefix is shown as \"\".
 
 The server counts large prefixes, with one call for each. --depth avoids that for prefixes

@@ -109,9 +109,12 @@ async fn delete(
     let changed = count_existing(&unmet, &connection, cx).await.unwrap_or(unmet.len());
     if changed > 0 {
         let keys = counted(changed, "key was", "keys were");
-        let message = format!(
-            "deleted: {deleted}; {keys} not deleted, because other clients have changed them"
-        );
+        let cause = if changed == 1 {
+            "another client has changed it"
+        } else {
+            "other clients have changed them"
+        };
+        let message = format!("deleted: {deleted}; {keys} not deleted, because {cause}");
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
 

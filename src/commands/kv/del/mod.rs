@@ -32,14 +32,15 @@ Examples:
   etcdtool del greeting
   etcdtool del jobs/ --prefix --dry-run    # show the keys, delete nothing
   etcdtool del jobs/ --prefix --yes        # without confirmation
-  etcdtool del jobs/ --prefix --batched    # many keys, beside other clients
+  etcdtool del jobs/ --prefix --batched    # many keys, on a busy cluster
   etcdtool del jobs/ --prefix --match 'jobs/*/tmp' --grep '^done'
   etcdtool del a f --range                 # a up to, not including, f
   etcdtool del leader --if-value $HOSTNAME # exit code 5 if another host leads
 
-A deletion is one atomic request, and all writes of the cluster wait for it. With --batched, --match
-or --grep, del reads the keys, deletes them in small transactions, and prints an undo command. Keys
-that other clients create or change meanwhile are kept; a changed key gives exit code 5.";
+A deletion is one atomic request, which blocks all other writes to the cluster. With --batched,
+--match or --grep, del reads the keys, deletes them in small transactions, and prints an undo
+command. Keys that other clients create or change meanwhile are kept. If a key was changed, the exit
+code is 5.";
 
 /// Up to this many keys, a confirmed deletion checks that no key has changed since the prompt.
 /// Above it, only the key count is compared, because comparing revisions makes the members read all
@@ -48,11 +49,11 @@ const MAX_COMPARED: i64 = 1000;
 
 /// An atomic deletion of more keys can hold up the cluster's other writes for a second or longer.
 const LARGE_DELETION: usize = 100_000;
-const BLOCKS_WRITES: &str = "all writes of the cluster will wait for this deletion; etcdtool del --batched uses small transactions";
+const BLOCKS_WRITES: &str = "all writes to the cluster will wait for this deletion; etcdtool del --batched uses small transactions";
 
 /// Delete a key or a range of keys
 ///
-/// Asks for confirmation on a terminal before it deletes more than one key.
+/// Asks for confirmation on a terminal before deleting more than one key.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct DelArgs {
@@ -150,7 +151,7 @@ impl DelArgs {
 
         let danger = self.danger();
         if danger == Some(Danger::RangeWithoutFlag) {
-            return Err(Error::usage("two keys are a range, which needs --range").hint(
+            return Err(Error::usage("two keys specify a range, which needs --range").hint(
                 "to remove two keys, call del twice; to remove all keys in between, add --range",
             ));
         }
@@ -162,17 +163,17 @@ impl DelArgs {
             cx.reporter().warn(message);
         }
         if self.filter.has_empty_grep() && !self.all {
-            return Err(Error::usage("--grep accepts every value, as with an unset variable")
+            return Err(Error::usage("--grep matches every value; a shell variable may be unset")
                 .hint("to delete the keys regardless of their values, remove --grep"));
         }
         if is_filtered && self.filter.accepts_all() && !self.all {
             if !self.filter.is_any_key() {
                 return Err(Error::usage(
-                    "the filter accepts every key, as with an unset variable",
+                    "the filter matches every key; a shell variable may be unset",
                 )
-                .hint("to delete all keys of the range, remove the filter"));
+                .hint("to delete all keys in the range, remove the filter"));
             }
-            cx.reporter().warn("the filter accepts every key");
+            cx.reporter().warn("the filter matches every key");
         }
         Ok(())
     }
@@ -371,7 +372,7 @@ async fn delete_confirmed(
 
 fn changed_since_prompt() -> Error {
     let message =
-        "nothing was deleted: keys of the range were written after the confirmation prompt";
+        "nothing was deleted: keys in the range were written after the confirmation prompt";
     Error::new(Kind::ConditionNotMet, message).hint("run the same command again")
 }
 

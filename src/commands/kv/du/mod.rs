@@ -38,8 +38,8 @@ Examples:
 
 Each line has the number of keys, the bytes of keys and values, the revisions, and the prefix.
 A terminal shows a table: the 100 largest prefixes, or those that have grown most, and a row for
-all other keys. Elsewhere, a prefix follows the longer prefixes below it. The total comes last.
-All keys and values are read.
+all other keys. In other output, each prefix is listed after the prefixes under it. The total comes
+last. All keys and values are read.
 The revisions are the sum of the versions of the current keys: how often they were written since
 they were created. They show which keys are written often, not what the database file contains.";
 
@@ -56,7 +56,7 @@ pub struct DuArgs {
     /// Show the N largest keys, and the N most frequently written ones
     #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
     top: usize,
-    /// Show the changes since TIME, which needs --backups, or since a snapshot
+    /// Show the changes since a snapshot, or since TIME (needs --backups)
     #[arg(long, value_name = "TIME|FILE", conflicts_with_all = ["since_rev", "top"], value_hint = clap::ValueHint::AnyPath)]
     since: Option<Address>,
     /// Show the changes since REVISION

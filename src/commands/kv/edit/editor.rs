@@ -39,7 +39,7 @@ impl Editor {
     /// the editor. Other signals are passed on to the editor, and are errors.
     pub(super) async fn edit(&self, path: &Path, signals: &mut Signals) -> Result<String> {
         let [program, arguments @ ..] = self.command.as_slice() else {
-            return Err(Error::usage("VISUAL and EDITOR have no command"));
+            return Err(Error::usage("neither VISUAL nor EDITOR contains a command"));
         };
         let name = program.to_string_lossy();
         let cannot_run = |error| failed(&format!("cannot run {name}"), &error);
@@ -65,7 +65,7 @@ impl Editor {
             return Err(Signal::Interrupt.into());
         }
         if !status.success() {
-            let message = format!("nothing was written: {name} ended with exit code {code}");
+            let message = format!("nothing was written: {name} exited with code {code}");
             return Err(Error::failed(message));
         }
 

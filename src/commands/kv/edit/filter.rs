@@ -65,7 +65,7 @@ pub(super) async fn run(
         let damage = json_damage(&current.value, &value)
             .or_else(|| mistake.take_if(|_| !may_be_plain_text(&current.value)));
         if let Some(damage) = damage {
-            Refusal::new(damage, "correct the filter; --dry-run --force shows its change")
+            Refusal::new(damage, "fix the filter; use --dry-run --force to see what it changes")
                 .unless_forced(args.force, cx.reporter())?;
         }
         let mistake = mistake.or_else(|| binary_warning(&current));
@@ -150,7 +150,7 @@ async fn apply(filter: &[OsString], value: &[u8]) -> Result<Vec<u8>> {
     match process::exit_code(child.wait().await.map_err(failed)?) {
         0 if output.trim_ascii().is_empty() => Err(unwritten("printed nothing")),
         0 => Ok(output),
-        code => Err(unwritten(&format!("ended with exit code {code}"))),
+        code => Err(unwritten(&format!("exited with code {code}"))),
     }
 }
 

@@ -31,19 +31,20 @@ Examples:
   etcdtool edit config -- jq '.port = 81'
   etcdtool edit counter --default 0 -- jq '. + 1'
 
-VISUAL or EDITOR is the editor, by default vi, and notepad on Windows. The key keeps its lease.
-JSON in one line opens indented, except in scripts and with --yes, and is written back in one line.
-If another client changes the value meanwhile, you confirm a merge; the editor opens again if the
-changes conflict. A change that is not written stays in a private file, except with --dry-run.
+Set VISUAL or EDITOR to choose the editor; the default is vi, or notepad on Windows. The key keeps
+its lease. Single-line JSON is indented for editing, except in scripts and with --yes, and is
+written back on one line. If another client changes the value meanwhile, you are asked to confirm a
+merge; the editor opens again if the changes conflict. A change that is not written is kept in a
+private file, except with --dry-run.
 
 FILTER gets the value on standard input and prints the new one. It runs again if another client
-changes the key meanwhile. Nothing is written if FILTER fails or prints nothing, and without --force
-if it breaks JSON, TOML or multi-line YAML. Prefer FILTER to a script in EDITOR: after a change by
-another client, the script runs twice, and --yes can write the doubled change.";
+changes the key meanwhile. Nothing is written if FILTER fails or prints nothing. Output that breaks
+JSON, TOML or multi-line YAML is written only with --force. Prefer FILTER to a script in EDITOR: if
+another client changes the key, the script runs twice, and with --yes its change may apply twice.";
 
 /// Change a value in an editor, or with a filter
 ///
-/// Shows the change and asks on a terminal before it writes the value.
+/// Shows the change and, on a terminal, asks for confirmation before writing it.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES, override_usage = "etcdtool edit [OPTIONS] <KEY> [-- <FILTER>...]")]
 pub struct EditArgs {

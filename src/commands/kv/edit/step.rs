@@ -27,7 +27,7 @@ use crate::output::json_text::{OneLine, Token, indented, tokens};
 use crate::output::key_value::OwnedKeyValue;
 
 pub(crate) const WRITE_PROMPT: &str = "Write this value?";
-pub(crate) const SAME: &str = "the value is the same: nothing was written";
+pub(crate) const SAME: &str = "the value is unchanged: nothing was written";
 
 /// How the editor shows JSON that is stored in one line.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -82,7 +82,7 @@ pub(crate) struct Edit {
 
 impl Edit {
     pub(crate) async fn open(key: &[u8], layout: Layout, connection: &Connection) -> Result<Self> {
-        let hint = || message!("`{}` creates keys", Suggestion::on_cluster("put"));
+        let hint = || message!("use `{}` to create a key", Suggestion::on_cluster("put"));
         let (current, _) = read(key, connection).await?;
         let current = current.ok_or_else(|| missing(key).hint(hint()))?;
         let text = text_of(&current)?;
@@ -122,7 +122,7 @@ impl Edit {
             return Ok(None);
         }
         if has_markers(&value) && !has_markers(before) {
-            let message = "not written: the text still has the markers of two versions";
+            let message = "not written: the text still contains conflict markers";
             return Err(Error::new(Kind::ConditionNotMet, message));
         }
         Ok(Some(value))
@@ -145,7 +145,7 @@ impl Edit {
         if self.syntax != Some(Syntax::Json) || duplicate_field(stored).is_some() {
             return None;
         }
-        Some(format!("the value has the field {} twice", duplicate_field(value)?))
+        Some(format!("the value contains the field {} twice", duplicate_field(value)?))
     }
 
     /// Writes the value, or merges it with another client's change.
@@ -326,7 +326,8 @@ fn text_of(kv: &PbKeyValue) -> Result<&str> {
     std::str::from_utf8(&kv.value).map_err(|_| {
         let key = printable(&kv.key);
         let message = format!("the value of '{key}' is binary");
-        Error::usage(message).hint("get --raw and put --file copy it to a file and back")
+        Error::usage(message)
+            .hint("use get --raw to copy it to a file, and put --file to write it back")
     })
 }
 

@@ -75,10 +75,10 @@ pub struct GetArgs {
     /// Read only keys last changed at revision N or earlier
     #[arg(long, value_name = "N", value_parser = integer::parse)]
     pub(crate) max_mod_rev: Option<i64>,
-    /// Require the streaming call of etcd 3.7
+    /// Require etcd 3.7's streaming call
     #[arg(long, conflicts_with = "from")]
     pub(crate) stream: bool,
-    /// With =false, continue after a compaction
+    /// Set to false to continue after a compaction
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_value = "true",
         default_missing_value = "true", hide_default_value = true, action = clap::ArgAction::Set,
         value_parser = boolean::switch)]
@@ -114,7 +114,8 @@ impl GetArgs {
             let min = min.unwrap_or(0);
             let max = max.unwrap_or(0);
             if max > 0 && min > max {
-                let message = format!("--min-{name}-rev {min} is above --max-{name}-rev {max}");
+                let message =
+                    format!("--min-{name}-rev {min} is greater than --max-{name}-rev {max}");
                 return Err(Error::usage(message));
             }
             Ok((min.max(0), max.max(0)))
@@ -235,8 +236,10 @@ impl GetArgs {
             return Err(Error::usage("print-value-only is only for `--write-out=simple`"));
         }
         if self.decode && !plain {
-            return Err(Error::usage("--decode is for plain output")
-                .hint(message!("`{}` has objects as JSON", Suggestion::on_cluster("kube get"))));
+            return Err(Error::usage("--decode is for plain output").hint(message!(
+                "`{}` can print objects as JSON",
+                Suggestion::on_cluster("kube get")
+            )));
         }
         if (self.raw || self.null) && !plain {
             return Err(Error::usage("--raw and --null are for plain output: remove -o and -w"));
@@ -285,7 +288,7 @@ fn check_output(args: &GetArgs, printer: &mut Printer) -> Result<()> {
     let format = if is_plain { printer.requested_format() } else { printer.format() };
     args.check_format(format)?;
     if (args.print_value_only || args.raw) && args.keys.has_duplicates() {
-        let message = "--each names a key twice, but its value would be printed only once";
+        let message = "a key is given twice with --each, but its value would be printed only once";
         return Err(Error::usage(message));
     }
     Ok(())

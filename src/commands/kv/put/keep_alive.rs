@@ -46,7 +46,7 @@ pub(super) async fn run(
     let Err(unrevoked) = registration.session.close().await else {
         return ended;
     };
-    let unrevoked = unrevoked.about(&format!("'{key}' may stay for {ttl} s"));
+    let unrevoked = unrevoked.about(&format!("'{key}' may remain for {ttl} s"));
     if matches!(ended, Ok(Outcome::DONE)) {
         return Err(unrevoked);
     }

@@ -38,10 +38,10 @@ Examples:
   etcdtool put flags -- --verbose        # a value that looks like a flag
   etcdtool put services/web-1 10.0.0.5:80 --ttl 10s --keep-alive -- ./web
 
-With --keep-alive, the words after -- are a COMMAND. The key exists until COMMAND ends, or without
-one until a signal. The exit code is that of COMMAND. SIGHUP is only passed on to COMMAND.
-If the key disappears, it is written again.
-A key that another client has written meanwhile is neither overwritten nor deleted.";
+With --keep-alive, the words after -- are a COMMAND. The key exists until COMMAND exits or, if there
+is no COMMAND, until a signal arrives. put exits with COMMAND's exit code. SIGHUP is only passed on
+to COMMAND. If the key disappears, it is written again. A key that another client has written
+meanwhile is neither overwritten nor deleted.";
 
 /// Write a key
 ///
@@ -65,7 +65,7 @@ pub struct PutArgs {
     /// Attach a new lease: delete the key after TTL, in seconds or as a duration
     #[arg(long, value_name = "TTL", conflicts_with_all = ["lease", "ignore_lease"])]
     pub ttl: Option<Ttl>,
-    /// Renew the lease of --ttl until a signal, or while `-- COMMAND` runs
+    /// Renew the --ttl lease until interrupted, or while `-- COMMAND` runs
     #[arg(long, requires = "ttl", conflicts_with_all = ["ignore_value", "fence", "lease", "ignore_lease"])]
     pub keep_alive: bool,
     /// The words after `--`, with `--keep-alive`.

@@ -114,12 +114,12 @@ pub(crate) fn not_met(key: &[u8], present: Option<&Present>, done: &str) -> Erro
     let key = printable(key);
     let why = match present {
         Some(Present { kv, has_other_value, .. }) => {
-            let state = if *has_other_value { "has another value" } else { "exists" };
-            format!("'{key}' {state}, last written by revision {}", kv.mod_revision)
+            let state = if *has_other_value { "has a different value" } else { "exists" };
+            format!("'{key}' {state}, last written at revision {}", kv.mod_revision)
         }
         None => format!("'{key}' doesn't exist"),
     };
-    let message = format!("not {done}, the condition did not hold: {why}");
+    let message = format!("not {done}, because the condition did not hold: {why}");
     let reason = present.is_some_and(|it| it.must_be_absent).then_some(Reason::AlreadyExists);
     Error::new(Kind::ConditionNotMet, message).with_reason(reason)
 }

@@ -14,7 +14,7 @@ pub(crate) fn report(changes: &LeaseChanges, cx: &Context) {
     report_expiring(changes, cx);
     let keys = &changes.removed;
     if keys.count > 0 {
-        cx.reporter().warn(&format!("{keys} would be left without a lease, and never expire"));
+        cx.reporter().warn(&format!("{keys} would be left without a lease and would never expire"));
     }
 }
 
@@ -22,10 +22,12 @@ pub(crate) fn report(changes: &LeaseChanges, cx: &Context) {
 pub(crate) fn report_expiring(changes: &LeaseChanges, cx: &Context) {
     let LeaseChanges { created, attached, .. } = changes;
     if created.count > 0 {
-        cx.reporter().status(&format!("note: {created} would be created with a lease, and expire"));
+        cx.reporter().status(&format!(
+            "note: {created} would be created with a lease and would expire with it"
+        ));
     }
     if attached.count > 0 {
-        cx.reporter().warn(&format!("{attached} would get a lease, and begin to expire"));
+        cx.reporter().warn(&format!("{attached} would get a lease and would expire with it"));
     }
 }
 
@@ -46,7 +48,7 @@ pub(crate) async fn warn_of_missing(leases: HashSet<i64>, effect: &str, cx: &Con
     };
 
     let problem = match missing.len() {
-        1 => format!("the lease {first} does not exist"),
+        1 => format!("lease {first} does not exist"),
         count => format!("{count} leases do not exist (first {first})"),
     };
     cx.reporter().warn(&format!("{problem}: {effect}"));

@@ -115,7 +115,8 @@ impl FenceOptions {
             }
         }
 
-        let message = "nothing was changed: other clients keep writing the keys of the conditions";
+        let message =
+            "nothing was changed: other clients keep writing the keys used in the conditions";
         Err(Error::failed(message).hint("run the same command again"))
     }
 
@@ -142,9 +143,8 @@ impl FenceOptions {
         let Some(key) = self.fence.as_ref().map(bytes_of) else {
             return Ok(None);
         };
-        let lease = lease_of_key(&key).ok_or_else(|| {
-            not_held(&format!("--fence {} is not the key of a lock", printable(&key)))
-        })?;
+        let lease = lease_of_key(&key)
+            .ok_or_else(|| not_held(&format!("--fence {} is not a lock key", printable(&key))))?;
         Ok(Some((key, lease)))
     }
 }
@@ -158,5 +158,5 @@ fn key_of(read: PbResponseOp) -> Option<PbKeyValue> {
 
 fn not_held(problem: &str) -> Error {
     Error::new(Kind::ConditionNotMet, format!("nothing was changed: {problem}"))
-        .hint("the key of a lock is NAME/LEASE_ID; in the command that lock runs, use --fence \"$ETCD_LOCK_KEY\"")
+        .hint("a lock key has the form NAME/LEASE_ID; in the command that lock runs, use --fence \"$ETCD_LOCK_KEY\"")
 }

@@ -23,11 +23,11 @@ pub(crate) fn is_plain_directory(path: &Path) -> bool {
 pub(crate) struct FileOptions {
     /// Format of the files [default: detected]
     ///
-    /// Lines, values, and files in the formats tree and etcdctl-get have at most 64 MiB; toml at
-    /// most 1 MiB.
+    /// Lines, values, and files in the tree and etcdctl-get formats are limited to 64 MiB, and toml
+    /// files to 1 MiB.
     ///
     /// With files, names that begin with a dot are skipped, and links are followed. A link that
-    /// leaves the directory needs --force.
+    /// points outside the directory needs --force.
     #[arg(long, value_name = "FORMAT", value_enum)]
     pub(crate) format: Option<RecordFormat>,
     /// Text encoding, such as windows-1252 [default: byte-order mark, or UTF-8]
@@ -38,7 +38,7 @@ pub(crate) struct FileOptions {
     columns: Option<ColumnNames>,
     /// How to read lists in a document
     ///
-    /// index writes a key for each item, json the list as one value, and refuse fails.
+    /// index writes a key for each item, json writes the list as one value, and refuse fails.
     #[arg(long, value_name = "MODE", value_enum, default_value = "index")]
     lists: Lists,
 }

@@ -30,7 +30,7 @@ pub fn report_problems(stats: &ImportStats, cx: &Context) {
     if stats.perhaps_written > 0 {
         let keys = counted(stats.perhaps_written, "unchanged key", "unchanged keys");
         cx.reporter().problem(&format!(
-            "{keys} may have been written by this command: a response was lost, and the retry found them written"
+            "{keys} may have been written by this command: a response was lost, and the retry found the data already written"
         ));
     }
 }
@@ -53,7 +53,12 @@ pub fn check_stats(stats: &ImportStats, is_preview: bool) -> Result<()> {
     }
     if stats.conflicts > 0 {
         let keys = counted(stats.conflicts, "key was", "keys were");
-        let message = format!("{keys} not written, because other clients have changed them");
+        let cause = if stats.conflicts == 1 {
+            "another client has changed it"
+        } else {
+            "other clients have changed them"
+        };
+        let message = format!("{keys} not written, because {cause}");
         return Err(Error::new(Kind::ConditionNotMet, message));
     }
     Ok(())

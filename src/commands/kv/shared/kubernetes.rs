@@ -17,7 +17,7 @@ pub(crate) fn refuse(broken: &BrokenObjects, is_forced: bool, cx: &Context) -> R
     let objects = counted(broken.count(), "Kubernetes object", "Kubernetes objects");
     let first = printable(broken.first_key());
     let danger = format!(
-        "this replaces {objects} with other data, first '{first}', so `kubectl get` would fail for all objects of the same kind"
+        "this replaces {objects} with other data (first '{first}'), so `kubectl get` would fail for all objects of the same kind"
     );
     let remedy = "change objects with kubectl, or write to another key";
     let only_warns = is_forced || cx.settings().mode.is_drop_in();

@@ -16,7 +16,7 @@ use crate::settings::options::{Candidates, ImpliedPrefix, OutputChoice, SourceOp
 
 #[derive(Args, Clone, Debug)]
 pub(crate) struct LevelsOptions {
-    /// Key prefix, usually with the separator at its end [default: all keys]
+    /// Key prefix, usually ending with the separator [default: all keys]
     #[arg(value_name = "PREFIX", default_value = "", hide_default_value = true, add = Candidates::Keys)]
     prefix: OsString,
     #[command(flatten)]

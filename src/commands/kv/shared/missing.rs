@@ -44,7 +44,7 @@ async fn mention_keys_below(source: KeySource, request: &GetRequest, cx: &Contex
     if found.keys > 0 {
         let keys = counted(found.keys, "key", "keys");
         let directory = printable(&directory);
-        let message = format!("note: --prefix finds {keys} below '{directory}'");
+        let message = format!("note: --prefix finds {keys} under '{directory}'");
         cx.reporter().status(&message);
     }
 }
@@ -68,7 +68,7 @@ pub(crate) async fn mention_each(source: KeySource, request: &GetRequest, cx: &C
     let found = count_keys(source, last, cx.command_timeout()).await;
     if end <= key || found.is_ok_and(|found| found.keys > 0) {
         cx.reporter().status(&format!(
-            "note: two arguments are a range, which ends before '{}'; to read both keys, put --each before them",
+            "note: two arguments specify a range, which ends before '{}'; to read both keys, put --each before them",
             printable(end)
         ));
     }
@@ -83,11 +83,11 @@ pub(crate) fn mention_wildcard(key: &[u8], cx: &Context) {
     // select too many keys.
     let is_prefix = key.strip_suffix(b"*").is_some_and(|start| !start.contains(&b'*'));
     let advice = if key == b"*" {
-        "'' --prefix selects all keys"
+        "use '' --prefix to select all keys"
     } else if is_prefix {
-        "leave it out, and use --prefix"
+        "remove it and use --prefix"
     } else {
-        "--match takes a pattern"
+        "use --match for patterns"
     };
     cx.reporter().status(&format!("note: * is not a wildcard in a key: {advice}"));
 }

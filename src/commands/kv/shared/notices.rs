@@ -31,6 +31,6 @@ pub fn report_repeated(file: &str, repeated: &RepeatedKeys, cx: &Context) {
         others => format!(", and {}", counted(others, "more repeated key", "more repeated keys")),
     };
     cx.reporter().warn_always(&format!(
-        "{file} has '{key}' {location}{others}: one value of each key remains"
+        "{file} contains '{key}' {location}{others}: only one value is kept for each key"
     ));
 }

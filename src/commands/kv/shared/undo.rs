@@ -28,12 +28,12 @@ pub(crate) fn report(
     if revisions.is_full() {
         let diff = Suggestion::on_cluster("diff").arg(format!("rev={before}"));
         reporter.warn(&message!(
-            "no undo command: the writes are spread over too many revisions; `{}` shows the changes of all clients", diff
+            "no undo command: the writes are spread over too many revisions; `{}` shows all clients' changes", diff
         ));
         return None;
     }
     if has_unknown {
-        reporter.warn("a response was lost: the undo command may miss the keys of that request");
+        reporter.warn("a response was lost: the undo command may miss the keys in that request");
     }
 
     let (Scope::Key(key) | Scope::Prefix(key)) = scope;

@@ -42,8 +42,8 @@ const EXAMPLES: &str = r#"Examples:
   etcdtool txn --file change.json     # exit code 5 if a compare failed
 
 The first part has the conditions: ver, create, mod, val or lease of a key, then =, !=, < or >, and
-a value. If all conditions hold, the requests of the second part are executed, otherwise those of
-the third. A blank line ends each part. The conditions are checked on current data, unless every
+a value. If all conditions hold, the requests in the second part run; otherwise, those in the third
+part run. A blank line ends each part. The conditions are checked on current data, unless every
 request is a get with --consistency s.
 
 The same in JSON:
@@ -52,7 +52,7 @@ The same in JSON:
    "success": [{"put": {"key": "lock", "value": "mine"}}],
    "failure": [{"get": {"key": "lock"}}]}"#;
 
-/// Run several requests as one transaction, under conditions
+/// Run several requests as one conditional transaction
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct TxnArgs {
@@ -111,7 +111,7 @@ pub async fn run(args: &TxnArgs, cx: &Context, printer: &mut Printer) -> Result<
         .hint("a branch cannot put the same key twice, or both put and delete it"));
     }
     if request.compares.is_empty() && !request.failure.is_empty() {
-        let message = "the requests of the third part can never run: there is no condition";
+        let message = "the requests in the third part can never run: there is no condition";
         return Err(Error::usage(message).hint("end each part with a blank line"));
     }
     if request.compares.is_empty() && request.success.is_empty() {

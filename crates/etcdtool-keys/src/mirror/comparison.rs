@@ -250,7 +250,8 @@ impl Comparison<'_> {
         }
 
         if locks.count > 0 {
-            let warning = format!("--prune keeps {locks} of locks or elections at the destination");
+            let warning =
+                format!("--prune keeps {locks} used by locks or elections at the destination");
             self.source.reporter().warn_once(&warning);
         }
         extra_leases.retain(|id| !used_leases.contains(id));

@@ -99,7 +99,7 @@ impl MakeMirror<'_> {
                 Ok(message) => message,
                 Err(error) if watcher.has_lost_timeline() => {
                     return Err(error.add_hint(
-                        "the destination may have newer values, which a new copy overwrites: save them, then start again without --rev",
+                        "the destination may have newer values, which a new copy would overwrite: save them, then start again without --rev",
                     ));
                 }
                 Err(error) => return Err(self.with_next_revision(error)),
@@ -129,7 +129,7 @@ impl MakeMirror<'_> {
 
         let next = (self.stats.get().revision + 1).max(self.options.from_revision.unwrap_or(0));
         error.add_hint(format!(
-            "to continue, unless the source has been restored or recreated or the destination has lost data, run the same command with --rev {next}"
+            "to continue, run the same command with --rev {next}, unless the source has been restored or recreated or the destination has lost data"
         ))
     }
 
@@ -166,7 +166,7 @@ impl MakeMirror<'_> {
         writes.try_collect::<()>().await?;
 
         self.stats.update(|stats| stats.revision = revision);
-        let message = format!("all keys as of revision {revision} are copied");
+        let message = format!("copied all keys as of revision {revision}");
         self.reporter.detail(&message);
         Ok((position, newest.map(|newest| newest.read_at(revision))))
     }
@@ -307,7 +307,7 @@ impl MakeMirror<'_> {
             "it has lost data: a write got revision {revision}, although revision {before} was confirmed earlier"
         );
         Err(Error::failed(message).hint(
-            "the destination was probably emptied or restored: start again without --rev, which copies all keys; keys that were deleted meanwhile stay",
+            "the destination was probably emptied or restored: start again without --rev, which copies all keys; keys deleted in the meantime will remain at the destination",
         ))
     }
 
@@ -384,10 +384,11 @@ pub(super) fn watch_ended(message: &Message) -> Error {
     if response.compact_revision > 0 {
         let next = message.next_revision;
         let oldest = response.compact_revision;
-        let cause = format!("revision {next} of the source is gone, the oldest is {oldest}");
+        let cause =
+            format!("revision {next} of the source is gone; the oldest available is {oldest}");
         return Error::failed("the mirror has missed changes: they were compacted").with_reason(Reason::Compacted)
             .cause(Stage::ServerRefusal, None, cause)
-            .hint("start again without --rev, which copies all keys first; keys that were deleted meanwhile stay")
+            .hint("start again without --rev, which copies all keys first; keys deleted in the meantime will remain at the destination")
             .etcdctl_message("etcdserver: mvcc: required revision has been compacted");
     }
     let reason = message.failure.as_ref().unwrap_or(&response.cancel_reason);

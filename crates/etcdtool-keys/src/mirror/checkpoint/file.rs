@@ -63,7 +63,7 @@ impl CheckpointFile {
 
     pub(super) fn save(&self, data: &CheckpointData) -> Result<()> {
         let Some(lock) = &self.lock else {
-            return Err(self.unusable("it is open only for reading"));
+            return Err(self.unusable("it was opened read-only"));
         };
 
         // Pretty-print, so that a later parse error can point to a line.

@@ -164,7 +164,7 @@ impl Checkpoint {
             }
             let state = saved.destination.as_ref();
             let Some(state) = state.filter(|state| state.cluster == cluster) else {
-                return Err(file.unusable("it belongs to a mirror to another destination"));
+                return Err(file.unusable("it belongs to a mirror with a different destination"));
             };
             // A restored destination lacks changes, so all keys must be compared.
             is_destination_restored = position.has_left(&state.position());
@@ -402,7 +402,7 @@ impl Checkpoint {
         }
         now.revision = written.unwrap_or(now.revision);
         if now.has_left(destination) {
-            let message = "the destination lacks mirrored changes, probably because it was restored from a snapshot";
+            let message = "the destination is missing mirrored changes, probably because it was restored from a snapshot";
             return Err(Error::new(Kind::ConditionNotMet, message)
                 .hint("start the mirror again, which compares all keys"));
         }

@@ -26,7 +26,7 @@ impl ContinuousMirror {
         };
 
         let danger = format!(
-            "the source has been the destination of a mirror, {description}: this direction can overwrite the originals with older copies"
+            "the source has been the destination of a mirror ({description}): mirroring in this direction can overwrite the originals with older copies"
         );
         let remedy = message!(
             "swap the source and the destination; or, if this direction is right, stop the other mirror and delete its checkpoint at the source: `{}`",
@@ -40,7 +40,7 @@ impl ContinuousMirror {
     pub(super) async fn check_start(&self, checkpoint: &Checkpoint, leases: &Leases) -> Result<()> {
         if checkpoint.is_destination_restored() {
             self.reporter.status(
-                "the destination lacks mirrored changes, probably because it was restored from a snapshot: comparing all keys",
+                "the destination is missing mirrored changes, probably because it was restored from a snapshot: comparing all keys",
             );
         }
         self.report_emptied_key().await?;
@@ -107,12 +107,12 @@ impl ContinuousMirror {
     /// only copy of the later changes.
     pub(super) fn refuse_restored_source(&self) -> Result<()> {
         let loss = if self.options.prune {
-            "--prune would delete the keys that it lacks, and newer values would be overwritten"
+            "--prune would delete the keys that the source no longer has, and newer values would be overwritten"
         } else {
             "newer values at the destination would be overwritten"
         };
         let danger = format!(
-            "the source lacks changes that were mirrored, probably because it was restored from a snapshot: {loss}"
+            "the source is missing changes that were already mirrored, probably because it was restored from a snapshot: {loss}"
         );
         let export =
             self.at_destination("export").bytes([b"--prefix=", self.options.rewrite.to()].concat());
@@ -136,7 +136,7 @@ impl ContinuousMirror {
             return Ok(());
         };
         let message = format!(
-            "the destination holds the keys of another mirror, {description}: --prune would delete the keys that this source, cluster {source_cluster:x}, lacks"
+            "the destination holds the keys of another mirror ({description}): --prune would delete the keys that this source (cluster {source_cluster:x}) does not have"
         );
         Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
             "check that the source is the right cluster; if it replaces the previous source, delete the old mirror's checkpoint from the destination: `{}`",
@@ -156,9 +156,9 @@ impl ContinuousMirror {
         if !empties_target(source_keys, Some(found.extra)) {
             return Ok(());
         }
-        let message = "the source has no keys to mirror, and --prune would delete all of them at the destination";
+        let message = "the source has no keys to mirror, and --prune would delete all keys in the mirrored range at the destination";
         Err(Error::new(Kind::ConditionNotMet, message).hint(message!(
-            "check that the source is the right cluster, and that --prefix is right; only then, delete the keys: `{}`",
+            "check the source cluster and --prefix; only if both are right, delete the keys: `{}`",
             self.delete_at_destination(self.options.rewrite.to(), "--prefix")
         )))
     }

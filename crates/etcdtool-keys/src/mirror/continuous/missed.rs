@@ -39,7 +39,7 @@ impl ContinuousMirror {
         let (Some(earlier), true) = (differences.earlier_extra, self.options.once) else {
             return Ok(());
         };
-        let danger = format!("{}, instead of {earlier}", danger(differences.lasting()));
+        let danger = format!("{}, up from {earlier}", danger(differences.lasting()));
         let remedy =
             "add --prune to delete all keys that only the destination has; 'diff' lists them";
         Refusal::new(danger, remedy).unless_forced(self.options.force, &self.reporter)

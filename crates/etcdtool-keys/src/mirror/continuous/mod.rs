@@ -263,8 +263,9 @@ impl ContinuousMirror {
     /// Warns once that the copies of leased keys do not expire with `--leases drop`.
     fn warn_of_leases(&self, keys: u64) {
         if keys > 0 && !self.stats.has_warned_of_leases.swap(true, Ordering::Relaxed) {
+            let keys = counted(keys, "leased key has", "leased keys have");
             self.reporter.warn(&format!(
-                "keys without their lease at the destination: {keys}; they do not expire there unless the mirror is running"
+                "{keys} no lease at the destination; such copies do not expire unless the mirror is running"
             ));
         }
     }
@@ -407,7 +408,7 @@ impl ContinuousMirror {
         checkpoint.set_leases(leases.state(false));
         checkpoint.save(differences.revision).await?;
 
-        let message = format!("all keys as of revision {} are copied", differences.revision);
+        let message = format!("copied all keys as of revision {}", differences.revision);
         self.reporter.status(&message);
         self.warn_of_leases(differences.leases_dropped);
         self.stats.update(|stats| {

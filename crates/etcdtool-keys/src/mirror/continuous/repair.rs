@@ -229,7 +229,7 @@ impl<'a> Repair<'a> {
         if self.spared > 0 {
             let keys = counted(self.spared, "leased key has", "leased keys have");
             reporter.warn(&format!(
-                "{keys} another value or lease at the destination, which stays until the source changes the key; after a failover, stop the mirror"
+                "{keys} a different value or lease at the destination, which is kept until the source changes the key; after a failover, stop the mirror"
             ));
         }
     }

@@ -184,7 +184,7 @@ impl Leases {
 /// of an ID and a second renewal do no harm.
 fn repeatable(error: Error) -> Error {
     if error.kind() == Kind::OutcomeUnknown || error.is(ServerError::TooManyRequests) {
-        return Error::new(Kind::Unreachable, "a request for a lease failed").because(&error);
+        return Error::new(Kind::Unreachable, "a lease request failed").because(&error);
     }
     error
 }

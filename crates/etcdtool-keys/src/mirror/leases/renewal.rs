@@ -85,7 +85,7 @@ impl Leases {
         let copies = counted(copies, "copy has a lease", "copies have a lease");
         let left = Duration::from_secs(first.duration_since(Instant::now()).as_secs());
         self.destination.reporter().status(&format!(
-            "{copies} and will expire, the first in {}, unless the mirror runs again before then; --lease-ttl sets the minimum TTL",
+            "{copies} and will expire unless the mirror runs again in time (next expiry in {}); --lease-ttl sets the minimum TTL",
             go_duration(left)
         ));
     }
@@ -128,14 +128,14 @@ impl Leases {
 
         // Test twice, so that no short fault between two requests can end the mirror.
         if has_renewed_none && self.ignores_renewal().await && self.ignores_renewal().await {
-            return Err(Error::failed("the destination takes writes, but renews no lease, so the copies of leased keys expire")
+            return Err(Error::failed("the destination accepts writes but does not renew leases, so the copies of leased keys expire")
                 .cause(Stage::ServerRefusal, self.destination.endpoint(), PROXY_LIMIT)
-                .hint("connect to the destination's members, or make the copies permanent with --leases drop"));
+                .hint("connect directly to the destination's members, or make the copies permanent with --leases drop"));
         }
         if !expired.is_empty() {
             self.table.borrow_mut().remove_expired(&expired);
             self.destination.reporter().warn_always_once(
-                "copies of leased keys have expired before their renewal, and are missing until they are repaired; a longer --lease-ttl prevents that",
+                "copies of leased keys expired before they could be renewed, and are missing until they are repaired; a longer --lease-ttl prevents that",
             );
             self.request_repair();
         }
@@ -152,10 +152,7 @@ impl Leases {
             _ => Box::pin(renew_unchecked(&self.destination, id, end)).await?,
         };
         if renewed.ttl < granted_ttl {
-            return Err(Error::new(
-                Kind::Unreachable,
-                "a renewal has not restored the lease's TTL",
-            ));
+            return Err(Error::new(Kind::Unreachable, "renewing the lease did not reset its TTL"));
         }
         self.table.borrow_mut().renewed(id, renewed.ttl, sent);
         Ok(())

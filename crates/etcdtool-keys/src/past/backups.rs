@@ -126,7 +126,7 @@ impl AllBackups {
             let named = all.listing.cluster_of(file);
             let contradicts_flags = all.named.is_some() && all.named != named;
             if named.is_none() || contradicts_flags {
-                return Err(all.lacks(&format!("file of changes {file:016x} of this cluster")));
+                return Err(all.lacks(&format!("change file {file:016x} for this cluster")));
             }
             all.named = named;
         }
@@ -215,7 +215,7 @@ impl AllBackups {
             self.catalog.backups().iter().filter(|it| it.has_record && it.name.cluster != chosen);
         let choices = self.choices(|cluster| cluster != chosen);
         let choices = choices.map(|it| format!(": {it}")).unwrap_or_default();
-        warn_of_left_out(others.count(), &format!("of other clusters{choices}"), reporter);
+        warn_of_left_out(others.count(), &format!("from other clusters{choices}"), reporter);
     }
 
     pub fn of(&self, cluster: u64) -> OwnBackups {
@@ -268,10 +268,10 @@ impl OwnBackups {
         let Some(choice) = choice else {
             let time = time::date_and_time(at);
             let oldest = match self.known_times.times().first() {
-                Some(oldest) => format!(": the oldest one is of {}", describe(oldest)),
+                Some(oldest) => format!(": the oldest one is from {}", describe(oldest)),
                 None => String::new(),
             };
-            let message = format!("no backup of this cluster is from before {time}{oldest}");
+            let message = format!("this cluster has no backup from before {time}{oldest}");
             return Err(self.mention_last(Error::new(Kind::NotFound, message), at));
         };
         for warning in own.skipped(choice.chosen.name, Some(at)) {
@@ -284,7 +284,7 @@ impl OwnBackups {
         let chosen = describe(choice.chosen);
         let at = time::date_and_time(at);
         reporter.status(&format!(
-            "state of {chosen}; the next known time is {next}; the requested time is {at}"
+            "using the state at {chosen}; the next known time is {next}; the requested time is {at}"
         ));
         Ok(choice.chosen)
     }
@@ -297,7 +297,7 @@ impl OwnBackups {
         let backups = self.catalog.backups();
         match backups.iter().rfind(|it| it.name.is_until(Some(at)) && it.problem.is_none()) {
             Some(other) if other.name.cluster != self.cluster => error.hint(format!(
-                "--cluster-id {:x} selects the cluster of the last backup before that time; a cluster gets a new ID when it is restored",
+                "--cluster-id {:x} selects the cluster that has the last backup before that time; a cluster gets a new ID when it is restored",
                 other.name.cluster
             )),
             _ => error.hint(format!(
@@ -342,7 +342,7 @@ impl Access<'_> {
             Ok(current) => current,
             Err(error) if error.kind() == Kind::Unreachable => return Err(error),
             Err(error) => {
-                reporter.warn_of_failed_check("the backups are of this cluster", &error);
+                reporter.warn_of_failed_check("the backups belong to this cluster", &error);
                 return Ok(());
             }
         };
@@ -363,7 +363,8 @@ impl CurrentCluster {
         if own == current {
             return Ok(());
         }
-        let message = format!("the backups are of cluster {own:x}, and this is {current:x}");
+        let message =
+            format!("the backups belong to cluster {own:x}, but this is cluster {current:x}");
         Err(Error::usage(message))
     }
 

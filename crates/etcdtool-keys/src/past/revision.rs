@@ -35,7 +35,7 @@ impl Request<'_> {
         }
         let Some(failure) = self.probe(connection, false).await else {
             if let Err(error) = self.name_other_timelines().await {
-                let message = format!("reading the cluster only: {}", error.message());
+                let message = format!("reading only from the cluster: {}", error.message());
                 self.access.warn(&message, self.purpose);
             }
             return Ok(connector.endless_connection().into());
@@ -95,7 +95,7 @@ impl Request<'_> {
     fn warn_of_other(&self, choices: Option<String>) {
         if let Some(choices) = choices {
             let message = format!(
-                "revision {} can also mean a state of another history: {choices}",
+                "revision {} may also refer to a state in another history: {choices}",
                 self.revision
             );
             self.access.warn(&message, self.purpose);
@@ -105,7 +105,7 @@ impl Request<'_> {
     /// A hint to read this snapshot with `--from` instead of `--backups`.
     fn snapshot_choice(known: &KnownTime) -> Option<String> {
         let file = known.snapshot.as_ref()?.to_string();
-        Some(format!("--from {} instead of --backups reads that", shell_word(&file)))
+        Some(format!("to read that state, use --from {} instead of --backups", shell_word(&file)))
     }
 
     /// Warns if the backups also have this revision from before a restore, or from another cluster.
@@ -250,9 +250,9 @@ impl Request<'_> {
 
             if compacted <= revision {
                 let time = known.name.timestamp();
-                storage
-                    .reporter()
-                    .status(&format!("revision {revision} in the snapshot of {time}"));
+                storage.reporter().status(&format!(
+                    "reading revision {revision} from the snapshot taken at {time}"
+                ));
                 let other = own
                     .known_times
                     .reaching(revision)

@@ -51,7 +51,9 @@ pub(super) async fn choose_cluster(
     };
     if let Some(choices) = all.choices(starts_in_between) {
         access.warn(
-            &format!("another cluster can have run in place of this one at that time: {choices}"),
+            &format!(
+                "another cluster may have been running in place of this one at that time: {choices}"
+            ),
             purpose,
         );
     }
@@ -101,7 +103,7 @@ pub(super) async fn resolve(
     } else {
         let current = access.current_cluster().await?;
         own.check_timeline(known, &current)
-            .map_err(|error| error.hint("fetch its snapshot, and read that with --from"))?;
+            .map_err(|error| error.hint("fetch its snapshot, and read it with --from"))?;
         return Ok(When::Cluster { revision: known.revision });
     };
 

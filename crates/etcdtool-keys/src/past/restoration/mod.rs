@@ -76,7 +76,7 @@ impl Restoration {
         };
         let reason = (alive == 0).then_some(Reason::LeaseNotFound);
         Some(Error::new(Kind::ConditionNotMet, message).with_reason(reason).hint(
-            "--ended-leases skip accepts that; --ended-leases permanent restores such keys, and they never expire if their lease has ended",
+            "use --ended-leases skip to accept this, or --ended-leases permanent to restore such keys; those whose lease has ended will then never expire",
         ))
     }
 }
@@ -127,7 +127,7 @@ pub fn plan(
                 old.lease = 0;
             }
             Some(Notice::Warning(format!(
-                "{keys} had a lease that has ended; restored keys have none, and do not expire"
+                "{keys} had a lease that has ended; such keys are restored without a lease and do not expire"
             )))
         }
         EndedLeases::Skip => {

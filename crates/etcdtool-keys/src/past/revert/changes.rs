@@ -105,9 +105,9 @@ impl<'a> WrittenKeys<'a> {
         }
         if expected.is_some_and(|expected| expected != self.checksum) {
             let message =
-                "nothing was written: the writes of these revisions do not match --checksum";
+                "nothing was written: the writes in these revisions do not match --checksum";
             return Err(Error::new(Kind::ConditionNotMet, message).hint(
-                "the undo command belongs to another cluster, the cluster was restored since, or the command was edited",
+                "the undo command belongs to another cluster, the cluster has since been restored, or the command was edited",
             ));
         }
         Ok(())
@@ -115,7 +115,7 @@ impl<'a> WrittenKeys<'a> {
 
     fn compacted(&self) -> Error {
         let first = self.revisions.first();
-        Error::failed(format!("the state before revision {first} is compacted")).with_reason(Reason::Compacted).hint(message!(
+        Error::failed(format!("the state before revision {first} has been compacted")).with_reason(Reason::Compacted).hint(message!(
             "add --backups DIR if you have backups; `{}` with --from FILE restores missing keys from a snapshot",
             Suggestion::on_cluster("undelete")
         ))

@@ -213,9 +213,10 @@ pub fn has_same_values(writes: &[KeyChange]) -> bool {
 /// change only replaced the lease.
 pub fn check_restores_lease(restoration: &Restoration) -> Result<()> {
     if restoration.writes.is_empty() {
-        let error = refusal("the key has its earlier value, and its earlier lease has ended")
-            .with_reason(Reason::LeaseNotFound);
-        return Err(error.hint(message!("{} for --rev", history_hint())));
+        let error =
+            refusal("the key already has its earlier value, and its earlier lease has ended")
+                .with_reason(Reason::LeaseNotFound);
+        return Err(error.hint(message!("{} that you can pass to --rev", history_hint())));
     }
     Ok(())
 }

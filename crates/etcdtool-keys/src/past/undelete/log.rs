@@ -29,7 +29,7 @@ pub fn refusal_warning(deletion: &Deletion, doubtful: &BTreeSet<u64>) -> Option<
     let is_part = |index: &&u64| (first..=last).contains(&index.cast_signed());
     let entry = doubtful.iter().rfind(is_part)?;
     Some(Notice::Risk(format!(
-        "etcd may have refused the deletion in entry {entry}: --until-index restores the keys of an earlier one"
+        "etcd may have rejected the deletion in entry {entry}: use --until-index to restore the keys from an earlier deletion"
     )))
 }
 
@@ -58,7 +58,7 @@ pub fn check_is_last(
     let (first_index, _) = deletion.revisions;
     let before = first_index - 1;
     let choice = format!(
-        "--until-index {end} restores the keys of later deletions, and --until-index {before} those that existed before the write-ahead log's last one"
+        "use --until-index {end} to restore keys deleted after the write-ahead log ends, or --until-index {before} to restore the keys that existed before its last deletion"
     );
 
     // An undecided key may never have been written, so only warn.
@@ -116,7 +116,7 @@ pub fn plan<'a>(
     let has_unnamed_keys = deletion.is_none() || state.last_incomplete > index;
     if doubts.may_lack && has_unnamed_keys && !selection.range.is_single() {
         let extent = state.extent;
-        let message = format!("{extent}; keys that were last written before can be missing");
+        let message = format!("{extent}; keys that were last written before that may be missing");
         plan.notices.insert(0, Notice::Risk(message));
     }
 
@@ -155,7 +155,7 @@ pub fn undecided_error(keys: usize) -> Option<Error> {
     let keys = counted(keys, "key", "keys");
     let message = format!("left out {keys} whose value is uncertain in the write-ahead log");
     Some(Error::new(Kind::ConditionNotMet, message).hint(
-        "--base FILE can resolve such keys from a snapshot, and --certain accepts that they are left out; to write the most likely values, add --force",
+        "add --base FILE to try to resolve such keys from a snapshot, --certain to accept leaving them out, or --force to write the most likely values",
     ))
 }
 
@@ -169,14 +169,14 @@ fn may_be_selected(selection: &Selection, key: &[u8], undecided: &Undecided) -> 
 /// One warning for each kind of doubt, with the first keys, and then a hint on resolving them.
 fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> Vec<Notice> {
     let guessed = if only_certain {
-        "leaving out the undecided value of"
+        "the write-ahead log is inconclusive; leaving out"
     } else {
-        "the write-ahead log does not decide the value of"
+        "the write-ahead log is inconclusive about the value of"
     };
     let mut notices = Vec::new();
     for (chosen, problem) in [
         (&[Chosen::Likely, Chosen::Outdated][..], guessed),
-        (&[Chosen::Lacking], "the write-ahead log has no value of"),
+        (&[Chosen::Lacking], "the write-ahead log has no value for"),
         (&[Chosen::Absent], "assuming the absence of"),
     ] {
         let keys = undecided.iter().filter(|(_, undecided)| chosen.contains(&undecided.chosen));
@@ -190,7 +190,7 @@ fn describe_undecided(undecided: &[UndecidedEntry<'_>], only_certain: bool) -> V
     }
     if !undecided.is_empty() {
         notices.push(Notice::Status(
-            "-o json lists the candidates of these keys; --base FILE uses a snapshot to resolve more of them".to_owned(),
+            "-o json lists the possible values of these keys; --base FILE uses a snapshot to resolve more of them".to_owned(),
         ));
     }
     notices

@@ -78,7 +78,7 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
             Kind::ConditionNotMet,
             format!("nothing was restored: the last deletion may have begun before {step} {last}"),
             format!(
-                "if it began with {step} {earliest}, {flag} {} restores its keys; if it is {step} {last} alone, {flag} {} does; --dry-run shows them",
+                "if it began at {step} {earliest}, use {flag} {}; if it was only {step} {last}, use {flag} {}; --dry-run shows which keys would be restored",
                 earliest - 1,
                 last - 1
             ),
@@ -87,18 +87,18 @@ pub fn accept(found: LastDeletion, range: &KeyRange, terms: &Terms) -> Result<(D
             Kind::ConditionNotMet,
             "nothing was restored: the start of the last deletion was compacted".to_owned(),
             format!(
-                "--from FILE restores all keys from a snapshot, and --rev {} the remaining ones",
+                "--from FILE restores all keys from a snapshot, and --rev {} restores those that are still in the history",
                 first - 1
             ),
         ),
         LastDeletion::OnlyWithLease(revision) => (
             Kind::NotFound,
             format!(
-                "only keys with a lease were deleted with the prefix '{}'; the last deletion began in {step} {revision}",
+                "all deleted keys with the prefix '{}' had a lease; the last deletion began in {step} {revision}",
                 printable(range.key())
             ),
             format!(
-                "most of them have expired; {flag} {} restores those whose lease still exists, and with --ended-leases permanent the others, too",
+                "most of them have expired; {flag} {} restores those whose lease still exists, and adding --ended-leases permanent also restores the others",
                 revision - 1
             ),
         ),
@@ -173,7 +173,7 @@ pub fn plan(
 
     if writes.is_empty() {
         let selected = if filter.is_empty() { "" } else { "selected " };
-        let message = format!("no {selected}key of that state is missing");
+        let message = format!("no {selected}keys from that state are missing");
         notices.push(Notice::Status(message));
     }
 

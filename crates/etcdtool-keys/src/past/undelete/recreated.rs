@@ -67,5 +67,7 @@ pub fn describe(keys: &[Vec<u8>]) -> Option<String> {
     }
     let count = counted(keys.len(), "key that has", "keys that have");
     let names = list_keys(keys.iter().map(Vec::as_slice));
-    Some(format!("leaving out {count} another value since a deletion or a restore: {names}"))
+    Some(format!(
+        "leaving out {count} had a different value since a deletion or a restore: {names}"
+    ))
 }

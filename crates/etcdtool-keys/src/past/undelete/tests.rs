@@ -70,8 +70,8 @@ fn filter_applies_to_the_earlier_value() {
 #[test]
 fn empty_plan_has_a_reason() {
     for (selection, reason) in [
-        (all_keys(), "no key of that state is missing"),
-        (matching("a"), "no selected key of that state is missing"),
+        (all_keys(), "no keys from that state are missing"),
+        (matching("a"), "no selected keys from that state are missing"),
     ] {
         let plan = undelete(&selection, &["a 1 2"], None);
         assert_eq!(plan.notices, [Notice::Status(reason.into())]);
@@ -117,8 +117,8 @@ fn only_a_clear_deletion_is_accepted() {
     let (earliest, last) = (10, 12);
     #[rustfmt::skip]
     let cases = [
-        (LastDeletion::Unclear { earliest, last }, ConditionNotMet, "--rev 9 restores its keys; if it is revision 12 alone, --rev 11 does"),
-        (LastDeletion::Compacted(10), ConditionNotMet, "--rev 9 the remaining ones"),
+        (LastDeletion::Unclear { earliest, last }, ConditionNotMet, "--rev 9; if it was only revision 12, use --rev 11"),
+        (LastDeletion::Compacted(10), ConditionNotMet, "and --rev 9 restores"),
         (LastDeletion::OnlyWithLease(10), NotFound, "--rev 9 restores those whose lease still exists"),
         (LastDeletion::None, NotFound, "the history has no deletion of keys with the prefix 'a/'"),
     ];
@@ -234,7 +234,7 @@ fn warning_counts_the_recreated_keys_and_names_the_first() {
     let keys = Vec::from_iter((10..21).map(|number| number.to_string().into_bytes()));
     let warning = |count: usize| recreated::describe(&keys[..count]);
     assert_eq!(warning(0), None);
-    let one = "leaving out 1 key that has another value since a deletion or a restore: 10";
+    let one = "leaving out 1 key that has had a different value since a deletion or a restore: 10";
     assert_eq!(warning(1).unwrap(), one);
     assert!(warning(10).unwrap().ends_with("18, 19"));
     let many = warning(11).unwrap();
@@ -288,7 +288,7 @@ fn key_lost_after_the_end_of_the_log_shows_a_later_deletion() {
     let probable = check(&["doubtful 1 -"]).unwrap();
     assert_matches!(probable, Some(Notice::Risk(text)) if text.contains("was probably deleted"));
     let text = "'lost' was deleted after the end of the write-ahead log; \
-                --until-index 20 restores the keys of later deletions, and --until-index 9 those";
+                use --until-index 20 to restore keys deleted after the write-ahead log ends, or --until-index 9 ";
     let certain = check(&["doubtful 1 -", "lost 1 -"]);
     assert_fails(certain, Kind::ConditionNotMet, text);
 }
@@ -313,7 +313,7 @@ fn keys_older_than_the_log_are_mentioned_if_the_deletion_may_have_had_some() {
         let doubts = Doubts { may_lack, ..Doubts::default() };
         let state = LogState { deletion, last_incomplete, ..log_state(&["a 1 -"], &doubts) };
         let (plan, _) = log::plan(&selection, state, false).unwrap();
-        let warning = "entries 5 to 20; keys that were last written before can be missing";
+        let warning = "entries 5 to 20; keys that were last written before that may be missing";
         assert_eq!(risks(&plan), Vec::from_iter(warns.then_some(warning)));
     }
 }
@@ -328,15 +328,15 @@ fn undecided_keys_are_named_and_left_out_on_request() {
     ]);
     #[rustfmt::skip]
     let cases = [
-        (false, "a b c", "the write-ahead log does not decide the value of 2 keys: b, c"),
-        (true, "a", "leaving out the undecided value of 2 keys: b, c"),
+        (false, "a b c", "the write-ahead log is inconclusive about the value of 2 keys: b, c"),
+        (true, "a", "the write-ahead log is inconclusive; leaving out 2 keys: b, c"),
     ];
     for (only_certain, keys, guessed) in cases {
         let state = log_state(&["a 1 -", "b 1 -", "c 1 -"], &doubts);
         let (plan, undecided) = log::plan(&all_keys(), state, only_certain).unwrap();
         assert_eq!(restored(&plan), keys);
         assert_eq!(names(undecided.iter().map(|(key, _)| *key)), "b c d e");
-        let lacking = "the write-ahead log has no value of 1 key: d";
+        let lacking = "the write-ahead log has no value for 1 key: d";
         let absent = "assuming the absence of 1 key: e";
         assert_eq!(risks(&plan), [guessed, lacking, absent]);
     }
@@ -373,7 +373,7 @@ fn long_list_of_undecided_keys_is_cut() {
 fn key_without_a_logged_value_is_named_if_it_matches_the_filter() {
     let doubts = doubts(&[("a2", Chosen::Lacking)]);
     let (plan, _) = log::plan(&matching("a*"), log_state(&["a1 1 -"], &doubts), false).unwrap();
-    assert_eq!(risks(&plan), ["the write-ahead log has no value of 1 key: a2"]);
+    assert_eq!(risks(&plan), ["the write-ahead log has no value for 1 key: a2"]);
 }
 
 #[test]

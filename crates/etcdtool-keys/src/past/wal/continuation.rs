@@ -3,7 +3,7 @@
 use etcd_files::{Action, Backend, Damage, LogEntry, Request};
 use etcdtool_backups::snapshot::{Snapshot, Verify};
 use etcdtool_client::base::error::Kind;
-use etcdtool_client::base::shell_word;
+use etcdtool_client::base::{counted, shell_word};
 use etcdtool_client::cluster::Minor;
 use etcdtool_client::{Error, Result};
 use memchr::memmem;
@@ -156,14 +156,15 @@ impl WriteAheadLog {
         } else if index > log.last_index {
             self.reach(backup)
         } else if terms.is_some_and(|(log, backup)| log != backup) {
-            format!("entry {index} has another term in the snapshot")
+            format!("entry {index} has a different term in the snapshot")
         } else if log.restore_index().is_some_and(|it| index < it) {
             "it begins with a restore, and the snapshot is older".to_owned()
         } else if needs_last_put && !found.has_last_put {
-            format!("revision {revision} has other changes in the snapshot")
+            format!("revision {revision} has different changes in the snapshot")
         } else if grown.cast_unsigned() > found.later_revisions {
             format!(
-                "the member is {grown} revisions ahead of the snapshot, and the entries after {index} can make at most {}",
+                "the member is {} ahead of the snapshot, but the entries after {index} can account for at most {}",
+                counted(grown, "revision", "revisions"),
                 found.later_revisions
             )
         } else {
@@ -208,7 +209,7 @@ impl WriteAheadLog {
     /// Compares a replayed database with the member's database.
     pub fn compare(&self, replayed: &[u8]) -> Comparison {
         let Some(database) = &self.database else {
-            return Comparison::Incomplete("--wal names no data directory".to_owned());
+            return Comparison::Incomplete("--wal does not point to a data directory".to_owned());
         };
 
         let snapshot = Snapshot::of_member(database, &self.reporter);
@@ -233,10 +234,10 @@ impl WriteAheadLog {
             Ok(match replayed.first_difference(member)?.or(first_extra) {
                 Some(revision) => Comparison::Differs(revision),
                 None if revision > last => Comparison::Incomplete(format!(
-                    "the member's database ends before it, at revision {last}"
+                    "the member's database ends earlier, at revision {last}"
                 )),
                 None if revision < first => Comparison::Incomplete(format!(
-                    "the replay ends at revision {revision}, and the member has compacted those before {first}"
+                    "the replay ends at revision {revision}, but the member has compacted the revisions before {first}"
                 )),
                 None => Comparison::Equal,
             })
@@ -249,7 +250,7 @@ impl WriteAheadLog {
             }
             Err(error) if snapshot.file().is_ok_and(|it| it.is_in_use()) => {
                 Comparison::Incomplete(format!(
-                    "{}; name a new snapshot with --wal, and the write-ahead log with --wal-dir",
+                    "{}; pass a new snapshot with --wal, and the write-ahead log with --wal-dir",
                     error.message()
                 ))
             }
@@ -261,7 +262,7 @@ impl WriteAheadLog {
     /// earlier can still be verified.
     pub fn difference(&self, revision: i64, backup: &Position, can_end_before: bool) -> Error {
         if revision <= backup.revision {
-            let reason = format!("revision {revision} has other changes in the snapshot");
+            let reason = format!("revision {revision} has different changes in the snapshot");
             return self.of_other_cluster(reason);
         }
         let database = self.database.as_ref().unwrap_or(&self.path).display();
@@ -269,7 +270,7 @@ impl WriteAheadLog {
         let remedy = if can_end_before {
             format!("--until-rev {} stops before that revision", revision - 1)
         } else {
-            "use another snapshot, and the cluster's version of etcd".to_owned()
+            "use another snapshot, and the same etcd version as the cluster".to_owned()
         };
         Error::new(Kind::Unhealthy, message).hint(format!(
             "{remedy}; if the member's database is the wrong one, --wal {} alone replays without it",

@@ -98,7 +98,7 @@ impl WriteAheadLog {
     }
 
     pub(super) fn of_other_keys(&self) -> Error {
-        self.of_other_cluster("the entries lead to other keys or revisions".to_owned())
+        self.of_other_cluster("the entries produce different keys or revisions".to_owned())
     }
 
     /// Explains why the keys that a replay's `result` inherits from the backup are unconfirmed.
@@ -110,7 +110,7 @@ impl WriteAheadLog {
         result: &[u8],
     ) -> Result<Option<String>> {
         let no_evidence =
-            "the write-ahead log has no evidence that it continues the snapshot".to_owned();
+            "nothing in the write-ahead log confirms that it continues the snapshot".to_owned();
         let Ok(base) = Base::read(Arc::clone(file)) else {
             return Ok(Some(no_evidence));
         };
@@ -148,7 +148,7 @@ impl WriteAheadLog {
         let keys = counted(unconfirmed.len(), "key", "keys");
         let key = printable(example);
         Ok(Some(format!(
-            "neither the member nor the write-ahead log confirms {keys} of the snapshot, for example '{key}'"
+            "neither the member nor the write-ahead log confirms {keys} in the snapshot (first '{key}')"
         )))
     }
 

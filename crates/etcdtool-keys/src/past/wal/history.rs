@@ -334,7 +334,7 @@ impl WriteAheadLog {
             Fit::Possible if is_checked => Ok(true),
             Fit::Possible | Fit::OtherRevisions => {
                 self.reporter.warn_always(
-                    "the write-ahead log has no evidence that it continues the snapshot, so that the snapshot's keys may be outdated",
+                    "nothing in the write-ahead log confirms that it continues the snapshot, so the snapshot's keys may be outdated",
                 );
                 Ok(false)
             }
@@ -350,7 +350,7 @@ impl WriteAheadLog {
             database.read(Verify::PagesRead, compare).ok()
         });
         if let Some(Some(revision)) = compared {
-            let reason = format!("revision {revision} has other changes in the snapshot");
+            let reason = format!("revision {revision} has different changes in the snapshot");
             return Err(self.of_other_cluster(reason));
         }
         Ok(compared.is_some())

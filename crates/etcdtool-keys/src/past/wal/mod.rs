@@ -90,7 +90,7 @@ impl WriteAheadLog {
         if log.damage.is_none() && log.member.as_ref().is_some_and(|it| it.index > last) {
             let behind = Mismatch::LogBehind(last);
             reporter.warn_always(&format!(
-                "{behind}, as in a copy of a running member: their changes are missing"
+                "{behind}, as happens when a running member is copied: the changes in those entries are missing"
             ));
         }
         Ok(log)
@@ -152,7 +152,7 @@ impl WriteAheadLog {
         if first > last {
             return "the write-ahead log has no entries".to_owned();
         }
-        format!("the write-ahead log has the entries {first} to {last}")
+        format!("the write-ahead log has entries {first} to {last}")
     }
 
     /// Fails if the end of the log is lost.
@@ -217,7 +217,7 @@ impl WriteAheadLog {
         });
         handled?;
         read.map_err(|error| {
-            Error::failed("the write-ahead log has changed while it was read")
+            Error::failed("the write-ahead log changed while it was being read")
                 .local_cause(error.to_string())
                 .hint("a running member removes its oldest file: use a copy of the directory")
         })

@@ -76,7 +76,7 @@ impl ReplayFacts {
             }
             (Incomplete(_), Some(Equal)) => match self.missing_evidence {
                 Some(doubt) => Ok(Proof::Missing(format!(
-                    "the member has compacted its revision, and {doubt}"
+                    "the member has compacted the result's revision, and {doubt}"
                 ))),
                 None => Ok(Proof::Later),
             },
@@ -158,7 +158,7 @@ mod tests {
         assert!(facts.needs_log_evidence());
 
         facts.missing_evidence = Some("a key was overwritten".into());
-        let reason = "the member has compacted its revision, and a key was overwritten";
+        let reason = "the member has compacted the result's revision, and a key was overwritten";
         assert_eq!(facts.verdict(), Ok(Proof::Missing(reason.into())));
     }
 }

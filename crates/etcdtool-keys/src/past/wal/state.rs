@@ -91,8 +91,9 @@ impl LoggedHistory {
         let index_of = |key: &[u8]| rules.map_or(Some(index), |rules| rules.index(key));
         let mut at_backup = AtBackup::Restart;
         if let Some(later) = self.later_backup(index) {
-            let message =
-                format!("the snapshot is not used: its entry {later} is after entry {index}");
+            let message = format!(
+                "the snapshot is not used: it was taken at entry {later}, which is after entry {index}"
+            );
             self.log().reporter.warn_always(&message);
             at_backup = AtBackup::Continue;
         }

@@ -31,8 +31,10 @@ impl ChosenTimeline {
                 return Ok(snapshot);
             }
         }
-        let message =
-            format!("the backups lack revision {last}, or the state before revision {first}");
-        Err(Error::new(Kind::NotFound, message).hint("--at restores the state of a backup instead"))
+        let message = format!(
+            "the backups are missing either revision {last} or the state before revision {first}"
+        );
+        Err(Error::new(Kind::NotFound, message)
+            .hint("use --at to restore the state in a backup instead"))
     }
 }

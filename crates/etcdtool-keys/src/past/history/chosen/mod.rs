@@ -189,7 +189,7 @@ impl ChosenTimeline {
         let backups_only_reason = match (&end, &connected.failure) {
             (Some(_), _) if file.is_some() => None,
             (Some(end), _) => Some(format!(
-                "the cluster was restored or replaced after {}; a later --at, or none, selects the next history",
+                "the cluster was restored or replaced after {}; to select the next history, pass a later --at or omit it",
                 date_and_time(end.second)
             )),
             (None, Some(failure)) => Some(format!("cluster unreachable ({})", failure.reason())),

@@ -32,7 +32,7 @@ impl ChosenTimeline {
                     Ok(Membership::Unreadable)
                 }
                 Err(_) if storage.is_gone(address) => {
-                    reporter.warn(&format!("leaving out {name}: it was removed meanwhile"));
+                    reporter.warn(&format!("leaving out {name}: it was removed in the meantime"));
                     Ok(Membership::Unreadable)
                 }
                 Err(error) => Err(error),

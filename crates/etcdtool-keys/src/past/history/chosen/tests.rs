@@ -101,7 +101,7 @@ fn cluster_behind_its_newest_backup_has_none_of_its_own() {
 
 #[test]
 fn backups_alone_are_read_without_their_cluster() {
-    for (connected, reason) in [(unreachable(), "unreachable"), (connected(0xb, 1), "this is b")] {
+    for (connected, reason) in [(unreachable(), "unreachable"), (connected(0xb, 1), "cluster b")] {
         let chosen = choose("01:a:10 02:a:20", at(1), connected);
         assert_eq!((chosen.is_live, revisions(&chosen)), (false, vec![10, 20]));
         assert!(chosen.backups_only_reason.unwrap().contains(reason), "{reason}");

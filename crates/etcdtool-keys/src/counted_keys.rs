@@ -22,7 +22,7 @@ impl CountedKeys {
     /// The warning that these keys of a file lack the selected prefix.
     pub fn left_out_warning(&self, file: &str) -> String {
         format!(
-            "--prefix leaves out {self} of {file}: check the prefix, and the indentation of a tree"
+            "--prefix leaves out {self} in {file}: check the prefix and, for a tree, the indentation"
         )
     }
 }

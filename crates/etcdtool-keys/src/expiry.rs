@@ -14,7 +14,7 @@ const CONCURRENT_LOOKUPS: usize = 16;
 pub const RENAMED_WITH_LEASE: &str = "with a live lease: with authentication, the copy could stop the lease's owner from renewing it";
 /// The hint after etcd has denied a put with a lease.
 pub const DENIED_LEASE_HINT: &str =
-    "to skip all keys with a lease, use --skip-leased, without --leases";
+    "to skip all keys with a lease, use --skip-leased and remove --leases";
 
 /// The keys that would begin or cease to expire.
 #[derive(Clone, Debug, Default)]

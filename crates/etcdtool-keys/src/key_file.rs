@@ -92,7 +92,7 @@ impl KeyFile {
         }
         if let Some(damage) = &transfer.damage {
             let warning =
-                format!("values from {} can be damaged, because {damage}", snapshot.address());
+                format!("values from {} may be damaged, because {damage}", snapshot.address());
             snapshot.reporter().warn_always(&warning);
         }
         snapshot.warn(&transfer);
@@ -144,7 +144,7 @@ impl KeyFile {
         let (file, (transaction, compacted, latest, index)) = inspected.sound()?;
         if revision > latest || (revision > 0 && revision < compacted) {
             let message = format!("{} has no revision {revision}", self.snapshot.path().display());
-            let hint = format!("it has the revisions {} to {latest}", compacted.max(1));
+            let hint = format!("it contains revisions {} to {latest}", compacted.max(1));
             let reason = if revision > latest { Reason::FutureRevision } else { Reason::Compacted };
             return Err(Error::failed(message).with_reason(reason).hint(hint));
         }

@@ -31,7 +31,7 @@ pub fn moved_value_warning(new_key: &[u8], value: &[u8]) -> Option<String> {
         _ => return None,
     };
     Some(format!(
-        "Kubernetes values that are encrypted with {provider} cannot be decrypted under any etcd key but their original one; the first such value gets the key '{}'",
+        "Kubernetes values encrypted with {provider} can only be decrypted under their original etcd key; the first such value gets the new key '{}'",
         printable(new_key)
     ))
 }

@@ -147,7 +147,7 @@ impl PrefixCheck {
         }
         let (target, keys) = (printable(&self.target_prefix), &self.deleted.beside);
         Some(format!(
-            "--prune deletes {keys} outside of '{target}/': the slash at the end of '{target}' is probably missing"
+            "--prune deletes {keys} outside of '{target}/': '{target}' is probably missing a trailing slash"
         ))
     }
 
@@ -157,7 +157,7 @@ impl PrefixCheck {
         let keys = &self.deleted.all;
         if lacks_slash(&self.source_prefix) {
             return (target.ends_with('/') && self.deletes_beside_source()).then(|| format!(
-                "'{source}/NAME' becomes '{target}/NAME', and --prune deletes {keys}: the slash at the end of '{source}' is probably missing"
+                "'{source}/NAME' becomes '{target}/NAME', and --prune deletes {keys}: '{source}' is probably missing a trailing slash"
             ));
         }
 
@@ -165,7 +165,7 @@ impl PrefixCheck {
         let is_word = self.target_prefix.last().is_some_and(|last| !last.is_ascii_punctuation());
         let deletes_folder = self.deleted.below.count > 0 && self.source.below.count == 0;
         (is_word && (source.ends_with('/') || deletes_folder)).then(|| format!(
-            "'{source}NAME' becomes '{target}NAME', and --prune deletes {keys}: the slash at the end of '{target}' is probably missing"
+            "'{source}NAME' becomes '{target}NAME', and --prune deletes {keys}: '{target}' is probably missing a trailing slash"
         ))
     }
 }
@@ -243,16 +243,16 @@ pub(crate) fn outside_of_directories<'a>(
     }
     (moved_up.count > 0).then(|| {
         let danger = format!(
-            "--prune deletes {moved_up} whose file exists: a source directory's name is not part of its keys"
+            "--prune deletes {moved_up} whose file still exists, because a source directory's name is not part of its keys"
         );
-        Refusal::new(danger, "name the directory above them, as in config/ instead of config/*")
+        Refusal::new(danger, "pass the parent directory, for example config/ instead of config/*")
     })
 }
 
 /// The refusal for a source that reports further pages, which can have the keys to delete.
 pub(crate) fn other_pages(deleted: &CountedKeys) -> Refusal {
     let danger =
-        format!("--prune deletes {deleted} that can be on the missing pages of the result");
+        format!("--prune deletes {deleted} that may be on the missing pages of the result");
     Refusal::new(danger, "run `get` again without --limit, or leave out --prune")
 }
 

@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep};
 
 pub(super) const RETRY_DELAY: Duration = Duration::from_millis(100);
 
-const LATE_COPY: &str = "repeating a write that got no response: its first copy can still arrive later, and undo newer changes or bring back deleted keys. A minute after all members and tunnels work again, check the keys with 'history', or a mirror's destination with 'diff'";
+const LATE_COPY: &str = "retrying a write that got no response: the first attempt may still arrive later and undo newer changes or bring back deleted keys. Once all members and tunnels are working again, wait a minute, then check the keys with 'history', or a mirror's destination with 'diff'";
 
 /// Whether a write that got no response is repeated.
 ///

@@ -60,8 +60,8 @@ impl<'a> Desired<'a> {
             ignored += merged.exclude(excluded);
         }
         if merged.values.len() == only_set.len() {
-            return Err(Error::failed("the sources have no key")
-                .hint("check the paths, the patterns of .etcdignore, and --exclude"));
+            return Err(Error::failed("the sources contain no keys")
+                .hint("check the paths, the patterns in .etcdignore, and --exclude"));
         }
         Ok(Self { scope, inputs, merged, directories, only_set, ignored, empty_map })
     }
@@ -114,7 +114,7 @@ fn empty_map(merged: &Merged<'_>, scope: &Scope) -> Option<Refusal> {
     let (part, document) = maps.next()?;
     let name = printable(part.folder.trim_suffix(b"/"));
     let mut danger = format!(
-        "'{name}' on line {} of {} is an empty map, so it would get no key",
+        "'{name}' on line {} of {} is an empty map, so no key would be written for it",
         part.line, document.name
     );
     let others = maps.count();

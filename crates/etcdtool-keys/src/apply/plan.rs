@@ -66,7 +66,7 @@ impl Plan {
         let message =
             format!("nothing was written: the sources differ from {} with a lease", self.leased);
         Err(Error::new(Kind::ConditionNotMet, message).hint(
-            "a running program owns such a key: remove it from the sources, or add --skip-leased",
+            "a key with a lease belongs to a running program: remove it from the sources, or add --skip-leased",
         ))
     }
 }
@@ -212,11 +212,14 @@ impl<'a> Planner<'a> {
         }
         let shown = printable(prefix);
         let danger = format!(
-            "the keys of a source begin with '{shown}' already, and would become '{shown}{shown}…'"
+            "the keys in one source already begin with '{shown}', and would become '{shown}{shown}…'"
         );
         Some(Refusal::new(
             danger,
-            format!("for whole keys, use import with --prefix {}", shell_bytes(prefix)),
+            format!(
+                "if the source has full key names, use import with --prefix {}",
+                shell_bytes(prefix)
+            ),
         ))
     }
 
@@ -274,7 +277,7 @@ impl<'a> Planner<'a> {
         }
         (!self.has_common_key).then(|| {
             let danger = format!(
-                "no key of the sources exists below '{}', and --prune deletes {deleted}",
+                "none of the sources' keys exist under '{}', and --prune deletes {deleted}",
                 printable(prefix)
             );
             Refusal::new(danger, "check the sources and --prefix")
@@ -290,7 +293,7 @@ impl<'a> Planner<'a> {
 
     fn surplus_keys(&self) -> Option<Refusal> {
         let danger = format!(
-            "an overlay or a shorter list removes {}, which would stay in the cluster",
+            "an overlay or a shorter list removes {} from the sources, but not from the cluster",
             self.surplus
         );
         (self.surplus.count > 0)

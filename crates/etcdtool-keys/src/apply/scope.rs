@@ -20,7 +20,7 @@ impl Scope {
         let shown = printable(&prefix);
         if prefix.last().is_some_and(|last| !last.is_ascii_punctuation()) {
             let message = format!(
-                "--prefix '{shown}' has no separator at its end: a file 'port' would become '{shown}port'"
+                "--prefix '{shown}' does not end with a separator: a file 'port' would become '{shown}port'"
             );
             let with_slash = [&prefix[..], b"/"].concat();
             return Err(
@@ -34,10 +34,9 @@ impl Scope {
         for exclude in &excluded {
             if !exclude.starts_with(&prefix) || *exclude == prefix {
                 let message =
-                    format!("--exclude '{}' is not below --prefix '{shown}'", printable(exclude));
-                return Err(
-                    Error::usage(message).hint("name the beginning of whole keys, with the prefix")
-                );
+                    format!("--exclude '{}' is not under --prefix '{shown}'", printable(exclude));
+                return Err(Error::usage(message)
+                    .hint("pass the full prefix to exclude, including the --prefix part"));
             }
         }
 
@@ -47,8 +46,10 @@ impl Scope {
     }
 
     pub fn refusal(&self) -> Option<Refusal> {
-        let danger = "--prefix is empty, so the keys are written at the top of the store";
-        self.prefix.is_empty().then(|| Refusal::new(danger, "name a prefix, such as --prefix app/"))
+        let danger = "--prefix is empty, so the keys are written at the top level of the store";
+        self.prefix
+            .is_empty()
+            .then(|| Refusal::new(danger, "specify a prefix, such as --prefix app/"))
     }
 
     /// Whether all keys whose name has this beginning are excluded.

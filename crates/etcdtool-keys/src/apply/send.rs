@@ -21,7 +21,7 @@ const MAX_NESTED_WRITES: usize = NESTED_OPERATIONS * (NESTED_OPERATIONS - 1);
 const BATCH_BYTES: usize = 1 << 20;
 
 const BATCHED: &str = "add --batched, which writes in several revisions";
-const NO_NESTING: &str = "more changes need nested transactions, which a user gets only if all members report etcd 3.4.42, 3.5.28, 3.6.9 or later";
+const NO_NESTING: &str = "more changes need nested transactions, which a logged-in user can use only if all members report etcd 3.4.42, 3.5.28, 3.6.9 or later";
 
 /// The writes that the cluster has confirmed.
 #[derive(Debug, Default)]
@@ -81,7 +81,7 @@ impl Plan {
             || (size.bytes > DEFAULT_BYTES && self.transaction(nests, None).bytes() > DEFAULT_BYTES)
         {
             warnings.push(format!(
-                "the plan has more than 1.5 MiB, which fails unless the servers' --max-request-bytes is raised: {BATCHED}"
+                "the plan is larger than 1.5 MiB, so it fails unless the servers' --max-request-bytes is raised: {BATCHED}"
             ));
         }
         warnings

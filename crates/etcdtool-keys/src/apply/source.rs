@@ -97,7 +97,7 @@ impl Source {
     /// Fails if two files of the directory at `path` give the same key.
     fn check_unique(&self, path: &Path) -> Result<()> {
         let both = |one: &str, other: &str, name: &[u8]| {
-            Error::failed(format!("{one} and {other} both give the key '{}'", printable(name)))
+            Error::failed(format!("{one} and {other} both define the key '{}'", printable(name)))
                 .hint("remove one of them, or move it into a later source so that it overrides the other")
         };
         let mut files = HashMap::new();

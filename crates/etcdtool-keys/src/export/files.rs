@@ -61,7 +61,8 @@ pub async fn export_files(
 pub(super) fn strip<'a>(key: &'a [u8], prefix: &[u8]) -> Result<&'a [u8]> {
     key.strip_prefix(prefix).ok_or_else(|| {
         let (key, prefix) = (printable(key), printable(prefix));
-        let message = format!("cannot strip '{prefix}' from '{key}': the key has another prefix");
+        let message =
+            format!("cannot strip '{prefix}' from '{key}': the key does not have that prefix");
         Error::failed(message).hint("select the keys with --prefix")
     })
 }
@@ -80,7 +81,7 @@ fn file_name(Pair { key, value, .. }: Pair<'_>, options: &FilesExport) -> Result
         Ok(()) => Ok(name),
         Err(reason) if name.starts_with(b"/") => {
             Err(no_file(key, reason)
-                .hint("end --strip-prefix with the slash that begins this name"))
+                .hint("add the name's leading slash to the end of --strip-prefix"))
         }
         // Suggest `--match` only here, because `import --prune` spares only these missing keys.
         Err(reason) => Err(no_file(key, reason).hint(
@@ -104,10 +105,11 @@ fn unwritten(key: &[u8], error: &io::Error) -> Error {
     match error.kind() {
         io::ErrorKind::AlreadyExists => no_file(
             key,
-            "another key is one of its directories, or this file system confuses their names",
+            "its path conflicts with another key's file, or this file system cannot tell their names apart",
         ),
         io::ErrorKind::InvalidFilename | io::ErrorKind::InvalidInput => {
-            no_file(key, "the file system refuses its name").local_cause(system_reason(error))
+            no_file(key, "the file system does not allow its name")
+                .local_cause(system_reason(error))
         }
         _ => Error::failed(format!("saving '{}' failed; no file was kept", printable(key)))
             .local_cause(system_reason(error)),

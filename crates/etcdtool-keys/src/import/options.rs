@@ -70,7 +70,7 @@ impl ImportOptions {
         }
         let key = self.rewrite.apply(&record.key);
         if key.is_empty() {
-            return failed("its key would be empty without --strip-prefix");
+            return failed("its key would be empty after --strip-prefix");
         }
         record.key = key;
         Ok(record)

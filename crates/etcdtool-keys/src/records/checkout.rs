@@ -47,8 +47,8 @@ impl FlawKind {
             Self::LfsPointer => ("is a Git LFS pointer, not the real file", "run `git lfs pull`"),
             Self::Encrypted => ("is still encrypted by git-crypt", "run `git-crypt unlock`"),
             Self::NestedPatterns => (
-                "has an .etcdignore, which only takes effect at the top of a source",
-                "move its patterns into the .etcdignore at the top",
+                "has an .etcdignore, which only takes effect in a source's top-level directory",
+                "move its patterns into the top-level .etcdignore",
             ),
         };
         Refusal::new(format!("{name} {problem}"), remedy)

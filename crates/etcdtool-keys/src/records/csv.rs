@@ -256,7 +256,7 @@ impl Columns {
         };
         if let Some(title) = ignored.iter().find(|title| is_meaningful(title)) {
             return Err(format!(
-                "the column {} may say when a key expires or how a value is encoded, but import cannot apply it: to ignore it, {select}",
+                "the column {} may specify when a key expires or how a value is encoded, but import cannot apply it: to ignore it, {select}",
                 quote(title.as_bytes())
             ));
         }

@@ -62,7 +62,7 @@ impl Directory {
 
         let warning = listing.leaving_links.first().map(|first| {
             let links = counted(listing.leaving_links.len(), "link", "links");
-            format!("followed {links} out of {}, such as {}", shown(path), shown(first))
+            format!("followed {links} leading out of {} (first: {})", shown(path), shown(first))
         });
         let name = path.file_name().unwrap_or_default().as_encoded_bytes().to_vec();
         Ok(Self { name, records, ignored: listing.ignored, flaws, warning })
@@ -228,7 +228,7 @@ impl<'a> Listing<'a> {
         if !below_root.is_ok_and(|path| path.iter().all(|part| part != ".git")) {
             if !self.walk.is_forced {
                 let (link, top, target) = (shown(link), shown(top), shown(&target));
-                return Err(Error::failed(format!("the link {link} leaves {top}: it leads to {target}"))
+                return Err(Error::failed(format!("the link {link} points outside {top}, to {target}"))
                     .hint("a link could copy a secret into etcd, so replace it with a copy; to follow it anyway, add --force"));
             }
             self.leaving_links.push(link.to_owned());
@@ -265,7 +265,7 @@ impl<'a> Listing<'a> {
         check_size(path, metadata.len())?;
         self.bytes += metadata.len();
         if self.bytes > MAX_TOTAL {
-            let reason = format!("its files have more than {} GiB in all", MAX_TOTAL >> 30);
+            let reason = format!("its files total more than {} GiB", MAX_TOTAL >> 30);
             return Err(invalid(self.walk.top, reason).hint("check the path"));
         }
         check_path(&key).map_err(|reason| {

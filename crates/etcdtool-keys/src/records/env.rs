@@ -30,7 +30,7 @@ impl<R: BufRead> Env<R> {
             let rest = line.get(offset..).unwrap_or_default();
             if rest.starts_with('#') {
                 return Ok(Err(
-                    "# directly follows the closing quote: put a blank before a comment, or move the # into the quotes",
+                    "# directly follows the closing quote: put a space before a comment, or move the # into the quotes",
                 ));
             }
             if is_ignored(rest) {
@@ -42,7 +42,7 @@ impl<R: BufRead> Env<R> {
                 continue;
             }
             let Some(quote) = first_quote(rest) else {
-                return Ok(Err("something follows the closing quote"));
+                return Ok(Err("unexpected text after the closing quote"));
             };
 
             offset += 1;
@@ -84,7 +84,7 @@ impl<R: BufRead + Send> Reader for Env<R> {
                 if is_ignored(&text) {
                     continue;
                 }
-                let reason = "expected NAME=VALUE; if this is no .env file, pass --format";
+                let reason = "expected NAME=VALUE; if this is not a .env file, pass --format";
                 return Err(RecordError::record(number, reason));
             };
             let start = rest.trim_start();
@@ -147,19 +147,21 @@ fn unquoted(text: &str) -> ParsedValue {
     let text = text.trim();
     if text.is_empty() && may_be_value(comment) {
         return Err(
-            "the word after # is its value, or a comment: put a value in quotes, or a blank after the # of a comment",
+            "the word after # could be its value or a comment: quote it if it is a value, or put a space after the # if it is a comment",
         );
     }
     if text.starts_with(['\u{201c}', '\u{201d}', '\u{201e}', '\u{2018}', '\u{2019}']) {
-        return Err("its value begins with a curly quote: write straight ones (\")");
+        return Err("its value begins with a curly quote: use straight quotes (\")");
     }
     if text.ends_with('\\') || text.starts_with("$'") {
-        return Err("its value is in a form that only a shell reads: write it in double quotes");
+        return Err(
+            "its value uses syntax that only a shell understands: write it in double quotes",
+        );
     }
     let mut after_backslash = text.match_indices('\\').filter_map(|(at, _)| text.get(at + 1..));
     if after_backslash.any(|rest| rest.starts_with([' ', '\t', '#', '$', '"', '\'', '\\'])) {
         return Err(
-            "its value has a backslash that a shell removes and other programs keep: put the value in single quotes, as it should be stored",
+            "its value has a backslash that a shell removes and other programs keep: write the value in single quotes, exactly as it should be stored",
         );
     }
     check_literal(text)?;
@@ -213,7 +215,7 @@ fn check_literal(text: &str) -> Result<(), &'static str> {
         )
     } else if text.contains("$$") {
         Err(
-            "its value has $$, which Docker Compose reads as one $ and other programs as two: put the value in single quotes, as it should be stored",
+            "its value has $$, which Docker Compose reads as one $ and other programs as two: write the value in single quotes, exactly as it should be stored",
         )
     } else {
         Ok(())

@@ -131,8 +131,9 @@ impl RecordError {
         let error = error.local_cause(self.to_string());
         match &self.problem {
             Problem::OtherFormat { hint, .. } => error.hint(hint.clone()),
-            Problem::Modified(_) => error
-                .hint("to import a file that you have edited, remove its first and its last line"),
+            Problem::Modified(_) => {
+                error.hint("to import a file that you have edited, remove its first and last lines")
+            }
             Problem::Empty => error,
             _ if self.is_truncated() => {
                 error.hint("the program that wrote the file did not finish: create the file again")
@@ -167,11 +168,11 @@ impl fmt::Display for RecordError {
 impl std::error::Error for RecordError {}
 
 /// The reason for a NUL in a text format. Windows PowerShell appends UTF-16 to any file.
-pub(super) const HAS_NUL: &str = "this line has a NUL byte, as UTF-16 text does: save the whole file as UTF-8, or name its encoding, for example --encoding utf-16le";
+pub(super) const HAS_NUL: &str = "this line has a NUL byte, as UTF-16 text does: save the whole file as UTF-8, or specify its encoding, for example --encoding utf-16le";
 
 pub(super) fn not_utf_8(subject: &str) -> String {
     format!(
-        "{subject} is not UTF-8 text: name its encoding, for example --encoding windows-1252 for Western languages, gbk for Chinese or shift_jis for Japanese"
+        "{subject} is not UTF-8 text: specify its encoding, for example --encoding windows-1252 for Western languages, gbk for Chinese or shift_jis for Japanese"
     )
 }
 

@@ -58,8 +58,8 @@ impl<'r> V2Keys<'r> {
         let value = match self.document.next()? {
             Some((Event::Scalar(scalar), _)) => scalar.bytes,
             Some((Event::Map | Event::List, _)) if name == b"value" => {
-                let reason = "this value is a map or a list, but etcd-v2 has only text";
-                let hint = "turn each value into text for --format etcd-v2, as jq's tojson does; --format tree makes a key of each field";
+                let reason = "this value is a map or a list, but etcd-v2 values can only be text";
+                let hint = "turn each value into text for --format etcd-v2, as jq's tojson does; --format tree imports each field as a key";
                 return Err(RecordError::other_format(line, reason, hint));
             }
             Some((Event::Map | Event::List, _)) => return document::skip_rest(&mut *self.document),
@@ -115,7 +115,7 @@ impl Reader for V2Keys<'_> {
             Some((line, key)) if !self.is_recursive => {
                 let key = String::from_utf8_lossy(&key);
                 let reason = format!(
-                    "the keys of the directory {} are missing: read them with /v2/keys/?recursive=true; if all directories are empty, use --format etcd-v2",
+                    "the keys in the directory {} are missing: read them with /v2/keys/?recursive=true; if all directories are empty, use --format etcd-v2",
                     quote(key.as_bytes())
                 );
                 Err(RecordError::file(line, reason))

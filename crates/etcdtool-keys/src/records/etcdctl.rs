@@ -45,7 +45,7 @@ impl<R: BufRead> Pairs<R> {
                 .map_err(|reason| RecordError::record(line + 1, reason))?;
         }
         if key.is_empty() {
-            let reason = "its key is empty: values with line breaks can't be in this format";
+            let reason = "its key is empty: this format cannot hold values with line breaks";
             return Err(RecordError::record(line, reason));
         }
         Ok(Some(Record { key, value, line, ..Record::default() }))
@@ -70,7 +70,7 @@ impl<R: BufRead> Pairs<R> {
             (false, false) => return Ok(()),
             (false, true) if !self.has_crlf => return Ok(()),
             _ => {
-                let reason = "of key and value, one line ends with CRLF and one with LF: save the file with one of them, or use --encoding binary to keep each CR";
+                let reason = "the key and value lines mix CRLF and LF: save the file with one kind of line ending, or use --encoding binary to keep each CR";
                 return Err(reason.to_owned());
             }
         }
@@ -178,7 +178,7 @@ impl<R: BufRead + Send> Reader for Fields<R> {
                 continue;
             }
             let Some((name, value)) = text.trim().split_once(" : ") else {
-                return Err(RecordError::file(number, "expected a field, as \"Key\" : \"…\""));
+                return Err(RecordError::file(number, "expected a field such as \"Key\" : \"…\""));
             };
             match self.set(name.trim_matches('"'), value, number) {
                 Err(InvalidValue) => {

@@ -8,7 +8,7 @@ const MAX_PART: usize = 255;
 pub(crate) fn check_file_name(name: &[u8]) -> Result<(), &'static str> {
     check_path(name)?;
     if name.split(|byte| *byte == b'/').any(|part| part.starts_with(b".")) {
-        return Err("it has a part that begins with a dot");
+        return Err("it has a path component that begins with a dot");
     }
     Ok(())
 }
@@ -23,10 +23,10 @@ pub(crate) fn check_path(name: &[u8]) -> Result<(), &'static str> {
     }
     for part in name.split(|byte| *byte == b'/') {
         if part.is_empty() {
-            return Err("it has an empty part");
+            return Err("it has an empty path component");
         }
         if part.len() > MAX_PART {
-            return Err("it has a part of more than 255 bytes");
+            return Err("it has a path component longer than 255 bytes");
         }
     }
     Ok(())

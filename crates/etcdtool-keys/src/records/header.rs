@@ -122,7 +122,7 @@ impl Header {
         };
         if format == UNDO_FORMAT {
             return Err(
-                "this is an undo file: it must be an uncompressed file, not a pipe".to_owned()
+                "this is an undo file, which cannot be compressed or read from a pipe".to_owned()
             );
         }
         if format != FORMAT || version != Some(FORMAT_VERSION) {

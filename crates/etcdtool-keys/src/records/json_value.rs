@@ -125,7 +125,7 @@ impl JsonValue {
                 "this value could be text or a boolean: put quotes around it, or write true or false",
             ),
             _ if is_toml_float || is_other_number(&lower) => Err(
-                "JSON cannot write this number as it is: put quotes around it, or write a plain decimal number",
+                "this number is not valid in JSON as written: put quotes around it, or write a plain decimal number",
             ),
             _ => Ok(Self::Text(text)),
         }

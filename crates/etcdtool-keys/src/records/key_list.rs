@@ -84,7 +84,7 @@ impl<'r> KeyList<'r> {
             // valid base64, and --keep-going would store them as binary data.
             let is_value = matches!(&*name, "value" | "Value");
             if self.format == RecordFormat::Consul && is_value && !is_base64(&scalar) {
-                let reason = "this value is not in base64, as Consul's values are";
+                let reason = "this value is not in base64, which Consul uses for values";
                 let hint = "--format records imports all values as they are; --format consul needs all of them in base64";
                 return Err(RecordError::other_format(line, reason, hint));
             }
@@ -201,7 +201,7 @@ impl Reader for KeyList<'_> {
                 (Nesting::Keys { in_response: true }, Event::End) => Nesting::Response,
                 (Nesting::Keys { .. }, Event::End) => Nesting::Top,
                 _ => {
-                    let reason = "expected a key, as {\"key\": …, \"value\": …}";
+                    let reason = "expected a key in the form {\"key\": …, \"value\": …}";
                     return Err(RecordError::file(line, reason));
                 }
             };

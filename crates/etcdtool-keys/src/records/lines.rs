@@ -75,7 +75,8 @@ impl Line<'_> {
             _ if bytes.contains(&0) => Err(RecordError::file(self.number, HAS_NUL)),
             Err(_) => Err(RecordError::file(self.number, not_utf_8("this"))),
             Ok(text) if text.contains('\r') => {
-                let reason = "a line ends with CR alone: save the file with LF or CRLF line ends";
+                let reason =
+                    "a line ends with CR alone: save the file with LF or CRLF line endings";
                 Err(RecordError::file(self.number, reason))
             }
             Ok(text) => Ok(text),

@@ -27,7 +27,7 @@ impl<R: BufRead> Properties<R> {
         while let Some(line) = self.lines.next()? {
             let whole = line.text()?;
             if first.is_none() && matches!(whole, "#---" | "!---") {
-                let reason = "this line separates documents in Spring, whose profiles would be mixed: import one document at a time, or delete the line";
+                let reason = "Spring uses this line to separate documents, so profiles would be mixed up: import one document at a time, or delete the line";
                 return Err(RecordError::file(line.number, reason));
             }
             let part = whole.trim_start_matches(is_blank);
@@ -69,7 +69,7 @@ fn record(text: &str, line: u64) -> Result<Record, &'static str> {
     let (name, value) = split(text);
     if name.ends_with('\u{a0}') || value.starts_with('\u{a0}') {
         return Err(
-            "a no-break space is between name and value: replace it, or write \\u00a0 if it belongs to one of them",
+            "there is a non-breaking space between the name and the value: replace it, or write \\u00a0 if it belongs to one of them",
         );
     }
     let key = unescaped(name)?.into_bytes();

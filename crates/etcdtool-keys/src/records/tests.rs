@@ -225,14 +225,14 @@ fn lines_format() {
     assert_eq!(shown("a\n1\nb\n\nc\n3"), "1: a = 1 0\n3: b =  0\n5: c = 3 0");
     assert_eq!(
         shown("a\n1\n\n2\nb"),
-        "1: a = 1 0\nline 3: its key is empty: values with line breaks can't be in this format\nline 5: the line with its value is missing"
+        "1: a = 1 0\nline 3: its key is empty: this format cannot hold values with line breaks\nline 5: the line with its value is missing"
     );
     assert_eq!(shown("a\r\n1\r\nb\r\n2"), "1: a = 1 0\n3: b = 2 0");
     assert_eq!(shown("a\n1\r\n"), "1: a = 1\\r 0");
     assert_eq!(shown("a\r\n1\r\nb\n2"), "1: a = 1 0\n3: b = 2 0");
     for mixed in ["a\r\n1\n", "a\r\n1\r\nb\n2\r\n"] {
         let shown = shown(mixed);
-        assert!(shown.contains("one line ends with CRLF"), "{mixed:?}: {shown}");
+        assert!(shown.contains("CRLF and LF"), "{mixed:?}: {shown}");
     }
 }
 

@@ -25,7 +25,7 @@ pub enum Lists {
     Index,
     /// One key with the list as JSON text
     Json,
-    /// An error
+    /// Fail with an error
     Refuse,
 }
 
@@ -134,12 +134,12 @@ impl Tree {
                 self.add_part(Shape::Null, line);
                 Ok(None)
             }
-            Event::Scalar(scalar) if scalar.is_null() => {
-                invalid("null is not a value: write \"\" for an empty one, \"null\" for the word")
-            }
+            Event::Scalar(scalar) if scalar.is_null() => invalid(
+                "null is not a value: write \"\" for an empty value, or \"null\" for the word itself",
+            ),
             Event::Scalar(scalar) => Ok(Some(scalar.bytes)),
             Event::List if self.lists == Lists::Refuse => {
-                invalid("this is a list: --lists index or --lists json imports it")
+                invalid("this is a list: use --lists index or --lists json to import it")
             }
             Event::List if self.lists == Lists::Json && !self.levels.is_empty() => {
                 self.add_part(Shape::List, line);

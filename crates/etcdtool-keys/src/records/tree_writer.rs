@@ -81,7 +81,7 @@ impl TreeWriter {
         }
         match records.next() {
             None => Ok(()),
-            Some(_) => Err(Error::failed("import would read more keys from the tree").hint(HINT)),
+            Some(_) => Err(Error::failed("import would read extra keys from the tree").hint(HINT)),
         }
     }
 }

@@ -22,7 +22,7 @@ impl FileWarning {
     pub fn text(&self, name: &str) -> String {
         match self {
             Self::Partial => format!(
-                "{name} has only a part of the result (\"more\" is true); run `get` again without --limit"
+                "{name} contains only part of the result (\"more\" is true); run `get` again without --limit"
             ),
             Self::Base64(format) => {
                 let remedy = match format {
@@ -35,13 +35,13 @@ impl FileWarning {
             }
             Self::EmptyContainers(paths) => {
                 let problem = match paths.count() {
-                    1 => "an empty map or list gives no key",
-                    _ => "empty maps or lists give no keys",
+                    1 => "no key is created for an empty map or list",
+                    _ => "no keys are created for empty maps or lists",
                 };
                 format!("{problem} in {name}: {paths}; write \"\" for a key with an empty value")
             }
             Self::IgnoredColumns(names) => format!(
-                "ignoring the other columns of {name}: {names}; a value with a comma needs quotes, or its rest is ignored, too"
+                "ignoring the other columns of {name}: {names}; a value that contains a comma needs quotes, or everything after the comma is also ignored"
             ),
         }
     }

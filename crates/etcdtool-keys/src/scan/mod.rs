@@ -283,7 +283,7 @@ impl Scan {
     async fn part(&mut self) -> Result<Part> {
         self.parts.recv().await.unwrap_or_else(|| {
             let error = Error::failed("reading keys failed");
-            Err(error.local_cause("the reader has ended"))
+            Err(error.local_cause("the reader has stopped"))
         })
     }
 }

@@ -357,7 +357,7 @@ impl Reader {
             hint = "write the output to a file, and read it from there";
         }
 
-        Error::failed("reading keys failed half-way")
+        Error::failed("reading keys failed partway through")
             .cause(Stage::ServerRefusal, error.endpoint.clone(), cause)
             .with_server_error(ServerError::Compacted)
             .hint(hint)

@@ -46,7 +46,8 @@ impl KeySource {
         if file.snapshot().missing_writes().is_none_or(|missing| missing.refusal.is_none()) {
             return Ok(());
         }
-        let message = "the result lacks the latest writes, which are only in the write-ahead log";
+        let message =
+            "the result is missing the latest writes, which are only in the write-ahead log";
         Err(Error::new(Kind::Unhealthy, message))
     }
 

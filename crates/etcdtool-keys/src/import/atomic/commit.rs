@@ -98,10 +98,10 @@ impl Transaction {
 fn explain(error: Error, leases: LeaseMode) -> Error {
     match error.server_error() {
         Some(ServerError::Kine) => {
-            error.hint(format!("kine changes only one key in a transaction: {WITHOUT_ATOMIC}"))
+            error.hint(format!("kine can only change one key per transaction: {WITHOUT_ATOMIC}"))
         }
         Some(ServerError::LeaseNotFound) if leases == LeaseMode::Live => {
-            Error::new(Kind::ConditionNotMet, "nothing was written: the lease of a key has ended")
+            Error::new(Kind::ConditionNotMet, "nothing was written: a key's lease has ended")
                 .because(&error)
                 .hint("add --skip-leased to skip all keys with a lease")
         }

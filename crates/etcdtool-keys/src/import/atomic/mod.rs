@@ -18,7 +18,7 @@ use crate::at_revision;
 use crate::records::Record;
 use crate::request_size::{DEFAULT_BYTES, MAX_BYTES, RequestSize};
 
-const WITHOUT_ATOMIC: &str = "run it without --atomic, which writes in several revisions";
+const WITHOUT_ATOMIC: &str = "run it without --atomic to write in several revisions";
 
 /// A put or a deletion.
 #[derive(Clone, Debug)]
@@ -138,7 +138,7 @@ impl Transaction {
         warnings.extend(self.size.oversized());
         if self.batch().bytes() > DEFAULT_BYTES {
             warnings.push(
-                "the transaction has more than 1.5 MiB: it fails unless the servers' --max-request-bytes is raised"
+                "the transaction is larger than 1.5 MiB: it fails unless the servers' --max-request-bytes is raised"
                     .to_owned(),
             );
         }

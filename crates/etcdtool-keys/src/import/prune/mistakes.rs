@@ -124,7 +124,7 @@ fn outside_of_directory(directory: &[u8], stale: &StaleKeys) -> Option<String> {
     let keys = deleted_outside(stale, |key| key.starts_with(directory))?;
     let directory = printable(directory);
     Some(format!(
-        "--prune deletes {keys} outside of '{directory}', which has all imported keys: the prefix may be too short"
+        "--prune deletes {keys} outside of '{directory}', which contains all imported keys: the prefix may be too short"
     ))
 }
 
@@ -136,6 +136,6 @@ fn no_key_left(prefix: &[u8], stale: &StaleKeys) -> Option<String> {
     let prefix = printable(prefix);
     let keys = counted(stale.keys.len(), "key", "keys");
     Some(format!(
-        "no existing key below '{prefix}' is imported, and --prune deletes {keys}: check the file and the prefix"
+        "none of the existing keys under '{prefix}' are being imported, and --prune deletes {keys}: check the file and the prefix"
     ))
 }

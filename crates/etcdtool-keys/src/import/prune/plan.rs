@@ -27,8 +27,9 @@ pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> 
     let rest = prefix.strip_prefix(rewrite.from()).unwrap_or_default();
     let pruned = [rewrite.to(), rest].concat();
     if Reach::of(prefix, &pruned) != Reach::Prefix {
-        let error =
-            Error::usage("--prune needs a prefix: it would delete all other keys in the store");
+        let error = Error::usage(
+            "--prune needs a prefix: otherwise it would delete all other keys in the store",
+        );
         return Err(error.hint(
             "set it with --prefix, or with --add-prefix if the keys in the file do not have it",
         ));
@@ -40,7 +41,9 @@ pub fn pruned_prefix(prefix: &[u8], rewrite: &PrefixRewrite) -> Result<Vec<u8>> 
 pub fn check_has_keys(prefix: &[u8], files: &[Inspected]) -> Result<()> {
     if empties_target(files.iter().map(|file| file.keys).sum(), None) {
         let prefix = printable(prefix);
-        let message = format!("there is no key to import: --prune would delete all of '{prefix}'");
+        let message = format!(
+            "there are no keys to import: --prune would delete everything under '{prefix}'"
+        );
         return Err(Error::failed(message).hint("check the file and the prefix"));
     }
     Ok(())

@@ -121,8 +121,8 @@ fn keys_that_the_files_do_not_cover_are_refused_with_the_corrected_flags() {
 fn removed_folder_has_one_warning_that_quiet_does_not_hide() {
     for (prefix, added, keys, warning) in [
         ("app/", "", "app/web/a", "('app/db/a') outside of 'app/web/'"),
-        ("", "app/", "app/b", "no existing key below 'app/'"),
-        ("", "ap", "apricot", "no existing key below 'ap'"),
+        ("", "app/", "app/b", "existing keys under 'app/'"),
+        ("", "ap", "apricot", "existing keys under 'ap'"),
     ] {
         let plan = prune(prefix, &PrefixRewrite::new("", added), &[file(keys)]);
         let is_named = matches!(&*plan.notices, [Notice::Risk(text)] if text.contains(warning));

@@ -162,16 +162,16 @@ fn responses_of_the_v2_api_are_detected() {
     assert_eq!(read("keys.json", empty), "etcd-v2: ");
     assert_eq!(read("a.json", r#"{"dir":"/a","nodes":3}"#), "tree: dir=/a nodes=3");
     let error = r#"{"errorCode":100,"message":"Key not found","cause":"/x","index":6}"#;
-    assert!(read("-", error).contains("it is an error message of etcd"));
+    assert!(read("-", error).contains("it is an etcd error message"));
 }
 
 #[test]
 fn copied_text_is_refused_with_its_cause() {
     for (name, text, reason) in [
-        ("a.json", "```json\n{\"a\": 1}\n```\n", "a code block of a Markdown document"),
-        ("a.yaml", "a:\n  b: 1\n  c:\u{a0}2\n  d: 3\n", "line 3 has a no-break space"),
-        ("a.toml", "a =\u{a0}1\n", "this is a no-break space"),
-        ("a.properties", "a =\u{a0}1\n", "a no-break space is between name and value"),
+        ("a.json", "```json\n{\"a\": 1}\n```\n", "a Markdown code block"),
+        ("a.yaml", "a:\n  b: 1\n  c:\u{a0}2\n  d: 3\n", "line 3 contains a non-breaking space"),
+        ("a.toml", "a =\u{a0}1\n", "non-breaking space"),
+        ("a.properties", "a =\u{a0}1\n", "non-breaking space"),
     ] {
         let refused = read(name, text);
         assert!(refused.contains(reason), "{name}: {refused}");

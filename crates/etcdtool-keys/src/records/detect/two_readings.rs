@@ -79,9 +79,9 @@ pub(in crate::records) fn check_guessed_property(
 ) -> Result<(), RecordError> {
     let is_in = |quote| value.strip_prefix(quote).is_some_and(|rest| rest.contains(quote));
     let reason = if text.contains('\\') {
-        "ambiguous: a backslash begins an escape, or is part of the text"
+        "ambiguous: a backslash could begin an escape or be part of the text"
     } else if is_in('"') || is_in('\'') {
-        "ambiguous: the quotes surround the value, or are part of it"
+        "ambiguous: the quotes could surround the value or be part of it"
     } else {
         return Ok(());
     };
@@ -171,9 +171,9 @@ fn wrapped_list(text: &[u8]) -> Option<RecordError> {
         name if is_word && name.starts_with(|c: char| !c.is_ascii_digit()) => format!(".{name}"),
         name => shell_word(&format!(".[{}]", quote(name.as_bytes()))).to_string(),
     };
-    let reason = "ambiguous: this is a tree of settings, or a wrapper around a list of keys";
+    let reason = "ambiguous: this could be a tree of settings or a wrapper around a list of keys";
     let hint = format!(
-        "--format tree makes a key of each field; `jq {filter}` extracts the list for --format records, whose values must be text"
+        "--format tree imports each field as a key; `jq {filter}` extracts the list for --format records, whose values must be text"
     );
     Some(RecordError::other_format(1, reason, hint))
 }
@@ -215,7 +215,7 @@ fn keys_before_blanks(text: &[u8]) -> Option<RecordError> {
         }
         first = first.or(Some(number));
     }
-    let reason = "ambiguous: in each line, the key ends at the first blank, or at the colon";
-    let hint = "--format properties ends the key at the first blank, and reads backslashes as escapes; --format tree ends it at the colon, as in YAML";
+    let reason = "ambiguous: in each line, the key could end at the first space or at the colon";
+    let hint = "--format properties ends the key at the first space, and reads backslashes as escapes; --format tree ends it at the colon, as in YAML";
     Some(RecordError::other_format(first?, reason, hint))
 }

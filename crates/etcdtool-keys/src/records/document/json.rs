@@ -136,10 +136,10 @@ fn reason(kind: SyntaxErrorKind) -> &'static str {
     use SyntaxErrorKind as Kind;
     match kind {
         Kind::ExpectingMemberNameOrObjectEnd => {
-            "invalid JSON: a name in straight double quotes (\") is expected"
+            "invalid JSON: expected a name in straight double quotes (\")"
         }
         Kind::InvalidLiteral | Kind::MalformedJson | Kind::TrailingDataAfterLiteral => {
-            "invalid JSON: a value is expected, and text needs straight double quotes (\")"
+            "invalid JSON: expected a value; strings need straight double quotes (\")"
         }
         Kind::MissingComma => "invalid JSON: a comma is missing",
         Kind::MissingColon => "invalid JSON: a colon is missing",
@@ -151,7 +151,7 @@ fn reason(kind: SyntaxErrorKind) -> &'static str {
             "invalid JSON: a comment is not closed"
         }
         Kind::NotEscapedControlCharacter => {
-            "invalid JSON: line breaks, tabs and other control characters in a text need an escape, such as \\n"
+            "invalid JSON: line breaks, tabs and other control characters in a string need an escape, such as \\n"
         }
         Kind::UnknownEscapeSequence
         | Kind::MalformedEscapeSequence

@@ -40,7 +40,7 @@ impl Node {
             if only.is_null() {
                 only = node;
             } else if !node.is_null() {
-                return Err(RecordError::file(line, "a second document begins"));
+                return Err(RecordError::file(line, "a second document begins here"));
             }
         }
         Ok(only)
@@ -79,7 +79,7 @@ impl Node {
                 let mut lines = BTreeMap::new();
                 while let (Event::Name(name), line) = document.next()?.ok_or_else(incomplete)? {
                     if let Some(first) = lines.insert(name.clone(), line) {
-                        let reason = format!("duplicate name: line {first} has it, too");
+                        let reason = format!("duplicate name (first seen on line {first})");
                         return Err(RecordError::file(line, reason));
                     }
                     let (event, _) = document.next()?.ok_or_else(incomplete)?;

@@ -38,7 +38,7 @@ pub(in crate::records) fn open_toml(text: &[u8]) -> Result<Box<dyn Document>, Re
         let line = line_after(before);
         let rest = text.get(start..).unwrap_or_default();
         let hint = if rest.starts_with('\u{a0}') {
-            "; this is a no-break space, which is no blank in TOML"
+            "; this is a non-breaking space, which TOML does not treat as white space"
         } else {
             ""
         };

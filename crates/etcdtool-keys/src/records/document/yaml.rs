@@ -108,7 +108,7 @@ impl<R: BufRead + Send> Document for Yaml<R> {
                 Some(Err(error)) => Err(match self.input.no_break_space.load(Relaxed) {
                     0 => format!("invalid YAML: {}", error.info()),
                     line => format!(
-                        "invalid YAML: {}; line {line} has a no-break space, which is no blank in YAML",
+                        "invalid YAML: {}; line {line} contains a non-breaking space, which YAML does not treat as white space",
                         error.info()
                     ),
                 }),
@@ -128,13 +128,13 @@ fn check_plain(text: &str, is_name: bool) -> Result<(), String> {
     }
     if is_name && is_like_comment(text) {
         return Err(
-            "a name begins like a comment: YAML's comments begin with #, and names that begin with // or /* need quotes"
+            "a name looks like a comment: YAML comments begin with #, and names that begin with // or /* need quotes"
                 .to_owned(),
         );
     }
     let is_quoted = text.starts_with(CURLY_QUOTES) && (is_name || text.ends_with(CURLY_QUOTES));
     if is_quoted {
-        Err("curly quotes are no quotes in YAML: write straight ones (\"); put those around the curly ones if these belong to the text".to_owned())
+        Err("YAML does not treat curly quotes as quotes: use straight quotes (\"); if the curly quotes are part of the text, put straight quotes around them".to_owned())
     } else {
         Ok(())
     }
@@ -150,7 +150,7 @@ fn bytes(text: Cow<'_, str>, tag: Option<&Tag>) -> Result<Vec<u8>, String> {
             let bytes = STANDARD.decode(digits);
             bytes.map_err(|error| format!("invalid base64: {error}"))
         }
-        Some(_) => Err("of the tags, only !!str and !!binary are supported".to_owned()),
+        Some(_) => Err("only the !!str and !!binary tags are supported".to_owned()),
     }
 }
 

@@ -37,7 +37,7 @@ fn target(
     base64: Option<String>,
 ) -> Result<CompareTarget, String> {
     if base64.is_some() && !matches!(target, TargetInput::Value) {
-        return Err("value_base64 is for the target \"value\"".to_owned());
+        return Err("value_base64 can only be used with the target \"value\"".to_owned());
     }
     Ok(match target {
         TargetInput::Version => CompareTarget::Version(number(value)?),
@@ -58,7 +58,7 @@ fn text(value: Option<Scalar>) -> Result<Option<String>, String> {
     match value {
         None => Ok(None),
         Some(Scalar::Text(text)) => Ok(Some(text)),
-        Some(Scalar::Integer(_)) => Err("expected value as text, in quotes".to_owned()),
+        Some(Scalar::Integer(_)) => Err("expected value to be a quoted string".to_owned()),
     }
 }
 

@@ -80,11 +80,11 @@ const ERRORS: &str = r#"
 {"then":[]} => unknown field `then`
 {"compare":[{"operator":"=","target":"value","value":"a"}]} => missing field `key`
 {"compare":[{"operator":"=","key":"a","target":"value"}]} => missing field `value`
-{"compare":[{"operator":"=","key":"a","target":"lease","value":31}]} => expected value as text
+{"compare":[{"operator":"=","key":"a","target":"lease","value":31}]} => expected value to be a quoted string
 {"compare":[{"operator":"=","key":"a","target":"lease","value":"x"}]} => expected a lease ID
 {"compare":[{"operator":"=","key":"a","target":"version","value":"x"}]} => expected a number
 {"compare":[{"operator":"=","key":"a","target":"version","value":1.5}]} => expected text or a 64-bit integer
-{"compare":[{"operator":"=","key":"a","target":"version","value_base64":""}]} => value_base64 is for
+{"compare":[{"operator":"=","key":"a","target":"version","value_base64":""}]} => value_base64 can only
 {"compare":[{"operator":"=","key":"a","target":"size","value":1}]} => unknown variant `size`
 {"success":[{"get":{"key":"a"},"delete":{"key":"a"}}]} => expected one of put, get and delete
 {"success":[1]} => invalid type: integer `1`, expected an object

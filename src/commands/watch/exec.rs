@@ -27,9 +27,8 @@ impl FailedCommand {
     /// Reports that the failed command has ended the watch, and returns the command's exit code.
     pub(super) fn outcome(&self, cx: &Context) -> Outcome {
         let code = process::exit_code(self.status);
-        cx.reporter().status(&format!(
-            "the watch has ended, because the command failed with exit code {code}"
-        ));
+        cx.reporter()
+            .status(&format!("the watch stopped because the command failed with exit code {code}"));
         Outcome::exit_code(code)
     }
 }

@@ -48,20 +48,21 @@ Examples:
   etcdtool watch -i                                # then: watch jobs/ --prefix
   etcdtool watch jobs/ --prefix --cursor at.json --resync -o jsonl
 
---cursor saves the position at most every 100 ms, after each revision if there is a COMMAND, and at
-the end on --timeout, SIGINT, SIGTERM and SIGHUP. No event is lost. After a crash, the events of the
-last moment are repeated, in whole revisions. `etcdtool help watching` describes --resync.
+--cursor saves the position at most every 100 ms, or after each revision if there is a COMMAND. It
+also saves it when exiting on --timeout, SIGINT, SIGTERM or SIGHUP. No event is lost, but after a
+crash the most recent events are repeated, in whole revisions. `etcdtool help watching` describes
+--resync.
 
 COMMAND gets the event as a line of JSON on standard input, and ETCD_WATCH_REVISION,
 ETCD_WATCH_EVENT_TYPE, ETCD_WATCH_KEY and ETCD_WATCH_VALUE in its environment; the last three are
 quoted. A key or value that is too large for a variable is only on standard input. COMMAND runs for
-one event at a time. With --debounce, it runs once for a burst of events, and at the latest after
-ten times DURATION or 8 MiB of events: standard input has all of them, and the variables describe
-the last one. After a signal, a running COMMAND has 10 seconds to end. With a COMMAND, the events
-are printed only if -o or -w is given.
+one event at a time. With --debounce, it runs once per burst of events, and at the latest after ten
+times DURATION or 8 MiB of events. Standard input then has all the events, and the variables
+describe the last one. After a signal, a running COMMAND has 10 seconds to exit. With a COMMAND, the
+events are printed only if -o or -w is given.
 
-When its member fails, a running watch continues at another one without losing or repeating events,
-and waits until one is reachable. At the start it fails if no member is reachable.";
+If a member fails, a running watch switches to another one without losing or repeating events, and
+waits if none is reachable. If no member is reachable at the start, the watch fails.";
 
 const GREP_OF_DELETIONS: &str = "--grep cannot select deletions, which have no value";
 
@@ -73,8 +74,8 @@ pub struct WatchArgs {
     pub(crate) watch: OneWatchArgs,
     /// Begin with a synthetic put for each key that exists
     ///
-    /// With --cursor, only while FILE has no position. With --debounce, these keys are one burst,
-    /// and COMMAND also runs if there is none.
+    /// With --cursor, this applies only until FILE has a saved position. With --debounce, the
+    /// existing keys count as one burst, and COMMAND runs even if there are none.
     #[arg(long, conflicts_with_all = ["rev", "interactive"])]
     initial: bool,
     /// Resume at the position saved in FILE, and keep FILE up to date
@@ -91,7 +92,7 @@ pub struct WatchArgs {
     /// Exit with code 1 after a compaction (default)
     #[arg(long, conflicts_with_all = ["interactive", "resync"])]
     exit_on_compaction: bool,
-    /// Exit after DURATION: with code 0, or 3 if no member serves the watch then
+    /// Exit after DURATION: code 0, or 3 if no member is serving the watch
     ///
     /// Without --cursor, the exit code is 5 if events from before the start are still waiting.
     #[arg(long, value_name = "DURATION", value_parser = positive, conflicts_with = "interactive")]
@@ -104,8 +105,8 @@ pub struct WatchArgs {
     decode: bool,
     /// Show when each event was received, in RFC 3339 and UTC
     ///
-    /// etcd stores no times, so events that --rev, --cursor or a reconnection replays get the time
-    /// of the replay. In JSON, the field is `time`.
+    /// etcd does not store timestamps, so events replayed by --rev, --cursor or a reconnect get the
+    /// time of the replay. In JSON, the field is `time`.
     #[arg(long)]
     timestamps: bool,
 }
@@ -191,14 +192,16 @@ pub async fn run(args: &WatchArgs, cx: &Context, printer: &mut Printer) -> Resul
     }
 
     if is_filtered && args.resync {
-        let message = "--resync needs all events of the range: remove --match, --grep and --only";
+        let message = "--resync needs all events in the range: remove --match, --grep and --only";
         return Err(Error::usage(message));
     }
     if watch.only == Some(EventKind::Delete) && args.filter.needs_values() {
         return Err(Error::usage(GREP_OF_DELETIONS).hint("use --match to select keys by name"));
     }
     if watch.only == Some(EventKind::Delete) && args.initial {
-        return Err(Error::usage("--initial gives only puts: remove it, or --only delete"));
+        return Err(Error::usage(
+            "--initial only produces puts: remove either --initial or --only delete",
+        ));
     }
 
     let mut requests = watch.requests(cx)?;

@@ -22,7 +22,7 @@ impl OneWatchArgs {
             return Ok(words.iter().map(|word| KeyRange::prefix(bytes_of(word))).collect());
         }
         if words.len() > 2 {
-            return Err(Error::usage("a range takes only a first key and an end")
+            return Err(Error::usage("a range takes only a start key and an end key")
                 .hint("use --prefix to watch several prefixes"));
         }
         Ok(vec![range_of(&words, false)?])

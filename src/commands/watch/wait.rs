@@ -34,10 +34,10 @@ Examples:
   etcdtool wait config --grep '\"version\": *[3-9]'
   etcdtool wait services/ --prefix --count 3       # prints the number of keys
 
-No change is missed between two reads, so a value that is replaced at once counts, too. When its
-member fails, the command continues at another one; a value that is compacted during such an outage
-can be missed. After the timeout the key is read once more: exit code 5 if the condition does not
-hold, 3 if the cluster does not respond.";
+Every change is checked, so a value counts even if it is replaced immediately. If a member fails,
+the command switches to another one; a value that is compacted during the outage can be missed.
+After the timeout, the key is read once more. The exit code is 5 if the condition is not met, or 3
+if the cluster does not respond.";
 
 /// Keep retrying unreachable members; only `--timeout` ends the wait.
 const RETRY_POLICY: RetryPolicy = RetryPolicy::Native { give_up_after: None };
@@ -115,7 +115,7 @@ impl WaitArgs {
             _ if self.prefix => keys.as_str(),
             None => "does not exist",
             Some(_) if self.absent => "exists",
-            Some(_) => "has another value",
+            Some(_) => "has a different value",
         };
         let message = format!("timed out after {after}: '{}' {state}", printable(&key));
         Error::new(Kind::ConditionNotMet, message)

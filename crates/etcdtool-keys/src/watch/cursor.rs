@@ -122,7 +122,7 @@ impl CursorFile {
     pub fn for_events(self, only: Option<EventKind>) -> Result<Self> {
         let saved = self.saved.as_ref().and_then(|position| position.only);
         if saved.is_some() && saved != only {
-            let reason = "it belongs to a watch with another --only, which has skipped events";
+            let reason = "it belongs to a watch with a different --only, which has skipped events";
             return Err(unusable(self.file.path(), reason));
         }
         Ok(self)
@@ -175,12 +175,15 @@ impl CursorFile {
                 None => return Ok(Some(Resumption { position, is_restored: false })),
             },
             Continuity::No(Break::Revision) => {
-                format!("it is at revision {next}, the cluster at {}", now.revision)
+                format!("it is at revision {next}, but the cluster is at {}", now.revision)
             }
             Continuity::No(Break::Term) => {
-                format!("it is at raft term {term}, the cluster at {}", now.term.unwrap_or(0))
+                format!(
+                    "it is at raft term {term}, but the cluster is at {}",
+                    now.term.unwrap_or(0)
+                )
             }
-            Continuity::No(_) => "the cluster's raft log has begun again".to_owned(),
+            Continuity::No(_) => "the cluster's raft log has started over".to_owned(),
         };
 
         if !resync {
@@ -205,7 +208,7 @@ fn read(path: &Path, bytes: &[u8], range: &KeyRange) -> Result<Cursor> {
     }
     let expected = Cursor::new(0, range, 0);
     if (&position.key, &position.range_end) != (&expected.key, &expected.range_end) {
-        return Err(unusable(path, "it belongs to a watch of other keys"));
+        return Err(unusable(path, "it belongs to a watch on different keys"));
     }
     Ok(position)
 }

@@ -35,9 +35,9 @@ impl Watches<'_> {
 
     fn compacted(&self, next: i64, oldest: i64) -> Error {
         let cause = if oldest == next {
-            format!("the deletions of revision {next} were compacted")
+            format!("the deletions in revision {next} were compacted")
         } else {
-            format!("revision {next} was compacted, the oldest one is {oldest}")
+            format!("revision {next} was compacted; the oldest available is {oldest}")
         };
         let restart = if self.has_initial && self.is_tracked() {
             "run the command again with another cursor file".to_owned()
@@ -54,7 +54,7 @@ impl Watches<'_> {
         let hint = if self.is_filtered {
             restart
         } else {
-            format!("--resync lists the keys, reports the changes, and continues; or {restart}")
+            format!("use --resync to list the keys, report the changes and continue, or {restart}")
         };
         Error::failed("the watch ended")
             .with_reason(Reason::Compacted)

@@ -117,8 +117,11 @@ impl Watches<'_> {
 
 fn compacted(revision: i64, is_filtered: bool) -> Error {
     let cause = format!("revision {revision} was compacted before all of its keys were read");
-    let hint =
-        if is_filtered { "run the command again" } else { "--resync continues after a compaction" };
+    let hint = if is_filtered {
+        "run the command again"
+    } else {
+        "use --resync to continue after a compaction"
+    };
     Error::failed("the watch ended")
         .with_reason(Reason::Compacted)
         .cause(Stage::ServerRefusal, None, cause)
@@ -160,7 +163,7 @@ impl Receiver<'_, '_> {
             self.show.next(&output)?;
         } else if let Some(Gap { from_revision, to_revision, .. }) = gap {
             self.cx.reporter().warn(&format!(
-                "the events of revisions {from_revision} to {to_revision} are missing, so the command gets the keys that have changed"
+                "the events in revisions {from_revision} to {to_revision} are missing, so the command gets the keys that have changed"
             ));
         }
         if gap.is_some() {

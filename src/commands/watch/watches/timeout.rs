@@ -195,7 +195,7 @@ pub(in crate::commands::watch) fn not_established(
 
     let Some(failure) = failure else {
         return error
-            .hint("the member is down or lags behind, or the timeout is too short to connect");
+            .hint("the member is down or lagging behind, or the timeout is too short to connect");
     };
     let error = error.because(&failure);
     match failure.hint_message() {

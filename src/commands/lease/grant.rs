@@ -20,7 +20,7 @@ Examples:
 
 /// Create a lease
 ///
-/// When it is not renewed within its TTL, it expires and its keys are deleted.
+/// If the lease is not renewed within its TTL, it expires and its keys are deleted.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct GrantArgs {

@@ -18,8 +18,8 @@ Examples:
   etcdtool lease keep-alive 694d77aa9e38260f
   etcdtool lease keep-alive 694d77aa9e38260f --once
 
-The lease is renewed after each third of its TTL, through another member if one fails.
-Exit code 4 if the lease has expired or was revoked.";
+The lease is renewed every third of its TTL. If a member fails, another one is used.
+The exit code is 4 if the lease has expired or was revoked.";
 
 /// Renew a lease until a signal or until it expires
 #[derive(Args, Clone, Debug)]

@@ -30,7 +30,7 @@ const CONCURRENT: usize = 128;
 
 /// List the leases with their remaining time and number of keys
 ///
-/// On a terminal, the table names the first keys of each lease.
+/// On a terminal, the table shows the first keys of each lease.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ListArgs {
@@ -93,12 +93,14 @@ pub async fn run(args: &ListArgs, cx: &Context, printer: &mut Printer) -> Result
     show.end(&leases)?;
 
     if !is_current {
-        let warning = "the list may be outdated: the member lags behind, or has no quorum";
+        let warning = "the list may be outdated: the member is lagging behind or has no quorum";
         cx.reporter().warn(warning);
     }
     if denied > 0 {
         let denied = counted(denied, "lease", "leases");
-        let warning = format!("the user may not read all keys of {denied}: they are not counted");
+        let warning = format!(
+            "the user is not allowed to read all keys of {denied}, so those keys are not counted"
+        );
         cx.reporter().warn(&warning);
     }
     Ok(Outcome::DONE)

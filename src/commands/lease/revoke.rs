@@ -18,9 +18,9 @@ Examples:
   etcdtool lease revoke 694d77aa9e38260f --dry-run   # show its keys
   etcdtool lease list --empty | etcdtool lease revoke -
 
-With several IDs or -, a lease that has keys is kept, and the exit code is 5; --with-keys revokes
-it, too. A lease that no longer exists is not an error then. A running client can also own an empty
-lease, and then needs a new one.";
+With several IDs or -, leases that no longer exist are not an error. Leases that have keys are kept
+and the exit code is 5, unless you pass --with-keys. Even an empty lease may belong to a running
+client, which will then need a new one.";
 
 /// Revoke leases and delete their keys
 ///

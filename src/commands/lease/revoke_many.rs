@@ -107,7 +107,11 @@ pub(super) async fn run(
         return Err(Error::new(kind, message).because(&error).hint(hint));
     }
     if kept > 0 {
-        let message = format!("not revoked: {} keys", counted(kept, "lease has", "leases have"));
+        let message = counted(
+            kept,
+            "lease was not revoked because it has keys",
+            "leases were not revoked because they have keys",
+        );
         return Err(Error::new(Kind::ConditionNotMet, message)
             .hint("use --with-keys to delete the keys too"));
     }

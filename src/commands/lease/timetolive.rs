@@ -20,8 +20,9 @@ Examples:
   etcdtool lease timetolive services/web-1    # the lease of this key
   etcdtool lease timetolive 694d77aa9e38260f --keys -o json | jq '.keys|length'
 
-A word of hex digits is a lease ID, and any other word a key. Exit code 4 if the lease or the key
-does not exist, or if the key has no lease. Under the name etcdctl, only IDs are accepted.";
+An argument made of hex digits is read as a lease ID, and anything else as a key. The exit code is 4
+if the lease or the key does not exist, or if the key has no lease. When run as etcdctl, only IDs
+are accepted.";
 
 /// Show the remaining time of a lease
 #[derive(Args, Clone, Debug)]

@@ -28,8 +28,8 @@ its environment. If the leadership is lost, the command is terminated and the ex
 
 /// Campaign in an election, or show its leader
 ///
-/// As leader it prints its key and proposal, and leads until a signal. Other clients that use
-/// etcd's election recipe, such as etcdctl, compete in the same election.
+/// Once elected, it prints its key and proposal, and remains the leader until it receives a signal.
+/// Other clients that use etcd's election recipe, such as etcdctl, compete in the same election.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct ElectArgs {
@@ -45,7 +45,7 @@ pub struct ElectArgs {
     /// Show the current leader; exit with code 4 if there is none
     #[arg(long, conflicts_with_all = ["proposal", "listen"])]
     leader: bool,
-    /// Change the proposal; works only in the command of --exec
+    /// Change the proposal; only from a command run by --exec
     #[arg(long, requires = "proposal", conflicts_with_all = ["listen", "leader"])]
     proclaim: bool,
     /// Run COMMAND while leading, and exit with its code

@@ -73,7 +73,7 @@ pub(super) async fn proclaim(
 ) -> Result<Outcome> {
     printer.check::<PutOutput>()?;
     let leader = leader_key(name, cx).ok_or_else(|| {
-        Error::usage("--proclaim works only in the command of 'elect --exec'")
+        Error::usage("--proclaim only works in a command run by 'elect --exec'")
             .hint("ETCD_LOCK_KEY and ETCD_LOCK_REV are not set, or belong to another election")
     })?;
     let connection = cx.connection();

@@ -167,7 +167,7 @@ impl Claim<'_> {
     /// Warns of a key without a lease in the queue, which never expires.
     fn warn_of_data(&self, key: &[u8]) {
         self.cx.reporter().warn(&format!(
-            "'{}' has no lease, so it is probably data; it blocks the {self} for as long as it exists: use a name that has no data below it",
+            "'{}' has no lease, so it is probably data; it blocks the {self} for as long as it exists: use a name that has no data under it",
             printable(key)
         ));
     }
@@ -279,9 +279,9 @@ impl std::fmt::Display for Claim<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let kind = match self.kind {
             ClaimKind::Lock => "lock",
-            ClaimKind::Leadership => "leadership",
+            ClaimKind::Leadership => "leadership of",
         };
-        write!(f, "{kind} {}", printable(&self.name))
+        write!(f, "{kind} '{}'", printable(&self.name))
     }
 }
 

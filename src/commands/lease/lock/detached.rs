@@ -39,7 +39,7 @@ pub(super) async fn detach(claim: &Claim<'_>, printer: &mut Printer) -> Result<O
     let printed = renewed.and_then(|renewed| {
         if renewed.ttl < claim.ttl {
             claim.cx.reporter().warn_always(&format!(
-                "the lock lasts only {} seconds, because its renewal was ignored, as `etcd grpc-proxy` does with authentication",
+                "the lock will only last {}s because its renewal was ignored; `etcd grpc-proxy` does this when authentication is enabled",
                 renewed.ttl
             ));
         }
@@ -121,7 +121,7 @@ fn explain(token: &[u8], error: Error) -> Error {
 }
 
 fn not_held(token: &[u8]) -> Error {
-    let message = format!("the lock {} is no longer held", printable(token));
+    let message = format!("the lock '{}' is no longer held", printable(token));
     Error::new(Kind::NotFound, message).hint("another client may hold it by now")
 }
 

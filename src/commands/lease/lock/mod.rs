@@ -24,30 +24,30 @@ Examples:
   etcdtool lock backup -- pg_dump -f backup.sql shop   # exits with its code
   etcdtool lock --wait 0 backup -- ./backup   # exit code 5 if it is held
   etcdtool lock backup   # holds it until Ctrl-C
-  etcdtool lock backup --status   # the holder, and the clients that wait
+  etcdtool lock backup --status   # the holder and the waiting clients
   token=$(etcdtool lock deploy --detach --ttl 10m)
   etcdtool lock --renew $token
   etcdtool lock --release $token
 
-COMMAND gets ETCD_LOCK_KEY and ETCD_LOCK_REV in its environment, and etcdtool in it inherits the
-connection. If the lock is lost, COMMAND is terminated and the exit code is 8: another client may
-hold the lock by then. `put`, `del` and `txn` write only while the lock is held with
---fence $ETCD_LOCK_KEY.
+COMMAND gets ETCD_LOCK_KEY and ETCD_LOCK_REV in its environment. If it calls etcdtool, that call
+inherits the connection settings. If the lock is lost, COMMAND is terminated and the exit code is 8:
+another client may hold the lock by then. With --fence $ETCD_LOCK_KEY, `put`, `del` and `txn` write
+only while the lock is held.
 
-For work in several processes, --detach prints a token and leaves the lock held for its TTL. Exit
-code 4 if --renew or --release finds that the lock is no longer held.";
+To hold a lock across several commands, use --detach, which prints a token and leaves the lock held
+for its TTL. --renew and --release exit with code 4 if the lock is no longer held.";
 
 /// The default TTL in seconds, the same as etcdctl's.
 const TTL: i64 = 10;
 
 /// Hold a lock while a command runs
 ///
-/// Without a COMMAND it prints the key of the lock and holds the lock until a signal. Other clients
-/// that use etcd's lock recipe, such as etcdctl, compete for the same lock.
+/// Without a COMMAND, it prints the lock's key and holds the lock until it receives a signal. Other
+/// clients that use etcd's lock recipe, such as etcdctl, compete for the same lock.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct LockArgs {
-    /// Name of the lock; its token with --renew and --release
+    /// Name of the lock, or its token for --renew and --release
     #[arg(value_name = "NAME", add = Candidates::Locks)]
     pub(crate) name: OsString,
     /// Run COMMAND while the lock is held; write -- before a command with flags
@@ -70,7 +70,16 @@ pub struct LockArgs {
     /// Renew the TTL of a detached lock
     #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach", "release"])]
     renew: bool,
-    /// Release a detached lock
+    /// Release a detached lock, or break a stuck one
+    ///
+    /// To break a stuck lock, run `etcdtool lock NAME --status`. The first row shows the holder's
+    /// key, which is also its token. Stop the holder if it is still running. If it has crashed, the
+    /// lock expires after the TTL shown. To free it now, run `etcdtool lock --release KEY`. This
+    /// revokes the holder's lease and deletes all keys attached to it, so the next waiting client
+    /// gets the lock immediately. If the holder is still running under `etcdtool lock`, its command
+    /// is terminated and it exits with code 8; a detached holder or another program may carry on
+    /// without the lock. A key whose TTL is "none" has no lease and is probably data, so --release
+    /// rejects it: use another lock name, or delete the key if you do not need it.
     #[arg(long, conflicts_with_all = ["command", "ttl", "wait", "detach"])]
     release: bool,
     /// Show the holder and the waiting clients; exit with code 4 if it is not held

@@ -51,7 +51,7 @@ async fn status(name: &[u8], cx: &Context) -> Result<LockStatusOutput> {
     let mut scan = Scan::start(connection.clone(), request, options).await?;
     let found = scan.gather().await?;
     if found.kvs.is_empty() {
-        let message = format!("the lock {} is not held", printable(name));
+        let message = format!("the lock '{}' is not held", printable(name));
         return Err(Error::new(Kind::NotFound, message));
     }
     if found.more {

@@ -100,16 +100,16 @@ fn needs(rpc: Rpc, message: &[u8]) -> String {
         Some("Txn") => 4,
         _ if rpc == rpc::LEASE_LEASES => return "read the keys of all leases".to_owned(),
         _ if rpc == rpc::LEASE_TIME_TO_LIVE => {
-            return "read all keys that the lease is on".to_owned();
+            return "read all keys attached to the lease".to_owned();
         }
         _ if rpc.path.starts_with("/etcdserverpb.Lease/") => {
-            return "write all keys that the lease is on".to_owned();
+            return "write all keys attached to the lease".to_owned();
         }
         _ if LEADER_REQUESTS.contains(&rpc.path) => {
             let election = LeaderRequest::decode(message).unwrap_or_default();
             return to_read(&KeyRange::prefix([&*election.name, b"/"].concat()));
         }
-        _ => return format!("do this: {} needs the role root", rpc.doing),
+        _ => return format!("do this: {} needs the root role", rpc.doing),
     };
 
     let mut needs = Vec::new();

@@ -109,7 +109,7 @@ pub fn exposure(path: &Path) -> Option<String> {
     is_public(path).then(|| {
         let path = path.display().to_string();
         let word = shell_word(&path);
-        format!("every user of this machine can read the secret in {word}: run `chmod 600 {word}`")
+        format!("every user on this machine can read the secret in {word}: run `chmod 600 {word}`")
     })
 }
 

@@ -68,7 +68,7 @@ impl TypedTime {
         if self.is_in_future() {
             let text = text.trim();
             let now = date_and_time(time::now());
-            let mut warning = format!("'{text}' is in the future: it is {now} now");
+            let mut warning = format!("'{text}' is in the future: the current time is {now}");
             if text.starts_with('@') && self.seconds / 100 > time::now() {
                 warning += ", and @ takes seconds, not milliseconds";
             }
@@ -87,7 +87,7 @@ impl TypedTime {
         {
             let Zone::Known(zone) = zone else {
                 return Err(
-                    "the time zone of this machine is unknown: specify an offset, as in 14:02+01:00"
+                    "the time zone of this machine is unknown: specify an offset, such as 14:02+01:00"
                         .to_owned(),
                 );
             };
@@ -101,9 +101,9 @@ impl TypedTime {
         let local = match zone {
             _ if !time::lacks_zone(text) => None,
             Zone::Unset => None,
-            Zone::Unknown => {
-                Some("the zone of this machine is unknown, since its rules are missing".to_owned())
-            }
+            Zone::Unknown => Some(
+                "this machine's time zone is unknown, because its rules are missing".to_owned(),
+            ),
             Zone::Known(zone) => match in_zone(text, now, zone) {
                 Ok((local, _)) if local == seconds => None,
                 Ok(local) => Some(format!("'{text} {LOCAL}' is {}", with_offset(local))),

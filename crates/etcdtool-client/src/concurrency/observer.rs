@@ -119,7 +119,7 @@ impl<'a> Observer<'a> {
                 // lasting cause is reported below.
                 let reporter = self.connection.reporter();
                 reporter.status(
-                    "the election's stream has ended: continuing at any member that answers",
+                    "the election's stream has ended: reconnecting to any available member",
                 );
                 reporter.detail(&error.summary());
                 has_reported = true;

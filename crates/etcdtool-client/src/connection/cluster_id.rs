@@ -39,7 +39,7 @@ impl fmt::Display for WrongCluster {
         let Self { id, expected, first } = self;
         write!(
             f,
-            "this is a member of another cluster ({id:x}) than {first}, which answered first ({expected:x})"
+            "this is a member of another cluster ({id:x}); {first} answered first and belongs to cluster {expected:x}"
         )
     }
 }
@@ -101,7 +101,8 @@ pub(crate) fn check_ids<'a>(ids: impl Iterator<Item = (&'a str, u64)>) -> Result
     let Some(clusters) = several_clusters(ids) else {
         return Ok(());
     };
-    let error = Error::usage(SEVERAL_CLUSTERS).hint("use --endpoints of one cluster only");
+    let error = Error::usage(SEVERAL_CLUSTERS)
+        .hint("make sure that all --endpoints belong to the same cluster");
     Err(clusters.iter().fold(error, |error, cluster| error.cause(Stage::Settings, None, cluster)))
 }
 

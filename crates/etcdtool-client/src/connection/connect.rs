@@ -373,7 +373,7 @@ impl Connection {
             && self.shared.cluster.warns_first_time()
         {
             let endpoint = error.endpoint().unwrap_or("an endpoint");
-            let warning = format!("{endpoint} is not used: {wrong}");
+            let warning = format!("ignoring {endpoint}: {wrong}");
             self.shared.reporter.warn(&warning);
         }
     }

@@ -89,8 +89,8 @@ impl Connection {
                 if !matches!(error.failure, Failure::WrongMember(_)) {
                     return Error::from(error);
                 }
-                let reason = "the balancer or proxy chooses another member for each request: use the addresses of the members";
-                Error::new(Kind::Unreachable, "the member is not reached from here")
+                let reason = "the load balancer or proxy picks a different member for each request: use the members' own addresses";
+                Error::new(Kind::Unreachable, "the member cannot be reached from here")
                     .cause(Stage::Connect, error.endpoint, reason)
                     .hint(WrongMember::HINT)
             })?;

@@ -36,11 +36,11 @@ impl HttpStatus {
 
     pub(crate) fn hint(&self) -> &'static str {
         if self.is_failure() {
-            "the proxy has no response from etcd: check the members, and the proxy's log"
+            "the proxy got no response from etcd: check the members and the proxy's log"
         } else if self.is_too_large() {
-            "increase the proxy's limit for requests: client_max_body_size in nginx"
+            "increase the proxy's request size limit (client_max_body_size in nginx)"
         } else {
-            "check the address; a proxy must pass all gRPC calls on to etcd: grpc_pass in nginx"
+            "check the address; a proxy must forward all gRPC calls to etcd (grpc_pass in nginx)"
         }
     }
 }
@@ -49,6 +49,6 @@ impl fmt::Display for HttpStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let server = self.server.as_deref().unwrap_or("a proxy or a web server");
         let code = self.code;
-        write!(f, "this is not etcd: {server} responds with HTTP status {code}")
+        write!(f, "this is not etcd: {server} responded with HTTP status {code}")
     }
 }

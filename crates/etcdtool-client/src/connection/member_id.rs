@@ -79,10 +79,12 @@ impl WrongMember {
     pub fn reason(self) -> String {
         if self.is_of_same_cluster() {
             let wanted = self.wanted.member;
-            format!("member {wanted:x} is not reached from here: another member responds")
+            format!(
+                "member {wanted:x} cannot be reached from here: another member responded instead"
+            )
         } else {
             let cluster = self.found.cluster;
-            format!("a member of another cluster ({cluster:x}) responds")
+            format!("a member of another cluster ({cluster:x}) responded")
         }
     }
 }

@@ -93,19 +93,21 @@ impl MemberState {
                 "the member is the leader, but too few members have confirmed the request"
             }
             Self::Undecided { behind, .. } if behind >= FAR_BEHIND => {
-                return format!("the member is up, but {behind} log entries behind");
+                return format!("the member is up, but is {behind} log entries behind");
             }
             Self::Undecided { .. } => {
                 "the member is up and has a leader, but the cluster has not confirmed the request"
             }
             Self::Busy => "the member is up, but has not responded to this request yet",
             Self::Defragmenting => {
-                "the member is defragmenting its database, and responds when it is done: do not restart it"
+                "the member is defragmenting its database, and will respond when it is done: do not restart it"
             }
             Self::Silent => {
-                "the member does not respond to a status request either: it is frozen, unreachable, or busy with a large change"
+                "the member is not responding to status requests either: it is frozen, unreachable, or busy with a large change"
             }
-            Self::ProxyAlone => "etcd's gRPC proxy responds, but the members behind it do not",
+            Self::ProxyAlone => {
+                "etcd's gRPC proxy is responding, but the members behind it are not"
+            }
         };
         text.to_owned()
     }
@@ -120,7 +122,7 @@ impl MemberState {
                 )
             }
             Self::Busy => {
-                "the request may take long, or the member is overloaded: request less at once, or increase --command-timeout".into()
+                "the request may need more time, or the member is overloaded: make smaller requests, or increase --command-timeout".into()
             }
             Self::ProxyAlone => {
                 message!(

@@ -218,11 +218,11 @@ impl Connection {
         let endpoints: Vec<_> =
             self.shared.settings.endpoints.iter().map(Endpoint::as_str).collect();
         let message = format!(
-            "--confirm-context names {name}, but the write would go to {}, which that context does not have",
+            "--confirm-context is set to {name}, but the write would go to {}, outside of that context",
             endpoints.join(",")
         );
         let hint = format!(
-            "if that is the cluster of {name}, add the endpoint to the context; otherwise remove the flag"
+            "if that is the same cluster, add the endpoint to the context {name}; otherwise remove the flag"
         );
         Err(Error::usage(message).hint(hint))
     }

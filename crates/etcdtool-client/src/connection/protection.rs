@@ -53,7 +53,7 @@ impl Protection {
             Some(confirmed) if *confirmed == self.context => return Ok(()),
             Some(other) => {
                 let reason =
-                    format!("--confirm-context names {} instead", printable(other.as_bytes()));
+                    format!("--confirm-context is set to {} instead", printable(other.as_bytes()));
                 return Err(self.refused().cause(Stage::Settings, None, reason));
             }
             None => {}
@@ -75,8 +75,10 @@ impl Protection {
     /// Allows writes if the user has typed the name of the context.
     pub fn accept(&self, typed: &str) -> Result<()> {
         if typed.trim() != self.context {
-            let message =
-                format!("that is not the context's name, {}: nothing was changed", self.context);
+            let message = format!(
+                "that does not match the context name {}: nothing was changed",
+                self.context
+            );
             return Err(match typed.trim() {
                 "" => Error::declined(message),
                 _ => Error::new(Kind::ConditionNotMet, message),

@@ -30,9 +30,9 @@ pub fn majority_hint() -> Message {
 
 /// The hint for a call that a learner has refused.
 pub const LEARNER_HINT: &str =
-    "the endpoint is a learner, which answers few calls: use another member";
+    "the endpoint is a learner, which supports only a few calls: use another member";
 
-const SIZE_LIMIT: &str = "the servers' --max-request-bytes is the limit, 1.5 MiB unless set: write less at once, or raise it on every member";
+const SIZE_LIMIT: &str = "the limit is the servers' --max-request-bytes (1.5 MiB by default): write less at once, or raise the limit on every member";
 
 /// Identifies the error in a server message, including a message inside a stream.
 pub fn identify(message: &str) -> Option<ServerError> {
@@ -72,38 +72,38 @@ const REFUSALS: &[KnownMessage] = {
     use ServerError::*;
     use Stage::{Authentication, Quorum, ServerRefusal};
     &[
-        ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what the roles of a user allow", Suggestion::on_cluster("user get --detail")))))),
+        ("permission denied", Some(PermissionDenied), Some((Refused, Authentication, WithCommand(|| message!("`{}` shows what a user's roles allow", Suggestion::on_cluster("user get --detail")))))),
         // etcd's server/auth/store.go, `ErrNoPasswordUser`.
         ("given for no password user", Some(NoPassword), Some((Refused, Authentication, Text("this user has no password, and logs in with a client certificate: use --cert and --key without --user")))),
         ("authentication failed", Some(WrongPassword), Some((Refused, Authentication, WithCommand(|| message!("check the user name and the password; as root, `{}` shows the users", Suggestion::on_cluster("user list").for_other_user()))))),
-        ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: give --user, or ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
+        ("user name is empty", Some(NoUser), Some((Refused, Authentication, Text("authentication is on: pass --user, or set ETCDTOOL_USER and ETCDTOOL_PASSWORD")))),
         ("invalid auth token", Some(InvalidToken), Some((Refused, Authentication, Text("the token has expired or belongs to another cluster: get a new one, or use --user")))),
         ("user name not found", Some(UserNotFound), Some((NotFound, ServerRefusal, Absent))),
         ("role name not found", None, Some((NotFound, ServerRefusal, Absent))),
         ("role is not granted to the user", None, Some((NotFound, ServerRefusal, WithCommand(|| message!("`{}` shows the roles of a user", Suggestion::on_cluster("user get")))))),
-        ("permission is not granted to the role", None, Some((NotFound, ServerRefusal, WithCommand(|| message!("a permission is revoked with the same key or range as it was granted: `{}` shows them", Suggestion::on_cluster("role get")))))),
+        ("permission is not granted to the role", None, Some((NotFound, ServerRefusal, WithCommand(|| message!("to revoke a permission, use the same key or range that it was granted with: `{}` shows them", Suggestion::on_cluster("role get")))))),
         ("lease not found", Some(LeaseNotFound), Some((NotFound, ServerRefusal, WithCommand(|| message!("it has expired or was revoked: `{}` shows the leases", Suggestion::on_cluster("lease list")))))),
-        ("invalid auth management", None, Some((Failed, ServerRefusal, Text("while authentication is on, the user root must exist and have the role root")))),
+        ("invalid auth management", None, Some((Failed, ServerRefusal, Text("while authentication is on, the root user must exist and have the root role")))),
         ("member not found", None, Some((NotFound, ServerRefusal, Absent))),
         ("key not found", None, Some((NotFound, ServerRefusal, Absent))),
         // This row and the next: etcd's client/v3/concurrency/election.go.
         ("election: no leader", None, Some((NotFound, ServerRefusal, Absent))),
         ("election: not leader", None, Some((ConditionNotMet, ServerRefusal, Absent))),
-        ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("use a later revision, or leave it out for the current state")))),
+        ("has been compacted", Some(Compacted), Some((Failed, ServerRefusal, Text("use a later revision, or omit it to read the current state")))),
         ("is a future revision", Some(FutureRevision), Some((Failed, ServerRefusal, Text("use an earlier revision")))),
-        ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("`{}` frees space by dropping the history; if that is not enough, delete keys first; after raising --quota-backend-bytes on every member, `{}` suffices", Suggestion::on_cluster("space reclaim"), Suggestion::on_cluster("alarm disarm --type nospace")))))),
+        ("database space exceeded", Some(NoSpace), Some((Failed, ServerRefusal, WithCommand(|| message!("`{}` frees space by dropping the history; if that is not enough, delete keys first; if you have raised --quota-backend-bytes on every member, just run `{}`", Suggestion::on_cluster("space reclaim"), Suggestion::on_cluster("alarm disarm --type nospace")))))),
         ("request is too large", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
         // grpc-go's rpc_util.go.
         ("received message larger than max", Some(TooLarge), Some((Failed, ServerRefusal, Text(SIZE_LIMIT)))),
-        ("too many operations", Some(TooManyOperations), Some((Failed, ServerRefusal, Text("the servers' --max-txn-ops is the limit, 128 unless set: split the transaction, or raise it on every member")))),
+        ("too many operations", Some(TooManyOperations), Some((Failed, ServerRefusal, Text("the limit is the servers' --max-txn-ops (128 by default): split the transaction, or raise the limit on every member")))),
         ("not enough started members", None, Some((ConditionNotMet, Quorum, Text("first start the members that were added, or remove them")))),
         ("unhealthy cluster", Some(UnhealthyCluster), Some((ConditionNotMet, Quorum, WithCommand(|| message!("every member has to be up and connected for 5 seconds first: `{}` checks them", Suggestion::on_cluster("endpoint health --cluster")))))),
         ("in sync with leader", Some(LearnerBehind), Some((ConditionNotMet, ServerRefusal, Text("use --wait to wait until it has caught up")))),
-        ("too many learner members", None, Some((ConditionNotMet, ServerRefusal, Text("promote or remove the learner first; the servers' --max-learners is the limit")))),
+        ("too many learner members", None, Some((ConditionNotMet, ServerRefusal, Text("promote or remove the learner first; the limit is the servers' --max-learners")))),
         ("rpc not supported for learner", Some(Learner), Some((Failed, ServerRefusal, Text(LEARNER_HINT)))),
         ("invalid downgrade target version", None, Some((Failed, ServerRefusal, Text("a cluster can be downgraded by one minor version at a time, such as from 3.7 to 3.6")))),
         ("wrong downgrade target version format", None, Some((Failed, ServerRefusal, Text("use a version such as 3.6")))),
-        ("downgrade job in progress", None, Some((ConditionNotMet, ServerRefusal, WithCommand(|| message!("install the older etcd for each member; only if you no longer want that, `{}` ends it", Suggestion::on_cluster("downgrade cancel")))))),
+        ("downgrade job in progress", None, Some((ConditionNotMet, ServerRefusal, WithCommand(|| message!("install the older etcd on each member; run `{}` only if you no longer want to downgrade", Suggestion::on_cluster("downgrade cancel")))))),
         ("no inflight downgrade", None, Some((ConditionNotMet, ServerRefusal, Absent))),
         ("etcdserver: not capable", Some(NotCapable), Some((Unreachable, ServerRefusal, Text("the member has just started: try again")))),
         // etcd-io/raft's raft.go, `ErrProposalDropped`.
@@ -111,7 +111,7 @@ const REFUSALS: &[KnownMessage] = {
         ("etcdserver: no leader", Some(NoLeader), Some((Unreachable, Quorum, WithCommand(majority_hint)))),
         // Other wordings get no type, because they do not prove that nothing was applied.
         ("no leader", None, Some((Unreachable, Quorum, WithCommand(majority_hint)))),
-        ("too many requests", Some(TooManyRequests), Some((Unreachable, Quorum, Text("the members cannot keep up with the requests: a disk is slow, or clients write too much; try again later")))),
+        ("too many requests", Some(TooManyRequests), Some((Unreachable, Quorum, Text("the members cannot keep up with the requests: a disk is slow, or clients are writing too much; try again later")))),
         ("revision of auth store is old", Some(UsersChanged), None),
         // etcd's server/auth/store.go, `ErrAuthOldRevision`: 3.4.0 to 3.4.18, 3.5.0 and 3.5.1.
         ("revision in header is old", Some(UsersChanged), None),

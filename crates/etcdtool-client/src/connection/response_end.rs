@@ -10,7 +10,7 @@ use crate::connection::wire::FRAME;
 
 const STATUS: &str = "grpc-status";
 
-pub(crate) const ENDED_EARLY: &str = "the server has ended the response too early";
+pub(crate) const ENDED_EARLY: &str = "the server ended the response too early";
 const CUT: &str = "the response ends in the middle of a message";
 
 /// The number of cuts in a row after which a response counts as unreadable.

@@ -64,7 +64,7 @@ impl Dialer {
             trace.is_tunneled = false;
             let error = DialError::of_intermediary(reason).of_forwarding();
             return Err(error
-                .hint("check that etcd runs in the pod, and listens on 127.0.0.1 there")
+                .hint("check that etcd is running in the pod and listening on 127.0.0.1")
                 .at(endpoint));
         }
 
@@ -96,7 +96,7 @@ impl Dialer {
             let object = problem.message();
             let reason = problem.reason();
             error.message = format!(
-                "{}; the earlier files are still in use: {object}: {reason}",
+                "{}; the previous files are still in use: {object}: {reason}",
                 error.message
             );
         }
@@ -121,13 +121,13 @@ impl Dialer {
             self.open(endpoint, None, limit, trace).await.ok()?;
             let message = "the server does not use TLS on this port";
             let error = DialError::new(Stage::Tls, DialFailure::TlsMismatch, message);
-            return Some(error.hint("write http:// before the endpoint, or remove the TLS flags"));
+            return Some(error.hint("prefix the endpoint with http://, or remove the TLS flags"));
         }
         let name = self.server_name(endpoint).ok()?;
         let socket = self.socket(endpoint, limit, trace).await.ok()?;
         tls::uses_tls(socket, name, limit).await?.then(|| {
             let error = DialError::new(Stage::Tls, DialFailure::TlsMismatch, "the server requires TLS");
-            error.hint("write https:// before the endpoint, and add --cacert FILE if the system does not trust its authority")
+            error.hint("prefix the endpoint with https://, and add --cacert FILE if the system does not trust the server's CA")
         })
     }
 
@@ -228,7 +228,7 @@ impl Dialer {
         tls::server_name(name).ok_or_else(|| {
             let message = format!("'{name}' is not a valid name for a certificate");
             DialError::new(Stage::Tls, DialFailure::Certificate, message)
-                .hint("--tls-server-name NAME sets the expected name")
+                .hint("set the expected name with --tls-server-name NAME")
         })
     }
 
@@ -292,7 +292,7 @@ impl Dialer {
 
         let message = "the server closed the connection after receiving the client certificate";
         DialError::new(Stage::Tls, DialFailure::Certificate, message).hint(
-            "the certificate is revoked or not valid for this machine; the server's log has the reason",
+            "the certificate is revoked or not valid for this machine; check the server's log for the reason",
         )
     }
 }
@@ -300,14 +300,16 @@ impl Dialer {
 /// The error for an address without TLS that a member advertised and the user did not choose.
 /// Nothing is sent to it.
 fn plain_address(endpoint: &Endpoint) -> DialError {
-    let message = format!("{endpoint} was not used: it has no TLS, but all of --endpoints have it");
+    let message =
+        format!("{endpoint} was skipped: it does not use TLS, but all addresses in --endpoints do");
     let hint = if endpoint.is_advertised() {
         let address = endpoint.without_scheme();
         format!(
-            "let the member advertise an address with TLS, or allow this one: --endpoint-map {address}={endpoint}"
+            "make the member advertise a TLS address, or allow this one with --endpoint-map {address}={endpoint}"
         )
     } else {
-        "let the member advertise an address with TLS, or write http:// before this one in --endpoint-map".to_owned()
+        "make the member advertise a TLS address, or prefix this one with http:// in --endpoint-map"
+            .to_owned()
     };
     DialError::new(Stage::Settings, DialFailure::Other, message).hint(&hint)
 }
@@ -315,6 +317,6 @@ fn plain_address(endpoint: &Endpoint) -> DialError {
 fn advertised_hint(endpoint: &Endpoint) -> String {
     let address = endpoint.without_scheme();
     format!(
-        "the member is down, or it advertises an address that cannot be reached from here: --endpoint-map {address}=HOST:PORT names one that can"
+        "the member is down, or it advertises an address that cannot be reached from here; use --endpoint-map {address}=HOST:PORT to connect to a reachable one"
     )
 }

@@ -29,7 +29,7 @@ impl Discovery {
     /// The endpoints of the records, those with TLS first.
     pub async fn endpoints(&self, allowed: Duration, reporter: &Reporter) -> Result<Vec<Endpoint>> {
         if cfg!(windows) && self.dns_server.is_none() {
-            let error = Error::usage("the DNS server of Windows can't be determined");
+            let error = Error::usage("cannot determine the system's DNS server on Windows");
             return Err(error.hint("specify a server with --dns-server"));
         }
 
@@ -77,10 +77,10 @@ impl Discovery {
 
         if endpoints.is_empty() && !self.is_lenient {
             let error = Error::new(Kind::Unreachable, "no endpoint was discovered");
-            let cause = "all endpoints in the records are without TLS";
+            let cause = "none of the endpoints in the SRV records uses TLS";
             return Err(error
                 .cause(Stage::Dns, None, cause)
-                .hint("--insecure-discovery accepts them"));
+                .hint("pass --insecure-discovery to accept them"));
         }
         Ok(endpoints)
     }

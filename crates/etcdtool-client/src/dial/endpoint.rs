@@ -260,11 +260,11 @@ fn host_and_port(text: &str) -> std::result::Result<Address, String> {
         return Err("the host is missing".to_owned());
     }
     if host.contains(['[', ']']) {
-        return Err("brackets go around an IPv6 address alone".to_owned());
+        return Err("brackets must enclose only an IPv6 address".to_owned());
     }
     let port = match rest.strip_prefix(':') {
         None => DEFAULT_PORT,
-        Some(port) => port.parse().map_err(|_| format!("'{port}' is not a port"))?,
+        Some(port) => port.parse().map_err(|_| format!("'{port}' is not a valid port"))?,
     };
     Ok(Address::Tcp(with_plain_zone(host), port))
 }
@@ -295,10 +295,10 @@ fn is_scheme(text: &str) -> bool {
 
 fn invalid(text: &str, reason: &str) -> Error {
     let text = without_user(text);
-    Error::usage(format!("'{text}' is not an endpoint"))
+    Error::usage(format!("'{text}' is not a valid endpoint"))
         .cause(Stage::Settings, None, reason)
         .etcdctl_code(exit::etcdctl::ERROR)
-        .hint("write HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate several by commas")
+        .hint("use HOST:PORT, http://HOST:PORT, https://HOST:PORT or unix://PATH; separate multiple endpoints with commas")
 }
 
 #[cfg(test)]

@@ -7,14 +7,14 @@ use crate::dial::endpoint::Endpoint;
 
 /// The hint for an address such as `::1:2379`, where the intended port is parsed as part of the
 /// address.
-const BRACKETS: &str = "an IPv6 address needs brackets if a port follows, as in [::1]:2379";
+const BRACKETS: &str = "an IPv6 address with a port needs brackets, for example [::1]:2379";
 
 /// Maximum number of dials while the connection keeps being closed. A load balancer closes it if it
 /// picked a dead member, and the next dial may reach another one.
 pub(crate) const MAX_CLOSED: u32 = 10;
 
 pub(crate) const NOT_ETCD: &str =
-    "check the port: etcd serves clients on 2379; 2380 is for its members";
+    "check the port: etcd serves clients on 2379; 2380 is for traffic between members";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DialError {

@@ -63,7 +63,7 @@ async fn secure(
 ) -> Result<Box<dyn Stream>, SocketError> {
     let mut config = tls.config().map_err(SocketError::Authorities)?;
     Arc::make_mut(&mut config).alpn_protocols = vec![b"http/1.1".to_vec()];
-    let invalid = || SocketError::Refused("no certificate can have this name".to_owned());
+    let invalid = || SocketError::Refused("this is not a valid name for a certificate".to_owned());
     let name = tls::server_name(endpoint.server_name()).ok_or_else(invalid)?;
     match TlsConnector::from(config).connect(name, socket).await {
         Ok(stream) => Ok(Box::new(stream)),

@@ -121,7 +121,7 @@ impl Route {
     ) -> Result<impl Stream + 'static, DialError> {
         let broken = |error: hyper::Error| self.refused(&root_cause(&error), NO_PROXY);
         let request = self.request(host, port).ok_or_else(|| {
-            let message = "the host name is invalid in a request to a proxy";
+            let message = "the host name is not valid in a proxy request";
             DialError::new(Stage::Settings, DialFailure::Other, message)
         })?;
         let mut sender = http1::connect(Box::new(stream)).await.map_err(broken)?;
@@ -134,7 +134,7 @@ impl Route {
             http::StatusCode::PROXY_AUTHENTICATION_REQUIRED => {
                 Err(self.refused("it requires a user and a password", CREDENTIALS))
             }
-            status => Err(self.refused(&format!("it responds with {status}"), NO_PROXY)),
+            status => Err(self.refused(&format!("it responded with {status}"), NO_PROXY)),
         }
     }
 
@@ -149,7 +149,7 @@ impl Route {
     }
 
     fn refused(&self, reason: &str, hint: &str) -> DialError {
-        let message = format!("the proxy at {self} refuses the connection: {reason}");
+        let message = format!("the proxy at {self} refused the connection: {reason}");
         DialError::of_intermediary(message).hint(hint)
     }
 

@@ -15,12 +15,12 @@ use crate::dial::endpoint::{Address, Endpoint};
 use crate::dial::error::DialError;
 use crate::dial::read_ahead::ReadAhead;
 
-const SILENT: &str = "a member that has started is silent until a majority of the members runs: start the others; otherwise it is frozen or overloaded, or this is not etcd: check its machine and its log, or add other members to --endpoints; a slow connection needs a longer --dial-timeout";
-const UNREACHABLE: &str = "a firewall or a route drops the packets, or the machine is down: check the address, then the network path; a slow connection needs a longer --dial-timeout";
+const SILENT: &str = "a newly started member does not respond until a majority of the members is running, so start the others; otherwise it is frozen, overloaded or not etcd: check its machine and its log, or add other members to --endpoints; on a slow connection, increase --dial-timeout";
+const UNREACHABLE: &str = "a firewall or a route is dropping the packets, or the machine is down: check the address, then the network path; on a slow connection, increase --dial-timeout";
 const SLOW_PROXY: &str =
-    "check that the proxy can reach the endpoint; a slow proxy needs a longer --dial-timeout";
-const NO_ROUTE: &str = "check the address, and this machine's network: its routes, a VPN";
-const NO_NAME: &str = "check the name in --endpoints, /etc/hosts and the name server";
+    "check that the proxy can reach the endpoint; if the proxy is slow, increase --dial-timeout";
+const NO_ROUTE: &str = "check the address and this machine's network, such as its routes or VPN";
+const NO_NAME: &str = "check the host name in --endpoints, then /etc/hosts and the name server";
 
 /// Runs a dial step, such as the TLS handshake, until `limit`. A timeout is reported as an open
 /// connection to a silent server.
@@ -108,7 +108,7 @@ async fn tunnel(
     })
 }
 
-const REFUSED: &str = "connection refused, nothing listens there";
+const REFUSED: &str = "connection refused, nothing is listening there";
 
 async fn tcp(
     host: &str,
@@ -163,7 +163,7 @@ async fn unix(path: &std::path::Path) -> Result<Box<dyn Stream>, DialError> {
 
 #[cfg(not(unix))]
 async fn unix(_: &std::path::Path) -> Result<Box<dyn Stream>, DialError> {
-    let message = "this system has no unix sockets";
+    let message = "this system does not support Unix sockets";
     Err(DialError::new(Stage::Connect, DialFailure::Other, message))
 }
 
@@ -185,6 +185,6 @@ fn unknown_host(host: &str, error: &std::io::Error) -> DialError {
     let text = error.to_string();
     // Keep only the reason, without the operation's name that precedes it.
     let reason = text.rsplit(": ").next().unwrap_or_default();
-    let message = format!("no address for '{host}' ({reason})");
+    let message = format!("cannot resolve '{host}' ({reason})");
     DialError::new(Stage::Dns, DialFailure::Intermediary, message).hint(NO_NAME)
 }

@@ -94,7 +94,7 @@ impl Keeper {
         let lost = state.wait_for(|state| matches!(state, State::Lost(_))).await;
         match lost.as_deref() {
             Ok(State::Lost(error)) => error.clone(),
-            _ => Error::failed(format!("no client renews the lease {}", hex_id(self.id))),
+            _ => Error::failed(format!("no client is renewing the lease {}", hex_id(self.id))),
         }
     }
 }

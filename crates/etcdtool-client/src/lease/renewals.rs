@@ -88,7 +88,7 @@ pub(super) fn require_full_ttl(
     }
 
     let message = format!(
-        "the lease {} was not renewed: {} of its {granted_ttl} seconds are left",
+        "the lease {} was not renewed: it has {} of its {granted_ttl} seconds left",
         hex_id(renewed.id),
         renewed.ttl
     );
@@ -176,6 +176,6 @@ pub(super) fn too_late(connection: &Connection, id: i64, allowed: Duration) -> E
 }
 
 fn ended(id: i64) -> Error {
-    let message = format!("the server ended the renewals of the lease {}", hex_id(id));
+    let message = format!("the server closed the renewal stream for the lease {}", hex_id(id));
     Error::new(Kind::Unreachable, message)
 }

@@ -24,8 +24,8 @@ const MAX_MESSAGE: usize = 400;
 const OFF: &str = "set `enable-grpc-gateway: true` in the member's config file, where older versions have it off by default, or start etcd with --enable-grpc-gateway";
 const COMMON_NAME: &str = "with --client-cert-auth and authentication, the gateway refuses a certificate with a common name: give HTTP clients a certificate without one, and a user with a password";
 const NO_USER: &str = "the gateway ignores the common name of a certificate: give HTTP clients a user with a password, and test it with --user";
-const OWN_CERTIFICATE: &str = "the gateway connects to its member with the server certificate (--cert-file): that needs the extended key usage clientAuth, a CA in --trusted-ca-file, and a name in --client-cert-allowed-hostname if that is set";
-const NO_HTTP: &str = "if the member has --listen-client-http-urls, the gateway is at those addresses: name one in --endpoints. A proxy in front of it must pass HTTP/1.1";
+const OWN_CERTIFICATE: &str = "the gateway connects to its member with the server certificate (--cert-file), so that certificate needs the clientAuth extended key usage, a CA in --trusted-ca-file, and a name in --client-cert-allowed-hostname if that is set";
+const NO_HTTP: &str = "if the member has --listen-client-http-urls, the gateway is at those addresses: use one of them in --endpoints. A proxy in front of it must forward HTTP/1.1";
 
 impl Connection {
     /// Logs in and reads at the first endpoint. Returns a description of the success.

@@ -267,15 +267,15 @@ impl Ping<'_> {
                 (StepOutcome::Ok, detail)
             }
             (Some(Identity::Token(_)), _) => {
-                let detail = "a token is given, so no log-in is needed".to_owned();
+                let detail = "a token is set, so no login is needed".to_owned();
                 (StepOutcome::Skipped, detail)
             }
             (None, _) => {
                 let detail = match settings.tls.common_name() {
-                    Some(name) => format!(
-                        "no user is given; the client certificate's common name is '{name}'"
-                    ),
-                    None => "no user is given".to_owned(),
+                    Some(name) => {
+                        format!("no user is set; the client certificate's common name is '{name}'")
+                    }
+                    None => "no user is set".to_owned(),
                 };
                 (StepOutcome::Skipped, detail)
             }
@@ -379,9 +379,9 @@ impl Ping<'_> {
                 continue;
             }
             let detail = match step {
-                ConnectionStep::Dns if has_tunnel => "the tunnel finds the address",
+                ConnectionStep::Dns if has_tunnel => "the tunnel resolves the address",
                 ConnectionStep::Dns if is_socket => "it is a socket",
-                ConnectionStep::Tls if !is_tls => "the endpoint has no TLS",
+                ConnectionStep::Tls if !is_tls => "the endpoint does not use TLS",
                 _ => "not reached",
             };
             let report = self.steps.remove(&step).unwrap_or_else(|| StepReport {
@@ -431,7 +431,7 @@ impl Ping<'_> {
             (ConnectionStep::Tunnel, _) => list(tunnel.map(|tunnel| tunnel.describe())),
             (ConnectionStep::Connect, _) if tunnel.is_some() => "through the tunnel".to_owned(),
             (ConnectionStep::Dns, Address::Tcp(host, _)) if host.parse::<IpAddr>().is_ok() => {
-                return (StepOutcome::Skipped, "it is an address".to_owned());
+                return (StepOutcome::Skipped, "it is an IP address".to_owned());
             }
             (ConnectionStep::Dns, _) => list(trace.addresses.iter().map(SocketAddr::ip)),
             (ConnectionStep::Connect, Address::Unix(path)) => path.display().to_string(),

@@ -109,11 +109,11 @@ pub(super) fn with_authority(
     let found = authorities.find_map(|it| {
         let fault = match reason {
             CertificateError::ExpiredContext { not_after, .. } if is(&it.not_after, not_after) => {
-                format!("has expired on {}", it.not_after.day())
+                format!("expired on {}", it.not_after.day())
             }
             CertificateError::BadSignature => {
                 let bits = it.rsa_bits.filter(|bits| *bits < RSA_BITS)?;
-                format!("has not signed it in a way that is supported for RSA with {bits} bits: PKCS#1 v1.5 with SHA-256 or SHA-512, from 1024 bits on")
+                format!("did not sign it in a way that is supported for a {bits}-bit RSA key (PKCS#1 v1.5 with SHA-256 or SHA-512, and at least 1024 bits)")
             }
             CertificateError::Other(other)
                 if matches!(other.0.downcast_ref(), Some(webpki::Error::NameConstraintViolation)) =>
@@ -157,10 +157,10 @@ pub(super) fn of_handshake(error: Error, certificate: &Certificate) -> Error {
     let bits = certificate.contents.as_ref().ok().and_then(|it| it.rsa_bits);
     let message = match (&error, bits.filter(|bits| *bits < RSA_BITS)) {
         (Error::InvalidCertificate(_), Some(bits)) => {
-            format!("the server's key is RSA with {bits} bits, but {RSA_BITS} is the minimum")
+            format!("the server's RSA key has {bits} bits, but the minimum is {RSA_BITS}")
         }
         (Error::InvalidCertificate(CertificateError::BadSignature), None) => {
-            "the server has not signed the handshake with the key of its certificate".to_owned()
+            "the server did not sign the handshake with its certificate's key".to_owned()
         }
         _ => return error,
     };
@@ -186,7 +186,7 @@ fn server_certificate(error: &CertificateError) -> Explained {
             Some(AUTHORITY),
         ),
         ExpiredContext { not_after, .. } => (
-            format!("{whose} has expired on {}", date(*not_after)),
+            format!("{whose} expired on {}", date(*not_after)),
             Some("renew it on the server; --insecure-skip-tls-verify connects without checking it"),
         ),
         NotValidYetContext { not_before, .. } => (
@@ -198,7 +198,7 @@ fn server_certificate(error: &CertificateError) -> Explained {
             Some("set --tls-server-name to one of its names"),
         ),
         InvalidPurposeContext { .. } => (
-            format!("{whose} is not for servers"),
+            format!("{whose} is not valid for servers"),
             Some("the server needs a certificate for server authentication"),
         ),
         other => (format!("{whose} is not accepted: {}", fault(other)), Some(REISSUE)),
@@ -223,14 +223,16 @@ fn fault(error: &CertificateError) -> String {
             "its signature is not from the trusted authority of that name, or the type of that key is not supported"
         }
         (_, Some(W::UnsupportedCertVersion)) => {
-            "it has version 1, and so no subject alternative name"
+            "it is a version 1 certificate, so it has no subject alternative name"
         }
         (_, Some(W::UnsupportedCriticalExtension)) => {
             "its chain has an unsupported critical extension"
         }
         (_, Some(W::EndEntityUsedAsCa)) => "it is signed by a certificate without CA:TRUE",
         (_, Some(W::PathLenConstraintViolated)) => "its chain is longer than an authority allows",
-        (_, Some(W::NameConstraintViolation)) => "it has a name that its authority must not sign",
+        (_, Some(W::NameConstraintViolation)) => {
+            "it contains a name that its authority is not allowed to sign"
+        }
         (_, Some(W::MalformedDnsIdentifier)) => {
             "its authority has name constraints, which are not supported for a name such as *.etcd or 123"
         }
@@ -258,7 +260,7 @@ fn client_certificate(alert: AlertDescription, own: Option<&Certificate>) -> Exp
             return incompatible(&format!("{alert:?}"));
         }
         _ if REFUSED_CERTIFICATE.contains(&alert) => own.and_then(|own| own.contents.as_ref().ok()),
-        (other, _) => return (format!("the server refuses TLS ({other:?})"), None),
+        (other, _) => return (format!("the server refused the TLS connection ({other:?})"), None),
     };
 
     // Many servers send the same alert for every reason, so the certificate itself is read.
@@ -293,7 +295,7 @@ fn fault_of_own(own: &CertificateFields) -> Option<Explained> {
     let now = time::now();
     Some(if own.not_after.unix() < now {
         (
-            format!("the client certificate has expired on {}", own.not_after.day()),
+            format!("the client certificate expired on {}", own.not_after.day()),
             Some("renew the certificate in --cert"),
         )
     } else if own.not_before.unix() > now {
@@ -303,7 +305,7 @@ fn fault_of_own(own: &CertificateFields) -> Option<Explained> {
         )
     } else if !own.is_for_clients {
         (
-            "the client certificate is only for servers".to_owned(),
+            "the client certificate is only valid for servers".to_owned(),
             Some(
                 "--cert needs a certificate with the extended key usage for client authentication",
             ),

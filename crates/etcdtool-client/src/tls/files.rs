@@ -61,7 +61,7 @@ pub fn certificates_in(file: &Path, bytes: &[u8]) -> Result<Vec<CertificateDer<'
     let der = CertificateDer::from(bytes);
     match webpki::anchor_from_trusted_cert(&der) {
         Ok(_) => Ok(vec![der.clone().into_owned()]),
-        Err(_) => Err(unreadable(file, "it holds no certificate in PEM or DER")),
+        Err(_) => Err(unreadable(file, "it does not contain a PEM or DER certificate")),
     }
 }
 

@@ -86,7 +86,7 @@ fn fault_of_dates(validity: &[u8], now: UnixTime) -> Option<String> {
         return Some(format!("is not valid before {}", start.day()));
     }
     let end = date(1).filter(|it| it.unix().unsigned_abs() < now.as_secs())?;
-    Some(format!("has expired on {}", end.day()))
+    Some(format!("expired on {}", end.day()))
 }
 
 fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'static str>> {
@@ -124,13 +124,13 @@ fn fault_of_extensions(fields: &[AnyRef<'_>], below: usize) -> Result<Option<&'s
     Ok(if !is_authority {
         Some("is not a CA (no CA:TRUE)")
     } else if !may_sign {
-        Some("lacks the key usage keyCertSign")
+        Some("does not have the keyCertSign key usage")
     } else if most_below.transpose()?.is_some_and(|it| below as u64 > it) {
         Some("allows fewer intermediates than the chain has (pathlen)")
     } else if !purposes.is_empty()
         && ![SERVER_AUTHENTICATION, ANY_PURPOSE].into_iter().any(has_purpose)
     {
-        Some("lacks the extended key usage for servers")
+        Some("does not have the extended key usage for servers")
     } else if extensions.iter().any(is_unsupported) {
         Some("has an unsupported critical extension")
     } else {

@@ -39,7 +39,7 @@ pub fn private_key_in(
         decrypt(file, &der, passphrase)?
     } else {
         PrivateKeyDer::try_from(der)
-            .map_err(|_| unreadable(file, "it holds no private key in PEM or DER"))?
+            .map_err(|_| unreadable(file, "it does not contain a PEM or DER private key"))?
     };
 
     let signing_key = p521::signing_key(&key)
@@ -111,7 +111,7 @@ fn decrypt(
 
 fn unsupported_encryption(file: &Path) -> Error {
     let name = files::quoted(file);
-    unreadable(file, "the encryption of the key is not supported").hint(format!(
+    unreadable(file, "the key's encryption is not supported").hint(format!(
         "convert it, with the same passphrase: `openssl pkcs8 -topk8 -in {name} -out NEWFILE`"
     ))
 }

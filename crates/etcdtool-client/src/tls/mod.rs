@@ -319,7 +319,7 @@ impl Tls {
             }
             None => Verifier::of_system().map_err(|reason| {
                 unusable("the system's certificate authorities", reason)
-                    .hint("--cacert FILE names the authority to trust")
+                    .hint("specify the authority to trust with --cacert FILE")
             }),
         }
     }
@@ -352,7 +352,7 @@ impl Tls {
             Err(rustls::Error::InconsistentKeys(InconsistentKeys::Unknown)) => Ok(pair),
             Err(rustls::Error::InconsistentKeys(InconsistentKeys::KeyMismatch)) => Err(unusable(
                 &format!("{} with {}", key.display(), cert.display()),
-                "it is another certificate's key",
+                "the key belongs to a different certificate",
             )),
             Err(error) => Err(files::unreadable(cert, words_of(&error))),
         }

@@ -305,11 +305,11 @@ impl Error {
             // Replace the usual "check before you try again" hint, because a rerun finishes the
             // work.
             return self.hint(format!(
-                "keys {done}: {keys}, perhaps more, which can also arrive later; run the command again to {verb} the others, which --dry-run counts"
+                "keys {done}: {keys}, perhaps more, and some changes may still be applied later; run the command again to {verb} the rest, or with --dry-run to count them"
             ));
         }
         let more = if self.may_have_written() { ", perhaps more" } else { "" };
-        let far = format!("keys {done}: {keys}{more}; run the command again to {verb} the others");
+        let far = format!("keys {done}: {keys}{more}; run the command again to {verb} the rest");
         let hint = match self.hint_message() {
             Some(advice) => message!("{}; {far}", advice),
             None => far.into(),

@@ -79,7 +79,7 @@ impl Read for Gzip<'_> {
                 }
                 _ => {
                     let reason =
-                        "other bytes follow the end of the gzip data; `gzip -d` ignores them";
+                        "there are extra bytes after the gzip data; `gzip -d` ignores them";
                     return Err(io::Error::new(io::ErrorKind::Unsupported, reason));
                 }
             }

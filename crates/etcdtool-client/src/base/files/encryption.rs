@@ -130,7 +130,7 @@ impl Identities {
         let keys = keys.into_identities();
         let keys = keys.map_err(|error| unusable(&error.to_string()))?;
         if keys.is_empty() {
-            return Err(unusable("it has no private key"));
+            return Err(unusable("it does not contain a private key"));
         }
         let files = vec![file.to_owned()];
         Ok(Self { files, keys })

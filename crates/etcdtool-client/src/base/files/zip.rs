@@ -33,7 +33,7 @@ pub(super) struct ZippedFile<R> {
 pub(super) fn open<R: BufRead>(mut input: R, is_wanted: Selector) -> io::Result<ZippedFile<R>> {
     let signature = array(&mut input)?;
     let file = find(input, signature, is_wanted)?;
-    file.ok_or_else(|| io::Error::new(ErrorKind::NotFound, "the archive has no file"))
+    file.ok_or_else(|| io::Error::new(ErrorKind::NotFound, "the archive contains no files"))
 }
 
 /// Finds the next selected file. `signature` is the next record's first four bytes, which were
@@ -72,7 +72,7 @@ impl<R: BufRead> Read for ZippedFile<R> {
         if let Some(entry) = self.rest.take_if(|_| read == 0 && !buffer.is_empty()) {
             let (input, signature) = entry.finish()?;
             if find(input, signature, self.is_wanted)?.is_some() {
-                return Err(unsupported("the archive has several files"));
+                return Err(unsupported("the archive contains several files"));
             }
         }
         Ok(read)

@@ -36,7 +36,7 @@ impl fmt::Display for DurationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Malformed => f.write_str("expected a duration such as 5s, 1m30s or 500ms"),
-            Self::MissingUnit => f.write_str("expected a unit after the number, as in 5s"),
+            Self::MissingUnit => f.write_str("expected a unit after the number, for example 5s"),
             Self::UnknownUnit(unit) => {
                 write!(f, "unknown unit {}: expected ns, us, ms, s, m or h", quote(unit.as_bytes()))
             }

@@ -88,7 +88,7 @@ fn read_escaped<'a>(input: &'a str, body: &'a str) -> Result<(Vec<u8>, &'a str),
         let read = match chars.next().ok_or_else(never_closed)? {
             '"' => return Ok((bytes, chars.as_str())),
             '\\' => read_escape(chars.as_str(), &mut bytes),
-            '\n' => Err("a line break inside quotes is written \\n".to_owned()),
+            '\n' => Err("a line break inside quotes must be written as \\n".to_owned()),
             c => {
                 push_char(&mut bytes, c);
                 Ok(chars.as_str())

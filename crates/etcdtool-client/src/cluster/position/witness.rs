@@ -138,7 +138,7 @@ impl Witness {
     /// The reason to print when the cluster is missing one of the writes.
     pub fn reason(&self) -> String {
         let revision = self.writes.last().map_or(self.until, |write| write.revision);
-        format!("the cluster has other keys at revision {revision} than before")
+        format!("the cluster's keys at revision {revision} are not the same as before")
     }
 
     /// Whether the cluster is missing one of the recorded writes. Fails if the cluster does not

@@ -18,7 +18,7 @@ const UNREACHABLE: &str = "check --endpoints or ETCDTOOL_ENDPOINTS, and that etc
 
 const LOST: &str = "the member has gone down, or the network has closed the connection: try again, or add other members to --endpoints";
 
-const IGNORED_CERTIFICATE: &str = "authentication is on, and etcd takes the user from the common name of a client certificate only if it runs with --client-cert-auth: set that flag on every member, or give --user";
+const IGNORED_CERTIFICATE: &str = "authentication is on, but etcd only takes the user from a client certificate's common name when it runs with --client-cert-auth: set that flag on every member, or pass --user";
 
 fn show_state_hint() -> Message {
     message!(
@@ -91,7 +91,7 @@ impl From<CallError> for Error {
                 Failure::Lost { sent, message } => unanswered(rpc.access_if(sent), failed, LOST)
                     .cause(Stage::Transport, endpoint, message),
                 Failure::WrongCluster(wrong) => {
-                    let hint = "use --endpoints of one cluster only";
+                    let hint = "make sure that all --endpoints belong to the same cluster";
                     let error = unanswered(rpc.access, failed, hint);
                     error.cause(Stage::Connect, endpoint, wrong.to_string())
                 }
@@ -143,7 +143,7 @@ fn of_login(error: Error, is_cut_off: bool) -> Error {
         return error;
     }
     error.with_subject(Subject::CutOffLogin).hint(message!(
-        "a login with a password needs a quorum, and this member is cut off or the quorum is lost: with all members in --endpoints, `{}` shows which are up; if etcd runs with --client-cert-auth, root's certificate instead of --user needs no login; start the members that are down, or see `{}` if they are lost for good",
+        "logging in with a password needs a quorum, but this member is cut off or the quorum is lost: run `{}` with all members in --endpoints to see which are up; if etcd runs with --client-cert-auth, you can avoid the login by using root's certificate instead of --user; start the members that are down, or see `{}` if they are lost for good",
         Suggestion::on_cluster("endpoint status"),
         Suggestion::local("help lost-majority")
     ))
@@ -155,7 +155,7 @@ fn unanswered(access: Access, failed: String, hint: impl Into<Message>) -> Error
         Access::Read => Error::new(Kind::Unreachable, failed).hint(hint),
         Access::Write => {
             let message = format!("{failed}: it may or may not have been applied");
-            let first = "the write can still arrive later; check the key or the state of the cluster before you try again";
+            let first = "the write may still be applied later; check the key or the state of the cluster before you try again";
             Error::new(Kind::OutcomeUnknown, message).hint(message!("{first}; {}", hint))
         }
     }
@@ -176,9 +176,9 @@ fn unreadable(access: Access, failed: String, endpoint: Option<String>, message:
             .cause(Stage::Local, endpoint, printable(message.as_bytes()))
             .hint("increase --max-recv-bytes, or read less at once");
     }
-    error
-        .cause(Stage::Transport, endpoint, printable(message.as_bytes()))
-        .hint("check that the endpoint is an etcd server, and that no proxy changes its responses")
+    error.cause(Stage::Transport, endpoint, printable(message.as_bytes())).hint(
+        "check that the endpoint is an etcd server, and that no proxy is changing its responses",
+    )
 }
 
 fn known(failed: &str, endpoint: Option<&str>, message: &str, path: &str) -> Option<Error> {
@@ -241,7 +241,7 @@ fn unimplemented(rpc: Rpc, failed: String, endpoint: Option<String>, message: &s
         ["unknown method", "unknown service"].iter().any(|text| message.starts_with(text));
     match rpc.since_minor {
         Some(minor) if is_missing => {
-            let cause = format!("needs etcd 3.{minor}, and the server is older");
+            let cause = format!("needs etcd 3.{minor}, but the server is older");
             error.cause(Stage::ServerRefusal, endpoint, cause)
         }
         None if is_missing => error
@@ -250,7 +250,7 @@ fn unimplemented(rpc: Rpc, failed: String, endpoint: Option<String>, message: &s
                 endpoint,
                 format!("this is not etcd 3.4 or later: {}", plain(message)),
             )
-            .hint("the server speaks gRPC, but not the API of etcd: check the port"),
+            .hint("the server speaks gRPC, but not the etcd API: check the port"),
         _ => error.cause(Stage::ServerRefusal, endpoint, plain(message)),
     }
 }

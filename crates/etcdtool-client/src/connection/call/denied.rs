@@ -92,7 +92,7 @@ impl Denied {
 
     pub(crate) fn hint(&self) -> Message {
         if self.is_destination {
-            return "use another --dest-user, or allow more at the destination with 'role grant-permission' and 'user grant-role'".into();
+            return "use another --dest-user, or grant more access at the destination with 'role grant-permission' and 'user grant-role'".into();
         }
         let as_root = |words| Suggestion::on_cluster(words).for_other_user();
         if let Some(user) = &self.user
@@ -109,7 +109,7 @@ impl Denied {
             get = get.operand(&user.name);
         }
         message!(
-            "`{}` shows what is allowed; root allows more with `{}` and `{}`",
+            "`{}` shows what is allowed; root can grant more access with `{}` and `{}`",
             get.words("--detail"),
             Suggestion::local("role grant-permission"),
             Suggestion::local("user grant-role")

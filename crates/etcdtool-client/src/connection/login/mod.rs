@@ -269,7 +269,7 @@ impl Login {
         };
         match file.read() {
             Ok(Some(token)) => {
-                reporter.detail("found the token of an earlier log-in");
+                reporter.detail("found a token from an earlier login");
                 let value = secret_header(&token);
                 latest.token = Token { value, number: 1 };
             }

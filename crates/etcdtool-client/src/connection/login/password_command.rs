@@ -35,12 +35,11 @@ impl PasswordCommand {
         let start = Instant::now();
         let allowed = self.allowed.unwrap_or(TIMEOUT);
         let late = || {
-            self.failed(&format!("it printed no password within {}", go_duration(allowed))).hint(
-                format!(
-                    "check that it does not wait for input, or increase {}-timeout",
+            self.failed(&format!("it did not print a password within {}", go_duration(allowed)))
+                .hint(format!(
+                    "check that it is not waiting for input, or increase {}-timeout",
                     self.setting
-                ),
-            )
+                ))
         };
 
         let [program, arguments @ ..] = self.words.as_slice() else {
@@ -85,8 +84,10 @@ impl PasswordCommand {
 
         let password = receiver.recv_timeout(allowed).map_err(|_| late())??;
         if password.expose_secret().is_empty() {
-            let error = self.failed("it printed no password");
-            return Err(error.hint("the first line of its standard output is the password"));
+            let error = self.failed("it did not print a password");
+            return Err(
+                error.hint("it must print the password on the first line of its standard output")
+            );
         }
         Ok(password)
     }
@@ -95,7 +96,7 @@ impl PasswordCommand {
         match error.kind() {
             ErrorKind::NotFound if program.contains(' ') => self
                 .failed("there is no such program")
-                .hint("write each word separately: no shell splits them"),
+                .hint("list the program and each argument separately; they are not run through a shell"),
             ErrorKind::NotFound => self
                 .failed("there is no such program")
                 .hint("check that it is installed and in PATH"),
@@ -108,7 +109,7 @@ impl PasswordCommand {
         let program = self.words.first().map_or("", String::as_str);
         let place = &self.place;
         let setting = self.setting;
-        Error::usage(format!("{place}: {setting} {program} gave no password")).cause(
+        Error::usage(format!("{place}: {setting} {program} did not return a password")).cause(
             Stage::Settings,
             None,
             reason,

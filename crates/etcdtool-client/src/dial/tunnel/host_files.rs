@@ -16,7 +16,7 @@ impl Tunnel {
     pub async fn run_on_host(&self, line: &str) -> Result<Vec<u8>> {
         let Transport::Ssh(ssh) = &self.transport else {
             return Err(Error::usage(format!(
-                "{} has no files: that needs --via ssh://HOST",
+                "cannot read files through {}: that needs --via ssh://HOST",
                 self.via
             )));
         };
@@ -26,7 +26,7 @@ impl Tunnel {
         })?;
         let start = memmem::find(&output, format!("{BEGIN}\n").as_bytes());
         let output = start.and_then(|start| output.get(start + BEGIN.len() + 1..));
-        let message = || format!("{} runs no commands for this user", self.via);
+        let message = || format!("{} does not run commands for this user", self.via);
         output.map(<[u8]>::to_vec).ok_or_else(|| Error::failed(message()))
     }
 
@@ -55,7 +55,7 @@ impl Tunnel {
         let commands: Vec<_> =
             paths.iter().map(|path| format!("/bin/cat {}", for_sudoers(path))).collect();
         let sudoers = format!(
-            "this line for `visudo` allows exactly these files: `{} ALL=(root) NOPASSWD: {}`",
+            "to allow reading only these files, add this line with `visudo`: `{} ALL=(root) NOPASSWD: {}`",
             ssh.user().unwrap_or("USER"),
             commands.join(", ")
         );
@@ -66,7 +66,7 @@ impl Tunnel {
         );
         let host = ssh.command_line();
         error.hint(format!(
-            "{sudoers}. Or copy them, and name the copies in the context: `ssh -t {host} {} && ssh {host} 'tar -cf - etcd-files && rm -r etcd-files' | tar -xkf -`",
+            "{sudoers}. Or copy them, and use the copies in the context: `ssh -t {host} {} && ssh {host} 'tar -cf - etcd-files && rm -r etcd-files' | tar -xkf -`",
             unix_word(&stage),
         ))
     }

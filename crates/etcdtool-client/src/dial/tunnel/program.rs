@@ -226,7 +226,7 @@ pub(super) fn failure(name: &str, lines: impl IntoIterator<Item = impl AsRef<str
     messages.dedup();
     let last = messages.split_off(messages.len().saturating_sub(SHOWN_LINES));
     let text =
-        if last.is_empty() { "it has ended without a message".to_owned() } else { last.join(" ") };
+        if last.is_empty() { "it exited without a message".to_owned() } else { last.join(" ") };
     DialError::of_intermediary(prefix + &text)
 }
 
@@ -237,6 +237,6 @@ pub(super) fn not_started(name: &str, error: &io::Error) -> DialError {
 
 /// The error for a dial whose time is up while the program starts.
 pub(super) fn still_starting(name: &str, limit: Deadline) -> DialError {
-    let message = format!("{name}: the tunnel is not open after {:?}", limit.allowed());
+    let message = format!("{name}: the tunnel did not open within {:?}", limit.allowed());
     DialError::of_intermediary(message).hint("try again, or increase --dial-timeout")
 }

@@ -106,7 +106,7 @@ impl Connection {
         let reason = "the server is kine before 0.16.3, which cannot list this range";
         let error = Error::failed("reading keys failed")
             .cause(Stage::ServerRefusal, self.endpoint(), reason)
-            .hint("use a prefix that has a /: all keys of Kubernetes have the prefix /");
+            .hint("use a prefix that contains a slash; all Kubernetes keys start with /");
         Err(CallError::local(rpc::RANGE, Failure::Local(error)))
     }
 }

@@ -41,7 +41,7 @@ pub fn is_of_kine(list: &PbMemberListResponse) -> bool {
 
 /// The error for something that only etcd can do.
 pub fn missing_in_kine(doing: &str, endpoint: Option<String>) -> Error {
-    let reason = "the server is kine, which lacks this feature of etcd";
+    let reason = "the server is kine, which does not support this etcd feature";
     Error::failed(format!("{doing} failed"))
         .cause(Stage::ServerRefusal, endpoint, reason)
         .with_server_error(ServerError::Kine)

@@ -78,7 +78,7 @@ impl Connection {
 
         let error = Error::new(
             Kind::ConditionNotMet,
-            "the key was not written: another client changes it all the time",
+            "the key was not written: another client keeps changing it",
         );
         Err(CallError::local(rpc::PUT, Failure::Local(error)))
     }

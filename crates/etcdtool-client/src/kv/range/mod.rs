@@ -47,7 +47,7 @@ impl From<Malformed> for Error {
     }
 }
 
-const MALFORMED: &str = "the response is not etcd's";
+const MALFORMED: &str = "the response is not a valid etcd response";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RangeCall {

@@ -132,7 +132,7 @@ impl Watcher {
         let endpoint = error.endpoint.as_deref();
         if attempts == 0 {
             let at = endpoint.map(|endpoint| format!(" at {endpoint}")).unwrap_or_default();
-            self.log(&format!("{error}{at}: continuing at any member that answers"));
+            self.log(&format!("{error}{at}: reconnecting to any available member"));
         } else {
             self.all.report_wait_to(&self.reporter, &error.clone().into());
         }
@@ -250,7 +250,7 @@ fn lost_stream(message: String) -> CallError {
 }
 
 pub(super) fn ended() -> CallError {
-    lost_stream("the server has ended the stream".to_owned())
+    lost_stream("the server closed the stream".to_owned())
 }
 
 /// Turns a rejected token into `Unavailable`, so that the watcher reconnects and logs in again.
@@ -259,8 +259,9 @@ pub(super) fn token_refused(reason: &str) -> CallError {
 }
 
 pub(super) fn other_cluster(known: u64, other: u64) -> CallError {
-    let reason =
-        format!("a member of cluster {other:x} responds, but the watch began at cluster {known:x}");
+    let reason = format!(
+        "a member of cluster {other:x} responded, but the watch started on cluster {known:x}"
+    );
     impossible(
         Error::failed("the watch cannot continue")
             .cause(Stage::ServerRefusal, None, reason)
@@ -272,7 +273,7 @@ pub(super) fn rolled_back(seen: i64, now: i64) -> CallError {
     other_timeline(if now < seen {
         format!("the cluster is at revision {now}, but was at {seen} before")
     } else {
-        format!("the cluster's raft log has begun again since revision {seen}")
+        format!("the cluster's raft log has started over since revision {seen}")
     })
 }
 

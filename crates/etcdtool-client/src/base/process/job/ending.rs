@@ -112,14 +112,14 @@ impl Job {
             ids.extend(self.family.descendants().iter().map(|it| it.id));
             let ids: Vec<String> = ids.iter().map(u32::to_string).collect();
             self.reporter.warn_always(&format!(
-                "cannot kill these processes of the command, which are still running: {}",
+                "some of the command's processes are still running and cannot be killed: {}",
                 ids.join(", ")
             ));
         } else if count > 0 && !timeout.is_zero() {
             let processes = counted(count, "process", "processes");
             let timeout = go_duration(timeout);
             self.reporter.warn(&format!(
-                "killed {processes} of the command that had not ended within {timeout}"
+                "killed {processes} that belonged to the command and had not exited within {timeout}"
             ));
         }
     }

@@ -64,7 +64,7 @@ impl Job {
         let running = self.family.descendants();
         if !running.is_empty() {
             self.reporter.status(&format!(
-                "waiting for these processes of the command: {}; press Ctrl-C again to end them",
+                "waiting for the command's remaining processes: {}; press Ctrl-C again to stop them",
                 id_list(&running)
             ));
         }

@@ -273,9 +273,9 @@ impl Job {
             biased;
             left = self.wait_for_steps(interrupt, status) => {
                 if signal_of(status).is_some() {
-                    self.warn_of("the command was killed, so its remaining processes get SIGTERM", &left);
+                    self.warn_of("the command was killed; sending SIGTERM to its remaining processes", &left);
                 } else {
-                    self.warn_of("these processes of the command are still running after Ctrl-C", &left);
+                    self.warn_of("some of the command's processes are still running after Ctrl-C", &left);
                     self.wait_for_unknown_orphans(Instant::now()).await;
                 }
                 return self.finish(status).await;
@@ -284,8 +284,9 @@ impl Job {
         };
 
         // The child's exit code can be 0, which would hide the unfinished work.
-        self.reporter
-            .warn_always("ending the command's remaining processes; their work may be incomplete");
+        self.reporter.warn_always(
+            "stopping the command's remaining processes; their work may be incomplete",
+        );
         match signal {
             Signal::Interrupt => {
                 self.end(Signal::Terminate, Reached::NoProcess, GRACE_PERIOD).await
@@ -298,7 +299,7 @@ impl Job {
     fn warn_of_daemons(&self) {
         let mut daemons = self.family.last_seen().to_vec();
         daemons.retain(|it| self.family.is_spared(it));
-        let message = "these processes of the command are still running in their own session";
+        let message = "some of the command's processes are still running in their own session";
         self.warn_of(message, &daemons);
     }
 

@@ -64,12 +64,12 @@ fn check_private(path: &Path, found: &Metadata, remedy: &str) -> Result<(), Unus
     if found.uid() != rustix::process::geteuid().as_raw() {
         return Err(Unusable {
             reason: format!("{path} belongs to another user"),
-            remedy: "XDG_RUNTIME_DIR names another place for it".to_owned(),
+            remedy: "set XDG_RUNTIME_DIR to use another directory".to_owned(),
         });
     }
     if found.mode() & 0o077 != 0 {
         return Err(Unusable {
-            reason: format!("{path} is open to others"),
+            reason: format!("{path} is accessible to other users"),
             remedy: format!("{remedy} {path}"),
         });
     }

@@ -55,7 +55,7 @@ impl Unusable {
     fn io(path: &Path, error: &io::Error) -> Self {
         Self {
             reason: format!("{}: {error}", path.display()),
-            remedy: "XDG_RUNTIME_DIR names another place for it".to_owned(),
+            remedy: "set XDG_RUNTIME_DIR to use another directory".to_owned(),
         }
     }
 }

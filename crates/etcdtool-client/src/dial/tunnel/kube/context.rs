@@ -106,7 +106,7 @@ impl KubeRecord {
             && let Some(owner) = &self.owner
             && let Some(used) = &choice.context
         {
-            choice.warning = Some(format!("--via uses kubectl's context {used}, as the context {owner} does; --context '' uses kubectl's current one").into());
+            choice.warning = Some(format!("--via is using the kubectl context {used}, taken from the context {owner}; pass --context '' to use kubectl's current one").into());
         }
         choice
     }
@@ -114,7 +114,7 @@ impl KubeRecord {
     fn without_record(&self, context: Option<String>) -> Choice {
         let warning = self.owner.as_ref().zip(context.as_ref()).map(|(owner, current)| {
             let bind = Suggestion::on_config("config set").arg(owner).words("kube-context=NAME");
-            message!("the context {owner} follows kubectl, whose context is now {current}; `{}` binds it to one, and follow-kubectl=true ends this warning", bind)
+            message!("the context {owner} follows kubectl's current context, which is now {current}; pin it with `{}`, or set follow-kubectl=true to silence this warning", bind)
         });
         Choice { context, warning, is_doubtful: false }
     }
@@ -151,7 +151,7 @@ impl KubeRecord {
             (ApiServer::Known(_), _) => (
                 Some(recorded.to_owned()),
                 format!(
-                    "kubectl's context {recorded} has another API server than the recorded one"
+                    "the API server of kubectl's context {recorded} differs from the recorded one"
                 ),
             ),
             (ApiServer::Unknown, _) => (

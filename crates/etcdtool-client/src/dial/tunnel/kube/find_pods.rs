@@ -48,7 +48,7 @@ impl Kube {
         let failed = |problem: &str| {
             let kind = if object.is_pod { "pod" } else { "service" };
             DialError::of_intermediary(format!("the {kind} {name} {problem}"))
-                .hint(&format!("`kubectl get services,pods {}` lists them; name one pod with kube://{namespace}/pod/NAME", self.flag_words()))
+                .hint(&format!("`kubectl get services,pods {}` lists them; to select a single pod, use kube://{namespace}/pod/NAME", self.flag_words()))
         };
 
         if object.is_pod {
@@ -57,14 +57,14 @@ impl Kube {
                 object.port.map(Value::from).as_ref(),
                 object,
             );
-            return Ok(vec![pod.ok_or_else(|| failed("has ended"))?]);
+            return Ok(vec![pod.ok_or_else(|| failed("has terminated"))?]);
         }
 
         let service = self.get("service", name, reporter).await?;
         let selector = pods::selector(&service).ok_or_else(|| failed("has no selector"))?;
         let target = pods::target_port(&service, object.port).ok_or_else(|| {
             failed("has several ports")
-                .hint(&format!("name the port for clients: kube://{namespace}/{name}:PORT"))
+                .hint(&format!("specify the client port: kube://{namespace}/{name}:PORT"))
         })?;
 
         let list = self.get("pods", &format!("--selector={selector}"), reporter).await?;

@@ -301,9 +301,10 @@ impl Kube {
                 {
                     return Err(failure.clone());
                 }
-                let error = DialError::of_intermediary("no pod of --via responds for this address");
+                let error =
+                    DialError::of_intermediary("none of the --via pods responds for this address");
                 return Err(error.hint(
-                    "name a service that has the pods of all members; kube:// needs no --endpoints",
+                    "use a service that selects the pods of all members; kube:// does not need --endpoints",
                 ));
             };
             (pod.name.clone(), port)

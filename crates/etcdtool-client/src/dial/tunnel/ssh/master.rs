@@ -108,7 +108,7 @@ impl Daemon for Master {
             (check, DELAY_AFTER_REFUSAL)
         } else {
             let hint = format!(
-                "{check} without a prompt: a script needs a known host, and a key in ssh-agent or without a passphrase"
+                "{check} without a prompt: in a script, the host must already be known, and the key must be in ssh-agent or have no passphrase"
             );
             (hint, DELAY_AFTER_REFUSAL)
         }

@@ -43,7 +43,7 @@ const PROBE_ADDRESS: &str = "127.0.0.1:1";
 /// The loopback's broadcast address, for a host whose firewall drops the usual probe. Linux refuses
 /// it without sending a packet.
 const UNROUTABLE_ADDRESS: &str = "127.255.255.255:1";
-const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd runs there, and AllowTcpForwarding of sshd";
+const UNREACHED: &str = "the SSH host cannot connect to this address: check the address, that etcd is running there, and sshd's AllowTcpForwarding setting";
 
 /// A tunnel through ssh. On Windows, ssh logs in again for each socket, and never prompts.
 pub(super) struct Ssh {

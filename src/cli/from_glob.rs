@@ -22,14 +22,14 @@ pub(super) fn error(words: &[OsString]) -> Option<Error> {
     }
 
     let message = format!(
-        "a glob has probably matched several files: --from takes only {}, and {} is another argument",
+        "a glob probably matched several files: --from takes only {}, so {} became a separate argument",
         first.display(),
         second.display()
     );
     let hint = if is_part_of_backup(first) {
         "to read the newest backup, pass its directory to --from"
     } else {
-        "name one file after --from"
+        "pass a single file to --from"
     };
     Some(Error::usage(message).hint(hint))
 }

@@ -41,7 +41,7 @@ Cluster, users and maintenance:
 More:
   etcdtool help                       All commands, and the topics of the manual
   etcdtool help tutorial              Ten minutes on a local cluster
-  etcdtool options                    Flags for TLS, log-in, JSON; also config
+  etcdtool options                    Flags for TLS, login, JSON; also config
 ";
 const WIDTH: usize = 80;
 /// The line budget of a command's `-h`. It shows as many examples as fit, but at least one.
@@ -206,7 +206,7 @@ fn footer(path: &str) -> String {
     let related = match path {
         "watch" => "To wait until a key exists or has a value: etcdtool wait -h",
         "backup restore" | "snapshot restore" => {
-            "To decrypt what --encrypt-to has encrypted: --identity FILE"
+            "To decrypt a file saved with --encrypt-to: --identity FILE"
         }
         _ => "",
     };
@@ -253,8 +253,8 @@ fn overview(mode: Mode, is_long: bool) -> StyledStr {
         let listed = root.get_arguments().filter(is_listed).filter(|it| it.get_id() != "help");
         text += &arguments(listed.cloned().chain([help_flag()]), styles);
     }
-    text += &format!("\n`{program} COMMAND --help` shows the options of a command.\n");
-    text += &format!("`{program} options` explains the options of all commands.");
+    text += &format!("\n`{program} COMMAND --help` shows a command's options.\n");
+    text += &format!("`{program} options` explains the global options.");
     with_text(root, text).render_help()
 }
 

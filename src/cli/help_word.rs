@@ -55,7 +55,7 @@ pub(super) fn unknown_flag(
         let rest = letters.get(index..)?;
         // Our own message does not repeat the word, because it may be a value or a password.
         let error = Error::usage("unknown flag that begins with -h")
-            .hint("write -- before a value or a command that has this word; a long flag needs two dashes, and -h alone shows the help")
+            .hint("put -- before a value or a command that contains this word; a long flag needs two dashes, and -h alone shows the help")
             .etcdctl_message(format!("unknown shorthand flag: '{letter}' in -{rest}"));
         return Some(error.etcdctl_code(exit::etcdctl::ERROR));
     }

@@ -63,7 +63,7 @@ fn for_new_password(cli: &Cli) -> Option<&'static str> {
     let has = |setting| cli.options.settings.get(setting).is_some();
     let has_password = [PASSWORD, PASSWORD_FILE, PASSWORD_STDIN].into_iter().any(has);
     (has_password && !has(USER)).then_some(
-        "the flags that begin with --password are for your own log-in; for the new password, use --new-password-file or --new-password-stdin",
+        "the flags that begin with --password are for your own login; for the new password, use --new-password-file or --new-password-stdin",
     )
 }
 
@@ -72,7 +72,7 @@ fn for_raw_value(cli: &Cli) -> Option<&'static str> {
     let format = cli.options.settings.get(OUTPUT)?;
     let means_value = matches!(format, "value" | "values" | "raw" | "val");
     (means_value && matches!(cli.command, Command::Get(_))).then_some(
-        "--raw prints the value byte for byte, and --print-value-only one value on each line",
+        "--raw prints the value byte for byte, and --print-value-only prints one value per line",
     )
 }
 
@@ -82,7 +82,7 @@ fn for_output_file(cli: &Cli) -> Option<&'static str> {
     // A value with `=` is not a file name but one of kubectl's template formats.
     let is_file = value.contains(['.', '/']) && !value.contains('=');
     is_file.then_some(match cli.command {
-        Command::Export(_) => "-o selects a format; the file is an argument, as in 'export FILE'",
+        Command::Export(_) => "-o selects a format; pass the file as an argument: 'export FILE'",
         _ => "-o selects a format; > FILE writes the output to a file",
     })
 }

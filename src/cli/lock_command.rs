@@ -22,7 +22,7 @@ pub(super) fn warning(command: &Command, words: &[OsString], mode: Mode) -> Opti
     let taken: Vec<String> = line.taken_flags.iter().map(|flag| format!("'{flag}'")).collect();
     (!taken.is_empty()).then(|| {
         format!(
-            "lock takes {} for itself, and runs '{}' without that: if it is meant for lock, write it before the command; otherwise write {}",
+            "{} went to lock, not to '{}': put lock's own flags before the command; to pass flags to the command, write {}",
             taken.join(", "),
             line.program,
             line.with_separator()
@@ -227,7 +227,7 @@ mod tests {
         ];
         for (line, flags, meant) in cases {
             let warning = warning_for(line).unwrap();
-            assert!(warning.contains(&format!("takes {flags} for itself")), "{warning}");
+            assert!(warning.starts_with(&format!("{flags} ")), "{warning}");
             assert!(warning.contains(&format!("`etcdtool {meant} <…>`")), "{warning}");
         }
     }

@@ -21,7 +21,7 @@ pub(super) fn check(mut matches: &ArgMatches) -> Result<()> {
         && let Some(reading) = &at.warning
         && !has(&names.join(" "), Fact::Reads)
     {
-        let hint = "add a zone to the time, as in '14:02 local', '14:02 UTC' or 14:02+01:00";
+        let hint = "add a time zone, for example '14:02 local', '14:02 UTC' or 14:02+01:00";
         return Err(Error::usage(format!("--at needs a time zone: {reading}")).hint(hint));
     }
     Ok(())

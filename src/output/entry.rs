@@ -124,9 +124,9 @@ fn write_binary(
     let beginning = value.get(..SHOWN_BEGINNING).unwrap_or(value);
     writeln!(out, "{indent}{label} {}…", quote(beginning))?;
     let advice = if large == LargeBinary::BeginningOfEvent {
-        format!("`get KEY --rev {} --raw > FILE` saves all", kv.mod_revision)
+        format!("`get KEY --rev {} --raw > FILE` saves the whole value", kv.mod_revision)
     } else {
-        "to save all, `get` this key with `--raw > FILE`".to_owned()
+        "to save the whole value, `get` this key with `--raw > FILE`".to_owned()
     };
     let remark = format!("(the first {SHOWN_BEGINNING} bytes; {advice})");
     out.in_tone(Tone::Dim, |out| write!(out, "{indent}{remark}"))?;

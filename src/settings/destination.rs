@@ -79,7 +79,7 @@ impl Settings {
             && self.contexts.is_file_out_of_reach()
         {
             reporter.warn_always(&format!(
-                "cannot read the config file {}: the destination is taken as an address, and no context protects it",
+                "cannot read the config file {}: the destination is treated as an address, so it is not protected by any context",
                 shown_name(file)
             ));
         }
@@ -102,7 +102,7 @@ impl Settings {
                     return Ok(None);
                 }
                 return Err(error.hint(format!(
-                    "if '{}' is a host, add its port; if it is a context, check that HOME is your own, or use --config",
+                    "if '{}' is a host, add its port; if it is a context, check that HOME is your own home directory, or use --config",
                     printable(name.as_bytes())
                 )));
             }

@@ -108,7 +108,7 @@ impl GlobalOptions {
         let environment = &environment.clone().with_cluster();
         let outer: Inheritance = serde_json::from_str(text).map_err(|_| {
             Error::usage(format!("the environment variable {INHERITED_FLAGS} is damaged"))
-                .hint("it passes the connection of `lock` to its command: unset it, and name the cluster with flags")
+                .hint("`lock` uses it to pass its connection settings to the command that it runs: unset it, and select the cluster with flags")
         })?;
         if self.names_own_cluster(&outer, environment) {
             return Ok(());

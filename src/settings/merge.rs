@@ -238,7 +238,7 @@ fn invalid(
 /// The error for a flag whose environment variable is also set, which etcdctl refuses.
 fn shadowed(variable: &str) -> Error {
     Error::usage(format!(
-        "the environment variable {variable} and its flag are both given"
+        "the environment variable {variable} and its flag are both set"
     ))
     .etcdctl_message(format!("conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag)): {variable}"))
     .etcdctl_code(exit::etcdctl::ERROR)

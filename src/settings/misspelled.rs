@@ -72,7 +72,7 @@ pub(super) fn address(
         }
         let name = variable.name;
         let message = format!(
-            "the variable {name} is not known, and the command would use another cluster than the one that it names"
+            "the variable {name} is not recognized, so the command would not use the cluster that it points to"
         );
         let hint = format!("rename it to {}, or unset it", variable.right_name());
         return Some(Error::usage(message).hint(hint));

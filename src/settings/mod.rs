@@ -363,7 +363,7 @@ fn warnings(
     {
         let name = chosen.name();
         warnings.push(format!(
-            "the tunnel of the context {name} is not used for these endpoints; to use it, set both --context '{name}' and --endpoints"
+            "these endpoints do not use the tunnel from the context {name}; to use it, pass both --context '{name}' and --endpoints"
         ));
     }
 
@@ -372,12 +372,12 @@ fn warnings(
     {
         let name = chosen.name();
         let (reason, flag) = if chosen.is_elsewhere {
-            ("the endpoints are not those", "--endpoints")
+            ("different endpoints", "--endpoints")
         } else {
-            ("the tunnel is not that", "--via")
+            ("a different tunnel", "--via")
         };
         warnings.push(format!(
-            "the user of the context {name} is ignored, because {reason} of the context; set --user, or both --context '{name}' and {flag}"
+            "the user from the context {name} is ignored, because you are using {reason}; pass --user, or both --context '{name}' and {flag}"
         ));
     }
     warnings

@@ -55,7 +55,7 @@ pub(super) fn foreign_variables(
     let ignored = joined_with_and(&names);
     let address = address.place();
     let note = format!(
-        "{ignored} {are} ignored, because {address} names another cluster than the context {}: add what it needs to the context, or unset {address}",
+        "{ignored} {are} ignored, because {address} points to a different cluster than the context {}: add the settings that you need to the context, or unset {address}",
         context.name()
     );
     let conflict = replaced_user(context, &address, options, environment);
@@ -83,7 +83,7 @@ fn replaced_user(
         return None;
     }
     let message = format!(
-        "it is unclear who logs in: the context {} has another user than {}, and no endpoint in common with {address}",
+        "it is unclear which user to log in as: the context {} has a different user than {}, and shares no endpoint with {address}",
         context.name(),
         user.name
     );
@@ -113,7 +113,7 @@ pub(super) fn conflict(
     }
     let context_variable = CONTEXT.variable().of_etcdtool();
     let message = format!(
-        "{context_variable} and {} name different clusters: the context {} has none of these endpoints",
+        "{context_variable} and {} point to different clusters: the context {} has none of these endpoints",
         origin.place(),
         context.name()
     );

@@ -99,15 +99,15 @@ mod rows {
     use super::*;
 
     pub const CONFIG: &Setting = &setting("config", Path, "", OURS_NO_FILE, "Config file");
-    pub const CONTEXT: &Setting = &setting("context", Text("NAME"), "", OURS_NO_FILE, "Name of a context in the config file; as a flag, an empty name selects none\nThe current context is the default.");
+    pub const CONTEXT: &Setting = &setting("context", Text("NAME"), "", OURS_NO_FILE, "Context from the config file; pass an empty name to use no context\nThe current context is the default.");
     pub const ENDPOINTS: &Setting = &setting("endpoints", Endpoints, "127.0.0.1:2379", ALL, "Endpoints of the cluster, separated by commas");
-    pub const VIA: &Setting = &setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// needs no --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT.");
-    pub const DISCOVERY_SRV: &Setting = &setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records name the endpoints\nOn Windows, the DNS server must be given, too.");
+    pub const VIA: &Setting = &setting("via", Tunnel, "", OURS, "Connect through ssh://[USER@]HOST or kube://NAMESPACE/SERVICE\nIt runs your ssh or kubectl. kube:// does not need --endpoints, and kube://NAMESPACE/pod/NAME reaches one pod. Each form can end with :PORT.");
+    pub const DISCOVERY_SRV: &Setting = &setting("discovery-srv", Text("DOMAIN"), "", ALL, "Domain whose SRV records list the endpoints\nOn Windows, you must also specify the DNS server.");
     pub const DISCOVERY_SRV_NAME: &Setting = &setting("discovery-srv-name", Text("NAME"), "", ALL, "Suffix of the service name in the SRV records\nThe lookup is for _etcd-client-NAME._tcp.DOMAIN.");
     pub const DNS_SERVER: &Setting = &setting("dns-server", Address, "", OURS, "DNS server for the SRV records, instead of the system's");
-    pub const INSECURE_DISCOVERY: &Setting = &setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\nWith any TLS setting, they are accepted only if this is given. =false also checks that the certificates are for the domain.");
+    pub const INSECURE_DISCOVERY: &Setting = &setting("insecure-discovery", Switch, "true", ALL, "Accept discovered endpoints without TLS\nIf any TLS setting is used, they are accepted only with this flag. =false also checks that the certificates are for the domain.");
     pub const ENDPOINT_MAP: &Setting = &setting("endpoint-map", EndpointMap, "", OURS, "Connect to REACHABLE instead of the advertised address ADVERTISED\nFor members whose advertised addresses cannot be reached from here.");
-    pub const KUBE_CONTEXT: &Setting = &setting("kube-context", Text("NAME"), "", FILE, "Context of kubectl for kube://");
+    pub const KUBE_CONTEXT: &Setting = &setting("kube-context", Text("NAME"), "", FILE, "The kubectl context to use for kube://");
     pub const KUBE_SERVER: &Setting = &setting("kube-server", Text("SERVER"), "", FILE, "API server of kube-context, recorded by `config set`");
     pub const FOLLOW_KUBECTL: &Setting = &setting("follow-kubectl", Switch, "false", FILE, "Use kubectl's current context for kube://");
     pub const ETCD_PREFIX: &Setting = &setting("etcd-prefix", Text("PREFIX"), "", FILE, "Key prefix of the Kubernetes API server");
@@ -117,7 +117,7 @@ mod rows {
     pub const CERT: &Setting = &setting("cert", Path, "", ALL, "Client certificate (PEM file)\nPut any intermediate certificates after it in the same file.");
     pub const KEY: &Setting = &setting("key", Path, "", ALL, "Private key of the client certificate (PEM file)\nPKCS#1, PKCS#8 or SEC1; RSA with 2048, 3072 or 4096 bits, P-256, P-384, P-521 or Ed25519.");
     pub const KEY_PASSPHRASE: &Setting = &setting("key-passphrase", Secret("PASSPHRASE"), "", VARIABLE, "Passphrase of the key");
-    pub const KEY_PASSPHRASE_FILE: &Setting = &setting("key-passphrase-file", Path, "", OURS, "File whose first line is the passphrase of the key\nETCDTOOL_KEY_PASSPHRASE can hold the passphrase itself. Without either, the command prompts.");
+    pub const KEY_PASSPHRASE_FILE: &Setting = &setting("key-passphrase-file", Path, "", OURS, "File whose first line is the passphrase of the key\nETCDTOOL_KEY_PASSPHRASE can hold the passphrase itself. If neither is set, the command prompts for it.");
     pub const KEY_PASSPHRASE_COMMAND: &Setting = &setting("key-passphrase-command", Command, "", FILE, "Program that prints the passphrase of the key");
     pub const KEY_PASSPHRASE_COMMAND_TIMEOUT: &Setting = &setting("key-passphrase-command-timeout", Duration, "1m", FILE, "Timeout for the program that prints the passphrase");
     pub const TLS_SERVER_NAME: &Setting = &setting("tls-server-name", Text("NAME"), "", OURS, "Host name to verify in the server certificate, if different\nFor a Unix socket, the default is the file name up to a colon.");
@@ -133,21 +133,21 @@ mod rows {
     pub const AUTH_JWT_TOKEN: &Setting = &setting("auth-jwt-token", Secret("TOKEN"), "", NO_FILE, "JSON web token, instead of a user; visible in the process list");
     pub const AUTH_JWT_TOKEN_FILE: &Setting = &setting("auth-jwt-token-file", Path, "", OURS, "File whose first line is a JSON web token");
     pub const TOKEN_CACHE: &Setting = &setting("token-cache", Switch, "false", OURS, "Reuse the login token for up to an hour\nTokens are stored in files, encrypted with the password.");
-    pub const PROTECTED: &Setting = &setting("protected", Switch, "false", FILE, "Prompt for the name of the context before each write");
+    pub const PROTECTED: &Setting = &setting("protected", Switch, "false", FILE, "Prompt for the context name before each write");
 
     pub const IDENTITY: &Setting = &setting("identity", Path, "", OURS_NO_FILE, "File with the age key that decrypts snapshots\nThe file can contain several keys, and the flag can be repeated.");
 
     pub const DIAL_TIMEOUT: &Setting = &setting("dial-timeout", Duration, "2s", ALL, "Timeout for connecting");
     pub const COMMAND_TIMEOUT: &Setting = &setting("command-timeout", Duration, "5s", ALL, "Time limit; by default, only time without progress counts");
     pub const WAIT_FOR_SERVER: &Setting = &setting("wait-for-server", Duration, "0s", OURS, "Wait up to DURATION for a server that is starting\nThe command starts as soon as a member answers and has a leader.");
-    pub const RETRIES: &Setting = &setting("retries", Count, "", OURS, "Maximum number of retries; by default, retry until the timeout\nReads are retried, and writes that were certainly not applied.");
+    pub const RETRIES: &Setting = &setting("retries", Count, "", OURS, "Maximum number of retries; by default, retry until the timeout\nReads are retried, and so are writes that were definitely not applied.");
     pub const KEEPALIVE_TIME: &Setting = &setting("keepalive-time", Duration, "10s", ALL, "Interval between keepalive pings, at least 10s");
     pub const KEEPALIVE_TIMEOUT: &Setting = &setting("keepalive-timeout", Duration, "6s", ALL, "Timeout for the response to a keepalive ping");
-    pub const MAX_REQUEST_BYTES: &Setting = &setting("max-request-bytes", Bytes, "", ALL, "Maximum size of a request; the server's own limit applies, too");
+    pub const MAX_REQUEST_BYTES: &Setting = &setting("max-request-bytes", Bytes, "", ALL, "Maximum size of a request; the server's own limit also applies");
     pub const MAX_RECV_BYTES: &Setting = &setting("max-recv-bytes", Bytes, "2147483647", ALL, "Maximum size of a response");
 
-    pub const OUTPUT: &Setting = &setting("output", Choice("FORMAT", values::choices::<OutputChoice>), "auto", OURS, "Output format: auto, table, wide, plain, json, jsonl or yaml\nauto is a table for lists on a terminal, and otherwise plain. wide is a table that hides and cuts nothing. Of the streams, only `watch` has a table. `health` also has metrics, and `kube get` has name.");
-    pub const WRITE_OUT: &Setting = &setting("write-out", Choice("FORMAT", values::choices::<WriteOut>), "", ALL, "Output format of etcdctl: simple, fields, json, protobuf or table");
+    pub const OUTPUT: &Setting = &setting("output", Choice("FORMAT", values::choices::<OutputChoice>), "auto", OURS, "Output format: auto, table, wide, plain, json, jsonl or yaml\nauto is a table for lists on a terminal, and otherwise plain. wide is a table with all columns and full values. Among streaming commands, only `watch` supports table. `health` also supports metrics, and `kube get` supports name.");
+    pub const WRITE_OUT: &Setting = &setting("write-out", Choice("FORMAT", values::choices::<WriteOut>), "", ALL, "etcdctl output format: simple, fields, json, protobuf or table");
     pub const HEX: &Setting = &setting("hex", Switch, "false", NO_FILE, "Print byte strings as hex in etcdctl's formats");
     pub const COLOR: &Setting = &setting("color", Choice("WHEN", values::choices::<ColorChoice>), "auto", OURS, "Colour the output: auto, always or never");
     pub const FORCE_TTY: &Setting = &setting("force-tty", Switch, "false", OURS_NO_FILE, "Format the output as on a terminal, for watch(1) or a pager\nThe width comes from COLUMNS, or else from the terminal. Colours stay off by default.");

@@ -31,7 +31,7 @@ pub(super) fn duration(text: &str, is_strict: bool) -> Result<Duration, WrongVal
         etcdctl: error.in_gos_words(text),
     })?;
     if nanoseconds < 0 && is_strict {
-        return Err(WrongValue::new("expected a duration that is not negative"));
+        return Err(WrongValue::new("expected a duration of zero or more"));
     }
     Ok(golang::duration::to_duration(nanoseconds))
 }
@@ -67,13 +67,13 @@ pub(super) fn size(text: &str, is_strict: bool) -> Result<i64, WrongValue> {
     let size = golang::integer::parse(text)
         .map_err(|etcdctl| WrongValue { reason: "expected a number".to_owned(), etcdctl })?;
     if size < 0 && is_strict {
-        return Err(WrongValue::new("expected a number that is not negative"));
+        return Err(WrongValue::new("expected a non-negative number"));
     }
     Ok(size)
 }
 
 pub(super) fn count(text: &str) -> Result<u32, WrongValue> {
-    let wrong = |_| WrongValue::new("expected a number that is not negative");
+    let wrong = |_| WrongValue::new("expected a non-negative number");
     text.parse().map_err(wrong)
 }
 

@@ -52,7 +52,7 @@ pub(super) fn check(
     let mut warnings = Vec::new();
     if called_as.is_drop_in() && line.loses_endpoint() {
         warnings.push(
-            "--endpoints after the command replaces --endpoints before it, while the original etcdctl joins them: give all addresses in one place"
+            "--endpoints after the command replaces --endpoints before it, while the original etcdctl joins them: pass all addresses in a single flag"
                 .to_owned(),
         );
     }
@@ -124,7 +124,7 @@ impl<'a> Line<'a> {
             let swallowed = shown(swallowed);
             let message =
                 format!("{swallowed} has no effect, because {flag} takes it as its value");
-            let hint = format!("add the missing value, or write {flag}=VALUE if that is meant");
+            let hint = format!("add the missing value, or write {flag}=VALUE if you meant this");
             findings.push(Error::usage(message).hint(hint));
         }
         findings
@@ -146,12 +146,14 @@ impl<'a> Line<'a> {
             let differ = values.iter().any(|value| Some(value) != values.first());
             if differ && !is_overridable(flag) {
                 let flag = shown(flag);
-                let message = format!("{flag} has different values, and only the last one counts");
+                let message = format!(
+                    "{flag} is repeated with different values, and only the last one is used"
+                );
                 let hint = if flag == "--match" {
                     "to select a and b, write --match '{a,b}'; to exclude both, write --match '!{a,b}'"
                         .to_owned()
                 } else {
-                    format!("give {flag} only once")
+                    format!("pass {flag} only once")
                 };
                 findings.push(Error::usage(message).hint(hint));
             }

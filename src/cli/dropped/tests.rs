@@ -45,7 +45,7 @@ fn second_value_of_a_selecting_flag_is_a_usage_error() {
         ("etcdtool put k --ttl 5 --keep-alive --file a --file b -- job", "--file"),
         ("etcdctl del a --prefix --match !hunter --match !b", "--match"),
     ] {
-        assert_fails(line, &format!("{flag} has different values"));
+        assert_fails(line, &format!("{flag} is repeated"));
     }
 }
 
@@ -99,7 +99,7 @@ fn lost_endpoint_gets_a_warning_only_as_etcdctl() {
 
 #[test]
 fn lost_word_gets_a_warning_under_the_name_etcdctl() {
-    assert_warns("etcdctl get a --match b --rev 1 --rev 2", "--rev has different values");
+    assert_warns("etcdctl get a --match b --rev 1 --rev 2", "--rev is repeated");
     assert_warns("etcdctl get a --grep --prefix", "--prefix has no effect");
 }
 

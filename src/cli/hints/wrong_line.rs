@@ -85,7 +85,7 @@ pub(in crate::cli) fn for_wrong_line(
                 return Some(advice);
             }
             let has_key = argument.contains("KEY") && words.iter().any(|word| word == "--key");
-            has_key.then(|| "--key names the private key for TLS; KEY needs no flag".to_owned())
+            has_key.then(|| "--key is the private key for TLS; pass KEY without a flag".to_owned())
         }
         ErrorKind::ArgumentConflict if argument == "[RANGE_END]" => Some(
             "a second key is the end of a range; for two prefixes, run the command for each"
@@ -152,7 +152,7 @@ impl<'a> Typed<'a> {
         let advice = self.advice(flag);
         if self.follows_locked_command(flag) {
             let advice = advice.map(|it| it + "; ").unwrap_or_default();
-            return Some(advice + "write -- before a command with flags");
+            return Some(advice + "put -- before a command that has its own flags");
         }
         if advice.is_some() {
             return advice;
@@ -168,7 +168,7 @@ impl<'a> Typed<'a> {
             return similar.or_else(|| self.flag_of_others(flag));
         }
         let similar = similar.map(|it| it + " if not, ").unwrap_or_default();
-        Some(format!("{similar}write -- before a value that looks like a flag"))
+        Some(format!("{similar}put -- before a value that looks like a flag"))
     }
 
     /// The hint for an extra argument, which may be the value of a flag that was left out.
@@ -248,7 +248,7 @@ impl<'a> Typed<'a> {
             }
         }
         let name = value_name(meant);
-        Some(format!("{name} needs no flag; usage: {usage}"))
+        Some(format!("pass {name} without a flag; usage: {usage}"))
     }
 
     /// Lists other commands that have the flag, preferring those with the same parent or the same

@@ -55,13 +55,13 @@ pub async fn recover<A>(
             Ok(Some(answer)) => {
                 let endpoint = failed.unwrap_or("the cluster");
                 cx.reporter().status(&format!(
-                    "the response of {endpoint} was lost, but the change was applied"
+                    "the response from {endpoint} was lost, but the change was applied"
                 ));
                 return Ok(answer);
             }
             Ok(None) => tokio::time::sleep(PAUSE).await,
             Err(error) => {
-                let message = format!("cannot read whether the change was applied: {error}");
+                let message = format!("cannot check whether the change was applied: {error}");
                 cx.reporter().detail(&message);
                 break;
             }

@@ -74,7 +74,7 @@ impl OverwriteOptions {
         if is_backup_location(object, cx) {
             let url = object.url();
             let message = format!(
-                "{url} is a location of backups, and some stores would hide them behind an object with that name"
+                "{url} is a backup location, and in some stores an object with that name would hide the backups"
             );
             let create = Suggestion::on_cluster("backup create").arg(url);
             return Err(Error::new(Kind::ConditionNotMet, message)
@@ -138,7 +138,7 @@ impl OverwriteOptions {
 fn is_backup_location(object: &Bucket, cx: &Context) -> bool {
     let listed = Location::Bucket(Box::new(object.clone())).try_has_backups();
     if let Err(error) = &listed {
-        let whether = format!("{} is a location of backups", object.url());
+        let whether = format!("{} is a backup location", object.url());
         cx.reporter().warn_of_failed_check(&whether, error);
     }
     listed.unwrap_or(false)
@@ -179,11 +179,11 @@ fn check_replaceable(
     let reason = if is_of_backup && content == Content::Export {
         "it belongs to a backup"
     } else if source.as_ref() == Some(&canonical) {
-        "the command reads it"
+        "this command reads from it"
     } else if canonical.ends_with("member/snap/db") {
-        "it is the database of a member"
+        "it is a member's database"
     } else if content == Content::Export && is_snapshot(&Address::new(file), &cx.storage()) {
-        "it is a snapshot; --from names a snapshot to read"
+        "it is a snapshot; to read a snapshot, use --from"
     } else {
         if is_of_backup {
             warn_of_replaced_backup(&file.display().to_string(), cx);
@@ -196,7 +196,7 @@ fn check_replaceable(
 
 fn warn_of_replaced_backup(file: &str, cx: &Context) {
     cx.reporter().warn_always(&message!(
-        "{file} belongs to a backup, which is unusable once this file is replaced; `{}` adds a new backup",
+        "{file} belongs to a backup, which will be unusable once this file is replaced; `{}` adds a new backup",
         Suggestion::on_cluster("backup create")
     ));
 }

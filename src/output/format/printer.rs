@@ -326,7 +326,7 @@ impl Printer {
         if self.fall_back() || self.format == Format::Ours(OutputChoice::Auto) {
             return Ok(());
         }
-        let message = format!("{text} has no other format: remove -o and -w");
+        let message = format!("{text} has only one format: remove -o and -w");
         Err(Error::usage(message))
     }
 
@@ -388,10 +388,10 @@ impl Printer {
     fn refusal(&self, formats: &[WriteOut]) -> Result<()> {
         let format = match self.format {
             Format::Ours(OutputChoice::Metrics) => {
-                return Err(Error::usage("only 'health' and 'backup status' have -o metrics"));
+                return Err(Error::usage("only 'health' and 'backup status' support -o metrics"));
             }
             Format::Ours(OutputChoice::Name) => {
-                return Err(Error::usage("only 'kube get' has -o name"));
+                return Err(Error::usage("only 'kube get' supports -o name"));
             }
             Format::Ours(_) => return Ok(()),
             Format::Etcdctl(format) => format,
@@ -409,7 +409,10 @@ impl Printer {
         Err(if known.is_empty() {
             error.hint("etcdctl has no such command: use -o")
         } else {
-            error.hint(format!("etcdctl has {} here; -o wide shows everything", known.join(", ")))
+            error.hint(format!(
+                "for this command, etcdctl supports {}; -o wide shows everything",
+                known.join(", ")
+            ))
         })
     }
 }

@@ -105,7 +105,7 @@ pub(super) fn text_of(path: &Path) -> Result<Option<String>> {
                 let hint = if cfg!(windows) {
                     "choose another file with --config".to_owned()
                 } else if is_out_of_reach(path) {
-                    "you cannot enter its directory: check that HOME and the directories below it are your own, or choose another file with --config".to_owned()
+                    "you cannot access its directory: check that HOME and the directories under it belong to you, or choose another file with --config".to_owned()
                 } else {
                     format!("run `chmod u+r {shown}`, or choose another file with --config")
                 };
@@ -175,7 +175,7 @@ fn check_owner(path: &Path, file: &File) -> Result<()> {
         let reason =
             "it belongs to another user, who could redirect your password to another server";
         return Err(refused(reason).hint(format!(
-            "check that HOME is your own, as with `sudo -H`, or choose another file with --config; if the file should be yours, run `chown {user} {shown}`"
+            "check that HOME is your own home directory (for example, use `sudo -H`), or choose another file with --config; if the file should be yours, run `chown {user} {shown}`"
         )));
     }
     if metadata.mode() & 0o022 != 0 {

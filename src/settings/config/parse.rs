@@ -115,7 +115,7 @@ pub fn parse(text: &str) -> Result<Config, Mistake> {
                 }
             },
             CONTEXTS => {
-                let expected = format!("{name}: expected tables, as in [{CONTEXTS}.NAME]");
+                let expected = format!("{name}: expected tables such as [{CONTEXTS}.NAME]");
                 let contexts =
                     item.as_table_like().ok_or_else(|| mistake(line, expected.clone()))?;
                 for (name, item) in contexts.iter() {
@@ -171,7 +171,7 @@ pub fn key(name: &str) -> Result<&'static Setting, (String, String)> {
         return Ok(key);
     }
     if let Some((_, instead)) = INSTEAD.iter().find(|(known, _)| known.name == name) {
-        return Err((format!("'{name}' is not a key of a context"), (*instead).to_owned()));
+        return Err((format!("'{name}' cannot be set in a context"), (*instead).to_owned()));
     }
     // Normalize first, because environment variables and Go programs use underscores or capitals.
     let spelled = name.replace('_', "-").to_lowercase();
@@ -199,12 +199,12 @@ fn in_toml(kind: Kind) -> &'static str {
     match kind {
         Kind::Switch => "true or false, without quotes",
         Kind::Bytes | Kind::Count => "a number, without quotes",
-        Kind::Endpoints => r#"endpoints, as in ["a:2379", "b:2379"]"#,
+        Kind::Endpoints => r#"endpoints, for example ["a:2379", "b:2379"]"#,
         Kind::Command => {
-            r#"a program and its arguments, as in ["pass", "show", "etcd"]; they are not run through a shell"#
+            r#"a program and its arguments, for example ["pass", "show", "etcd"]; they are not run through a shell"#
         }
         Kind::EndpointMap => {
-            r#"a table of addresses, as in { "10.0.0.1:2379" = "127.0.0.1:12379" }"#
+            r#"a table of addresses, for example { "10.0.0.1:2379" = "127.0.0.1:12379" }"#
         }
         _ => "a quoted string",
     }
@@ -309,7 +309,10 @@ fn check_together(entries: &[Entry]) -> Result<(), Mistake> {
     let get = |key: &Setting| entries.iter().find(|entry| entry.key == key.name);
     for (one, other) in EXCLUSIVE {
         if let (Some(a), Some(b)) = (get(one), get(other)) {
-            let reason = format!("{} and {} in one context: choose one", one.name, other.name);
+            let reason = format!(
+                "{} and {} cannot be used in the same context: choose one",
+                one.name, other.name
+            );
             return Err(mistake(a.line.max(b.line), reason));
         }
     }

@@ -31,7 +31,7 @@ impl Context {
         let reads_stdin = self.reads_stdin.load(Ordering::Relaxed);
         let pipeline = if reads_stdin { self.pipeline() } else { None };
         if pipeline == Some(Pipeline::Unclear) && !guard.dry_run {
-            let warning = "no confirmation is requested, because a script may run this pipeline; --yes hides this warning";
+            let warning = "not asking for confirmation, because this pipeline may be part of a script; --yes hides this warning";
             self.unasked.call_once(|| self.reporter.warn(warning));
         }
         self.is_interactive() || pipeline == Some(Pipeline::Typed)

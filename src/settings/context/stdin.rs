@@ -16,7 +16,7 @@ impl Context {
     /// terminals.
     pub fn announce_stdin(&self, what: &str) {
         if self.is_interactive() {
-            let message = format!("reading {what} from standard input; Ctrl-D ends it");
+            let message = format!("reading {what} from standard input; press Ctrl-D to finish");
             self.reporter.status(&message);
         }
     }

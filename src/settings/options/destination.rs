@@ -29,7 +29,7 @@ pub struct DestinationOptions {
     pub dest_user: Option<SecretString>,
     /// Password of that user; visible in the process list
     ///
-    /// The variable ETCDTOOL_DEST_PASSWORD is not visible.
+    /// To keep it out of the process list, set ETCDTOOL_DEST_PASSWORD instead.
     #[arg(long, value_name = "PASSWORD", value_parser = secret)]
     pub dest_password: Option<SecretString>,
 }

@@ -13,7 +13,7 @@ pub struct ExportedRangeOptions {
     /// Only keys with this prefix [default: all keys]
     #[arg(long, value_name = "PREFIX", add = Candidates::Keys)]
     prefix: Option<OsString>,
-    /// Only keys from this one on, in byte order
+    /// Only keys at or after this one, in byte order
     #[arg(long, value_name = "KEY", conflicts_with = "prefix", add = Candidates::Keys)]
     from_key: Option<OsString>,
     /// Only keys before this one, in byte order

@@ -11,7 +11,7 @@ use etcdtool_keys::KeyFilter;
 /// Options that select keys of a range as they arrive.
 #[derive(Args, Clone, Debug, Default)]
 pub struct FilterOptions {
-    /// Only keys that match GLOB, or with !GLOB the others
+    /// Only keys that match GLOB; use !GLOB to exclude them
     ///
     /// GLOB must match the whole key. * and ? do not match /, but ** does; [a-f] and {tls,ssl}
     /// match one of the alternatives.
@@ -62,8 +62,10 @@ impl FilterOptions {
         match &self.glob {
             Some(glob) if range.is_single() && !glob.matches(range.key()) => {
                 let key = printable(range.key());
-                let message = format!("--match selects none of the keys: '{key}' is a single key");
-                Err(Error::usage(message).hint("add --prefix to search the keys below it"))
+                let message = format!(
+                    "--match selects nothing, because '{key}' is a single key and does not match"
+                );
+                Err(Error::usage(message).hint("add --prefix to search the keys under it"))
             }
             _ => Ok(()),
         }

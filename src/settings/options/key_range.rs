@@ -47,10 +47,10 @@ pub struct ReadRangeOptions {
     /// All keys from KEY on, in byte order
     #[arg(long, requires = "key")]
     from_key: bool,
-    /// Leave out keys that the user may not read
+    /// Skip keys that the user is not allowed to read
     #[arg(long, conflicts_with_all = ["from", "at", "limit", "order", "sort_by"])]
     pub readable: bool,
-    /// Read each KEY, all as of one revision
+    /// Read each KEY, all at the same revision
     #[arg(long, value_name = "KEY", num_args = 1.., add = Candidates::Keys,
         conflicts_with_all = ["key", "prefix", "from_key", "readable", "limit", "order", "sort_by"])]
     each: Vec<OsString>,

@@ -9,7 +9,7 @@ pub enum OutputChoice {
     Auto,
     /// A table
     Table,
-    /// A table that hides and cuts nothing on a narrow terminal
+    /// A table with all columns and full values, even on a narrow terminal
     Wide,
     /// Lines of text
     Plain,
@@ -19,10 +19,10 @@ pub enum OutputChoice {
     Jsonl,
     /// YAML
     Yaml,
-    /// Prometheus's text format; only 'health' and 'backup status' have it
+    /// Prometheus text format; only for 'health' and 'backup status'
     #[value(hide = true)]
     Metrics,
-    /// Names of objects, one a line; only 'kube get' has it
+    /// Object names, one per line; only for 'kube get'
     #[value(hide = true)]
     Name,
 }

@@ -5,6 +5,6 @@ use etcdtool_client::base::golang::integer;
 pub fn revision(text: &str) -> Result<i64, String> {
     match integer::parse(text)? {
         revision @ 0.. => Ok(revision),
-        _ => Err("revisions count from 1".to_owned()),
+        _ => Err("revisions start at 1".to_owned()),
     }
 }

@@ -34,8 +34,8 @@ impl Checksum {
     pub fn check_length(file: &[u8]) -> Result<(), Damage> {
         match file.len() % SECTOR {
             0 | 32 => Ok(()),
-            ..32 => Err(Damage::of_file("the file ends within its checksum")),
-            _ => Err(Damage::of_file("other bytes follow the end of the snapshot")),
+            ..32 => Err(Damage::of_file("the file ends in the middle of its checksum")),
+            _ => Err(Damage::of_file("there are extra bytes after the end of the snapshot")),
         }
     }
 

@@ -125,7 +125,7 @@ impl DatabaseState {
         };
         file.check_complete()?;
         if file.is_in_use() && file.has_changed(backend.database().transaction())? {
-            return Err(io::Error::other("it changes while it is read").into());
+            return Err(io::Error::other("it changed while it was being read").into());
         }
         let version = version?.as_deref().and_then(StorageVersion::parse);
         Ok(Self {
@@ -198,7 +198,9 @@ impl fmt::Display for Mismatch {
             Self::SnapFileMissing(index) => {
                 write!(f, "the .snap file of entry {index} is missing or damaged")
             }
-            Self::EntriesMissing(index) => write!(f, "the log lacks entries after entry {index}"),
+            Self::EntriesMissing(index) => {
+                write!(f, "the log is missing entries after entry {index}")
+            }
             Self::DatabaseBehind(index) => {
                 write!(f, "the database is older than the log's snapshot at entry {index}")
             }

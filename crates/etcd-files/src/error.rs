@@ -33,7 +33,7 @@ struct Unsynced(io::Error);
 
 impl fmt::Display for Unsynced {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the change may not be on the disk: {}", self.0)
+        write!(f, "the change may not have reached the disk: {}", self.0)
     }
 }
 

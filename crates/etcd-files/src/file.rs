@@ -53,7 +53,7 @@ impl MappedFile {
         if Meta::has_other_byte_order(&self) {
             Err(io::Error::new(
                 io::ErrorKind::InvalidData,
-                "it was written on a machine with another byte order",
+                "it was written on a machine with a different byte order",
             ))
         } else {
             Ok(self)
@@ -124,11 +124,11 @@ impl MappedFile {
     /// discard everything read from it.
     pub fn check_complete(&self) -> io::Result<()> {
         if self.file.metadata()?.len() < self.map.len() as u64 {
-            return Err(io::Error::other("it became shorter while it was read"));
+            return Err(io::Error::other("it became shorter while it was being read"));
         }
         #[cfg(unix)]
         if crate::fault::has_fault(self.map.as_ptr_range()) {
-            return Err(io::Error::other("a part of it can't be read"));
+            return Err(io::Error::other("part of it can't be read"));
         }
         Ok(())
     }

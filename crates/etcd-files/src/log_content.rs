@@ -176,7 +176,7 @@ impl LogContent {
     fn begin_after(&mut self, index: u64, needed: Option<u64>) -> Result<(), Damage> {
         let range = self.start_index..=self.last_index;
         if self.written > 0 && needed.is_some_and(|it| range.contains(&it) && it < index) {
-            let problem = "the log has a gap, where the member received a whole database";
+            let problem = "the log has a gap where the member received a whole database";
             return Err(Damage::of_file(problem));
         }
         self.end_with(index);
@@ -254,7 +254,7 @@ impl LogContent {
 
         match self.files.last() {
             Some(last) if position < self.written => read.and_then(|_| {
-                let damage = Damage::of_file("the file has become shorter while it was read");
+                let damage = Damage::of_file("the file became shorter while it was being read");
                 Err(FileError::new(last, damage.into()))
             }),
             // All known entries were read, so ignore any error after them.
@@ -299,7 +299,7 @@ fn read_records(
             // A valid file starts with the member and cluster IDs, so an unchanged checksum means
             // damage.
             if new_checksum == checksum {
-                return Err(Damage::of_file("the file of the log has no records").into());
+                return Err(Damage::of_file("the log file has no records").into());
             }
             Ok(new_checksum)
         };

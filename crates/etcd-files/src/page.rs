@@ -101,7 +101,7 @@ impl<'a> Page<'a> {
         let (number, flags, count, overflow) =
             header().ok_or_else(|| damage("the page is cut off"))?;
         if number != id {
-            return Err(damage("the page has the number of another one"));
+            return Err(damage("the page header has the wrong page number"));
         }
         Ok(Self { id, span: u64::from(overflow) + 1, flags, count, bytes })
     }

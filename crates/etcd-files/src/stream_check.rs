@@ -206,11 +206,11 @@ impl Pages {
 
     fn page(&self, id: u64) -> Result<&OutlinedPage, Damage> {
         if id >= self.meta.page_count {
-            return Err(Damage::of_page(id, "the page is beyond the end"));
+            return Err(Damage::of_page(id, "the page is beyond the end of the database"));
         }
         let index = self.outlines.binary_search_by_key(&id, |page| page.id.into());
         let page = index.ok().and_then(|index| self.outlines.get(index));
-        page.ok_or_else(|| Damage::of_page(id, "the page has the number of another one"))
+        page.ok_or_else(|| Damage::of_page(id, "the page header has the wrong page number"))
     }
 
     fn check(&self) -> Result<StreamSummary, Damage> {

@@ -60,7 +60,7 @@ pub(crate) fn newest_store(directory: &Path, log: &LogContent) -> Option<(RaftSn
 
 /// Whether the store of the v2 API has more than the members of the cluster.
 fn has_v2_keys(store: &[u8]) -> Result<bool, Damage> {
-    let damage = || Damage::of_file("the store of the v2 API can't be decoded");
+    let damage = || Damage::of_file("the v2 store can't be decoded");
     let store: Json = serde_json::from_slice(store).map_err(|_| damage())?;
     let has_children = |node: &Json| children(node).next().is_some();
     let mut all = children(store.get("Root").ok_or_else(damage)?);

@@ -138,11 +138,11 @@ impl<'a> Log<'a> {
             (3, Value::Bytes(bytes)) => data = bytes,
             _ => (),
         })
-        .ok_or_else(|| damage("a record of the log can't be decoded"))?;
+        .ok_or_else(|| damage("a log record can't be decoded"))?;
 
         if kind == CHECKSUM {
             if self.checksum != 0 && u64::from(self.checksum) != checksum {
-                return Err(damage("records of the log are missing before this file"));
+                return Err(damage("log records are missing before this file"));
             }
             self.checksum = checksum as u32;
             return Ok(None);
@@ -150,7 +150,7 @@ impl<'a> Log<'a> {
 
         self.checksum = crc32c::crc32c_append(self.checksum, data);
         if u64::from(self.checksum) != checksum {
-            return Err(damage("a record of the log has a wrong checksum"));
+            return Err(damage("a log record has a wrong checksum"));
         }
 
         match kind {
@@ -158,7 +158,7 @@ impl<'a> Log<'a> {
             ENTRY => Ok(Some(LogRecord::Entry(data))),
             STATE => Ok(Some(LogRecord::State(data))),
             SNAPSHOT => Ok(Some(LogRecord::Snapshot(data))),
-            _ => Err(damage("a record of the log has an unknown type")),
+            _ => Err(damage("a log record has an unknown type")),
         }
     }
 }

@@ -54,7 +54,7 @@ impl<'a> Database<'a> {
                 [0x1F, 0x8B, ..] | [0x28, 0xB5, 0x2F, 0xFD, ..] => {
                     "a compressed file: decompress it first"
                 }
-                _ => "not a database of etcd, or its first pages are damaged",
+                _ => "not an etcd database, or its first pages are damaged",
             })
         })
     }
@@ -121,7 +121,7 @@ impl<'a> Database<'a> {
     /// The page with this number. Only its header is checked.
     pub fn page(&self, id: u64) -> Result<Page<'a>, Damage> {
         match self.bytes_from(id) {
-            [] => Err(Damage::of_page(id, "the page is beyond the end")),
+            [] => Err(Damage::of_page(id, "the page is beyond the end of the database")),
             bytes => Page::parse(id, bytes, self.meta.page_size),
         }
     }

@@ -118,17 +118,15 @@ fn first_damage_is_named() {
     type Change<'a> = &'a dyn Fn(&mut Vec<u8>);
     let cases: [(&str, Change<'_>); 13] = [
         ("the end of the file is missing", &|file| file.truncate(14 * PAGE - 1)),
-        ("not a database of etcd, or its first pages are damaged", &|file| {
-            file[..2 * PAGE].fill(0)
-        }),
-        ("page 2: the page has the number of another one", &other(leaf, &[3])),
+        ("not an etcd database, or its first pages are damaged", &|file| file[..2 * PAGE].fill(0)),
+        ("page 2: the page header has the wrong page number", &other(leaf, &[3])),
         ("page 2: the page has an unexpected type", &other(leaf + 8, &[4])),
         ("page 2: the page is empty", &other(leaf + 10, &[0])),
         ("page 2: the page is cut off", &other(leaf + 12, &[0xFF])),
         ("page 2: an entry has an unexpected type", &other(leaf + 16, &[1])),
         ("page 2: an entry is outside of its page", &other(leaf + 30, &[1])),
         ("page 3: the page is used twice", &other(branch + 16 + 2 * 16 + 8, &[3])),
-        ("page 99: the page is beyond the end", &other(branch + 16 + 8, &[99])),
+        ("page 99: the page is beyond the end of the database", &other(branch + 16 + 8, &[99])),
         ("page 13: a bucket can't be decoded", &other(root + 16 + 12, &[15])),
         ("page 12: the page is cut off", &other(branch + 10, &[0xFF])),
         // The first revision becomes the last one.

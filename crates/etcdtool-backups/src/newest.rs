@@ -111,7 +111,7 @@ pub fn newest_backup(
 
     if let Some(before) = chosen.before_restore {
         reporter.warn_always(&format!(
-            "the cluster was restored or has started empty before this backup; the last one before that is {}",
+            "the cluster was restored or started empty before this backup; the last backup before that is {}",
             location.address_of(&before.to_string())
         ));
     }
@@ -120,7 +120,7 @@ pub fn newest_backup(
         && Some(file.last) > backup.revision
     {
         reporter.warn_always(&format!(
-            "this backup lacks the later changes up to revision {} that `backup follow` has saved; to read them, use --backups {} with --rev or --at",
+            "`backup follow` has saved later changes, up to revision {}, that are not in this backup; to read them, use --backups {} with --rev or --at",
             file.last,
             shell_word(&location.to_string())
         ));

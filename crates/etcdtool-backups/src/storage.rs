@@ -75,8 +75,8 @@ impl Storage {
         if let Some(url) = address.intended_url()
             && self.settings.stores.is_some()
         {
-            return Err(Error::usage("the path looks like a mistyped URL of an object store")
-                .hint(format!("write {url}, or begin a local path with ./")));
+            return Err(Error::usage("the path looks like a mistyped object store URL")
+                .hint(format!("use {url}, or start a local path with ./")));
         }
         Ok(())
     }

@@ -22,7 +22,8 @@ use crate::store::is_archived;
 /// The age after which an unfinished file or backup counts as abandoned by its job.
 pub(super) const ABANDONED: Duration = Duration::from_hours(24);
 pub(super) const NO_RECORD: &str = "the JSON file is missing";
-pub(super) const UNCONFIRMED: &str = "no majority confirmed its data during the alarm CORRUPT";
+pub(super) const UNCONFIRMED: &str =
+    "its data was not confirmed by a majority during a CORRUPT alarm";
 
 /// A backup that is not good, but is provably ours and has a known timeline, so that retention can
 /// remove it. The more useful kinds come first.
@@ -41,7 +42,7 @@ pub struct Backup {
     pub name: BackupName,
     /// Whether the snapshot was passed to a command, so that only its JSON file is here.
     pub is_piped: bool,
-    /// Whether the backup was taken during the alarm CORRUPT, and may have wrong values. `None` if
+    /// Whether the backup was taken during a CORRUPT alarm, and may have wrong values. `None` if
     /// its JSON file does not say.
     pub has_corrupt_alarm: Option<bool>,
     /// Whether no majority confirmed its data during that alarm. That is its `problem`, unless it
@@ -90,7 +91,7 @@ impl Backup {
     /// The warning for a backup whose JSON file records the alarm CORRUPT.
     pub fn alarm_warning(&self) -> Option<String> {
         let has_alarm = self.has_corrupt_alarm?;
-        has_alarm.then(|| format!("{} was taken during the alarm CORRUPT", self.name))
+        has_alarm.then(|| format!("{} was taken during a CORRUPT alarm", self.name))
     }
 
     /// Whether the only problem is that no majority confirmed its data.
@@ -273,7 +274,7 @@ impl Backup {
             Ok(_) if record.piped => None,
             Ok(Found::Missing) => Some("the snapshot is missing".to_owned()),
             Ok(Found::Content(file)) if record.describes(&file) => record.damage.clone(),
-            Ok(Found::Content(_)) => Some("the snapshot differs from its JSON file".to_owned()),
+            Ok(Found::Content(_)) => Some("the snapshot does not match its JSON file".to_owned()),
         };
         if problem.is_none() && is_in_future {
             problem = Some("its time is in the future".to_owned());
@@ -335,7 +336,7 @@ impl Backup {
 }
 
 fn problem_of(failure: &Error) -> String {
-    format!("the store does not return it: {}", failure.reason())
+    format!("it cannot be read from the store: {}", failure.reason())
 }
 
 fn form_in(files: &Files, name: BackupName) -> Form {

@@ -22,7 +22,7 @@ impl Catalog {
         let last = self.archived().filter(|backup| backup.name.cluster != chosen).last()?;
         let name = last.name;
         let problem = last.problem.as_ref()?;
-        Some(format!("ignoring {name} of an earlier cluster: {problem}"))
+        Some(format!("ignoring {name} from an earlier cluster: {problem}"))
     }
 
     pub fn is_good(&self, name: BackupName) -> bool {
@@ -65,7 +65,7 @@ impl Catalog {
         let message = "it is unclear which cluster's backups to restore, because a restore or an empty start can change a cluster's ID";
         let mut error = Error::new(Kind::ConditionNotMet, message);
         for (cluster, backup) in newest {
-            let mark = if Some(cluster) == responded { " (has responded)" } else { "" };
+            let mark = if Some(cluster) == responded { " (responded)" } else { "" };
             let mut facts = match backup {
                 Some(backup) => format!("its newest backup is from {}", backup.name.timestamp()),
                 None if until.is_some() => "it has no good backup up to that time".to_owned(),
@@ -108,7 +108,8 @@ impl Catalog {
         }
         let mut error = Error::usage(format!("there are backups of {} clusters", newest.len()));
         for (cluster, name) in newest {
-            let cause = format!("the newest backup of {cluster:x} is from {}", name.timestamp());
+            let cause =
+                format!("the newest backup of cluster {cluster:x} is from {}", name.timestamp());
             error = error.cause(Stage::Settings, None, cause);
         }
         Err(error.hint(

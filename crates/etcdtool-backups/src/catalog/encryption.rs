@@ -35,6 +35,6 @@ impl Location {
 impl BackupName {
     /// The warning for a plain backup that follows this encrypted one.
     pub fn plain_text_warning(self) -> String {
-        format!("the new backup has no encryption, unlike {self}")
+        format!("{self} is encrypted, but the new backup is not")
     }
 }

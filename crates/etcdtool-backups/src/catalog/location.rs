@@ -86,7 +86,7 @@ impl Location {
             let message = format!("cannot read the directory {}", directory.display());
             let error = Error::usage(message).local_cause(system_reason(&error));
             match Address::local(directory).backup_name() {
-                Some(_) => error.hint("this is the name of one backup: specify its directory; 'backup check', 'backup restore' and --from take DIRECTORY/NAME"),
+                Some(_) => error.hint("this is the name of a single backup: specify its directory; 'backup check', 'backup restore' and --from take DIRECTORY/NAME"),
                 None if directory.is_file() => error.hint("this is a file: 'snapshot restore', 'snapshot status' and 'snapshot save' take a single snapshot"),
                 None => error,
             }

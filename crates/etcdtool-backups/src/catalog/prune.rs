@@ -207,7 +207,7 @@ impl PrunePlan {
         let backups = counted(count, "backup", "backups");
         let check = Suggestion::local("backup check").arg(location).words("--all");
         Some(message!(
-            "keeping {backups} beyond the policy, because a build before 1.0.0 has not checked the pages of the next one; `{}` does that",
+            "keeping {backups} beyond the policy, because the next backup was saved by a build before 1.0.0, which did not check its pages; run `{}` to check them",
             check
         ))
     }

@@ -243,7 +243,7 @@ impl BackupRecord {
         if !(1..=FORMAT_VERSION).contains(&head.format_version) {
             let version = head.format_version;
             return Err(format!(
-                "it has version {version} of the format, and this etcdtool reads up to version {FORMAT_VERSION}"
+                "it has format version {version}, but this etcdtool only reads up to version {FORMAT_VERSION}"
             ));
         }
         serde_json::from_slice(bytes).map_err(damaged)

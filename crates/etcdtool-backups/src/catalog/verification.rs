@@ -73,11 +73,11 @@ impl Backup {
                     .map(|key| key.chars().take(62).collect::<String>())
                     .collect();
                 let keys = match keys.as_slice() {
-                    [] => "a key of --encrypt-to".to_owned(),
+                    [] => "one of the --encrypt-to recipients".to_owned(),
                     keys => keys.join(" or "),
                 };
                 error.hint(format!(
-                    "the checksum of the file is right; to read it, --identity needs the private key of {keys}"
+                    "the file's checksum is correct; to read it, pass --identity with the private key for {keys}"
                 ))
             }
             Err(_) => error,
@@ -125,7 +125,7 @@ impl Backup {
             let record = self.name.record();
             if self.has_record && location.files().is_ok_and(|files| !files.contains_key(&record)) {
                 let warning =
-                    format!("the store has lost {record} in a failed write: save a new backup");
+                    format!("the store lost {record} during a failed write: save a new backup");
                 reporter.warn_always(&warning);
             }
             let message = format!("cannot record the result, so retention ignores it: {error}");

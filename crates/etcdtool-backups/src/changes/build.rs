@@ -37,7 +37,7 @@ impl Route {
         let base = match (self.read_base(damage, storage), &self.detour) {
             (Err(error), Some(detour)) if error.kind() == Kind::Unhealthy => {
                 reporter.warn_always(&format!(
-                    "{}; the keys are built from the snapshot before it, whose users and roles can be older",
+                    "{}; rebuilding the keys from the previous snapshot, whose users and roles may be older",
                     error.message()
                 ));
                 return detour.open(max_size, damage, storage);
@@ -104,7 +104,7 @@ impl Route {
         let base = Backend::parse(file).map_err(|it| self.failed(it.into()))?;
         let mut extension = Extension::new(&base).map_err(|it| self.failed(it))?;
         if Some(extension.revision()) != self.base.revision {
-            return Err(damaged(snapshot.path(), "its revision differs from its JSON file"));
+            return Err(damaged(snapshot.path(), "its revision does not match its JSON file"));
         }
 
         let mut ttls = HashMap::new();

@@ -91,12 +91,12 @@ impl Content {
         bytes: Bytes,
     ) -> Option<std::result::Result<Self, &'static str>> {
         let Some(rest) = bytes.strip_prefix(FORMAT) else {
-            return Some(Err("it is not a file of changes"));
+            return Some(Err("it is not a change file"));
         };
         let message = bytes.slice_ref(rest.strip_prefix(VERSION)?);
         Some(match Self::decode(message) {
             Ok(content) if content.fits(file) => Ok(content),
-            Ok(_) => Err("its content differs from its name"),
+            Ok(_) => Err("its content does not match its name"),
             Err(_) => Err("it cannot be decoded"),
         })
     }

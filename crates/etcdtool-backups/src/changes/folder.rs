@@ -203,8 +203,8 @@ impl ChangeFolder {
         if file.form.is_encrypted {
             let no_key = || {
                 let hint =
-                    "--identity needs a private key for one of the public keys of --encrypt-to";
-                Error::usage(format!("no key decrypts {address}")).hint(hint)
+                    "pass --identity with the private key for one of the --encrypt-to recipients";
+                Error::usage(format!("there is no key that can decrypt {address}")).hint(hint)
             };
             let plain = storage.identities()?.ok_or_else(no_key)?.decrypt(bytes.as_slice());
             let plain = read_all(plain.map_err(undecodable)?.ok_or_else(no_key)?);
@@ -219,7 +219,7 @@ impl ChangeFolder {
         match Content::parse(file, bytes.into()) {
             Some(content) => content.map_err(damaged),
             None => {
-                Err(Error::failed(format!("{address} has a later format"))
+                Err(Error::failed(format!("{address} has a newer format"))
                     .hint("use a newer etcdtool"))
             }
         }

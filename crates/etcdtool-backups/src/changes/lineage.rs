@@ -74,7 +74,7 @@ impl SavedEvents {
 
 fn warn_of_gap(after: i64, last: i64, reason: &str, reporter: &Reporter) {
     reporter.warn_always(&format!(
-        "the saved changes have a gap: the revisions {} to {last} {reason}",
+        "the saved changes have a gap: revisions {} to {last} {reason}",
         after.saturating_add(1)
     ));
 }
@@ -86,7 +86,7 @@ impl Lineage {
         if !has_start && let Some(LeftOut { last, is_restored }) = self.left_out {
             let verb = if is_restored { "was" } else { "may have been" };
             reporter.warn(&format!(
-                "leaving out saved changes, since the cluster {verb} restored after them: {}",
+                "skipping some saved changes, because the cluster {verb} restored after them: {}",
                 last.choice()
             ));
         }
@@ -212,7 +212,7 @@ impl Lineage {
                         .take_while(|it| self.folder.is_gone(it, storage))
                         .collect();
                     let last = gone.last().copied().unwrap_or(first);
-                    let reason = "were removed meanwhile";
+                    let reason = "were removed in the meantime";
                     warn_of_gap(first.after, last.last, reason, storage.reporter());
                     done += gone.len().max(1);
                     has_damage = true;

@@ -276,7 +276,7 @@ impl Changes {
             .find(|node| node.file.last > node.file.after)?;
         let ChangeFile { last, until, .. } = newest_unusable.file;
         Some(format!(
-            "the saved changes up to {} (revision {last}) cannot be restored: a file before them or their snapshot is missing or damaged",
+            "the saved changes up to {} (revision {last}) cannot be restored: their snapshot or an earlier change file is missing or damaged",
             date_and_time(until / 1000)
         ))
     }

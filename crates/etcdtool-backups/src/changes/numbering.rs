@@ -70,7 +70,7 @@ impl Catalog {
                 Continuity::No(Break::Revision) => {
                     format!("the revision is {}, lower than in {name}", now.revision)
                 }
-                Continuity::No(_) => format!("the raft log has begun again since {name}"),
+                Continuity::No(_) => format!("the raft log has started over since {name}"),
                 Continuity::Yes | Continuity::Unknown => continue,
             };
             return Some(format!(
@@ -96,9 +96,9 @@ impl Catalog {
             .map(|file| file.last)
             .max()?;
         let evidence = if now.revision < saved {
-            format!("the revision is {}, and the saved changes reach {saved}", now.revision)
+            format!("the revision is {}, but the saved changes go up to {saved}", now.revision)
         } else {
-            format!("the raft log has begun again since revision {saved} of the saved changes")
+            format!("the raft log has started over since revision {saved} of the saved changes")
         };
         Some(format!("{evidence}: {QUESTION}? {CONSEQUENCE}"))
     }
@@ -108,7 +108,7 @@ impl Catalog {
         let (name, saved) = self.last_writes()?;
         let revision = saved.last_difference(writes)?;
         Some(format!(
-            "the cluster has other keys at revision {revision} than {name}: {QUESTION}? {CONSEQUENCE}"
+            "the cluster's keys at revision {revision} differ from those in {name}: {QUESTION}? {CONSEQUENCE}"
         ))
     }
 

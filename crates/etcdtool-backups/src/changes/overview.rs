@@ -67,7 +67,7 @@ impl Catalog {
             lines.push(format!("timeline {number} {}", self.choice(listing, span, selection)));
         }
         if unnamed > 0 {
-            lines.push("'backup list' shows the backups of the earlier ones".to_owned());
+            lines.push("'backup list' shows the backups of the earlier timelines".to_owned());
         }
         lines
     }

@@ -135,8 +135,8 @@ impl Changes {
         }
 
         if problems.is_empty() && !later.is_empty() {
-            let files = counted(later.len(), "file", "files");
-            storage.reporter().status(&format!("{files} of changes: no damage"));
+            let files = counted(later.len(), "change file", "change files");
+            storage.reporter().status(&format!("{files}: no damage"));
         }
         problems.dedup();
         Ok(found)
@@ -175,7 +175,7 @@ impl Changes {
         let target = RouteTarget { revision: next.revision, ..RouteTarget::default() };
         let Some(route) = base.and_then(|base| self.route_from(base, end, target)) else {
             storage.reporter().status(&format!(
-                "{} is not compared: no saved changes lead to it from an earlier snapshot",
+                "{} was not compared: no saved changes lead to it from an earlier snapshot",
                 next.name
             ));
             return Ok(());
@@ -195,7 +195,7 @@ impl Changes {
                 route.files.iter().filter(|file| file.after < revision && revision <= file.last);
             found.damaged.extend(wrong.map(|file| file.id));
             let message =
-                format!("{base} with its changes differs from {next} in revision {revision}");
+                format!("{base} with its changes differs from {next} at revision {revision}");
             return Err(Error::new(Kind::Unhealthy, message));
         }
         storage.reporter().status(&format!("{base} with its changes matches {next}"));

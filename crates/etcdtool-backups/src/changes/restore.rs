@@ -208,7 +208,7 @@ impl<'a> ChosenBackup<'a> {
             && self.before_restore.is_none_or(|good| earlier.name > good)
         {
             warnings.push(format!(
-                "the cluster was restored or has started empty after {}: {}",
+                "the cluster was restored or started empty after {}: {}",
                 earlier.name,
                 earlier.problem.as_deref().unwrap_or_default()
             ));
@@ -219,7 +219,7 @@ impl<'a> ChosenBackup<'a> {
                 None => format!("--at {}", before.timestamp()),
             };
             warnings.push(format!(
-                "the cluster was restored or has started empty before this backup; {flag} selects the last one before that"
+                "the cluster was restored or started empty before this backup; {flag} selects the last backup before that"
             ));
         }
         warnings
@@ -237,7 +237,7 @@ impl<'a> ChosenBackup<'a> {
             && file.last > revision
         {
             warnings.push(format!(
-                "the saved changes reach revision {}, and the newest snapshot only {revision}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
+                "the saved changes go up to revision {}, but the newest snapshot is only at {revision}: unless the cluster was restored before that snapshot, --last-file {:016x} selects a later state",
                 file.last, file.id
             ));
         }
@@ -266,6 +266,6 @@ impl<'a> ChosenBackup<'a> {
 
 fn lower_revision(revision: i64, reached: i64) -> String {
     format!(
-        "the newest backup reaches revision {revision}, but an earlier timeline had reached {reached}: the cluster has started empty, or a restore was repeated or rolled back"
+        "the newest backup reaches revision {revision}, but an earlier timeline had reached {reached}: the cluster started empty, or a restore was repeated or rolled back"
     )
 }

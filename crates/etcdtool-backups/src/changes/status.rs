@@ -13,8 +13,7 @@ use super::{Changes, Period};
 const DEFAULT_LAG: Duration = Duration::from_mins(10);
 /// Clock skew up to this many seconds is not reported.
 const CLOCK_TOLERANCE: u64 = 5;
-const STOPPED: &str =
-    "`backup follow` has stopped, and only snapshots are saved; with --max-lag, that is a failure";
+const STOPPED: &str = "`backup follow` has stopped, and only snapshots are being saved; with --max-lag, this counts as a failure";
 
 /// Why the state of a time is not exact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
@@ -87,7 +86,7 @@ impl Changes {
             problem
         } else if let Some(ahead) = ahead {
             Some(format!(
-                "the time of the newest changes is {} in the future, so their age is unknown: check the clocks",
+                "the newest changes are dated {} in the future, so their age is unknown: check the clocks",
                 go_duration(ahead)
             ))
         } else {

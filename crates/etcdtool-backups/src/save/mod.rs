@@ -109,7 +109,7 @@ fn damaged(damage: Damage, size: u64) -> Error {
             ("it ends without a checksum", format!("sha256 checksum not found [bytes: {size}]"))
         }
         Damage::WrongChecksum => (
-            "its sha256 does not match its content",
+            "its SHA-256 checksum does not match its content",
             "the sha256 checksum does not match".to_owned(),
         ),
     };

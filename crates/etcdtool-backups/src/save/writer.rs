@@ -90,5 +90,5 @@ fn write(mut file: File, mut batches: mpsc::Receiver<Vec<Bytes>>) -> io::Result<
 /// error again.
 fn wait(syncing: Option<JoinHandle<io::Result<()>>>) -> io::Result<()> {
     let synced = syncing.map_or(Ok(Ok(())), JoinHandle::join);
-    synced.unwrap_or_else(|_| Err(io::Error::other("the thread has panicked")))
+    synced.unwrap_or_else(|_| Err(io::Error::other("the thread panicked")))
 }

@@ -37,7 +37,7 @@ impl FileHash {
             if at < compacted {
                 Error::usage(format!("revision {at} has been compacted"))
                     .with_reason(Reason::Compacted)
-                    .hint(format!("the file has the history since revision {compacted}"))
+                    .hint(format!("the file's history starts at revision {compacted}"))
                     .etcdctl_message("mvcc: required revision has been compacted")
             } else {
                 Error::usage(format!("there is no revision {at} yet"))

@@ -45,7 +45,10 @@ impl Remedy {
                 let file = file.map(|file| format!(" {}", shell_word(file))).unwrap_or_default();
                 message!("`{command}{file} | {}`", check)
             }
-            Self::Untar => message!("{}, if it has one file", Self::Unpack("tar -xOf").hint(file)),
+            Self::Untar => message!(
+                "{}, if the archive contains a single file",
+                Self::Unpack("tar -xOf").hint(file)
+            ),
             Self::Import => {
                 let import =
                     file.iter().fold(Suggestion::on_cluster("import"), Suggestion::operand);
@@ -75,10 +78,10 @@ pub(super) fn container_of(start: &[u8]) -> Option<(String, Remedy)> {
         return Some(("a tar archive".to_owned(), Remedy::Untar));
     }
     if is_base64(start.trim_prefix(b"\xEF\xBB\xBF").trim_ascii_start()) {
-        return Some(("a snapshot in base64".to_owned(), Remedy::Unpack("base64 -d")));
+        return Some(("a base64-encoded snapshot".to_owned(), Remedy::Unpack("base64 -d")));
     }
     if is_encrypted(start) {
-        let hint = "etcdtool decrypts it with the key file that --identity names";
+        let hint = "pass the key file with --identity to decrypt it";
         return Some(("encrypted by age".to_owned(), Remedy::Text(hint)));
     }
     let (_, kind, remedy) = CONTAINERS.iter().find(|(magic, ..)| start.starts_with(magic))?;
@@ -117,7 +120,7 @@ pub(super) fn kind_of(start: &[u8]) -> Option<(String, Remedy)> {
         Some(code) => {
             let message = element("Message").unwrap_or_default();
             let answer = printable(format!("{code}: {message}").as_bytes()).into_owned();
-            (format!("an error message of an object store, {answer}"), DOWNLOAD)
+            (format!("an error message from an object store ({answer})"), DOWNLOAD)
         }
         None if lower.starts_with("<!doctype html") || lower.starts_with("<html") => {
             ("a web page".to_owned(), DOWNLOAD)
@@ -157,15 +160,15 @@ mod tests {
             (&b""[..], "empty"),
             (b"BZh91AY&SY", "a bzip2 file"),
             (&tar, "a tar archive"),
-            (STANDARD.encode(&database).as_bytes(), "a snapshot in base64"),
-            (b"H4sIAAAAAAAAA+3BMQEAAADCoPVPbQ0PoAAAAAAA", "a snapshot in base64"),
+            (STANDARD.encode(&database).as_bytes(), "a base64-encoded snapshot"),
+            (b"H4sIAAAAAAAAA+3BMQEAAADCoPVPbQ0PoAAAAAAA", "a base64-encoded snapshot"),
             (
                 b"<?xml version=\"1.0\"?>\n<Error><Code>NoSuchKey</Code><Message>Gone\x1b</Message>",
                 "",
             ),
             (
                 b"<Error><Code>NoSuchKey</Code><Message>It is gone</Message>",
-                "an error message of an object store, NoSuchKey: It is gone",
+                "an error message from an object store (NoSuchKey: It is gone)",
             ),
             (b"<!DOCTYPE HTML>\n", "a web page"),
             (b"{\"a\": 1}\n", "text that begins with {\"a\": 1}"),

@@ -34,7 +34,7 @@ impl LogCheck {
                 }
                 Ok((None, None)) => LogVerdict::Sound,
                 Ok((Some(behind @ Mismatch::LogBehind(_)), None)) => LogVerdict::Unknown(format!(
-                    "{behind}: the end of the log is lost, or was not written before a crash"
+                    "{behind}: the end of the log was lost, or was not written before a crash"
                 )),
                 Ok((Some(mismatch), _)) => LogVerdict::Damaged(mismatch.to_string()),
                 Err(error) => verdict_of(&error),
@@ -50,7 +50,7 @@ impl LogCheck {
 
 pub(super) fn lack(entries: u64) -> String {
     let entries = counted(entries, "entry", "entries");
-    format!("the database lacks {entries} of the log")
+    format!("the database is {entries} behind the log")
 }
 
 fn verdict_of(error: &FileError) -> LogVerdict {

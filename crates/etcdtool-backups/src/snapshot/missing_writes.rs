@@ -74,7 +74,7 @@ impl MissingWrites {
 }
 
 fn doubt(reason: &str) -> Message {
-    format!("the latest writes can be missing: {reason}").into()
+    format!("the latest writes may be missing: {reason}").into()
 }
 
 fn refusal_of(unapplied: &Unapplied, member: &Path) -> Refusal {
@@ -88,10 +88,10 @@ fn refusal_of(unapplied: &Unapplied, member: &Path) -> Refusal {
     let remedy = match member.parent() {
         Some(data_dir) if member.ends_with("member") => {
             let recover = Suggestion::local("member recover").bytes(as_argument(data_dir));
-            message!("`{}` creates a cluster that has them", recover)
+            message!("`{}` creates a cluster that includes them", recover)
         }
         _ => message!(
-            "copy this directory to DIR/member; `{}` then creates a cluster that has them",
+            "copy this directory to DIR/member; `{}` then creates a cluster that includes them",
             Suggestion::local("member recover").arg("DIR")
         ),
     };
@@ -118,7 +118,7 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
     let problem = if unapplied.may_be_applied {
         let entries = counted(unapplied.entries, "entry", "entries");
         format!(
-            "if the member crashed, the latest writes can be missing: etcd 3.4 does not record whether it has applied the last {entries} of the log"
+            "if the member crashed, the latest writes may be missing: etcd 3.4 does not record whether it has applied the last {entries} of the log"
         )
     } else {
         format!("{lack}, so the latest writes are missing from the result")
@@ -142,5 +142,5 @@ fn unapplied_warning(unapplied: &Unapplied, member: &Path) -> Message {
     } else {
         ""
     };
-    message!("{problem}; `{}` writes a snapshot that has them{caveat}", replay)
+    message!("{problem}; `{}` writes a snapshot that contains them{caveat}", replay)
 }

@@ -221,7 +221,7 @@ impl Snapshot {
     pub fn warn_of_corrupt_alarm(&self) {
         if self.has_corrupt_alarm() {
             self.reporter().warn_always_once(&format!(
-                "{} may have wrong values, because its cluster had the alarm CORRUPT: compare it with a backup from before the alarm",
+                "{} may have wrong values, because its cluster had a CORRUPT alarm: compare it with a backup from before the alarm",
                 self.address
             ));
         }
@@ -324,7 +324,8 @@ impl Snapshot {
             }
         }
 
-        let message = format!("{} changes while it is read: etcd is running on it", path.display());
+        let message =
+            format!("{} changed while it was being read: etcd is running on it", path.display());
         Err(Error::failed(message).hint(message!(
             "make a copy with `{}`, and read that",
             Suggestion::on_cluster("snapshot save")

@@ -238,11 +238,11 @@ pub fn check_size(address: &Address, sent: u64, listed: u64) -> Result<()> {
     if sent == listed {
         return Ok(());
     }
-    let reason = format!("the store sends {sent} bytes, and has listed {listed}");
+    let reason = format!("the store is sending {sent} bytes, but listed the size as {listed}");
     let error = Error::failed(format!("cannot read {address}"));
     Err(error
         .cause(Stage::Transport, None, reason)
-        .hint("try again, and check a proxy in front of the store"))
+        .hint("try again, and check any proxy in front of the store"))
 }
 
 /// Copies a stream to a temporary file, which has no name and so vanishes with the process.
@@ -316,10 +316,10 @@ fn cannot_decrypt(path: &Path) -> Error {
 }
 
 fn wrong_key(path: &Path, identities: &Identities) -> Error {
-    let reason = format!("no key in {} fits", identities.file_names());
+    let reason = format!("none of the keys in {} can decrypt it", identities.file_names());
     Error::usage(format!("cannot decrypt {}", name_of(path))).with_subject(Subject::DecryptionKey)
         .cause(Stage::Settings, None, reason)
-        .hint("--identity needs a private key for one of the public keys of --encrypt-to; the file can contain several keys")
+        .hint("pass --identity with the private key for one of the --encrypt-to recipients; the file can contain several keys")
 }
 
 /// The error of a decoder. Only errors in the data are damage.
@@ -331,7 +331,9 @@ fn undecodable(path: &Path, error: &io::Error) -> Error {
             .local_cause("it is a zip archive without a snapshot")
             .hint("`unzip -l` lists its files")
     } else if is_unsupported(error) {
-        unsupported(path).local_cause(system_reason(error)).hint("unpack it, and name the snapshot")
+        unsupported(path)
+            .local_cause(system_reason(error))
+            .hint("unpack it, and pass the snapshot instead")
     } else {
         damaged(path, &undecompressed(error))
     }

@@ -72,7 +72,7 @@ fn problem_of(content: &[u8]) -> Option<&'static str> {
         Some("it was compressed twice: decompress it once, and use the result")
     } else if is_database(content) && Checksum::check_length(content).is_err() && is_crlf(content) {
         Some(
-            "its line ends were converted to CRLF: copy it again in binary mode, and without the flag -t of kubectl, docker or ssh",
+            "its line endings were converted to CRLF: copy it again in binary mode, and do not pass -t to kubectl, docker or ssh",
         )
     } else {
         None
@@ -84,11 +84,11 @@ fn hidden_checksum(content: &[u8]) -> Option<&'static str> {
     let size = usize::try_from(database.size()).ok()?;
     let rest = content.get(size..).filter(|rest| !rest.is_empty())?;
     let Some((checksum, padding)) = rest.split_at_checked(CHECKSUM) else {
-        return Some("ends within its checksum, so damaged values cannot be detected");
+        return Some("ends in the middle of its checksum, so damaged values cannot be detected");
     };
     let is_padded = !padding.is_empty() && !is_reserved_page(checksum, &database);
     if is_padded && Checksum::verify(content.get(..size + CHECKSUM)?) == Checksum::Wrong {
-        return Some("has padding after a checksum that does not match, so values can be damaged");
+        return Some("has padding after a checksum that does not match, so values may be damaged");
     }
     None
 }
@@ -155,7 +155,7 @@ fn describe(bytes: &[u8], place: &str) -> Option<String> {
     if bytes.is_empty() {
         return None;
     }
-    let count = counted(bytes.len() as u64, "foreign byte", "foreign bytes");
+    let count = counted(bytes.len() as u64, "extra byte", "extra bytes");
     let quoted = printable(bytes.get(..QUOTED).unwrap_or(bytes).trim_ascii());
     if bytes.iter().all(|byte| *byte == 0) {
         return Some(format!("{count} of padding {place} the snapshot"));

@@ -14,7 +14,7 @@ use super::token_file::TokenFile;
 pub(super) const ENDPOINT: &str = "AWS_ENDPOINT_URL";
 pub(super) const CHECKSUM: &str = "AWS_CHECKSUM_ALGORITHM";
 /// The alternatives to temporary keys in variables, for a command that runs for long.
-pub(super) const RENEWABLE: &str = "use a web identity, the role of the container or machine, permanent keys, or a profile whose keys another program renews";
+pub(super) const RENEWABLE: &str = "use a web identity, the role of the container or machine, permanent keys, or a profile whose keys are renewed by another program";
 
 /// The sources of credentials, each with the variables that it needs. The first one whose first
 /// variable is set applies.
@@ -126,6 +126,6 @@ fn token_service(settings: &StoreSettings, region: &str) -> Result<String> {
         Some(url) => url,
         None => address(&amazon_url("sts", region))?,
     };
-    require_tls(&url, "the token of the web identity", variable)?;
+    require_tls(&url, "the web identity token", variable)?;
     Ok(url.into())
 }

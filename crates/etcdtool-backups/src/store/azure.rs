@@ -86,7 +86,7 @@ impl Azure {
         // Azure confirms a write with 201, so any other success status comes from a proxy, such as
         // its login page.
         if is_write && response.status() != StatusCode::CREATED {
-            let error = unusable("it does not confirm the write");
+            let error = unusable("it did not confirm the write");
             return Err(wrap(error.hint(DIALECT.address_hint)));
         }
         Ok(())
@@ -253,7 +253,7 @@ fn unquoted(text: &str) -> &str {
 fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
     let builder = Builder::new();
     let key = |text: &str| BASE64_STANDARD.decode(text).ok().map(|_| text.to_owned());
-    if let Some(key) = settings.parsed(&KEY, "a key in Base64", key)? {
+    if let Some(key) = settings.parsed(&KEY, "a Base64-encoded key", key)? {
         return Ok(builder.with_access_key(key));
     }
 
@@ -267,7 +267,7 @@ fn with_credentials(settings: &StoreSettings) -> Result<Builder> {
         (is_query && pairs.iter().any(|(name, _)| name == "sig")).then_some(pairs)
     };
     let expected = format!(
-        "only the query of a URL, with sig=; a connection string belongs in {CONNECTION_STRING}"
+        "only the query string of a URL, with sig=; a connection string belongs in {CONNECTION_STRING}"
     );
     if let Some(pairs) = settings.parsed(&SAS, &expected, sas)? {
         return Ok(builder.with_sas_authorization(pairs));
@@ -307,7 +307,7 @@ fn application(builder: Builder, settings: &StoreSettings, source: &str) -> Resu
         Some(url) => url,
         None => address(authority_hosts::AZURE_PUBLIC_CLOUD)?,
     };
-    require_tls(&authority, "the secret of the identity", AUTHORITY)?;
+    require_tls(&authority, "the identity's secret", AUTHORITY)?;
     Ok(builder
         .with_client_id(id(CLIENT_ID)?)
         .with_tenant_id(id(TENANT_ID)?)
@@ -316,7 +316,7 @@ fn application(builder: Builder, settings: &StoreSettings, source: &str) -> Resu
 
 fn page_problem(page: &str) -> Option<&'static str> {
     if xml::root(page) != "EnumerationResults" {
-        return Some("the response is not a listing of a container");
+        return Some("the response is not a container listing");
     }
     // Even the last page has an empty `NextMarker`, so a page without one is incomplete.
     xml::element(page, "NextMarker")
@@ -327,16 +327,17 @@ fn page_problem(page: &str) -> Option<&'static str> {
 fn advice(refusal: &ErrorResponse) -> Option<Advice> {
     let help = Suggestion::local("help object-stores");
     let list = Suggestion::local("backup list");
-    const IDENTITY: &str = "check AZURE_CLIENT_ID, AZURE_TENANT_ID, and the secret or the federated credential of the identity";
+    const IDENTITY: &str =
+        "check AZURE_CLIENT_ID, AZURE_TENANT_ID, and the identity's secret or federated credential";
     #[rustfmt::skip]
     let advice = match refusal.code.as_str() {
         "AuthenticationFailed" | "AuthorizationFailure" | "InvalidAuthenticationInfo" =>
-            (Kind::Refused, "check the key, or whether the SAS has expired; also the account's firewall, and the clock of this machine".into()),
-        "AuthorizationPermissionMismatch" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
+            (Kind::Refused, "check the key, or whether the SAS has expired; also check the account's firewall and this machine's clock".into()),
+        "AuthorizationPermissionMismatch" => (Kind::Refused, message!("`{}` lists the required permissions", &help)),
         "BlobAlreadyExists" => (Kind::ConditionNotMet, "use another name".into()),
         "BlobArchived" | "BlobBeingRehydrated" => (Kind::Refused, "move the blob out of the archive tier, and wait until that is done".into()),
-        "BlobImmutableDueToPolicy" | "BlobImmutableDueToLegalHold" => (Kind::Refused, "keep backups at least as long as the container's immutability policy".into()),
-        "BlobNotFound" => (Kind::NotFound, message!("`{}` shows the backups below a path", list)),
+        "BlobImmutableDueToPolicy" | "BlobImmutableDueToLegalHold" => (Kind::Refused, "keep backups at least as long as the container's immutability policy requires".into()),
+        "BlobNotFound" => (Kind::NotFound, message!("`{}` shows the backups under a path", list)),
         "ContainerNotFound" => (Kind::Usage, "create the container, or check its name and AZURE_STORAGE_ACCOUNT".into()),
         "SnapshotsPresent" => (Kind::Failed, "delete Azure's snapshots of the blob first".into()),
         "invalid_client" | "invalid_grant" | "invalid_request" | "unauthorized_client" => (Kind::Refused, IDENTITY.into()),

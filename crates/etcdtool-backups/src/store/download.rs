@@ -107,7 +107,7 @@ impl Transfer {
                     return Ok(Some((chunk, self)));
                 }
                 Some(Err(error)) => error,
-                None => wrap(unusable("the response ends before the object")),
+                None => wrap(unusable("the response ended before the whole object was received")),
             };
             // Resume only with an ETag, because otherwise the rest could come from a different
             // object.

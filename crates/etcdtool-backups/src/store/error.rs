@@ -62,7 +62,7 @@ pub fn is_archived(error: &Error) -> bool {
 
 /// The error for a response that reports success but cannot be used.
 pub(super) fn unusable(reason: &str) -> Error {
-    let error = Error::failed("the response of the object store is unusable");
+    let error = Error::failed("the object store sent an unusable response");
     error.cause(Stage::ServerRefusal, None, first_words(reason))
 }
 

@@ -94,15 +94,17 @@ impl Bucket {
         let invalid = |reason: &str| invalid(reason).hint(provider.url_hint());
         // Reject credentials in the URL, because messages print it.
         if has_credentials(path) {
-            return Err(invalid("the URL must not have a signature or a token"));
+            return Err(invalid("the URL must not contain a signature or a token"));
         }
         let (name, key) = path.split_once('/').unwrap_or((path, ""));
         if !settings::is_name(name) {
-            return Err(invalid("a bucket's name has only letters, digits, '.', '-' and '_'"));
+            return Err(invalid(
+                "a bucket name may contain only letters, digits, '.', '-' and '_'",
+            ));
         }
         let key = Key::parse(key);
         let key =
-            key.map_err(|_| invalid("the path has '//', '.', '..' or a control character"))?;
+            key.map_err(|_| invalid("the path contains '//', '.', '..' or a control character"))?;
         Ok(Self {
             client: provider.client(settings, name)?,
             root: format!("{scheme}://{name}"),
@@ -211,7 +213,7 @@ impl Bucket {
         if self.key.as_ref().is_empty() {
             let url = self.url();
             return Err(Error::usage(format!("{url} is a bucket, not an object"))
-                .hint(format!("add a name, as in {url}/backup.db")));
+                .hint(format!("add an object name, such as {url}/backup.db")));
         }
         Ok(())
     }

@@ -82,7 +82,7 @@ pub(super) fn apply(settings: &mut StoreSettings) -> Result<()> {
 
     let refused = |reason: &str| {
         Error::usage(format!("the AWS profile {name} {reason}")).hint(
-            "only profiles with keys work; `aws configure export-credentials --format env` prints the variables for any other",
+            "only profiles with access keys are supported; for other profiles, `aws configure export-credentials --format env` prints the variables to set",
         )
     };
     let get = |key: &str| value(&profile.merged, key);
@@ -135,7 +135,7 @@ pub(super) fn ignored(settings: &StoreSettings) -> Option<String> {
     variables.dedup();
     (!variables.is_empty()).then(|| {
         let variables = variables.join(" and ");
-        format!("the AWS profile {name} is ignored, because credentials are set in the environment: set {variables}, too")
+        format!("the AWS profile {name} is ignored, because credentials are set in the environment: also set {variables}")
     })
 }
 
@@ -146,7 +146,7 @@ fn read(settings: &StoreSettings, name: &str) -> Result<Option<Profile>> {
         // the value, since it may be the file's content.
         _ if settings.get(variable).is_some() => {
             let error = Error::usage(format!("the file in {variable} does not exist"));
-            Err(error.hint("correct the path, or set it to /dev/null to read no file"))
+            Err(error.hint("correct the path, or set it to /dev/null to skip the file"))
         }
         _ => Ok(BTreeMap::new()),
     };
@@ -207,7 +207,8 @@ pub fn parse_aws_profiles(text: &str, path: &Path) -> Result<BTreeMap<String, Se
         let setting = without_comment(line).trim();
         if let Some(rest) = line.trim_start().strip_prefix('[') {
             // Any text may follow a title.
-            let (title, _) = rest.split_once(']').ok_or_else(|| invalid(number, "has no ]"))?;
+            let (title, _) =
+                rest.split_once(']').ok_or_else(|| invalid(number, "is missing the closing ]"))?;
             let title = title.replace(['"', '\''], "");
             section = title.split_whitespace().collect::<Vec<_>>().join(" ");
             sections.entry(section.clone()).or_default();

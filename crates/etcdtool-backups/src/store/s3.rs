@@ -167,8 +167,8 @@ fn upload_conflict(settings: &StoreSettings) -> Result<Option<Error>> {
         // Do not switch on KMS implicitly, because that would replace the bucket's default key with
         // Amazon's.
         (
-            format!("{BUCKET_KEY} needs encryption with KMS"),
-            format!("set {KMS_KEY}, or unset {BUCKET_KEY} to use the settings of the bucket"),
+            format!("{BUCKET_KEY} needs KMS encryption"),
+            format!("set {KMS_KEY}, or unset {BUCKET_KEY} to use the bucket's settings"),
         )
     } else {
         return Ok(None);
@@ -243,7 +243,7 @@ fn page_problem(page: &str) -> Option<&'static str> {
     // Match loosely, because only Amazon's root element is certain to be `ListBucketResult`.
     let root = xml::root(page);
     if !root.contains("ListBucket") && !root.contains("ListObjects") {
-        return Some("the response is not a listing of a bucket");
+        return Some("the response is not a bucket listing");
     }
     let is_truncated =
         xml::text(page, "IsTruncated").is_some_and(|it| !it.eq_ignore_ascii_case("false"));
@@ -256,8 +256,7 @@ fn advice(refusal: &ErrorResponse) -> Option<Advice> {
     let list = Suggestion::local("backup list");
     const KEYS: &str = "check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or the profile; temporary keys may have expired";
     const REGION: &str = "set AWS_REGION to the region of the bucket";
-    const SERVER_ONLY: &str =
-        "check AWS_ENDPOINT_URL: it must name the object store, without the bucket or a path";
+    const SERVER_ONLY: &str = "check AWS_ENDPOINT_URL: it must be the object store's address, without the bucket or a path";
     const REDIRECTED: &str = "the server redirects the request: check the scheme and the host in AWS_ENDPOINT_URL, such as https://, and check AWS_REGION";
 
     let method = || {
@@ -274,8 +273,8 @@ fn advice(refusal: &ErrorResponse) -> Option<Advice> {
     let advice = match refusal.code.as_str() {
         // Mention encryption too, because a bucket policy that requires it also returns just
         // `AccessDenied`.
-        "AccessDenied" if refusal.is_of_write => (Kind::Refused, message!("`{}` lists the permissions; if the bucket demands encryption, set AWS_SERVER_SIDE_ENCRYPTION", &help)),
-        "AccessDenied" => (Kind::Refused, message!("`{}` lists the permissions", &help)),
+        "AccessDenied" if refusal.is_of_write => (Kind::Refused, message!("`{}` lists the required permissions; if the bucket requires encryption, set AWS_SERVER_SIDE_ENCRYPTION", &help)),
+        "AccessDenied" => (Kind::Refused, message!("`{}` lists the required permissions", &help)),
         "AuthorizationHeaderMalformed" => (Kind::Usage, REGION.into()),
         "ExpiredToken" => (Kind::Refused, message!("the temporary credentials have expired: restart with new ones, or {RENEWABLE}")),
         "InvalidAccessKeyId" | "InvalidToken" | "SignatureDoesNotMatch" => (Kind::Refused, KEYS.into()),
@@ -283,7 +282,7 @@ fn advice(refusal: &ErrorResponse) -> Option<Advice> {
         // A listing names no object, so the store has read a part of the address as a key, or the
         // server is no store.
         "NoSuchKey" | "" if refusal.is_of_listing && refusal.status == 404 => (Kind::Failed, SERVER_ONLY.into()),
-        "NoSuchKey" => (Kind::NotFound, message!("`{}` shows the backups below a path", list)),
+        "NoSuchKey" => (Kind::NotFound, message!("`{}` shows the backups under a path", list)),
         "NoSuchUpload" => (Kind::Failed, "the store has discarded the upload: try again".into()),
         "RequestTimeTooSkewed" => (Kind::Refused, "correct this machine's clock".into()),
         // A store explains its redirection with a code, except in a response to HEAD. A proxy in

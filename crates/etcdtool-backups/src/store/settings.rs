@@ -147,8 +147,8 @@ pub(super) fn require_tls(url: &Url, secret: &str, variable: &str) -> Result<()>
     if url.scheme() == "https" || is_loopback {
         return Ok(());
     }
-    let error = Error::usage(format!("{secret} is not sent to {url}: it has no TLS"));
-    Err(error.hint(format!("set {variable} to an address with https://")))
+    let error = Error::usage(format!("refusing to send {secret} to {url} without TLS"));
+    Err(error.hint(format!("set {variable} to an https:// address")))
 }
 
 /// Parses a plain HTTP(S) URL. Both `url` and `http` must accept it, because `object_store` uses

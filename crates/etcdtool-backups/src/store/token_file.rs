@@ -37,7 +37,7 @@ impl TokenFile {
         let invalid = |reason: &str| {
             Error::usage(format!("cannot read the token file in {}", self.variable))
                 .cause(Stage::Settings, None, reason)
-                .hint("set the variable to the path of a file that has only the token")
+                .hint("set the variable to the path of a file that contains only the token")
         };
         let saved = SavedFile::read("its content", File::open(&self.path), SMALL);
         let text =

@@ -32,7 +32,7 @@ no snapshot. LOCATION can also be one snapshot, or end with a name that 'backup 
 not 0.
 
 After 'backup follow', each checked snapshot must match the previous snapshot plus the changes in
-between. Later changes are read completely.";
+between. Any later changes are read in full.";
 
 /// The maximum number of attempts, if another job keeps removing the backups that are being
 /// checked.

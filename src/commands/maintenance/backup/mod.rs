@@ -54,8 +54,9 @@ pub struct SelectionArgs {
     location: Address,
     /// Use only backups of this cluster (ID in hex)
     ///
-    /// Without it, `prune` and `status` use the ID of the cluster that --context, ETCDTOOL_CONTEXT
-    /// or --endpoints names. `restore` only checks that ID, because a restore can change it.
+    /// Without it, `prune` and `status` use the ID of the cluster given by --context,
+    /// ETCDTOOL_CONTEXT or --endpoints. `restore` only checks that ID, because a restore can change
+    /// it.
     #[arg(long = "cluster-id", value_name = "ID", value_parser = cluster_id)]
     cluster: Option<u64>,
     /// Whether a cluster was named by `--context` or its like, and has been asked for its ID.
@@ -85,7 +86,7 @@ impl SelectionArgs {
         }
         let flags: Vec<_> = flags.iter().map(|name| format!("--{name}")).collect();
         cx.reporter().warn_always_once(&format!(
-            "{} cannot select backups, so those of all clusters are used: to select a cluster, pass --cluster-id",
+            "{} cannot be used to select backups, so the backups of all clusters are used: to select a cluster, pass --cluster-id",
             joined_with_and(&flags)
         ));
     }
@@ -150,7 +151,8 @@ fn mention_locations_below(catalog: &Catalog, cx: &Context) {
 fn mention_foreign(catalog: &Catalog, cx: &Context) {
     if catalog.unopened() > 0 {
         let files = counted(catalog.unopened(), "file", "files");
-        let note = format!("note: too many foreign files; not looking for snapshots in {files}");
+        let note =
+            format!("note: too many unrelated files; skipping {files} in the search for snapshots");
         cx.reporter().status(&note);
     }
     let foreign = catalog.foreign_snapshots();
@@ -164,7 +166,7 @@ fn mention_foreign(catalog: &Catalog, cx: &Context) {
         named.push("…".into());
     }
     cx.reporter().status(&message!(
-        "note: ignoring {count} without a JSON file: {}; `{}` and `{}` can read them",
+        "note: ignoring {count} without a JSON file: {}; `{}` and `{}` can read such files",
         named.join(", "),
         Suggestion::local("snapshot restore"),
         Suggestion::local("snapshot check")

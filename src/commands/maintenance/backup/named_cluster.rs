@@ -54,7 +54,7 @@ impl SelectionArgs {
             return Ok(());
         }
         let message = format!(
-            "the named cluster did not return its ID, and {} has backups of the clusters {}",
+            "the specified cluster did not return its ID, and {} has backups of clusters {}",
             self.location,
             cluster_ids(&catalog)
         );
@@ -70,7 +70,7 @@ impl SelectionArgs {
             && !clusters.contains(&id)
         {
             cx.reporter().warn_always(&format!(
-                "the named cluster has the ID {id:x}, but the backups are of {}: to use those, pass --cluster-id",
+                "the specified cluster has ID {id:x}, but the backups belong to {}: to use those, pass --cluster-id",
                 cluster_ids(catalog)
             ));
         }

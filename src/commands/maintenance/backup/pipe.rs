@@ -41,7 +41,7 @@ pub(super) async fn pipe(
     let mut may_be_incomplete = DropGuard::new(false, |may_be_incomplete| {
         if may_be_incomplete {
             cx.reporter().warn_always(&format!(
-                "if the --pipe command has stored anything for {name}, it can be incomplete"
+                "if the --pipe command has stored anything for {name}, it may be incomplete"
             ));
         }
     });

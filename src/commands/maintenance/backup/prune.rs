@@ -24,10 +24,10 @@ Examples:
     --keep-hourly 24 --keep-daily 7 --keep-weekly 4
 
 A backup is kept if one of the options applies to it, as in restic. Periods are in UTC, and those
-without a backup do not count. Each cluster has its own backups. The newest good backup is always
+without a backup do not count. Each cluster is pruned separately. The newest good backup is always
 kept, and so are damaged ones, which 'backup list' shows. A backup is removed only after a newer
-one has been verified, which reads it completely. The options also apply to archived backups, and
-to the leftovers of interrupted jobs. The command fails if the store does not return a backup.";
+one has been read in full and verified. The options also apply to archived backups, and to the
+leftovers of interrupted jobs. The command fails if a backup cannot be read from the store.";
 
 /// Give up after this many failed removals, because each failure uses up all its retries.
 const MAX_FAILED_REMOVALS: usize = 5;
@@ -98,9 +98,9 @@ pub(super) async fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -
     let policy = args.keep.policy();
     if policy.is_empty() {
         let message = "the policy is empty: it would keep only the newest backup";
-        return Err(
-            Error::usage(message).hint("for example --keep-daily 7; --keep-last 1 keeps one")
-        );
+        return Err(Error::usage(message).hint(
+            "add an option such as --keep-daily 7, or --keep-last 1 to keep only one backup",
+        ));
     }
 
     let catalog = args.selection.of_named_cluster(cx).await?.catalog(cx)?;
@@ -115,23 +115,22 @@ pub(super) async fn run(args: &PruneArgs, cx: &Context, printer: &mut Printer) -
 
     let old = plan.removed().count();
     let changes = plan.changes.len();
-    let files = counted(changes, "file", "files");
+    let files = counted(changes, "change file", "change files");
     if !args.guard.dry_run && old + changes > 0 {
         if cx.must_ask(args.guard) {
             for backup in plan.removed() {
                 reporter.line(&format!("  {}", backup.name));
             }
             let count = counted(old, "backup", "backups");
-            let more =
-                if changes > 0 { format!(", and {files} of changes") } else { String::new() };
-            cx.agree(&format!("Remove {count} of {}{more}?", plan.backups.len()))?;
+            let more = if changes > 0 { format!(", and {files}") } else { String::new() };
+            cx.agree(&format!("Remove {count} out of {}{more}?", plan.backups.len()))?;
         }
         remove(&plan, catalog.location())?;
     }
 
     if changes > 0 {
         let action = if args.guard.dry_run { "would remove" } else { "removed" };
-        reporter.status(&format!("{action} {files} of changes"));
+        reporter.status(&format!("{action} {files}"));
     }
     let judged = plan.check_judged();
     printer.print(&BackupPruneOutput::new(args.guard.dry_run, plan.backups, changes))?;
@@ -176,7 +175,7 @@ pub(super) fn remove(plan: &PrunePlan, location: &Location) -> Result<()> {
     for backup in plan.unrecorded() {
         location.record_timeline(backup).map_err(|error| {
             error.about(&format!(
-                "no backup was removed, since the JSON file of {} must first record a restore of the cluster",
+                "no backup was removed, because a restore of the cluster must first be recorded in the JSON file of {}",
                 backup.name
             ))
         })?;

@@ -30,7 +30,7 @@ Options and output are the same as for 'snapshot restore'. Exit code 4 if there
 is no good backup, 5 if you must choose between clusters or timelines, and 6 if
 the chosen backup is damaged. An encrypted backup needs --identity FILE.
 
-With the changes of 'backup follow', it restores the latest saved state, or the
+If 'backup follow' has saved changes, it restores the latest saved state, or the
 state at --at or --rev. Exit code 4 if that is in a gap.";
 
 /// Create a new cluster's data directories from the newest good backup
@@ -41,11 +41,11 @@ pub struct RestoreArgs {
     selection: SelectionArgs,
     /// Restore the last saved state before TIME
     ///
-    /// Unless this machine is in UTC, a time of day needs a zone, as in '14:02 UTC', '14:02 local'
-    /// or 14:02+01:00. The name of a backup selects that backup.
+    /// Unless this machine is in UTC, a time of day needs a time zone, for example '14:02 UTC',
+    /// '14:02 local' or 14:02+01:00. You can also pass the name of a backup to select it.
     #[arg(long, value_name = "TIME", value_parser = TypedTime::parse)]
     at: Option<TypedTime>,
-    /// Restore REVISION, with the changes of `backup follow`
+    /// Restore REVISION, using the changes from `backup follow`
     #[arg(long, value_name = "REVISION", value_parser = revision, conflicts_with = "at")]
     rev: Option<i64>,
     /// Use changes up to the file with this ID, as shown in a hint
@@ -199,7 +199,7 @@ fn nothing_to_restore(args: &RestoreArgs) -> Error {
     let location = args.selection.location.to_string();
     let mut message = format!("{location} has no good backup");
     if let Some(cluster) = args.selection.cluster {
-        message += &format!(" of the cluster {cluster:x}");
+        message += &format!(" of cluster {cluster:x}");
     }
     if let Some(at) = args.at() {
         message += &format!(" from before {}", time::date_and_time(at));

@@ -218,7 +218,7 @@ impl FollowState {
             }
             Event::Broken { period } if self.snapshots.named_period() == Some(period) => {
                 self.snapshots.begin_period(self.next.last);
-                let warning = "the saved changes cannot be restored: a file or their snapshot is missing or damaged; a new snapshot follows";
+                let warning = "the saved changes cannot be restored: their snapshot or a change file is missing or damaged; a new snapshot will be saved";
                 self.actions.push(Action::Warn(warning.to_owned()));
             }
             Event::Probed(revision, sent) => {
@@ -283,11 +283,13 @@ impl FollowState {
                 Start::Compacted if is_linked => "the changes since then were compacted",
                 Start::Compacted => "that revision was compacted, and cannot be verified",
                 Start::Unmarked => "that revision had no events, and cannot be verified",
-                _ => "the cluster does not have the same revision, as after a restore",
+                _ => {
+                    "the cluster's history does not match at that revision, as happens after a restore"
+                }
             };
             let time = date_and_time(tip.until / 1000);
             self.actions.push(Action::Warn(format!(
-                "there is a gap after {time} (revision {}): {reason}; a new snapshot follows",
+                "there is a gap after {time} (revision {}): {reason}; a new snapshot will be saved",
                 tip.last
             )));
         }
@@ -334,7 +336,7 @@ impl FollowState {
         let shown = date_and_time(now.time / 1000);
         let saved = date_and_time(highest / 1000);
         self.actions.push(Action::Warn(format!(
-            "the clock shows {shown}, but changes up to {saved} are saved: --at is uncertain between these times; check the clock"
+            "the clock shows {shown}, but changes have already been saved up to {saved}: --at is unreliable between these times; check the clock"
         )));
         Ok(())
     }
@@ -350,7 +352,7 @@ impl FollowState {
             return Ok(());
         }
         if number - 1 != last {
-            let message = format!("the member has sent revision {number} after {last}");
+            let message = format!("the member sent revision {number} after {last}");
             return Err(Error::failed(message));
         }
 

@@ -108,7 +108,7 @@ fn broken_chain_leads_to_one_snapshot() {
     follower.uptime = Duration::from_mins(5);
     assert_eq!(follower.ask(400, 2), "check 2; 400000 2..2");
     let warning = follower.handle(401, Event::Broken { period: 2 });
-    assert!(warning.ends_with("a new snapshot follows"), "{warning}");
+    assert!(warning.contains("a new snapshot"), "{warning}");
     assert_eq!(follower.ask(410, 2), "snapshot 3; 410000 2..2");
     follower.save(411, 3, 2);
     assert_eq!(follower.handle(412, Event::Broken { period: 2 }), "");
@@ -138,7 +138,7 @@ fn skipped_revision_is_an_error() {
     let now = Now { time: 102_000, uptime: Duration::ZERO };
     let event = Event::Received(revision(4, b"v", 0));
     let error = Follower::started().state.handle(event, now).unwrap_err();
-    assert_eq!(error.message(), "the member has sent revision 4 after 2");
+    assert!(error.message().contains("revision 4 after 2"), "{error}");
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn gap_is_reported_and_needs_a_snapshot_from_after_it() {
     for (start, reason, has_parent) in [
         (Start::Compacted, "the changes since then were compacted", true),
         (Start::Unmarked, "cannot be verified", true),
-        (Start::Unrelated, "as after a restore", false),
+        (Start::Unrelated, "after a restore", false),
     ] {
         let mut follower = Follower::started();
         let warning = follower.handle(200, Event::Started(position(200, 9), start));

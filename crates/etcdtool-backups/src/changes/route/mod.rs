@@ -76,7 +76,7 @@ impl Route {
         let known = snapshot.map_or(since, |snapshot| snapshot.name.time.as_second());
         Some(Outage {
             warning: format!(
-                "the times of the changes in the outage from {} to {} are upper bounds: this state can lack changes from {} to {}",
+                "changes made during the outage from {} to {} may be older than their recorded times, so this state may be missing changes from {} to {}",
                 date_and_time(since),
                 date_and_time(next.time / 1000),
                 date_and_time(known),
@@ -99,7 +99,7 @@ impl Route {
         let second = self.target.at.unwrap_or(self.end.until / 1000);
         let time = match self.target.revision {
             Some(_) => String::new(),
-            None => format!(" of {}", date_and_time(second)),
+            None => format!(" as of {}", date_and_time(second)),
         };
         let added = revision - self.base.revision.unwrap_or(revision);
         format!(

@@ -9,7 +9,8 @@ use super::{Route, RouteTarget};
 use crate::catalog::{Backup, BackupName};
 use crate::changes::{ChangeFile, Changes, Node, Period};
 
-const NEWER_USERS: &str = "the users and roles are those of that snapshot, and have changed since";
+const NEWER_USERS: &str =
+    "the users and roles come from that snapshot, and have changed since then";
 /// A follower counts as stopped if the newest good snapshot is more than this many seconds newer
 /// than its last file. A follower writes a file much sooner, even if it is killed right after its
 /// snapshot.
@@ -39,7 +40,7 @@ impl Changes {
         };
         let route = end.and_then(|end| self.route_to(end, target));
         if route.is_none() && (end.is_some() || target.file.is_some()) {
-            let message = "no snapshot and changes lead to that state";
+            let message = "that state cannot be rebuilt from the saved snapshots and changes";
             return Err(self.gap(message.to_owned(), &[]));
         }
         Ok(route)
@@ -91,7 +92,7 @@ impl Changes {
         let to = date_and_time(repeated.start() / 1000);
         let occurrence = if end < jump { "first" } else { "second" };
         let mut warning = format!(
-            "the clock of `backup follow` was set back from {from} to {to}, so this time can mean two states: this is the {occurrence} one"
+            "the clock of `backup follow` was set back from {from} to {to}, so this time matches two states: using the {occurrence} one"
         );
         let other_span = self.spans().rfind(|(index, span)| {
             let is_across_jump = (*index < jump) != (end < jump);
@@ -100,7 +101,7 @@ impl Changes {
         if let Some((index, _)) = other_span
             && let Some(other) = self.node(index)
         {
-            warning += &format!("; --last-file {:016x} gives the other one", other.file.id);
+            warning += &format!("; --last-file {:016x} selects the other one", other.file.id);
         }
         Some(warning)
     }
@@ -228,12 +229,11 @@ impl Changes {
     /// A warning if the latest state can lack saved changes.
     pub fn loss(&self) -> Option<String> {
         if !self.future.is_empty() {
-            let message = "ignoring saved changes whose time is in the future: check the clock";
+            let message = "ignoring saved changes that are dated in the future: check the clock";
             return Some(message.to_owned());
         }
         if self.is_empty() && self.is_followed {
-            let message =
-                "`backup follow` has used this location, but changes/ has no file of this cluster";
+            let message = "`backup follow` has used this location, but changes/ has no files for this cluster";
             return Some(message.to_owned());
         }
         if self.is_abandoned() { None } else { self.problem() }
@@ -271,7 +271,7 @@ impl Changes {
         let reason = if time > newest.file.until {
             "the saved changes end before that time"
         } else {
-            "the changes of that time are not saved"
+            "no changes were saved for that time"
         };
         let message = format!("{} is in a gap: {reason}", date_and_time(at));
         Err(self.gap(message, &self.nearest_time_flags(at)))

@@ -16,7 +16,7 @@ fn lost_file_is_a_gap_up_to_the_next_snapshot() {
     let error = location.changes().route(target).err().unwrap();
     assert_eq!(
         error.message(),
-        "1970-01-01T00:04:10Z is in a gap: the changes of that time are not saved"
+        "1970-01-01T00:04:10Z is in a gap: no changes were saved for that time"
     );
 }
 
@@ -190,7 +190,7 @@ fn latest_state_is_a_snapshot_after_the_last_file_even_with_a_lower_revision() {
     let mut location = stored(&["1<0 100 5..5 +", "2<1 110 5..9", "3<0 200 7..7 +"]);
     location.listing.files.pop();
     let warnings = location.restore_warnings();
-    assert!(warnings.contains("reach revision 9, and the newest snapshot only 7"), "{warnings}");
+    assert!(warnings.contains("revision 9") && warnings.contains("only at 7"), "{warnings}");
 }
 
 #[test]

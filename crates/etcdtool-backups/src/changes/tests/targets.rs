@@ -98,10 +98,10 @@ fn warning_says_which_occurrence_of_a_repeated_time_is_restored() {
     let location = stored(&["1<0 100 2..2 +", "2<1 400 2..3", "3<2 110 3..3", "4<3 120 3..5"]);
     for (target, expected) in [
         (at(200), "the first one"),
-        (at(110), "the second one; --last-file 0000000000000002 gives the other one"),
+        (at(110), "the second one; --last-file 0000000000000002 selects the other one"),
         (
             RouteTarget { file: Some(2), ..at(115) },
-            "the first one; --last-file 0000000000000004 gives the other one",
+            "the first one; --last-file 0000000000000004 selects the other one",
         ),
     ] {
         let warnings = location.changes().route(target).unwrap().unwrap().warnings.concat();

@@ -39,14 +39,14 @@ cluster, without a confirmation prompt: 'backup prune --dry-run' shows their eff
 if the member's database is damaged, or if the backup was saved but may be old or wrong, as with
 'snapshot save'.
 
-With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapshot is not complete,
-the command and its children are killed, so that an upload is not completed.
+With --pipe, LOCATION gets only the JSON file, and can be omitted. If the snapshot is incomplete,
+the command and its children are killed, so that they cannot finish an upload.
 
 On a terminal, the command offers to create a missing directory, and --yes accepts that. Elsewhere,
 a missing directory is an error, because the cause may be an unmounted disk.
 
 A Kubernetes restore also needs the cluster's CA, its service account key and
-its EncryptionConfiguration. A backup has none of them: save them separately.";
+its EncryptionConfiguration. They are not in the backup: save them separately.";
 
 /// Save a backup: a checked snapshot, named by its time and cluster
 #[derive(Args, Clone, Debug)]

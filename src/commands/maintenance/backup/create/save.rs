@@ -99,7 +99,7 @@ async fn back_up(
     let name = reserved.name;
     if name > BackupName::now(cluster) {
         cx.reporter().warn_always(&format!(
-            "the last backup has a time in the future, so this one gets the time {}: check the clocks",
+            "the last backup is dated in the future, so this one is dated {}: check the clocks",
             name.timestamp()
         ));
     }
@@ -162,7 +162,7 @@ async fn back_up(
         // member.
         if record.revision < position.revision {
             cx.reporter().warn_always(&format!(
-                "the snapshot is missing confirmed writes: it has revision {}, and the cluster had {}; connect to the members",
+                "the snapshot is missing confirmed writes: it is at revision {}, but the cluster was at {}; connect directly to the members",
                 record.revision, position.revision
             ));
         }

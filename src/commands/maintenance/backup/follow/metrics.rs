@@ -98,11 +98,11 @@ impl Metrics {
         };
         let is_restorable = progress.restorable.is_some() && !progress.is_in_gap;
         let mut text = MetricsText::new("etcdtool_follow_");
-        text.single("lag_seconds", "Age of the newest state that can be restored; before the first one, of the process.", lag)
-            .single("restorable", "Whether a snapshot and changes lead to the last stored file.", u8::from(is_restorable))
+        text.single("lag_seconds", "Age of the newest state that can be restored, or of the process if there is none yet.", lag)
+            .single("restorable", "Whether the last stored file can be restored from a snapshot and its changes.", u8::from(is_restorable))
             .single("saved_revision", "Last revision that can be restored; 0 before the first snapshot.", progress.restorable.map_or(0, |file| file.last))
             .single("received_revision", "Last revision that the cluster has sent.", progress.received_revision)
-            .single("waiting_files", "Number of files of changes that wait for the store.", progress.waiting_files)
+            .single("waiting_files", "Number of change files waiting to be stored.", progress.waiting_files)
             .single("snapshots_total", "Number of saved snapshots.", progress.snapshots)
             .single("gaps_total", "Number of gaps since the first snapshot.", progress.gaps)
             .family("failures_total", "Number of failed attempts.");

@@ -152,9 +152,9 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
         _ = signals.next() => {}
     }
     if outbox.waiting() > 0 {
-        let files = counted(outbox.waiting(), "file", "files");
+        let files = counted(outbox.waiting(), "change file", "change files");
         cx.reporter().warn_always(&format!(
-            "{files} of changes could not be stored; the next start reads the changes again, unless they are compacted by then"
+            "{files} could not be stored; the next run will read those changes again, unless they have been compacted by then"
         ));
     }
     Err(signal.into())
@@ -163,7 +163,7 @@ pub(super) async fn run(args: &FollowArgs, cx: &Context) -> Result<Outcome> {
 impl Follower<'_> {
     async fn serve(&self, server: Option<Server>) -> ! {
         let Some(server) = server else { std::future::pending().await };
-        self.cx.reporter().status(&format!("metrics are at {}", server.url()));
+        self.cx.reporter().status(&format!("serving metrics at {}", server.url()));
         let metrics = Arc::clone(&self.metrics);
         server.serve(move || metrics.text()).await
     }

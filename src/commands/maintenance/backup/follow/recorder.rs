@@ -328,7 +328,7 @@ async fn refuse_namespace(cluster: &Connection, timeout: Duration) -> Result<()>
         return Ok(());
     }
     let message = "the endpoint is etcd's gRPC proxy with --namespace, which reports different keys in changes than in snapshots";
-    Err(Error::usage(message).hint("connect to the members"))
+    Err(Error::usage(message).hint("connect directly to the members"))
 }
 
 /// The value for `ChangeFile::auth_marker`: a number that changes with the users and roles. `None`

@@ -28,12 +28,12 @@ Examples:
   etcdtool backup status /var/backups/etcd -o metrics > etcd-backup.prom
 
 Exit code 6 if a cluster has no good backup that is recent enough. A good backup was complete and
-checked, and has not changed since then. With backups of several clusters, each needs one.
-It also fails if no majority confirmed the newest backup during the alarm CORRUPT.
+checked, and has not changed since then. If there are several clusters, each needs one. It also
+fails if the newest backup was taken during a CORRUPT alarm and not confirmed by a majority.
 
-After 'backup follow', it shows the periods in which any second can be restored. Exit code 6 also
-if the last one has ended more than --max-lag ago, or if newer changes cannot be restored. Without
---max-lag, the changes do not count once 'backup create' has taken over.";
+After 'backup follow', it shows the periods in which any second can be restored. The exit code is
+also 6 if the last period ended more than --max-lag ago, or if newer changes cannot be restored.
+Without --max-lag, the changes are ignored once 'backup create' has taken over.";
 
 /// Check that the newest backup is recent, for monitoring
 #[derive(Args, Clone, Debug)]
@@ -44,7 +44,7 @@ pub struct StatusArgs {
     /// Maximum age of the newest good backup
     #[arg(long, value_name = "DURATION", default_value = "26h", value_parser = positive)]
     max_age: Duration,
-    /// Maximum age of the newest changes of `backup follow` [default: 10m]
+    /// Maximum age of the newest changes from `backup follow` [default: 10m]
     #[arg(long, value_name = "DURATION", value_parser = positive)]
     max_lag: Option<Duration>,
 }

@@ -17,14 +17,14 @@ type Gauge = (&'static str, &'static str, fn(&NewestBackup) -> Option<i128>);
 
 #[rustfmt::skip]
 const GAUGES: [Gauge; 12] = [
-    ("ok", "Whether the cluster has a good backup that is young enough.", |it| Some(it.ok.into())),
+    ("ok", "Whether the cluster has a good backup that is recent enough.", |it| Some(it.ok.into())),
     ("last_good", "Whether the newest of all backups is a good one.", |it| Some(it.is_last_good.into())),
     ("problems", "Number of backups with a problem.", |it| it.problems.try_into().ok()),
     ("age_seconds", "Age of the newest good backup.", |it| Some(it.age_seconds?.into())),
-    ("size_bytes", "Size of the file of the newest good backup.", |it| Some(it.backup.as_ref()?.size?.into())),
+    ("size_bytes", "File size of the newest good backup.", |it| Some(it.backup.as_ref()?.size?.into())),
     ("time_seconds", "Unix time of the newest good backup.", |it| Some(it.backup.as_ref()?.name.time.as_second().into())),
-    ("checked_seconds", "Unix time of the last check of its pages.", |it| Some(it.backup.as_ref()?.checked?.into())),
-    ("changes_ok", "Whether the newest changes of backup follow are young enough.", |it| Some(it.changes.as_ref()?.ok.into())),
+    ("checked_seconds", "Unix time when the pages of the newest good backup were last checked.", |it| Some(it.backup.as_ref()?.checked?.into())),
+    ("changes_ok", "Whether the newest changes from backup follow are recent enough.", |it| Some(it.changes.as_ref()?.ok.into())),
     ("lag_seconds", "Age of the newest state that the changes can restore.", |it| Some(it.changes.as_ref()?.lag_seconds?.into())),
     ("gaps", "Number of gaps between the periods that can be restored.", |it| it.changes.as_ref()?.gaps().try_into().ok()),
     ("restorable_from_seconds", "Unix time of the start of the last period.", |it| Some(it.changes.as_ref()?.last_seconds?.0.into())),
@@ -87,7 +87,8 @@ impl NewestBackup {
 
         let verdict = match (&backup, age) {
             _ if unconfirmed.is_some() => {
-                "the last backup may have wrong values: no majority confirmed its data".to_owned()
+                "the last backup may have wrong values: its data was not confirmed by a majority"
+                    .to_owned()
             }
             (Some(backup), Some(age)) => {
                 let revision = backup.revision.unwrap_or_default();
@@ -161,7 +162,7 @@ impl BackupStatusOutput {
             }
             None => {
                 let check = Suggestion::local("backup check").operand(location.to_string());
-                message!("the pages of {name} were never checked: `{}` does that", check)
+                message!("the pages of {name} have never been checked: run `{}`", check)
             }
         })
     }
@@ -182,7 +183,7 @@ impl Output for BackupStatusOutput {
 
     fn metrics(&self, out: &mut Text<'_>) -> io::Result<()> {
         let mut text = MetricsText::new("etcdtool_backup_");
-        let help = "Whether there are backups, and each cluster has a young good one.";
+        let help = "Whether there are backups, and each cluster has a recent good one.";
         text.single("status", help, u8::from(self.ok));
         for (name, help, value) in GAUGES {
             text.family(name, help);

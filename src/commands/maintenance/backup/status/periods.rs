@@ -93,12 +93,12 @@ impl SavedChanges {
         let earlier = self.inexact.len().saturating_sub(MAX_NOTES);
         if earlier > 0 {
             let times = counted(earlier, "earlier time is", "earlier times are");
-            notes.push(format!("{times} not exact; -o json lists all"));
+            notes.push(format!("{times} not exact; -o json lists them all"));
         }
         for InexactTime { from, to, reason } in self.inexact.iter().skip(earlier) {
             let reason = match reason {
-                Doubt::Outage => "the follower had an outage",
-                Doubt::Clock => "the follower's clock was set back",
+                Doubt::Outage => "`backup follow` had an outage",
+                Doubt::Clock => "the clock of `backup follow` was set back",
             };
             notes.push(format!("--at is not exact from {from} to {to}: {reason}"));
         }

@@ -25,12 +25,12 @@ use crate::settings::context::Context;
 
 /// Save a damaged snapshot's readable keys to a file
 ///
-/// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS gets the
-/// format of `export`.
+/// FILE is a snapshot, the `db` file of a member, or a member's data directory. KEYS is written in
+/// the format that `export` uses.
 ///
-/// If a key's newest change is lost, the key has an older value, or reappears although it was
-/// deleted. A wrong checksum shows that values can be damaged, but not which ones. A member's
-/// database has no checksum.
+/// If a key's newest change is lost, the key gets an older value, or reappears even though it was
+/// deleted. A wrong checksum means that values may be damaged, but does not show which ones. A
+/// member's database has no checksum.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
@@ -81,7 +81,7 @@ pub(super) async fn run(
         ));
     } else if checksum == Checksum::Wrong {
         cx.reporter().warn_always(&format!(
-            "the checksum of {} is wrong, so the saved keys and values can be damaged",
+            "the checksum of {} is wrong, so the saved keys and values may be damaged",
             args.damaged
         ));
     }
@@ -157,7 +157,7 @@ impl Output for SnapshotSalvageOutput {
         };
         out.sentence(&format!("lost: {damaged}, and {changes} since the last compaction"))?;
         if self.damaged > 0 {
-            out.sentence("keys can have older values, and deleted keys can be there again")?;
+            out.sentence("some keys may have older values, and deleted keys may have reappeared")?;
         }
         Ok(())
     }

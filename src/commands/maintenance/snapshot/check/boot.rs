@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use etcd_files::{Backend, MappedFile, NewCluster, Restore, Summary};
+use etcdtool_client::base::counted;
 use etcdtool_client::base::error::Kind;
 use etcdtool_client::base::process::{self, Signals};
 use etcdtool_client::cluster::Minor;
@@ -64,7 +65,8 @@ pub(crate) async fn boot(
 
     let expected = summary.latest.len();
     if booted.keys != expected {
-        let reason = format!("it returns {} keys instead of {expected}", booted.keys);
+        let keys = counted(booted.keys, "key", "keys");
+        let reason = format!("it returned {keys} instead of {expected}");
         return Err(unusable().local_cause(reason));
     }
     Ok(booted)

@@ -23,9 +23,9 @@ use crate::settings::context::Context;
 /// Check a snapshot for damage, without a server
 ///
 /// Verifies the checksum, every page, the order of the keys, and that every entry can be decoded.
-/// FILE is a snapshot, the `db` file of a member, or a member's data directory. These have no
-/// checksum: damage inside of values is then not detected. FILE can be compressed by gzip, zstd, xz
-/// or zip; - is standard input.
+/// FILE is a snapshot, the `db` file of a member, or a member's data directory. The last two have
+/// no checksum, so damage inside their values cannot be detected. FILE can be compressed with gzip,
+/// zstd, xz or zip; - is standard input.
 ///
 /// In a data directory, it also verifies the write-ahead log, and compares it with the `.snap`
 /// files and the database.
@@ -42,7 +42,7 @@ With --boot, etcd runs on a restored copy in a temporary directory until all
 keys have been read from it. Other users of the machine can't read them.
 
 Exit code 6 if the file is damaged, or if etcd can't use it; 1 if the result
-is unknown, for example without the write-ahead log of a data directory.")]
+is unknown, for example if a data directory has no write-ahead log.")]
 pub struct CheckArgs {
     #[command(flatten)]
     file: FileArg,

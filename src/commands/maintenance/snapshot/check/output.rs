@@ -136,13 +136,15 @@ impl SnapshotCheckOutput {
         if let Some(lack) = self.log.as_ref().and_then(LogCheck::lack) {
             verdict = match self.failure() {
                 Some(_) => format!("{verdict}; {lack}"),
-                None => format!("{verdict}; {lack}, which etcd applies but a restore does not"),
+                None => format!(
+                    "{verdict}; {lack}; etcd catches up from the log, but a restore does not"
+                ),
             };
         }
         match &self.boot {
             Some(Booted { version, keys }) => {
                 format!(
-                    "{verdict}; etcd {version} has started on a copy and returned all {keys} keys"
+                    "{verdict}; etcd {version} started on a copy and returned all keys ({keys})"
                 )
             }
             None => verdict,

@@ -69,7 +69,7 @@ impl Etcd<'_> {
             applied = self.wait_until_applied(&replay) => applied?,
             ended = cluster.next_ended() => {
                 let lines = ended.map_err(playground::explain)?.map(|it| it.log_lines);
-                let error = Error::failed("etcd has ended during the replay");
+                let error = Error::failed("etcd exited during the replay");
                 let add = |error: Error, line: String| error.local_cause(line);
                 return Err(lines.into_iter().flatten().fold(error, add));
             }
@@ -104,7 +104,7 @@ impl Etcd<'_> {
             }
             sleep(POLL_INTERVAL).await;
         }
-        Err(Error::failed(format!("etcd has applied no entry for {}", go_duration(timeout))))
+        Err(Error::failed(format!("etcd did not apply any entries for {}", go_duration(timeout))))
     }
 }
 

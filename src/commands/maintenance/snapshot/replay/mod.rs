@@ -40,10 +40,11 @@ Examples:
   etcdtool history app/ --prefix --from /var/lib/etcd --wal   # deleted in 4711
   etcdtool snapshot replay old.db new.db --wal /var/lib/etcd --until-index 4710
 
-etcd applies the entries to a copy in TMPDIR, without serving clients. A second copy is replayed to the
-member's last entry, and is compared with the member's database; a warning follows if that is not
-possible. Exit code 5 if the write-ahead log does not continue OLD, 6 if one of them is damaged or the
-replay differs. For kubeadm and k3s, which have no etcd in PATH, see `etcdtool help recovery`.";
+etcd applies the entries to a copy in TMPDIR, without serving clients. To verify the result, a
+second copy is replayed to the member's last entry and compared with the member's database; you get
+a warning if that is not possible. Exit code 5 if the write-ahead log does not continue from OLD, 6
+if either is damaged or the replay differs. For kubeadm and k3s, which have no etcd in PATH, see
+`etcdtool help recovery`.";
 
 /// Roll a snapshot forward with a member's write-ahead log
 ///
@@ -96,7 +97,7 @@ pub(super) async fn run(args: &ReplayArgs, cx: &Context, printer: &mut Printer) 
     let version = check_version(&spec, position.version).await?;
     if let Some(original) = position.version.filter(|it| *it != version) {
         reporter.warn(&format!(
-            "the snapshot is of etcd {original}, and etcd {version} may apply requests differently: --etcd PATH names another one"
+            "the snapshot is from etcd {original}, and etcd {version} may apply requests differently: use --etcd PATH to select another version"
         ));
     }
 
@@ -123,8 +124,8 @@ fn where_to_get_etcd(version: Option<Minor>) -> String {
         None => "the cluster's version".to_owned(),
     };
     format!(
-        "use --etcd PATH to select an etcd of {version}. On a kubeadm node, as root: --etcd /proc/$(pgrep -xo etcd)/exe. \
-         k3s has no such program: unpack a release from https://github.com/etcd-io/etcd/releases"
+        "use --etcd PATH to select an etcd binary of {version}. On a kubeadm node, as root: --etcd /proc/$(pgrep -xo etcd)/exe. \
+         k3s does not include an etcd binary: unpack a release from https://github.com/etcd-io/etcd/releases"
     )
 }
 
@@ -138,7 +139,7 @@ fn open_backup(snapshot: &Snapshot) -> Result<(Arc<MappedFile>, Position)> {
     }
     if inspected.content.is_ok() && inspected.checksum == Checksum::Missing {
         snapshot.reporter().warn_always(&format!(
-            "{} has no checksum: damage inside of values is not detected",
+            "{} has no checksum, so damage inside values cannot be detected",
             snapshot.address()
         ));
     }
@@ -182,7 +183,7 @@ async fn replay(
     check_complete(&args.new, &result.file)?;
     target.finish()?;
     if let Proof::Missing(reason) = &proof {
-        let message = format!("the result is not proven to equal the original: {reason}");
+        let message = format!("could not verify that the result matches the original: {reason}");
         replayer.etcd.reporter.warn_always(&message);
     }
 

@@ -42,7 +42,7 @@ impl Output for SnapshotReplayOutput {
             self.index
         ))?;
         if self.is_proven_later {
-            out.sentence("the member has compacted that revision; the later entries lead from it to the member's keys")?;
+            out.sentence("the member has compacted that revision; replaying the later entries on top of it reproduces the member's keys")?;
         } else if self.verified {
             out.sentence("its keys equal those of the member at that revision")?;
         }

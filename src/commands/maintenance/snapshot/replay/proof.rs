@@ -43,9 +43,10 @@ async fn compare_later(replayer: &Replayer<'_>, result: &Replayed) -> Option<Com
     let index = log.member_index().filter(|it| *it > result.index)?;
     let later = match replayer.run(&result.file, index).await {
         Ok(later) => log.compare(&later.file),
-        Err(error) => {
-            Comparison::Incomplete(format!("going on to entry {index} failed: {}", error.reason()))
-        }
+        Err(error) => Comparison::Incomplete(format!(
+            "replaying up to entry {index} failed: {}",
+            error.reason()
+        )),
     };
     Some(later)
 }

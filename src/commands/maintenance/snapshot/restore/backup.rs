@@ -15,7 +15,7 @@ use etcdtool_keys::contents::is_kubernetes;
 use super::bump::{Bump, BumpKind};
 use super::output::RestoredMember;
 
-pub(super) const RUN_ONCE: &str = "run --members only once, and use its result on all machines: the revision depends on the time, so each run makes another cluster";
+pub(super) const RUN_ONCE: &str = "run --members only once, and use its result on all machines: the revision depends on the time, so each run creates a different cluster";
 
 /// The default prefix of Kubernetes' keys.
 const KUBERNETES: &[u8; 10] = b"/registry/";
@@ -55,15 +55,15 @@ impl Backup {
 
         match backup.checksum {
             Checksum::Wrong if !skip_hash_check => Err(damaged(path, "the checksum is wrong")
-                .hint("restore another backup; --skip-hash-check restores this one with its damage")),
+                .hint("restore another backup, or use --skip-hash-check to restore this one despite the damage")),
             Checksum::Missing if !skip_hash_check => {
                 Err(Error::usage(format!("{} has no checksum", path.display())).hint(
-                    "it is incomplete, or the database of a stopped member: --skip-hash-check restores it",
+                    "it is either incomplete or a stopped member's database: use --skip-hash-check to restore it anyway",
                 ))
             }
             Checksum::Wrong => {
                 snapshot.reporter().warn_always(&format!(
-                    "the checksum of {} is wrong, so the restored values can be damaged",
+                    "the checksum of {} is wrong, so the restored values may be damaged",
                     path.display()
                 ));
                 Ok((backup, file))
@@ -128,9 +128,9 @@ pub(super) fn notes(
 
     if bump.revisions > 0 {
         let reason = if backup.is_kubernetes {
-            "so that Kubernetes does not continue with newer data from its caches"
+            "so that Kubernetes does not keep using newer data from its caches"
         } else {
-            "so that clients do not continue with newer data"
+            "so that clients do not keep using newer data"
         };
         let compared = if is_rising { ", beyond earlier restores," } else { "" };
         notes.push(format!(
@@ -151,12 +151,12 @@ pub(super) fn notes(
     }
     if restored.len() > 1 && !is_rising {
         notes.push(
-            "if this backup has been restored before, use another --initial-cluster-token, so that no old member can join".into(),
+            "if this backup has been restored before, use a different --initial-cluster-token, so that no old member can join".into(),
         );
     }
     if restored.len() < members.len() {
         notes.push(format!(
-            "this is one of {} members of a new cluster: restore the others from the same snapshot. If that was restored before, use another --initial-cluster-token for all members, so that no old one can join",
+            "this is one of {} members of a new cluster: restore the others from the same snapshot. If that snapshot has been restored before, use a different --initial-cluster-token for all members, so that no old member can join",
             members.len()
         ).into());
     }
@@ -172,14 +172,14 @@ pub(super) fn notes(
 
     if backup.has_alarms {
         notes.push(message!(
-            "the backup has an alarm, which can forbid writes: see `{}`",
+            "the backup has an alarm, which may block writes: see `{}`",
             Suggestion::on_cluster("alarm list")
         ));
     }
     let mut urls = members.iter().flat_map(|member| &member.peer_urls);
     if urls.any(|url| url.starts_with("https:")) {
         notes.push(
-            "add the TLS flags of the old members to the commands, such as --peer-cert-file".into(),
+            "add the old members' TLS flags, such as --peer-cert-file, to the commands".into(),
         );
     }
     notes

@@ -42,17 +42,17 @@ Examples:
   etcdtool snapshot restore backup.db --into new \\
     --members m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380
 
-The output has the commands that start the members, as a shell script.
+The output is a shell script with the commands that start the members.
 
 A restored snapshot starts a new cluster: restore all of its members from the
-same snapshot. To replace one member of a running cluster, do not restore it,
-but use `etcdtool member replace`.";
+same snapshot. To replace one member of a running cluster, use
+`etcdtool member replace` instead.";
 
 /// Create a new cluster's data directories from a snapshot
 ///
-/// FILE is a snapshot, also compressed by gzip, zstd, xz or zip; - is standard input. With
-/// --skip-hash-check it can also be the `db` file or the data directory of a stopped member. Exit
-/// code 5 if that member's write-ahead log has further writes, which `member recover` keeps.
+/// FILE is a snapshot, which can be compressed with gzip, zstd, xz or zip; - is standard input.
+/// With --skip-hash-check it can also be the `db` file or the data directory of a stopped member.
+/// Exit code 5 if that member's write-ahead log has newer writes; `member recover` keeps them.
 ///
 /// The revision is raised and marked as compacted, because clients would otherwise miss writes and
 /// keep using data from after the snapshot. --bump-revision 0 turns this off.
@@ -65,8 +65,8 @@ pub struct RestoreArgs {
     options: RestoreOptions,
 }
 
-const NO_OLD_DATA: &str = "the directory had no data of a member: check that etcd has it as --data-dir or ETCD_DATA_DIR, because etcd starts an empty cluster in another one. If etcd runs with --wal-dir, repeat the command with it";
-const NO_OLD_NAME: &str = "the old files do not show the name of the member, so it has the default one: --name and --initial-advertise-peer-urls set others";
+const NO_OLD_DATA: &str = "the directory did not contain any member data: check that etcd's --data-dir or ETCD_DATA_DIR points to it, or etcd will start an empty cluster in another directory. If etcd runs with --wal-dir, repeat the command with that flag";
+const NO_OLD_NAME: &str = "the member's name was not found in the old files, so the default is used: set the name and peer URLs with --name and --initial-advertise-peer-urls";
 
 pub(super) async fn run(
     args: &RestoreArgs,
@@ -82,7 +82,7 @@ pub(super) async fn run(
             return error;
         }
         error.hint(message!(
-            "this location has backups: `{}` takes the newest good one",
+            "this location has backups: `{}` restores the newest good one",
             Suggestion::local("backup restore").arg(address)
         ))
     })
@@ -136,12 +136,13 @@ pub(in crate::commands) async fn restore(
     if args.is_plan() && printer.shows_fields() {
         reporter.status("note: not restored yet; `-o plain` prints the commands for each machine");
     } else if args.is_plan() && !printer.audience().is_person() {
-        reporter.status("note: not restored yet; the output has the commands for each machine");
+        reporter
+            .status("note: not restored yet; the output contains the commands for each machine");
     }
     for path in storage.identity_files().iter().chain([&file]) {
         if args.is_plan() && is_shell_pipe(path.as_os_str().as_encoded_bytes()) {
             reporter.status(&format!(
-                "note: {} is a pipe, so the commands have a placeholder for it: replace that with a file or a new pipe",
+                "note: {} is a pipe, so the commands contain a placeholder instead: replace it with a file or a new pipe",
                 path.display()
             ));
         }

@@ -48,23 +48,23 @@ pub struct RestoreOptions {
     /// Show how to restore all these members, as NAME=URL,…
     #[arg(long, value_name = "MEMBERS", conflicts_with_all = ["name", "initial_cluster", "initial_advertise_peer_urls"])]
     pub(super) members: Option<String>,
-    /// Write the data directory of each of the --members below DIR
+    /// Write a data directory under DIR for each of the --members
     #[arg(long, value_name = "DIR", requires = "members")]
     pub(super) into: Option<PathBuf>,
-    /// Accept a file with a wrong checksum or without one
+    /// Accept a file whose checksum is wrong or missing
     #[arg(long)]
     pub(super) skip_hash_check: bool,
     /// Raise the revision by N and mark it as compacted; 0 turns this off
     ///
-    /// By default, a cluster of several members is raised by 1,000,000,000. A cluster of one
-    /// member, or one with --members and Kubernetes objects, is raised to 10,000 times the seconds
-    /// since 2020, or by 1,000,000,000 if its revision is already higher.
+    /// By default, the revision of a cluster with several members is raised by 1,000,000,000. For a
+    /// single member, or with --members if there are Kubernetes objects, it is raised to 10,000
+    /// times the number of seconds since 2020, or by 1,000,000,000 if it is already higher.
     #[arg(long, value_name = "N")]
     pub(super) bump_revision: Option<u64>,
-    /// Accepted as in etcdutl: a raised revision is always marked
+    /// For etcdutl scripts; a raised revision is always marked compacted
     #[arg(long, requires = "bump_revision")]
     mark_compacted: bool,
-    /// Restore even if a log or an earlier timeline has further writes
+    /// Restore even if a log or an earlier timeline has more writes
     #[arg(long)]
     pub(in crate::commands) force: bool,
 }
@@ -85,7 +85,7 @@ fn one_of_several(members: &[Member]) -> Error {
     urls.sort();
     let message = format!("the old cluster has {} members; nothing was changed", members.len());
     Error::usage(message).hint(message!(
-        "stop them all, and add --members {} for the commands of each; with --name and --initial-cluster, the new cluster can have other members. If only this member is lost, use `{}`",
+        "stop them all, and add --members {} to get the commands for each member; to give the new cluster different members, use --name and --initial-cluster. If only this member is lost, use `{}`",
         shell_bytes(urls.join(",").as_bytes()),
         Suggestion::on_cluster("member replace")
     ))
@@ -140,7 +140,7 @@ impl RestoreOptions {
             // The token was generated for another backup, so replace it; otherwise members with
             // different data would form one cluster.
             Some(suffix) if !token.starts_with(&own) => {
-                reporter.warn_always("this command was written for another backup: the member can only join members restored from the backup used here");
+                reporter.warn_always("this command was generated for a different backup: the member can only join members restored from the backup used here");
                 format!("{own}{suffix}")
             }
             _ => token.clone(),
@@ -215,7 +215,7 @@ impl RestoreOptions {
     pub(super) fn data_dir_of(&self, name: &str) -> Result<PathBuf> {
         Ok(match (&self.into, &self.data_dir) {
             (Some(_), _) if Path::new(name).file_name() != Some(OsStr::new(name)) => {
-                let message = format!("'{name}' can't be the name of a directory");
+                let message = format!("'{name}' can't be used as a directory name");
                 return Err(Error::usage(message));
             }
             (Some(into), _) => into.join(name),

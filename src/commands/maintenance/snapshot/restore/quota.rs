@@ -21,7 +21,7 @@ pub fn note(summary: &Summary, database: &[u8], has_changes: bool) -> Option<Mes
     let size = readable_size(size);
     let history = counted(history, "change", "changes");
     Some(message!(
-        "the database has {size}, with a history of {history}: etcd refuses writes unless its --quota-backend-bytes (2 GiB by default) is higher. On the new cluster, `{}` drops the history",
+        "the database is {size}, with a history of {history}: etcd will refuse writes unless its --quota-backend-bytes (2 GiB by default) is higher. On the new cluster, `{}` drops the history",
         Suggestion::on_cluster("space reclaim")
     ))
 }

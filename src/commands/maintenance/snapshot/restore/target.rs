@@ -118,7 +118,7 @@ impl Target {
             && old > self.revision
         {
             notes.push(format!(
-                "the old data had reached revision {old}, so watches can still miss writes: restart all clients, or restore all members again with a --bump-revision above that"
+                "the old data had reached revision {old}, so watches can still miss writes: restart all clients, or restore all members again with a --bump-revision above {old}"
             ));
         }
         Ok(notes)

@@ -14,7 +14,7 @@ pub struct EncodingOptions {
     /// Compress the snapshot with zstd
     #[arg(long)]
     compress: bool,
-    /// Encrypt for this age public key; can be repeated. --identity decrypts
+    /// Encrypt for this age public key (repeatable); decrypt with --identity
     ///
     /// RECIPIENT can also be several keys, separated by spaces or line breaks.
     #[arg(long, value_name = "RECIPIENT")]
@@ -34,7 +34,7 @@ impl EncodingOptions {
         {
             let message =
                 format!("the variable {name} has no effect: the snapshot would not be encrypted");
-            return Err(Error::usage(message).hint("add --encrypt-to, or remove the variable"));
+            return Err(Error::usage(message).hint("add --encrypt-to, or unset the variable"));
         }
         Ok(Encoding {
             is_compressed: self.compress,

@@ -38,16 +38,17 @@ Examples:
     --encrypt-to \"$(age-keygen -y key.txt)\"
 
 The checksum that etcd sends is verified. FILE appears only once it is complete, and only its
-owner may read it. On a terminal, it asks before it replaces a file. With -, the data is already written when the checksum arrives: exit code 1 if
-it is damaged. There is no time limit except --command-timeout.
+owner may read it. On a terminal, you are asked before an existing file is replaced. With -, the
+data has already been written when the checksum arrives; exit code 1 if it turns out to be damaged.
+There is no time limit except --command-timeout.
 
 Exit code 6 if the snapshot was saved, but may be old or wrong: no member has confirmed that it is
-up to date, or no majority has confirmed its data during the alarm CORRUPT.";
+up to date, or a CORRUPT alarm is raised and no majority has confirmed its data.";
 
 /// Save a snapshot of the database to a file
 ///
 /// With several endpoints, it uses a healthy member that has caught up, preferably a follower. If
-/// the endpoints lead to none, it tries the member list.
+/// none of the endpoints qualifies, it tries the other members in the member list.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = EXAMPLES)]
 pub struct SaveArgs {
@@ -72,7 +73,7 @@ pub(crate) async fn run_save(
     let object = cx.storage().bucket(&args.file)?;
     let name = args.file.to_string();
     if name.ends_with(".age") && !encoding.form().is_encrypted {
-        let danger = "the name ends with .age, but the snapshot has no encryption";
+        let danger = "the name ends with .age, but the snapshot is not encrypted";
         Refusal::new(danger, "add --encrypt-to, or use another name")
             .unless_forced(args.force, cx.reporter())?;
     }
@@ -91,7 +92,7 @@ pub(crate) async fn run_save(
 fn check_object_name(url: &str) -> Result<()> {
     if url.ends_with('/') {
         return Err(Error::usage(format!("{url} is not an object name")).hint(message!(
-            "add a name; `{}` chooses one",
+            "add an object name, or use `{}`, which generates one",
             Suggestion::on_cluster("backup create")
         )));
     }
@@ -233,7 +234,7 @@ fn snapshot_deadline(cx: &Context) -> Deadline {
 }
 
 fn slow_member(endpoint: &Endpoint, deadline: Deadline) -> Error {
-    let message = format!("not done within {}", go_duration(deadline.allowed()));
+    let message = format!("it did not finish within {}", go_duration(deadline.allowed()));
     let error = Error::new(Kind::Unreachable, "taking the snapshot failed");
     error.cause(Stage::Timeout, Some(endpoint.as_str().to_owned()), message)
 }

@@ -149,7 +149,7 @@ impl Source {
 
         let mut better = Self::best_of(candidates, corruption)?;
         let position = better.read_position(cx).await.ok()?;
-        let reason = self.doubt.as_deref().unwrap_or("no majority confirms its data");
+        let reason = self.doubt.as_deref().unwrap_or("its data is not confirmed by a majority");
         cx.reporter().warn(&format!(
             "using {} from the member list instead of {}: {reason}",
             better.endpoint, self.endpoint
@@ -185,7 +185,7 @@ impl Source {
         if !self.has_corrupt_alarm() {
             let endpoint = &self.endpoint;
             cx.reporter().warn_always(&message!(
-                "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised; copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
+                "the snapshot from {endpoint} may have wrong values, because the CORRUPT alarm is raised; copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
                 compare_members()
             ));
         }
@@ -240,15 +240,15 @@ fn warn_of_corruption(
     let standing = standing(status, corruption);
     let warning = match standing {
         Standing::Cleared => message!(
-            "the alarm CORRUPT is raised, but {result}; the snapshot comes from that majority. Copy your earlier backups to a safe place anyway"
+            "the CORRUPT alarm is raised, but {result}; the snapshot comes from that majority. Copy your earlier backups to a safe place anyway"
         ),
         Standing::Outvoted => message!(
-            "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised: {result}; copy your earlier backups to a safe place, and save again with a member of the majority in --endpoints"
+            "the snapshot from {endpoint} may have wrong values, because the CORRUPT alarm is raised: {result}; copy your earlier backups to a safe place, and save again with a member of the majority in --endpoints"
         ),
         Standing::Unknown | Standing::Named => {
             let subject = if standing == Standing::Named { " for this member" } else { "" };
             message!(
-                "the snapshot from {endpoint} may have wrong values, because the alarm CORRUPT is raised{subject}: {}; copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
+                "the snapshot from {endpoint} may have wrong values, because the CORRUPT alarm is raised{subject}: {}; copy your earlier backups to a safe place, compare the members with `{}`, and save again from a member of the majority",
                 corruption.caveat(),
                 compare_members()
             )

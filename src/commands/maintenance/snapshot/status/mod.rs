@@ -20,7 +20,7 @@ use crate::settings::context::Context;
 /// Show what a snapshot contains, without a server
 ///
 /// FILE is a snapshot, the `db` file of a member, or a member's data directory. It can be
-/// compressed by gzip, zstd, xz or zip; - is standard input.
+/// compressed with gzip, zstd, xz or zip; - is standard input.
 #[derive(Args, Clone, Debug)]
 #[command(after_help = "\
 Examples:
